@@ -130,7 +130,10 @@ Result<void, std::string> BlockRepair::apply(std::span<const StoredBlock> newest
 
 Result<void, std::string> checkpoint_state(const database::KeyValueStore& store,
                                            const std::string& directory) {
-    if (const auto made = store.checkpoint(directory, BlockStore::block_columns()); !made) {
+    std::vector<database::ColumnId> left_out = BlockStore::block_columns();
+    left_out.push_back(
+        BlockStore::log_index_column());  // No root proves it: each node makes its own.
+    if (const auto made = store.checkpoint(directory, left_out); !made) {
         return Err(made.error().text);
     }
     database::StoreOptions options;

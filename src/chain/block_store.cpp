@@ -1,7 +1,9 @@
 #include <otento/base/hex.hpp>
 #include <otento/base/rlp.hpp>
 #include <otento/chain/block_store.hpp>
+#include <otento/crypto/keccak.hpp>
 #include <otento/state/store.hpp>
+#include <otento/types/encoded_block.hpp>
 
 #include <fmt/core.h>
 
@@ -154,6 +156,7 @@ std::vector<ColumnFamily> BlockStore::column_families() {
         {.name = "tx_index", .merging = Merging::tiered},
         {.name = "numbers", .merging = Merging::tiered},
         {.name = "meta", .compression = Compression::none, .write_buffer_bytes = 1 << 20},
+        {.name = "log_index", .bloom_filter = false, .merging = Merging::tiered},
     };
 }
 
@@ -167,6 +170,10 @@ std::vector<ColumnFamily> BlockStore::chain_columns() {
 
 database::ColumnId BlockStore::first_column() {
     return static_cast<database::ColumnId>(state::Store::column_families().size());
+}
+
+database::ColumnId BlockStore::log_index_column() {
+    return first_column() + log_index;
 }
 
 std::vector<database::ColumnId> BlockStore::block_columns() {
@@ -216,8 +223,8 @@ BlockStore::ReadResult<Header> BlockStore::header(uint64_t number) const {
     return std::optional<Header>{*std::move(header)};
 }
 
-std::vector<uint64_t> BlockStore::blocks_that_pass(uint64_t from, uint64_t to,
-                                                   const BloomTest& test) const {
+std::vector<uint64_t> BlockStore::blocks_by_bloom(uint64_t from, uint64_t to,
+                                                  const LogQuery& query) const {
     const auto lower = number_key(from);
     const auto upper = number_key(to + 1);
     auto records =
@@ -232,13 +239,63 @@ std::vector<uint64_t> BlockStore::blocks_that_pass(uint64_t from, uint64_t to,
     for (records.seek_to_first(); records.valid(); records.next()) {
         pass_over(load_be<uint64_t>(records.key().data()));
         const auto bloom = bloom_of(records.value());
-        if (!bloom || test(*bloom)) {
+        if (!bloom || query.may_match(*bloom)) {
             out.push_back(next);
         }
         ++next;
     }
     pass_over(to + 1);
     return out;
+}
+
+Result<void, std::string> BlockStore::scan_logs(uint64_t number,
+                                                const types::StoredLogVisitor& visit) const {
+    const auto key = number_key(number);
+    TRY(const auto record, get(receipts, key));
+    if (!record || !types::visit_stored_logs(*record, visit)) {
+        return damaged(receipts, key, corrupt("receipts", number));
+    }
+    return {};
+}
+
+Result<void, std::string> BlockStore::visit_logs(uint64_t number, const LogQuery& query,
+                                                 const LogVisitor& visit) const {
+    struct Match {
+        types::Log log;
+        size_t transaction;
+        uint64_t place;
+    };
+    std::vector<Match> matches;
+    uint64_t place = 0;
+    TRY_VOID(scan_logs(number, [&](size_t transaction, const types::Log& log) {
+        if (query.matches(log)) {
+            matches.push_back({log, transaction, place});
+        }
+        ++place;
+    }));
+    if (matches.empty()) {
+        return {};
+    }
+    const auto key = number_key(number);
+    TRY(const auto body, get(bodies, key));
+    const auto parts = body ? split_body(*body) : std::nullopt;
+    const auto encoded = types::encoded_transactions(parts ? parts->block : BytesView{});
+    if (!parts || encoded.size() != parts->senders.size() / Address::SIZE ||
+        matches.back().transaction >= encoded.size()) {
+        return damaged(bodies, key, corrupt("body or receipts", number));
+    }
+    Hash tx_hash;
+    size_t hashed = SIZE_MAX;
+    for (const Match& match : matches) {
+        if (std::exchange(hashed, match.transaction) != match.transaction) {
+            tx_hash = crypto::keccak256(encoded[match.transaction]);
+        }
+        visit({.log = match.log,
+               .tx_hash = tx_hash,
+               .tx_index = match.transaction,
+               .log_index = match.place});
+    }
+    return {};
 }
 
 BlockStore::ReadResult<Hash> BlockStore::hash_of(uint64_t number) const {

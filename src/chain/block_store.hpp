@@ -44,6 +44,8 @@ class BlockStore {
     /// Of a whole chain's store: those of state::Store, and ours from first_column() on.
     [[nodiscard]] static std::vector<database::ColumnFamily> chain_columns();
     [[nodiscard]] static database::ColumnId first_column();
+    /// The last one; see log_index.hpp.
+    [[nodiscard]] static database::ColumnId log_index_column();
     /// Those that hold the blocks themselves: a state is whole without them.
     [[nodiscard]] static std::vector<database::ColumnId> block_columns();
     /// Number of the block whose header, body or receipts are damaged; empty if it is something
@@ -63,9 +65,15 @@ class BlockStore {
     [[nodiscard]] ReadResult<StoredBlock> stored_block(uint64_t number) const;
     [[nodiscard]] ReadResult<Header> header(uint64_t number) const;
     [[nodiscard]] ReadResult<Hash> hash_of(uint64_t number) const;
-    /// Those whose bloom passes, and those that cannot be looked at.
-    [[nodiscard]] std::vector<uint64_t> blocks_that_pass(uint64_t from, uint64_t to,
-                                                         const BloomTest& test) const;
+    /// Those whose bloom may match, and those that cannot be looked at.
+    [[nodiscard]] std::vector<uint64_t> blocks_by_bloom(uint64_t from, uint64_t to,
+                                                        const LogQuery& query) const;
+    /// All logs of a block that has to be here.
+    [[nodiscard]] Result<void, std::string> scan_logs(uint64_t number,
+                                                      const types::StoredLogVisitor& visit) const;
+    /// The matching ones, without decoding the block.
+    [[nodiscard]] Result<void, std::string> visit_logs(uint64_t number, const LogQuery& query,
+                                                       const LogVisitor& visit) const;
     /// For a block that has to be here and is not.
     void report_missing(uint64_t number) const;
     [[nodiscard]] ReadResult<uint64_t> number_of(const Hash& block_hash) const;
@@ -103,7 +111,15 @@ class BlockStore {
                                                          uint64_t head) const;
 
   private:
-    enum Column : database::ColumnId { headers, bodies, receipts, tx_index, numbers, meta };
+    enum Column : database::ColumnId {
+        headers,
+        bodies,
+        receipts,
+        tx_index,
+        numbers,
+        meta,
+        log_index
+    };
     [[nodiscard]] database::ColumnId column(Column which) const noexcept { return first_ + which; }
     [[nodiscard]] Result<std::optional<Bytes>, std::string> get(Column which, BytesView key) const;
     /// A record that is there and does not decode.

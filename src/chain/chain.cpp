@@ -3,6 +3,7 @@
 #include <otento/chain/backfill.hpp>
 #include <otento/chain/chain.hpp>
 #include <otento/chain/genesis_block.hpp>
+#include <otento/chain/log_indexer.hpp>
 #include <otento/chain/stored_view.hpp>
 #include <otento/evm/code_cache.hpp>
 #include <otento/execution/block_roots.hpp>
@@ -694,6 +695,9 @@ std::shared_ptr<const ChainView> Chain::view() const {
 }
 Result<Backfill, std::string> Chain::backfill() const {
     return Backfill::of(impl_->source);
+}
+LogIndexer Chain::log_indexer() const {
+    return LogIndexer(impl_->source);
 }
 const database::KeyValueStore& Chain::store() const noexcept {
     return *impl_->source->kv;

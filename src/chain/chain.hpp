@@ -24,6 +24,7 @@ using execution::BlockError;
 using execution::BlockFault;
 
 class Backfill;
+class LogIndexer;
 
 enum class ChainError : uint8_t {
     genesis_mismatch,  ///< The data directory belongs to another chain.
@@ -187,6 +188,8 @@ class Chain {
     [[nodiscard]] std::shared_ptr<const ChainView> view() const;
     /// Takes in the blocks that are not here yet, on one thread beside this one; see backfill.hpp.
     [[nodiscard]] Result<Backfill, std::string> backfill() const;
+    /// Likewise for the index of logs; see log_indexer.hpp.
+    [[nodiscard]] LogIndexer log_indexer() const;
 
     /// Rules of the child of `parent` (null: the head) at a time.
     [[nodiscard]] execution::Rules next_rules(const PendingPtr& parent, uint64_t timestamp) const;

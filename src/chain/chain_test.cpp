@@ -145,11 +145,11 @@ TEST_F(ChainTest, finds_the_blocks_that_may_have_logs) {
         }
     }
     const auto view = leader->view();
-    const auto has_logs = [](const types::Bloom& bloom) { return !bloom.is_zero(); };
-    EXPECT_EQ(view->blocks_that_pass(0, BLOCKS, has_logs), expected);
+    const LogQuery all({}, {});
+    EXPECT_EQ(view->log_candidates(0, BLOCKS, all).blocks, expected);
     expected.erase(expected.begin());
     expected.pop_back();
-    EXPECT_EQ(view->blocks_that_pass(8, 48, has_logs), expected);
+    EXPECT_EQ(view->log_candidates(8, 48, all).blocks, expected);
 
     auto batch = leader->store().batch();
     std::array<uint8_t, 8> key{};
@@ -157,7 +157,7 @@ TEST_F(ChainTest, finds_the_blocks_that_may_have_logs) {
     batch.remove(BlockStore::first_column(), key);
     ASSERT_TRUE(leader->store().commit(batch));
     expected.insert(std::ranges::find(expected, 21U), 20);
-    EXPECT_EQ(view->blocks_that_pass(8, 48, has_logs), expected) << "what cannot be read may have";
+    EXPECT_EQ(view->log_candidates(8, 48, all).blocks, expected) << "what cannot be read may have";
 }
 
 TEST_F(ChainTest, refuses_the_data_of_another_genesis) {

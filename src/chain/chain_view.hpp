@@ -2,6 +2,7 @@
 // keep it as long as a request lasts; they never touch the ledger thread's objects.
 #pragma once
 
+#include <otento/chain/log_query.hpp>
 #include <otento/state/account_proof.hpp>
 #include <otento/types/block.hpp>
 #include <otento/types/genesis.hpp>
@@ -45,7 +46,9 @@ struct TxLocation {
 /// Null: there is no such block.
 using FoundBlock = Result<std::shared_ptr<const ExecutedBlock>, ReadFault>;
 
-using BloomTest = std::function<bool(const types::Bloom&)>;
+using LogVisitor = std::function<void(const LogAt&)>;
+/// The matching logs of a block, in order.
+void for_each_match(const ExecutedBlock& block, const LogQuery& query, const LogVisitor& visit);
 
 /// Thread-safe, immutable. What does not exist is an empty answer; what exists and cannot be shown
 /// is a fault.
@@ -68,10 +71,12 @@ class ChainView {
     [[nodiscard]] virtual Found<uint64_t> number_of(const Hash& block_hash) const = 0;
     [[nodiscard]] virtual Found<Header> header(uint64_t number) const = 0;
     [[nodiscard]] virtual Found<Hash> hash_of(uint64_t number) const = 0;
-    /// Blocks of a range below the head, in order, that may have the logs that somebody looks for:
-    /// all but those whose bloom does not pass. Much faster than one header after the other.
-    [[nodiscard]] virtual std::vector<uint64_t> blocks_that_pass(uint64_t from, uint64_t to,
-                                                                 const BloomTest& test) const;
+    /// Blocks that may have matching logs, in a step from `from` towards `to`, at most the head.
+    [[nodiscard]] virtual LogCandidates log_candidates(uint64_t from, uint64_t to,
+                                                       const LogQuery& query) const;
+    /// As for_each_match(), of a block up to the head. After a fault what was visited is void.
+    [[nodiscard]] virtual Result<void, ReadFault> visit_logs(uint64_t number, const LogQuery& query,
+                                                             const LogVisitor& visit) const;
     /// The block that it names has the transaction there, or is a fault.
     [[nodiscard]] virtual Found<TxLocation> find_transaction(const Hash& tx_hash) const = 0;
     /// World state after block `number`; empty if it was pruned. Accounts carry exact storage

@@ -5,33 +5,8 @@
 #include <fmt/core.h>
 
 #include <filesystem>
-#include <numeric>
 
 namespace otento::chain {
-
-ReadFault not_here_yet(uint64_t number) {
-    return {.kind = ReadFault::not_here,
-            .text = fmt::format("block {} is not here yet: this node has joined lately and fetches "
-                                "old blocks while in service",
-                                number)};
-}
-
-ReadFault unreadable(std::string_view what) {
-    return {
-        .kind = ReadFault::unreadable,
-        .text = fmt::format("{} cannot be read from this node's disk: ask again in a moment, or "
-                            "another node",
-                            what)};
-}
-
-Result<uint64_t, ReadFault> next_nonce(const ChainView& view, const Address& address) {
-    TRY(const auto state, view.state_at(view.head_number()));
-    if (!state) {
-        return Err(unreadable("the newest state"));  // It is never pruned.
-    }
-    TRY(const auto account, state->account(address));
-    return account ? account->nonce : 0;
-}
 
 namespace {
 
@@ -60,6 +35,10 @@ database::StoreResult<std::shared_ptr<ViewSource>> ViewSource::open(const ChainO
     store.create_if_missing = options.create;
     store.read_only = options.read_only;
     store.column_families = BlockStore::chain_columns();
+    if (options.read_only) {
+        // Not asked there; a store of an earlier release has none, and cannot be given one.
+        store.column_families.resize(BlockStore::log_index_column());
+    }
     store.on_damage = [tell = options.on_damage](const database::Damage& damage) {
         if (tell) {
             tell({.block = BlockStore::block_of(damage), .text = damage.text});
@@ -82,15 +61,9 @@ ViewSource::ViewSource(std::unique_ptr<database::KeyValueStore> kv_in, types::Ch
     : kv(std::move(kv_in)),
       blocks(*kv, BlockStore::first_column(),
              {.quorum_private = config_in.rule_set == types::RuleSet::classic}),
+      log_index(*kv, BlockStore::log_index_column()),
       config(std::move(config_in)),
       recent(recent_count, recent_bytes) {}
-
-std::vector<uint64_t> ChainView::blocks_that_pass(uint64_t from, uint64_t to,
-                                                  const BloomTest& /*test*/) const {
-    std::vector<uint64_t> out(to - from + 1);
-    std::iota(out.begin(), out.end(), from);
-    return out;
-}
 
 StoredView::StoredView(std::shared_ptr<ViewSource> source,
                        std::shared_ptr<const ExecutedBlock> head,
@@ -163,11 +136,29 @@ Found<Hash> StoredView::hash_of(uint64_t number) const {
     return std::optional{stored};
 }
 
-std::vector<uint64_t> StoredView::blocks_that_pass(uint64_t from, uint64_t to,
-                                                   const BloomTest& test) const {
-    constexpr uint64_t FEW = 32;  // Of which the newest are in memory.
-    return to - from < FEW ? ChainView::blocks_that_pass(from, to, test)
-                           : source_->blocks.blocks_that_pass(from, to, test);
+LogCandidates StoredView::log_candidates(uint64_t from, uint64_t to, const LogQuery& query) const {
+    constexpr uint64_t NEWEST = 4;  // Which filters ask for all the time, and are in memory.
+    constexpr uint64_t BLOOMS_AT_ONCE = 4096;
+    if (from + NEWEST > head_number()) {
+        return ChainView::log_candidates(from, to, query);
+    }
+    if (auto indexed = source_->log_index.find(from, to, query)) {
+        return *std::move(indexed);
+    }
+    const uint64_t last = std::min(to, from + BLOOMS_AT_ONCE - 1);
+    return {.blocks = source_->blocks.blocks_by_bloom(from, last, query), .end = last + 1};
+}
+
+Result<void, ReadFault> StoredView::visit_logs(uint64_t number, const LogQuery& query,
+                                               const LogVisitor& visit) const {
+    // From memory, or with the reason why it is not here.
+    if (number == head_number() || number < blocks_begin() || source_->recent.get(number)) {
+        return ChainView::visit_logs(number, query, visit);
+    }
+    if (!source_->blocks.visit_logs(number, query, visit)) {
+        return Err(unreadable(fmt::format("block {}", number)));
+    }
+    return {};
 }
 
 Found<TxLocation> StoredView::find_transaction(const Hash& tx_hash) const {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <otento/chain/block_store.hpp>
+#include <otento/chain/log_index.hpp>
 #include <otento/chain/recent_blocks.hpp>
 #include <otento/state/store.hpp>
 
@@ -20,6 +21,7 @@ struct ViewSource {
 
     std::unique_ptr<database::KeyValueStore> kv;
     BlockStore blocks;
+    LogIndex log_index;
     types::ChainConfig config;
     RecentBlocks recent;
     std::atomic<uint64_t> blocks_begin = 0;  ///< See ChainView; falls while others read.
@@ -40,8 +42,10 @@ class StoredView final : public ChainView {
     [[nodiscard]] Found<uint64_t> number_of(const Hash& block_hash) const override;
     [[nodiscard]] Found<Header> header(uint64_t number) const override;
     [[nodiscard]] Found<Hash> hash_of(uint64_t number) const override;
-    [[nodiscard]] std::vector<uint64_t> blocks_that_pass(uint64_t from, uint64_t to,
-                                                         const BloomTest& test) const override;
+    [[nodiscard]] LogCandidates log_candidates(uint64_t from, uint64_t to,
+                                               const LogQuery& query) const override;
+    [[nodiscard]] Result<void, ReadFault> visit_logs(uint64_t number, const LogQuery& query,
+                                                     const LogVisitor& visit) const override;
     [[nodiscard]] Found<TxLocation> find_transaction(const Hash& tx_hash) const override;
     [[nodiscard]] Found<state::StateReader> state_at(uint64_t number) const override;
     [[nodiscard]] Found<state::AccountProof> prove(uint64_t number, const Address& address,

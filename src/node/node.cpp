@@ -325,6 +325,7 @@ void Node::stop() {
     parts.maintenance.stop();
     parts.renewal.with([](auto& current) { return std::exchange(current, nullptr); }).reset();
     parts.block_fetcher.reset();
+    parts.log_index.reset();
     parts.founder.with([](auto& current) { return std::exchange(current, nullptr); }).reset();
     const auto joiner = parts.joiner.with([](const auto& current) { return current; });
     if (joiner) {

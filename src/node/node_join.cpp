@@ -87,6 +87,7 @@ Result<void, std::string> Node::Parts::complete_chain() {
             return dialer.reach(status->configuration, status->leadership.leader);
         });
     watch_chain();
+    log_index = std::make_unique<LogIndexHost>(*chain);
     return {};
 }
 

@@ -14,6 +14,7 @@
 #include <otento/node/head_report.hpp>
 #include <otento/node/joining_backend.hpp>
 #include <otento/node/ledger_host.hpp>
+#include <otento/node/log_index_host.hpp>
 #include <otento/node/node.hpp>
 #include <otento/node/operator_access.hpp>
 #include <otento/node/raft_host.hpp>
@@ -91,6 +92,7 @@ struct Node::Parts {
     std::unique_ptr<FrameRouter> router;
     std::unique_ptr<p2p::Network> network;
     std::unique_ptr<sync::BlockFetcher> block_fetcher;
+    std::unique_ptr<LogIndexHost> log_index;
     /// Null where the database is whole, or nobody can replace it.
     Guarded<std::shared_ptr<sync::StateRenewal>> renewal;
     Published<std::string> damage_advice;  ///< Where the database is damaged and stays so.

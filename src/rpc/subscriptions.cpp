@@ -44,14 +44,15 @@ class BlockNews {
         }
         return header_;
     }
-    [[nodiscard]] const std::string& log(const LogAt& at) {
+    [[nodiscard]] const std::string& log(const chain::LogAt& at) {
         if (logs_.size() <= at.log_index) {
             logs_.resize(at.log_index + 1);
         }
         std::string& text = logs_[at.log_index];
         if (text.empty()) {
             Writer out;
-            write_log_at(out, block_, at, time_.timestamp);
+            write_log_at(
+                out, {.hash = block_.hash, .number = number(), .timestamp = time_.timestamp}, at);
             text = out.take();
         }
         return text;
@@ -71,7 +72,7 @@ class Subscriptions::Subscription {
     Subscription(const std::shared_ptr<net::MessagePeer>& peer, std::string_view id,
                  Interest interest, uint64_t next)
         : interest_(std::move(interest)),
-          blooms_(interest_.filter),
+          query_(interest_.filter.addresses, interest_.filter.topics),
           prefix_(fmt::format(R"({{"jsonrpc":"2.0","method":"eth_subscription",)"
                               R"("params":{{"subscription":"{}","result":)",
                               id)),
@@ -106,9 +107,9 @@ class Subscriptions::Subscription {
         ++next_;
         if (interest_.topic == Topic::new_heads) {
             push(news.header());
-        } else if (blooms_.may_match(news.bloom())) {
-            for_each_match(interest_.filter, news.block(),
-                           [&](const LogAt& at) { push(news.log(at)); });
+        } else if (query_.may_match(news.bloom())) {
+            chain::for_each_match(news.block(), query_,
+                                  [&](const chain::LogAt& at) { push(news.log(at)); });
         }
     }
     void tell_arrival(uint64_t number, std::string_view result) {
@@ -137,7 +138,7 @@ class Subscriptions::Subscription {
     enum class Phase : uint8_t { held, started, ended };
 
     const Interest interest_;
-    const BloomFilter blooms_;
+    const chain::LogQuery query_;
     const std::string prefix_;
     const std::weak_ptr<net::MessagePeer> peer_;
     Guarded<Phase> phase_;

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <memory>
 
 namespace otento::types {
@@ -94,6 +95,11 @@ enum class BlockDecodeError { rlp, transaction, trailing_bytes };
 /// Storage form of a receipt, including the fields kept for RPC; not a consensus encoding.
 [[nodiscard]] Bytes encode_stored_receipt(const Receipt& receipt);
 [[nodiscard]] Result<Receipt, BlockDecodeError> decode_stored_receipt(BytesView in);
+/// Told of a log, which is valid meanwhile, and of the place of its receipt.
+using StoredLogVisitor = std::function<void(size_t tx_index, const Log&)>;
+/// Goes through the logs in an RLP list of stored receipts and decodes nothing else; false from
+/// where it is malformed.
+[[nodiscard]] bool visit_stored_logs(BytesView receipts, const StoredLogVisitor& visit);
 
 /// Yellow Paper 4.3.1, M3:2048.
 [[nodiscard]] Bloom logs_bloom(const std::vector<Log>& logs) noexcept;

@@ -20,18 +20,22 @@ void write_logs(rlp::Writer& out, const std::vector<Log>& logs) {
     out.end_list();
 }
 
+/// Uses the memory that `out` has.
+void read_log(Fields entry, Log& out) {
+    out.address = entry.fixed<20>();
+    out.topics.clear();
+    for (Fields topics = entry.list(); !topics.at_end();) {
+        out.topics.push_back(topics.fixed<32>());
+    }
+    const BytesView data = entry.string();
+    out.data.assign(data.begin(), data.end());
+    entry.finish();
+}
+
 std::vector<Log> read_logs(Fields fields) {
     std::vector<Log> out;
     while (!fields.at_end()) {
-        Fields entry = fields.list();
-        Log& log = out.emplace_back();
-        log.address = entry.fixed<20>();
-        Fields topics = entry.list();
-        while (!topics.at_end()) {
-            log.topics.push_back(topics.fixed<32>());
-        }
-        log.data = entry.bytes();
-        entry.finish();
+        read_log(fields.list(), out.emplace_back());
     }
     return out;
 }
@@ -122,6 +126,27 @@ Result<Receipt, BlockDecodeError> decode_stored_receipt(BytesView in) {
     out.type = static_cast<TxType>(type);
     out.logs_bloom = logs_bloom(out.logs);
     return out;
+}
+
+bool visit_stored_logs(BytesView receipts, const StoredLogVisitor& visit) {
+    constexpr int FIELDS_BEFORE_LOGS = 5;
+    std::optional<rlp::Error> error;
+    Fields all = Fields::of_item(receipts, error);
+    Log log;
+    for (size_t tx_index = 0; !all.at_end(); ++tx_index) {
+        Fields receipt = all.list();
+        for (int i = 0; i < FIELDS_BEFORE_LOGS; ++i) {
+            (void)receipt.string();
+        }
+        for (Fields logs = receipt.list(); !logs.at_end();) {
+            read_log(logs.list(), log);
+            if (!error) {
+                visit(tx_index, log);
+            }
+        }
+        receipt.finish();
+    }
+    return !error;
 }
 
 Bloom logs_bloom(const std::vector<Log>& logs) noexcept {
