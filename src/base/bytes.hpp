@@ -57,7 +57,8 @@ struct FixedBytes {
     [[nodiscard]] constexpr auto end() const noexcept { return bytes.end(); }
     operator BytesView() const noexcept { return BytesView{bytes}; }
 
-    friend constexpr bool operator==(const FixedBytes& a, const FixedBytes& b) noexcept {
+    [[gnu::always_inline]] friend constexpr bool operator==(const FixedBytes& a,
+                                                            const FixedBytes& b) noexcept {
         // By words where std::array would call memcmp.
         if constexpr (N >= 8 && N <= 64) {
             if (!std::is_constant_evaluated()) {
@@ -66,7 +67,16 @@ struct FixedBytes {
         }
         return a.bytes == b.bytes;
     }
-    friend constexpr auto operator<=>(const FixedBytes&, const FixedBytes&) noexcept = default;
+    friend constexpr std::strong_ordering operator<=>(const FixedBytes& a,
+                                                      const FixedBytes& b) noexcept {
+        // The first word decides between hashes.
+        if constexpr (N >= 8 && std::endian::native == std::endian::little) {
+            if (!std::is_constant_evaluated() && a.word(0) != b.word(0)) {
+                return std::byteswap(a.word(0)) <=> std::byteswap(b.word(0));
+            }
+        }
+        return a.bytes <=> b.bytes;
+    }
 
   private:
     [[nodiscard]] uint64_t word(size_t at) const noexcept {
@@ -76,8 +86,8 @@ struct FixedBytes {
     }
     /// Not 0 if there is one; the last words may overlap.
     template <size_t... I>
-    [[nodiscard]] uint64_t difference(const FixedBytes& other,
-                                      std::index_sequence<I...>) const noexcept {
+    [[nodiscard, gnu::always_inline]] uint64_t difference(
+        const FixedBytes& other, std::index_sequence<I...>) const noexcept {
         return ((word(8 * I) ^ other.word(8 * I)) | ...) | (word(N - 8) ^ other.word(N - 8));
     }
 };

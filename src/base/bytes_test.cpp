@@ -20,6 +20,17 @@ TEST(Bytes, right_aligned_pads_and_cuts_on_the_left) {
     EXPECT_EQ(FixedBytes<2>::right_aligned(Bytes{1, 2, 3}).bytes, (std::array<uint8_t, 2>{2, 3}));
 }
 
+TEST(Bytes, an_earlier_byte_of_a_hash_outweighs_a_later_one) {
+    for (size_t at = 0; at + 1 < Hash::SIZE; ++at) {
+        Hash earlier;
+        Hash later;
+        earlier[at] = 1;
+        later[at + 1] = 0xff;
+        EXPECT_TRUE(later < earlier) << at;
+        EXPECT_TRUE(Hash{} < later) << at;
+    }
+}
+
 TEST(Bytes, fixed_bytes_order_like_strings) {
     EXPECT_LT((FixedBytes<2>{{0, 255}}), (FixedBytes<2>{{1, 0}}));
 }

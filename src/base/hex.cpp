@@ -44,16 +44,17 @@ std::string to_quantity(uint64_t value) {
 }
 
 int hex_digit(char c) noexcept {
-    if (c >= '0' && c <= '9') {
-        return c - '0';
-    }
-    if (c >= 'a' && c <= 'f') {
-        return c - 'a' + 10;
-    }
-    if (c >= 'A' && c <= 'F') {
-        return c - 'A' + 10;
-    }
-    return -1;
+    // No processor predicts whether the next one is a digit or a letter.
+    static constexpr auto VALUES = [] {
+        std::array<int16_t, 256> out{};
+        out.fill(-1);
+        for (int16_t value = 0; value < 16; ++value) {
+            out[static_cast<uint8_t>(DIGITS[value])] = value;
+            out[static_cast<uint8_t>("0123456789ABCDEF"[value])] = value;
+        }
+        return out;
+    }();
+    return VALUES[static_cast<uint8_t>(c)];
 }
 
 std::optional<Bytes> from_hex(std::string_view text) {

@@ -34,6 +34,20 @@ class Inbox {
         return true;
     }
 
+    /// Moves in as many as there is room for, from the front, and wakes the receiver once.
+    /// @return  How many.
+    [[nodiscard]] size_t try_push_many(std::vector<T>& items) {
+        size_t count = 0;
+        {
+            const std::lock_guard lock(mutex_);
+            for (; count < items.size() && !closed_ && items_.size() < capacity_; ++count) {
+                items_.push_back(std::move(items[count]));
+            }
+        }
+        ready_.notify_one();
+        return count;
+    }
+
     /// For messages whose number is bounded elsewhere (completions, stop); ignores the capacity.
     void push_always(T item) {
         {

@@ -23,6 +23,16 @@ TEST(Inbox, close_refuses_new_items_but_keeps_old_ones) {
     EXPECT_EQ(inbox.drain(), std::vector<int>{1});
 }
 
+TEST(Inbox, takes_of_many_what_it_has_room_for_and_leaves_the_rest_whole) {
+    Inbox<std::vector<int>> inbox(2);
+    std::vector<std::vector<int>> items{{1}, {2}, {3}};
+    EXPECT_EQ(inbox.try_push_many(items), 2U);
+    EXPECT_EQ(items[2], std::vector<int>{3});
+    EXPECT_EQ(inbox.drain(), (std::vector<std::vector<int>>{{1}, {2}}));
+    inbox.close();
+    EXPECT_EQ(inbox.try_push_many(items), 0U);
+}
+
 TEST(Published, readers_keep_what_they_took) {
     Published<int> cell;
     EXPECT_EQ(cell.get(), nullptr);

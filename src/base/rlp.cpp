@@ -6,13 +6,10 @@ namespace {
 constexpr uint8_t STRING_OFFSET = 0x80;
 constexpr uint8_t LIST_OFFSET = 0xc0;
 constexpr size_t SHORT_SIZE_MAX = 55;
+constexpr size_t HEADER_SIZE_MAX = 9;
 
 size_t size_bytes(size_t value) noexcept {
-    size_t n = 0;
-    for (; value != 0; value >>= 8) {
-        ++n;
-    }
-    return n;
+    return (static_cast<size_t>(std::bit_width(value)) + 7) / 8;
 }
 
 /// Writes the header of a payload into `out` (9 bytes at most); returns its size.
@@ -61,16 +58,19 @@ size_t string_size(BytesView view) noexcept {
     return view.size() == 1 && view[0] < STRING_OFFSET ? 1 : header_size(view.size()) + view.size();
 }
 
-Writer& Writer::string(BytesView view) {
-    if (view.size() == 1 && view[0] < STRING_OFFSET) {
-        out_.push_back(view[0]);
-        return *this;
+uint8_t* Writer::room(size_t size) {
+    constexpr size_t AHEAD = 256;  // Most transactions and receipts are written without another.
+    if (out_.size() - size_ < size) {
+        out_.resize(size_ + size + AHEAD);
     }
-    uint8_t header[9];
-    const size_t n = make_header(header, STRING_OFFSET, view.size());
-    append(out_, {header, n});
-    append(out_, view);
-    return *this;
+    return out_.data() + size_;
+}
+
+Writer& Writer::string(BytesView view) {
+    if (view.size() != 1 || view[0] >= STRING_OFFSET) {
+        size_ += make_header(room(HEADER_SIZE_MAX + view.size()), STRING_OFFSET, view.size());
+    }
+    return raw(view);
 }
 
 Writer& Writer::uint(uint64_t value) {
@@ -81,6 +81,9 @@ Writer& Writer::uint(uint64_t value) {
 }
 
 Writer& Writer::uint(const uint256& value) {
+    if (value.fits_u64()) {
+        return uint(value.low64());
+    }
     const Hash be = value.to_be();
     size_t skip = 0;
     while (skip < 32 && be[skip] == 0) {
@@ -90,27 +93,33 @@ Writer& Writer::uint(const uint256& value) {
 }
 
 Writer& Writer::raw(BytesView encoded) {
-    append(out_, encoded);
+    std::copy_n(encoded.data(), encoded.size(), room(encoded.size()));
+    size_ += encoded.size();
     return *this;
 }
 
 Writer& Writer::begin_list() {
-    open_.push_back(out_.size());
+    static_assert(sizeof open_ <= HEADER_SIZE_MAX);
+    std::memcpy(room(HEADER_SIZE_MAX), &open_, sizeof open_);
+    size_ += HEADER_SIZE_MAX;
+    open_ = size_;
     return *this;
 }
 
 Writer& Writer::end_list() {
-    ASSERT(!open_.empty());
-    const size_t start = open_.back();
-    open_.pop_back();
-    uint8_t header[9];
-    const size_t n = make_header(header, LIST_OFFSET, out_.size() - start);
-    out_.insert(out_.begin() + static_cast<ptrdiff_t>(start), header, header + n);
+    ASSERT(open_ != 0);
+    const size_t payload = size_ - open_;
+    uint8_t* const header = out_.data() + open_ - HEADER_SIZE_MAX;
+    std::memcpy(&open_, header, sizeof open_);
+    const size_t used = make_header(header, LIST_OFFSET, payload);
+    std::memmove(header + used, header + HEADER_SIZE_MAX, payload);
+    size_ -= HEADER_SIZE_MAX - used;
     return *this;
 }
 
 Bytes Writer::take() {
-    ASSERT(open_.empty());
+    ASSERT(open_ == 0);
+    out_.resize(std::exchange(size_, 0));
     return std::move(out_);
 }
 

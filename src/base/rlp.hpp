@@ -38,11 +38,20 @@ class Writer {
 
     /// The encoded bytes; all lists must be closed.
     [[nodiscard]] Bytes take();
-    [[nodiscard]] BytesView view() const noexcept { return out_; }
+    [[nodiscard]] BytesView view() const noexcept {
+        ASSERT(open_ == 0);
+        return {out_.data(), size_};
+    }
 
   private:
-    Bytes out_;
-    std::vector<size_t> open_;
+    /// Where the next `size` bytes go.
+    [[nodiscard]] uint8_t* room(size_t size);
+
+    Bytes out_;  ///< Longer than what is written.
+    size_t size_ = 0;
+    /// Where the payload of the innermost open list begins; 0: none is open. The room for its
+    /// header, before it, holds the same of the list around it.
+    size_t open_ = 0;
 };
 
 /// Reads items of one payload in order.

@@ -8,6 +8,10 @@ namespace otento {
 /// above 0; false without it, and the thread takes its turn like any other.
 bool raise_thread_priority() noexcept;
 
+/// For threads that do better with more work at a time: this one keeps its share of the machine,
+/// but does not interrupt whoever wakes it (SCHED_BATCH). A free core runs it at once.
+void batch_thread_wakeups() noexcept;
+
 /// For threads that can wait: whoever else uses the machine comes before this one from now on.
 void step_back() noexcept;
 
