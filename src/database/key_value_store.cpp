@@ -8,6 +8,7 @@
 #include <rocksdb/db.h>
 #include <rocksdb/filter_policy.h>
 #include <rocksdb/listener.h>
+#include <rocksdb/sst_partitioner.h>
 #include <rocksdb/table.h>
 #include <rocksdb/utilities/checkpoint.h>
 #include <rocksdb/write_batch.h>
@@ -26,6 +27,12 @@ namespace {
 constexpr int BLOOM_BITS_PER_KEY = 10;
 /// Of a tiered column: what waits on top of its largest run before all is merged.
 constexpr unsigned SPACE_AMPLIFICATION_PERCENT = 100;
+/// Sorted runs of a tiered and of a lazy column before any are merged.
+constexpr int TIERED_RUNS = 8;
+constexpr int LAZY_RUNS = 16;
+/// A write buffer takes memory in such pieces. With RocksDB's megabyte a dozen columns that hold
+/// next to nothing use up the budget of all, and are flushed over and over.
+constexpr size_t ARENA_BLOCK_BYTES = 64 << 10;
 constexpr uint64_t OPEN_FILES_MAX = 512;
 constexpr uint64_t OPEN_FILES_SHARE = 4;  // Of what the process may open, one in so many.
 constexpr uint64_t OPEN_FILES_MIN = 32;
@@ -102,12 +109,22 @@ rocksdb::ColumnFamilyOptions family_options(const ColumnFamily& family,
     // dies in an assertion on a malformed key.
     options.write_buffer_size = family.write_buffer_bytes;
     options.level_compaction_dynamic_level_bytes = true;
-    if (family.merging == Merging::tiered) {
+    options.arena_block_size = ARENA_BLOCK_BYTES;
+    if (family.split_by_first_byte) {
+        options.sst_partitioner_factory = rocksdb::NewSstPartitionerFixedPrefixFactory(1);
+    }
+    if (family.merging != Merging::leveled) {
         // Levels also rewrite every file of the last one, once whatever snapshot was open when it
         // was written is gone, only to clear the sequence numbers in it.
         options.compaction_style = rocksdb::kCompactionStyleUniversal;
         options.compaction_options_universal.max_size_amplification_percent =
             SPACE_AMPLIFICATION_PERCENT;
+        // Flushes differ in size: a run up to twice as large as the newer ones counts as alike.
+        options.compaction_options_universal.size_ratio = 100;
+        const int runs = family.merging == Merging::lazy ? LAZY_RUNS : TIERED_RUNS;
+        options.level0_file_num_compaction_trigger = runs;
+        options.level0_slowdown_writes_trigger += runs;
+        options.level0_stop_writes_trigger += runs;
     }
     return options;
 }

@@ -36,6 +36,8 @@ enum class Merging : uint8_t {
     leveled,  ///< Files that do not overlap are not rewritten: for keys that only grow.
     tiered,   ///< Few merges of files of like size: for keys in random order. While its oldest and
               ///< largest files are merged a column needs twice its space.
+    lazy,     ///< Tiered with wide tiers, for keys in random order that are written once: each is
+              ///< rewritten a few times in its life, and a read asks more files.
 };
 
 /// A column family: an own key space with own settings, in one atomic store with the others.
@@ -44,6 +46,9 @@ struct ColumnFamily {
     Compression compression = Compression::none;
     bool bloom_filter = true;  ///< 10 bits a key: misses cost no disk read.
     Merging merging = Merging::leveled;
+    /// Merged files end where the first byte of the keys changes, so that a key which is written
+    /// again and again does not have its neighbours rewritten with it.
+    bool split_by_first_byte = false;
     uint64_t write_buffer_bytes = 16 << 20;
 };
 
