@@ -7,8 +7,8 @@ namespace otento::state {
 namespace {
 
 /// Slots of contracts share the budget with accounts; code and contract parts are few.
-constexpr size_t share(size_t bytes, size_t eighths) {
-    return bytes / 8 * eighths;
+constexpr size_t share(size_t bytes, size_t sixteenths) {
+    return bytes / 16 * sixteenths;
 }
 
 }  // namespace
@@ -16,10 +16,10 @@ constexpr size_t share(size_t bytes, size_t eighths) {
 BaseState::BaseState(const database::KeyValueStore& kv, Columns columns, size_t cache_bytes)
     : kv_(kv),
       columns_(columns),
-      accounts_(share(cache_bytes, 3)),
+      accounts_(share(cache_bytes, 6)),
       contracts_(share(cache_bytes, 1)),
-      slots_(share(cache_bytes, 3)),
-      code_(share(cache_bytes, 1)) {}
+      slots_(share(cache_bytes, 7)),
+      code_(share(cache_bytes, 2)) {}
 
 std::optional<AccountRecord> BaseState::account(const Address& address) {
     if (const PlainAccount* const plain = accounts_.find(address)) {
@@ -75,11 +75,14 @@ Hash BaseState::area(const Address& address, const AccountRecord& record) {
 }
 
 Hash BaseState::slot(const Address& address, const Hash& key) {
-    const auto owner = account(address);
-    if (!owner || !owner->has_storage()) {
-        return {};
+    if (!recent_area_ || recent_area_->first != address) {
+        const auto owner = account(address);
+        if (!owner || !owner->has_storage()) {
+            return {};
+        }
+        recent_area_.emplace(address, area(address, *owner));
     }
-    const SlotKey place{area(address, *owner), key};
+    const SlotKey place{recent_area_->second, key};
     if (const Hash* const value = slots_.find(place)) {
         return *value;
     }
@@ -136,6 +139,7 @@ std::shared_ptr<const Bytes> BaseState::code(const Hash& code_hash) {
 }
 
 void BaseState::put_account(const Address& address, const std::optional<AccountRecord>& record) {
+    recent_area_.reset();
     PlainAccount plain;
     if (record) {
         const Account& account = record->account;

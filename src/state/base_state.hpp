@@ -2,8 +2,8 @@
 // blocks that wait for a flush, and the key-value store below.
 #pragma once
 
+#include <otento/state/clock_cache.hpp>
 #include <otento/state/columns.hpp>
-#include <otento/state/generation_cache.hpp>
 #include <otento/state/key_hasher.hpp>
 #include <otento/state/layer_data.hpp>
 
@@ -85,10 +85,12 @@ class BaseState {
 
     const database::KeyValueStore& kv_;
     Columns columns_;
-    GenerationCache<Address, PlainAccount, KeyHasher> accounts_;
-    GenerationCache<Address, ContractPart, KeyHasher> contracts_;
-    GenerationCache<SlotKey, Hash, SlotKeyHasher> slots_;
-    GenerationCache<Hash, std::shared_ptr<const Bytes>, KeyHasher> code_;
+    ClockCache<Address, PlainAccount, KeyHasher> accounts_;
+    ClockCache<Address, ContractPart, KeyHasher> contracts_;
+    ClockCache<SlotKey, Hash, SlotKeyHasher> slots_;
+    ClockCache<Hash, std::shared_ptr<const Bytes>, KeyHasher> code_;
+    /// Whose slot was asked for last, and its area; until an account changes.
+    std::optional<std::pair<Address, Hash>> recent_area_;
     std::vector<LayerPtr> waiting_;
     uint64_t number_ = 0;
     bool initialized_ = false;

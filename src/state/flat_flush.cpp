@@ -8,21 +8,21 @@ namespace {
 
 /// One change of one key by one block.
 struct Entry {
-    uint64_t order = 0;  ///< First bytes of the key, to sort quickly.
+    uint64_t order = 0;  ///< First bytes of the account's or the slot's hash, to sort quickly.
     uint64_t number = 0;
     const AccountChange* account = nullptr;
     const SlotChange* slot = nullptr;  ///< Null for the account itself.
 };
 
 [[nodiscard]] std::strong_ordering compare_keys(const Entry& a, const Entry& b) noexcept {
+    if (a.slot != nullptr && a.account->area != b.account->area) {
+        return a.account->area <=> b.account->area;
+    }
     if (a.order != b.order) {
         return a.order <=> b.order;
     }
-    if (a.slot == nullptr) {
-        return a.account->key <=> b.account->key;
-    }
-    const auto by_area = a.account->area <=> b.account->area;
-    return by_area != 0 ? by_area : a.slot->key_hash <=> b.slot->key_hash;
+    return a.slot == nullptr ? a.account->key <=> b.account->key
+                             : a.slot->key_hash <=> b.slot->key_hash;
 }
 
 /// By key, then by block.
@@ -54,7 +54,7 @@ class FlatWriter {
                 {load_be<uint64_t>(change.key.data()), layer.number, &change, nullptr});
             for (const SlotChange& slot : change.slots) {
                 slots_.push_back(
-                    {load_be<uint64_t>(change.area.data()), layer.number, &change, &slot});
+                    {load_be<uint64_t>(slot.key_hash.data()), layer.number, &change, &slot});
             }
         }
     }

@@ -8,14 +8,15 @@
 
 namespace otento::state {
 
-/// Positions are below 2^32 - 1. Entries are never removed one by one.
+/// Positions are below 2^32 - 1.
 class HashIndex {
   public:
     static constexpr uint32_t NONE = UINT32_MAX;
+    static constexpr size_t BYTES_PER_ENTRY = 16;  ///< Of a large one, on the average.
 
     /// Position whose key `equal(position)` accepts, or NONE.
     template <typename Equal>
-    [[nodiscard]] uint32_t find(uint64_t hash, Equal&& equal) const {
+    [[nodiscard, gnu::always_inline]] uint32_t find(uint64_t hash, Equal&& equal) const {
         if (slots_.empty()) {
             return NONE;
         }
@@ -33,11 +34,29 @@ class HashIndex {
 
     /// Adds an entry that find() did not find.
     void insert(uint64_t hash, uint32_t position) {
-        if ((used_ + 1) * 4 > slots_.size() * 3) {
+        if (used_ == used_max_) {
             grow();
         }
         place({static_cast<uint32_t>(hash), position});
         ++used_;
+    }
+
+    /// Removes an entry that is there. Those behind it move up where a search would miss them
+    /// (Knuth, The Art of Computer Programming 6.4, algorithm R).
+    void erase(uint64_t hash, uint32_t position) {
+        size_t hole = static_cast<uint32_t>(hash) & mask_;
+        while (slots_[hole].position != position) {
+            ASSERT(slots_[hole].position != NONE);
+            hole = (hole + 1) & mask_;
+        }
+        for (size_t i = (hole + 1) & mask_; slots_[i].position != NONE; i = (i + 1) & mask_) {
+            if (((i - slots_[i].tag) & mask_) >= ((i - hole) & mask_)) {
+                slots_[hole] = slots_[i];
+                hole = i;
+            }
+        }
+        slots_[hole] = {};
+        --used_;
     }
 
     /// Forgets everything; capacity stays.
@@ -64,20 +83,29 @@ class HashIndex {
         slots_[i] = entry;
     }
 
-    void grow() {
+    /// A small table is kept sparse: memory costs nothing there, and each collision a branch that
+    /// is mispredicted.
+    [[gnu::noinline]] void grow() {
+        constexpr size_t SMALL = 16'384;
         std::vector<Slot> old = std::move(slots_);
-        slots_.assign(old.empty() ? 64 : old.size() * 2, Slot{});
+        const bool small = old.size() < SMALL;
+        slots_.assign(old.empty() ? 64 : old.size() * (small ? 4 : 2), Slot{});
         mask_ = slots_.size() - 1;
-        for (const Slot& slot : old) {
-            if (slot.position != NONE) {
-                place(slot);
-            }
+        used_max_ = slots_.size() / 4 * (small ? 2 : 3);
+        size_t count = 0;
+        for (const Slot slot : old) {  // To the front, without a branch.
+            old[count] = slot;
+            count += slot.position != NONE ? 1 : 0;
+        }
+        for (size_t i = 0; i < count; ++i) {
+            place(old[i]);
         }
     }
 
     std::vector<Slot> slots_;
     size_t mask_ = 0;
     size_t used_ = 0;
+    size_t used_max_ = 0;
 };
 
 }  // namespace otento::state

@@ -16,6 +16,7 @@ class Prover {
 
     [[nodiscard]] Result<Hash, StoreError> root() {
         Leaves leaves;
+        Bytes value;
         auto accounts = kv_.iterate(columns_(Column::accounts), {.fill_cache = false});
         for (accounts.seek_to_first(); accounts.valid(); accounts.next()) {
             const BytesView key = accounts.key();
@@ -24,7 +25,7 @@ class Prover {
                 return Err(StoreError::corrupt);
             }
             TRY_VOID(check(Hash::from(key), *record));
-            Bytes value;
+            value.clear();
             append_account_rlp(value, record->account);
             leaves.add(Hash::from(key), value);
         }
@@ -55,6 +56,7 @@ class Prover {
 
     [[nodiscard]] Result<Hash, StoreError> storage_root(const Hash& area) {
         Leaves leaves;
+        Bytes leaf;
         Bytes end(HASH_BYTES + HASH_BYTES + 1, 0xff);
         std::copy(area.begin(), area.end(), end.begin());
         auto slots = kv_.iterate(columns_(Column::slots),
@@ -64,7 +66,7 @@ class Prover {
             if (slots.key().size() != 2 * HASH_BYTES || !value) {
                 return Err(StoreError::corrupt);
             }
-            Bytes leaf;
+            leaf.clear();
             append_slot_rlp(leaf, *value);
             leaves.add(Hash::from(slots.key().subspan(HASH_BYTES)), leaf);
         }

@@ -25,7 +25,7 @@ class SegmentedVector {
 
     [[nodiscard]] size_t size() const noexcept { return size_; }
     [[nodiscard]] bool empty() const noexcept { return size_ == 0; }
-    [[nodiscard]] T& operator[](size_t i) noexcept { return *place(i); }
+    [[nodiscard, gnu::always_inline]] T& operator[](size_t i) noexcept { return *place(i); }
     [[nodiscard]] const T& operator[](size_t i) const noexcept { return *place(i); }
     [[nodiscard]] T& back() noexcept { return *place(size_ - 1); }
 
@@ -50,20 +50,21 @@ class SegmentedVector {
 
     template <typename... Arguments>
     T& emplace_back(Arguments&&... arguments) {
-        if (size_ == capacity_) {
-            grow();
+        if (next_ == segment_end_) {
+            find_end();
         }
-        T* const made = std::construct_at(place(size_), std::forward<Arguments>(arguments)...);
         ++size_;
-        return *made;
+        return *std::construct_at(next_++, std::forward<Arguments>(arguments)...);
     }
     void pop_back() noexcept {
         --size_;
+        segment_end_ = next_;
         std::destroy_at(place(size_));
     }
     void clear() noexcept {
         if constexpr (std::is_trivially_destructible_v<T>) {
             size_ = 0;
+            segment_end_ = next_;
         } else {
             while (size_ != 0) {
                 pop_back();
@@ -76,11 +77,20 @@ class SegmentedVector {
     static constexpr size_t SEGMENTS_MAX = 29;
 
     /// Segment k begins with element FIRST * (2^k - 1).
-    [[nodiscard]] T* place(size_t i) const noexcept {
+    [[nodiscard, gnu::always_inline]] T* place(size_t i) const noexcept {
         const size_t shifted = i + FIRST;
         const auto width = static_cast<unsigned>(std::bit_width(shifted));
         constexpr unsigned FIRST_WIDTH = std::bit_width(FIRST);
         return segments_[width - FIRST_WIDTH] + (shifted ^ (size_t{1} << (width - 1)));
+    }
+
+    [[gnu::noinline]] void find_end() {
+        if (size_ == capacity_) {
+            grow();
+        }
+        const size_t shifted = size_ + FIRST;
+        next_ = place(size_);
+        segment_end_ = next_ + ((2 * std::bit_floor(shifted)) - shifted);
     }
 
     void grow() {
@@ -91,6 +101,8 @@ class SegmentedVector {
     }
 
     T* segments_[SEGMENTS_MAX] = {};
+    T* next_ = nullptr;  ///< Place of the next element; to be found if equal to `segment_end_`.
+    T* segment_end_ = nullptr;
     size_t used_ = 0;
     size_t size_ = 0;
     size_t capacity_ = 0;

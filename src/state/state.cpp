@@ -11,6 +11,7 @@ State::State(const StateView& parent) : parent_(parent) {}
 
 void State::begin_transaction() {
     ++tx_;
+    recent_slot_ = nullptr;
     journal_.clear();
     last_checkpoint_ = 0;
     saved_.clear();
@@ -43,19 +44,18 @@ void State::end_transaction(bool clear_empty) {
 
 // ---- Entries
 
-uint32_t State::find_account(const Address& address) {
-    if (!accounts_.empty() && accounts_[recent_account_].address == address) {
-        return recent_account_;
-    }
+[[gnu::noinline]] State::AccountEntry& State::find_account(const Address& address) {
     const uint64_t hash = hasher_(address);
     const uint32_t found = account_index_.find(
         hash, [&](uint32_t position) { return accounts_[position].address == address; });
     if (found != HashIndex::NONE) {
-        return recent_account_ = found;
+        recent_account_ = &accounts_[found];
+        return *recent_account_;
     }
     const auto position = static_cast<uint32_t>(accounts_.size());
     AccountEntry& entry = accounts_.emplace_back();
     entry.address = address;
+    entry.index = position;
     if (const auto account = parent_.account(address)) {
         entry.exists = entry.parent_exists = true;
         entry.nonce = entry.parent_nonce = account->nonce;
@@ -65,59 +65,50 @@ uint32_t State::find_account(const Address& address) {
         entry.code_hash = types::EMPTY_CODE_HASH;
     }
     account_index_.insert(hash, position);
-    return recent_account_ = position;
+    recent_account_ = &entry;
+    return entry;
 }
 
-uint32_t State::find_slot(uint32_t account, const Hash& key) {
-    const auto is_wanted = [&](uint32_t position) {
-        const SlotEntry& slot = slots_[position];
-        return slot.account == account && slot.key == key;
-    };
-    uint32_t index = recent_slot_;
-    if (slots_.empty() || !is_wanted(index)) {
-        const uint64_t hash = hasher_(key, account);
-        index = slot_index_.find(hash, is_wanted);
-        if (index == HashIndex::NONE) {
-            return recent_slot_ = add_slot(account, key, hash);
-        }
-        recent_slot_ = index;
+[[gnu::flatten]] State::SlotEntry& State::find_slot(const Address& address, const Hash& key) {
+    AccountEntry& owner = account(address);
+    const uint64_t hash = hasher_(key, owner.index);
+    const uint32_t found = slot_index_.find(hash, [&](uint32_t position) {
+        recent_slot_ = &slots_[position];
+        return recent_slot_->owner == &owner && recent_slot_->key == key;
+    });
+    if (found == HashIndex::NONE) {
+        const auto index = static_cast<uint32_t>(slots_.size());
+        slot_index_.insert(hash, index);
+        recent_slot_ = &slots_.emplace_back(owner, index, key, first_value(owner, key), tx_);
+        return *recent_slot_;
     }
-    if (slots_[index].generation != accounts_[account].generation) {
-        const SlotEntry& slot = slots_[index];
-        saved_slots_.push_back({slot.generation, slot.original_tx, slot.current, slot.original});
-        push_undo(UndoKind::slot_generation, index);
-        renew_slot(index);
-    }
-    SlotEntry& slot = slots_[index];
-    if (slot.original_tx != tx_) {
+    SlotEntry& slot = *recent_slot_;
+    if (slot.generation != owner.generation) {
+        renew_slot(slot);
+    } else if (slot.original_tx != tx_) {
         slot.original = slot.current;
         slot.original_tx = tx_;
     }
-    return index;
+    return slot;
 }
 
-uint32_t State::add_slot(uint32_t account, const Hash& key, uint64_t hash) {
-    const auto index = static_cast<uint32_t>(slots_.size());
-    SlotEntry& slot = slots_.emplace_back();
-    slot.account = account;
-    slot.key = key;
-    slot_index_.insert(hash, index);
-    renew_slot(index);
-    return index;
+/// What a slot holds when it is first read in its account's generation.
+Hash State::first_value(AccountEntry& owner, const Hash& key) {
+    const Hash value =
+        owner.generation == 0 && owner.parent_exists ? parent_.storage(owner.address, key) : Hash{};
+    owner.nonzero_slots += value.is_zero() ? 0 : 1;
+    return value;
 }
 
-/// Gives a slot the value it has when first read in its account's generation.
-void State::renew_slot(uint32_t index) {
-    SlotEntry& slot = slots_[index];
-    AccountEntry& owner = accounts_[slot.account];
-    slot.generation = owner.generation;
-    slot.current = {};
-    if (owner.generation == 0 && owner.parent_exists) {
-        slot.current = slot.parent = parent_.storage(owner.address, slot.key);
-        owner.nonzero_slots += slot.current.is_zero() ? 0 : 1;
-    }
-    slot.original = slot.current;
+[[gnu::noinline]] void State::renew_slot(SlotEntry& slot) {
+    saved_slots_.push_back({slot.generation, slot.original_tx, slot.current, slot.original});
+    push_undo(UndoKind::slot_generation, slot.index);
+    slot.generation = slot.owner->generation;
+    slot.original = slot.current = first_value(*slot.owner, slot.key);
     slot.original_tx = tx_;
+    if (slot.generation == 0) {
+        slot.parent = slot.current;
+    }
 }
 
 uint32_t State::find_transient(const Address& address, const Hash& key) const {
@@ -169,8 +160,8 @@ bool State::has_storage(const Address& address) {
 }
 
 uint32_t State::touched_account(const Address& address) {
-    const uint32_t index = find_account(address);
-    AccountEntry& entry = accounts_[index];
+    AccountEntry& entry = account(address);
+    const uint32_t index = entry.index;
     if (!entry.exists) {
         entry.exists = true;
         entry.dirty = true;
@@ -249,8 +240,8 @@ bool State::created_in_tx(const Address& address) {
 }
 
 bool State::self_destruct(const Address& address) {
-    const uint32_t index = find_account(address);
-    AccountEntry& entry = accounts_[index];
+    AccountEntry& entry = account(address);
+    const uint32_t index = entry.index;
     if (entry.destructed_tx == tx_) {
         return false;
     }
@@ -267,6 +258,7 @@ void State::clear_storage(const Address& address) {
 }
 
 void State::drop_storage(AccountEntry& entry) {
+    recent_slot_ = nullptr;
     entry.dirty = true;
     if (entry.generation == 0) {
         entry.parent_has_storage = entry.parent_exists && parent_.has_storage(entry.address);
@@ -286,31 +278,21 @@ void State::delete_account(AccountEntry& entry) {
 
 // ---- Storage
 
-Hash State::storage(const Address& address, const Hash& key) {
-    return slots_[find_slot(find_account(address), key)].current;
-}
-
-SlotValue State::storage_value(const Address& address, const Hash& key) {
-    const SlotEntry& slot = slots_[find_slot(find_account(address), key)];
-    return {slot.original, slot.current};
-}
-
 void State::write_slot(SlotEntry& slot, const Hash& value) {
-    uint32_t& nonzero = accounts_[slot.account].nonzero_slots;
+    uint32_t& nonzero = slot.owner->nonzero_slots;
     nonzero += (value.is_zero() ? 0U : 1U) - (slot.current.is_zero() ? 0U : 1U);
     slot.current = value;
 }
 
-void State::set_storage(const Address& address, const Hash& key, const Hash& value) {
-    const uint32_t owner = find_account(address);
-    const uint32_t index = find_slot(owner, key);
-    SlotEntry& slot = slots_[index];
+[[gnu::flatten]] void State::set_storage(const Address& address, const Hash& key,
+                                         const Hash& value) {
+    SlotEntry& slot = slot_entry(address, key);
     if (slot.current == value) {
         return;
     }
-    note(slot.undo, UndoKind::slot, index, &slot.current, sizeof slot.current);
+    note(slot.undo, UndoKind::slot, slot.index, &slot.current, sizeof slot.current);
     write_slot(slot, value);
-    accounts_[owner].dirty = true;
+    slot.owner->dirty = true;
 }
 
 Hash State::transient_storage(const Address& address, const Hash& key) const {
@@ -335,8 +317,8 @@ void State::set_transient_storage(const Address& address, const Hash& key, const
 // ---- Access list, logs, refunds
 
 bool State::access_account(const Address& address) {
-    const uint32_t index = find_account(address);
-    AccountEntry& entry = accounts_[index];
+    AccountEntry& entry = account(address);
+    const uint32_t index = entry.index;
     if (entry.warm_tx == tx_) {
         return true;
     }
@@ -346,23 +328,15 @@ bool State::access_account(const Address& address) {
 }
 
 bool State::access_storage(const Address& address, const Hash& key) {
-    const uint32_t index = find_slot(find_account(address), key);
-    SlotEntry& slot = slots_[index];
-    if (slot.warm_tx == tx_) {
-        return true;
-    }
-    slot.warm_tx = tx_;
-    push_undo(UndoKind::warm_slot, index);
-    return false;
+    return touch_storage(address, key).was_warm;
 }
 
-SlotAccess State::touch_storage(const Address& address, const Hash& key) {
-    const uint32_t index = find_slot(find_account(address), key);
-    SlotEntry& slot = slots_[index];
+[[gnu::flatten]] SlotAccess State::touch_storage(const Address& address, const Hash& key) {
+    SlotEntry& slot = slot_entry(address, key);
     const bool was_warm = slot.warm_tx == tx_;
     if (!was_warm) {
         slot.warm_tx = tx_;
-        push_undo(UndoKind::warm_slot, index);
+        push_undo(UndoKind::warm_slot, slot.index);
     }
     return {was_warm, {slot.original, slot.current}};
 }
@@ -376,7 +350,7 @@ void State::emit_log(const Address& address, std::vector<Hash> topics, BytesView
     logs_.push_back({address, std::move(topics), to_bytes(data)});
 }
 
-void State::add_refund(int64_t gas) {
+[[gnu::flatten]] void State::add_refund(int64_t gas) {
     note(refund_undo_, UndoKind::refund, 0, &refund_, sizeof refund_);
     refund_ += gas;
 }
@@ -418,6 +392,7 @@ void State::rollback(size_t checkpoint) {
         journal_.pop_back();
     }
     last_checkpoint_ = checkpoint;
+    recent_slot_ = nullptr;
 }
 
 void State::undo(const Undo& record) {
@@ -456,7 +431,7 @@ void State::undo(const Undo& record) {
         case UndoKind::slot_generation: {
             SlotEntry& slot = slots_[record.index];
             const SavedSlot& saved = saved_slots_.back();
-            AccountEntry& owner = accounts_[slot.account];
+            AccountEntry& owner = *slot.owner;
             if (slot.generation == owner.generation && !slot.current.is_zero()) {
                 --owner.nonzero_slots;
             }
@@ -499,7 +474,7 @@ bool State::differs(const AccountEntry& entry) const {
 }
 
 bool State::differs(const SlotEntry& slot) const {
-    const AccountEntry& owner = accounts_[slot.account];
+    const AccountEntry& owner = *slot.owner;
     const Hash before = owner.generation == 0 ? slot.parent : Hash{};
     return slot.generation == owner.generation && owner.exists && slot.current != before;
 }
@@ -527,7 +502,7 @@ StateDiff State::diff() const {
     for (uint32_t index = 0; index < slots_.size(); ++index) {
         if (differs(slots_[index])) {
             slots.push_back(index);
-            in_diff[slots_[index].account] = true;
+            in_diff[slots_[index].owner->index] = true;
         }
     }
     std::vector<std::pair<uint64_t, uint32_t>> order;  // First bytes of the address, to sort fast.
@@ -543,7 +518,7 @@ StateDiff State::diff() const {
     std::ranges::sort(slots, [&](uint32_t left, uint32_t right) {
         const SlotEntry& a = slots_[left];
         const SlotEntry& b = slots_[right];
-        return a.account != b.account ? a.account < b.account : a.key < b.key;
+        return a.owner != b.owner ? a.owner->index < b.owner->index : a.key < b.key;
     });
     StateDiff out;
     for (const auto& [first_bytes, index] : order) {
@@ -551,8 +526,8 @@ StateDiff State::diff() const {
         AccountDiff& diff =
             out.accounts.emplace_hint(out.accounts.end(), entry.address, diff_of(entry))->second;
         auto slot = std::ranges::lower_bound(slots, index, {},
-                                             [&](uint32_t at) { return slots_[at].account; });
-        for (; slot != slots.end() && slots_[*slot].account == index; ++slot) {
+                                             [&](uint32_t at) { return slots_[at].owner->index; });
+        for (; slot != slots.end() && slots_[*slot].owner->index == index; ++slot) {
             diff.storage.emplace_hint(diff.storage.end(), slots_[*slot].key, slots_[*slot].current);
         }
     }

@@ -79,8 +79,13 @@ class State {
 
     // Storage.
 
-    [[nodiscard]] Hash storage(const Address& address, const Hash& key);
-    [[nodiscard]] SlotValue storage_value(const Address& address, const Hash& key);
+    [[nodiscard]] Hash storage(const Address& address, const Hash& key) {
+        return slot_entry(address, key).current;
+    }
+    [[nodiscard]] SlotValue storage_value(const Address& address, const Hash& key) {
+        const SlotEntry& slot = slot_entry(address, key);
+        return {slot.original, slot.current};
+    }
     void set_storage(const Address& address, const Hash& key, const Hash& value);
     [[nodiscard]] Hash transient_storage(const Address& address, const Hash& key) const;
     void set_transient_storage(const Address& address, const Hash& key, const Hash& value);
@@ -117,6 +122,7 @@ class State {
     /// transaction something last happened, so that a new transaction resets nothing.
     struct AccountEntry {
         Address address;
+        uint32_t index = 0;  ///< In `accounts_`.
         uint64_t nonce = 0;
         uint256 balance;
         Hash code_hash;
@@ -142,7 +148,20 @@ class State {
     /// A slot read or written. One entry for all generations, since warmth does not depend on them;
     /// values of another generation than the account's are void.
     struct SlotEntry {
-        uint32_t account = 0;
+        /// @param value  In the owner's generation, at the start of transaction `tx`.
+        SlotEntry(AccountEntry& of, uint32_t place, const Hash& at, const Hash& value,
+                  uint32_t tx) noexcept
+            : owner(&of),
+              index(place),
+              generation(of.generation),
+              key(at),
+              current(value),
+              original(value),
+              parent(value),
+              original_tx(tx) {}
+
+        AccountEntry* owner;
+        uint32_t index;  ///< In `slots_`.
         uint32_t generation = 0;
         Hash key;
         Hash current;
@@ -200,19 +219,28 @@ class State {
         Hash word;       ///< Previous value; integers in native byte order.
     };
 
-    [[nodiscard]] uint32_t find_account(const Address& address);
-    [[nodiscard]] AccountEntry& account(const Address& address) {
-        return accounts_[find_account(address)];
+    // Most of the time what is asked for is what was asked for last.
+
+    [[nodiscard, gnu::always_inline]] AccountEntry& account(const Address& address) {
+        const bool is_recent = recent_account_ != nullptr && recent_account_->address == address;
+        return is_recent ? *recent_account_ : find_account(address);
     }
-    [[nodiscard]] uint32_t find_slot(uint32_t account, const Hash& key);
-    [[nodiscard]] uint32_t add_slot(uint32_t account, const Hash& key, uint64_t hash);
+    [[nodiscard, gnu::always_inline]] SlotEntry& slot_entry(const Address& address,
+                                                            const Hash& key) {
+        const bool is_recent = recent_slot_ != nullptr && recent_slot_->key == key &&
+                               recent_slot_->owner->address == address;
+        return is_recent ? *recent_slot_ : find_slot(address, key);
+    }
+    [[nodiscard]] AccountEntry& find_account(const Address& address);
+    [[nodiscard]] SlotEntry& find_slot(const Address& address, const Hash& key);
+    [[nodiscard]] Hash first_value(AccountEntry& owner, const Hash& key);
     [[nodiscard]] uint32_t find_transient(const Address& address, const Hash& key) const;
     uint32_t touched_account(const Address& address);
-    void renew_slot(uint32_t index);
+    void renew_slot(SlotEntry& slot);
     void save_account(uint32_t index);
     void drop_storage(AccountEntry& entry);
     void delete_account(AccountEntry& entry);
-    void write_slot(SlotEntry& slot, const Hash& value);
+    static void write_slot(SlotEntry& slot, const Hash& value);
     void undo(const Undo& record);
     void push_undo(UndoKind kind, uint32_t index, const void* value = nullptr, size_t size = 0);
     /// As above for a value of which one undo since the last checkpoint is enough.
@@ -240,10 +268,11 @@ class State {
     const StateView& parent_;
     const KeyHasher hasher_;
     SegmentedVector<AccountEntry> accounts_;
-    uint32_t recent_account_ = 0;  ///< Looked up last.
+    AccountEntry* recent_account_ = nullptr;  ///< Looked up last.
     HashIndex account_index_;
     SegmentedVector<SlotEntry> slots_;
-    uint32_t recent_slot_ = 0;  ///< Looked up last.
+    /// Looked up last; null once its transaction or its generation may be over.
+    SlotEntry* recent_slot_ = nullptr;
     HashIndex slot_index_;
     SegmentedVector<TransientEntry> transient_;
     HashIndex transient_index_;

@@ -355,8 +355,11 @@ std::vector<database::ColumnFamily> Store::column_families() {
         {.name = "state_history",
          .compression = Compression::lz4,
          .bloom_filter = false,
-         .merging = Merging::tiered},
-        {.name = "state_changes", .compression = Compression::lz4, .bloom_filter = false},
+         .merging = Merging::lazy},
+        {.name = "state_changes",
+         .compression = Compression::lz4,
+         .bloom_filter = false,
+         .split_by_first_byte = true},
     };
 }
 

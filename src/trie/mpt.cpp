@@ -28,6 +28,26 @@ Place unchanged(const Child& child) {
     return {child, false};
 }
 
+/// Of all children the counts of references are about to change, and those with updates are about
+/// to be copied. Asked for together they take the time of one miss of the cache.
+[[gnu::always_inline]] inline void prefetch_children(Branch& branch, size_t depth,
+                                                     std::span<const Update> updates) noexcept {
+    constexpr size_t CACHE_LINE = 64;
+    constexpr size_t UPDATES_MAX = 4;
+    branch.prefetch_counts();
+    for (const Update& update : updates.first(std::min(updates.size(), UPDATES_MAX))) {
+        const uint8_t nibble = nibble_at(update.key.data(), depth);
+        const Link* const link = branch.link(nibble);
+        if (link != nullptr && link->node) {
+            const size_t links = std::min<size_t>(branch.child_leaves[nibble], 16);
+            for (size_t at = CACHE_LINE; at < sizeof(Branch) + (links * sizeof(Link));
+                 at += CACHE_LINE) {
+                __builtin_prefetch(reinterpret_cast<const char*>(link->node.get()) + at);
+            }
+        }
+    }
+}
+
 /// One batch on one trie. Recursion is at most 64 levels deep: every step consumes a nibble.
 class Updater {
   public:
@@ -163,9 +183,14 @@ Result<Place, TrieError> Updater::split_extension(Extension& extension, size_t d
 
 Result<Place, TrieError> Updater::apply_branch(const Child& child, Branch& branch, size_t depth,
                                                std::span<const Update> updates) {
+    prefetch_children(branch, depth, updates);
     Child children[16];
     for (unsigned nibble = 0; nibble < 16; ++nibble) {
-        children[nibble] = branch.child(nibble);
+        if (const Link* const link = branch.link(nibble)) {
+            children[nibble].hash = link->hash;
+            children[nibble].node = link->node;
+            children[nibble].leaves = branch.child_leaves[nibble];
+        }
     }
     TRY(const bool changed, fan_out(children, depth, updates));
     if (!changed) {
@@ -308,14 +333,14 @@ void collect_unhashed(Node& node, Hash* hash, size_t depth, size_t level, Levels
     if (node.kind == NodeKind::extension) {
         auto& extension = static_cast<Extension&>(node);
         Link& link = extension.link;
-        if (link.node && !link.node->hashed) {
+        if (link.without_hash() != nullptr && !link.node->hashed) {
             collect_unhashed(*link.node, &link.hash, extension.end, level + 1, levels);
         }
     } else if (node.kind == NodeKind::branch) {
         auto& branch = static_cast<Branch&>(node);
         for (size_t i = 0; i < branch.count(); ++i) {
             Link& link = branch.links()[i];
-            if (link.node && !link.node->hashed) {
+            if (link.without_hash() != nullptr && !link.node->hashed) {
                 collect_unhashed(*link.node, &link.hash, depth + 1, level + 1, levels);
             }
         }
@@ -331,7 +356,7 @@ struct HashBatch {
     std::vector<Hash> outputs;
 };
 
-void hash_level(const std::vector<PendingNode>& level, HashBatch& batch) {
+void hash_level(std::span<const PendingNode> level, HashBatch& batch) {
     batch.encoded.clear();
     batch.extents.clear();
     batch.targets.clear();
@@ -360,9 +385,13 @@ void hash_level(const std::vector<PendingNode>& level, HashBatch& batch) {
 }
 
 void hash_levels(const Levels& levels) {
+    constexpr size_t PIECE = 64;  // Whose encodings stay in the cache until they are hashed.
     HashBatch batch;
     for (size_t level = levels.size(); level-- > 0;) {
-        hash_level(levels[level], batch);
+        const std::span nodes(levels[level]);
+        for (size_t at = 0; at < nodes.size(); at += PIECE) {
+            hash_level(nodes.subspan(at, std::min(PIECE, nodes.size() - at)), batch);
+        }
     }
 }
 
@@ -443,6 +472,7 @@ void for_each_loaded(Node& node, Visit&& visit) {
         }
     } else if (node.kind == NodeKind::branch) {
         auto& branch = static_cast<Branch&>(node);
+        branch.prefetch_counts();
         for (size_t i = 0; i < branch.count(); ++i) {
             if (branch.links()[i].node) {
                 visit(branch.links()[i]);

@@ -79,6 +79,7 @@ void destroy(Node* node) noexcept {
             break;
         case NodeKind::branch: {
             Branch* const branch = static_cast<Branch*>(node);
+            branch->prefetch_counts();
             std::destroy_n(branch->links(), branch->count());
             branch->~Branch();
             break;

@@ -60,10 +60,15 @@ inline constexpr uint8_t LARGE = SMALL_LEAVES_MAX + 1;
 }
 
 /// Reference to a node. `hash` is valid for nodes out of memory and for hashed ones of 32 bytes or
-/// more.
+/// more, and else zero.
 struct Link {
     Hash hash;
     NodePtr node;
+
+    /// The node if it is new or embedded. Does not look at it: most are far away in memory.
+    [[nodiscard]] Node* without_hash() const noexcept {
+        return hash.is_zero() ? node.get() : nullptr;
+    }
 };
 
 /// A place below a branch or an extension; empty without leaves.
@@ -142,6 +147,14 @@ struct alignas(alignof(Link)) Branch : Node {
     [[nodiscard]] Child child(unsigned nibble) {
         const Link* const found = link(nibble);
         return found == nullptr ? Child{} : Child{*found, child_leaves[nibble]};
+    }
+    /// Before the heads of all children are touched.
+    [[gnu::always_inline]] void prefetch_counts() const noexcept {
+        for (size_t i = 0; i < count(); ++i) {
+            if (links()[i].node) {
+                __builtin_prefetch(links()[i].node.get());
+            }
+        }
     }
 
   private:

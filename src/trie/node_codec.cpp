@@ -16,7 +16,7 @@ constexpr uint8_t STORED_BRANCH = 2;
 constexpr size_t COUNTS = 16;
 
 [[nodiscard]] bool is_embedded(const Link& link) noexcept {
-    return link.node && link.node->embedded;
+    return link.without_hash() != nullptr && link.node->embedded;
 }
 
 void write_link(const Link& link, size_t depth, Bytes& out) {
@@ -48,27 +48,29 @@ void encode_extension(const Extension& extension, size_t depth, Bytes& out) {
 }
 
 void encode_branch(const Branch& branch, size_t depth, Bytes& out) {
-    const Link* const links = branch.links();
-    const size_t count = branch.count();
-    size_t payload = BRANCH_ITEMS - count;
-    Bytes embedded;
-    for (size_t i = 0; i < count; ++i) {
-        if (is_embedded(links[i])) {
-            encode_node(*links[i].node, depth + 1, embedded);
-        } else {
-            payload += HASH_ITEM_SIZE;
-        }
-    }
-    rlp_write_header(out, payload + embedded.size(), 0xc0);
-    const Link* link = links;
+    uint8_t payload[BRANCH_ITEMS * HASH_ITEM_SIZE];
+    uint8_t* end = payload;
+    const Link* link = branch.links();
     for (unsigned nibble = 0; nibble < 16; ++nibble) {
         if ((branch.mask & (1U << nibble)) == 0) {
-            out.push_back(0x80);
-        } else {
-            write_link(*link++, depth + 1, out);
+            *end++ = 0x80;
+            continue;
         }
+        if (is_embedded(*link)) {
+            Bytes embedded;
+            encode_node(*link->node, depth + 1, embedded);
+            ASSERT(embedded.size() < HASH_ITEM_SIZE);
+            end = std::copy(embedded.begin(), embedded.end(), end);
+        } else {
+            *end = 0x80 + 32;
+            std::memcpy(end + 1, link->hash.data(), Hash::SIZE);
+            end += HASH_ITEM_SIZE;
+        }
+        ++link;
     }
-    out.push_back(0x80);  // No value: keys have one length.
+    *end++ = 0x80;  // No value: keys have one length.
+    rlp_write_header(out, static_cast<size_t>(end - payload), 0xc0);
+    out.insert(out.end(), payload, end);
 }
 
 // ---- Decoding

@@ -14,6 +14,7 @@ const Hash EMPTY_ROOT{{0x56, 0xe8, 0x1f, 0x17, 0x1b, 0xcc, 0x55, 0xa6, 0xff, 0x8
 namespace {
 
 constexpr size_t KEY_SIZE_MAX = 64;
+constexpr size_t HASHED_AT_ONCE = 64;  // Their encodings stay in the cache meanwhile.
 constexpr uint32_t NONE = UINT32_MAX;
 
 /// A node between building and hashing. `reference` is what its parent contains: a hash item, or
@@ -36,7 +37,7 @@ struct BuildNode {
 class Builder {
   public:
     explicit Builder(std::span<const KeyValue> entries) : entries_(entries) {
-        nodes_.reserve(entries.size() + entries.size() / 8 + 8);
+        nodes_.reserve(entries.size() + entries.size() / 2 + 8);
     }
 
     Hash root() {
@@ -46,7 +47,10 @@ class Builder {
             by_height_[nodes_[i].height].push_back(i);
         }
         for (size_t height = 0; height + 1 < by_height_.size(); ++height) {
-            hash_nodes(by_height_[height]);
+            const std::span level(by_height_[height]);
+            for (size_t at = 0; at < level.size(); at += HASHED_AT_ONCE) {
+                hash_nodes(level.subspan(at, std::min(HASHED_AT_ONCE, level.size() - at)));
+            }
         }
         Bytes encoded;
         encode(nodes_[top], encoded);
@@ -63,11 +67,12 @@ class Builder {
         return static_cast<uint32_t>(nodes_.size() - 1);
     }
     void encode(const BuildNode& node, Bytes& out) const;
-    void hash_nodes(const std::vector<uint32_t>& indices);
+    void hash_nodes(std::span<const uint32_t> indices);
 
     std::span<const KeyValue> entries_;
     std::vector<BuildNode> nodes_;
     std::vector<std::vector<uint32_t>> by_height_;
+    Bytes scratch_;
 };
 
 uint32_t Builder::build(size_t begin, size_t end, size_t depth) {
@@ -151,9 +156,11 @@ void Builder::encode(const BuildNode& node, Bytes& out) const {
     }
 }
 
-void Builder::hash_nodes(const std::vector<uint32_t>& indices) {
-    Bytes encoded;
+void Builder::hash_nodes(std::span<const uint32_t> indices) {
+    Bytes& encoded = scratch_;
+    encoded.clear();
     std::vector<std::pair<uint32_t, size_t>> starts;
+    starts.reserve(indices.size());
     for (const uint32_t index : indices) {
         BuildNode& node = nodes_[index];
         const size_t start = encoded.size();
