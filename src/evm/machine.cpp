@@ -47,6 +47,7 @@ CallResult Machine::execute(const Message& message) {
             ::operator new(STACK_WORDS * sizeof(uint256), std::align_val_t{64})));
     }
     tx = &host.tx_context();
+    hashes.clear();
     last_touched_.reset();
     deposit_failed_ = false;
     peak_ = 0;

@@ -7,6 +7,7 @@
 #include <otento/evm/evm.hpp>
 #include <otento/evm/fork_rules.hpp>
 #include <otento/evm/frame.hpp>
+#include <otento/evm/keccak_memo.hpp>
 #include <otento/evm/precompile.hpp>
 #include <otento/evm/tracer.hpp>
 #include <otento/evm/translation.hpp>
@@ -44,6 +45,7 @@ class Machine {
     const ForkRules* fork;
     Tracer* tracer;
     const TxContext* tx = nullptr;
+    KeccakMemo hashes;  ///< Of this execution.
     Message pending;
     CodeRef pending_code;  ///< Code of `pending` where the opcode had to look at it already, else
                            ///< null bytes.

@@ -90,8 +90,7 @@ template <bool TRACED>
         return out_of_gas();
     }
     report<TRACED>(m, f, sp, gas);
-    out = uint256::from(
-        crypto::keccak256({f.memory.data() + region.offset, static_cast<size_t>(region.size)}));
+    out = m.hashes.hash({f.memory.data() + region.offset, static_cast<size_t>(region.size)});
     return {gas};
 }
 
