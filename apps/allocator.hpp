@@ -5,7 +5,8 @@ namespace otento::apps {
 
 /// Memory freed after a block is needed again for the next one. Giving it back to the system after
 /// the allocator's own 25 ms and faulting it in again cost a fifth of what a block takes besides
-/// signatures; it goes back a second after its last use instead.
+/// signatures; it goes back after the time of two blocks instead. After a second, a node under
+/// load would hold 12 MB more.
 void configure_allocator();
 
 }  // namespace otento::apps

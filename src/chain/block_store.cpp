@@ -8,6 +8,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <numeric>
 
 namespace otento::chain {
 
@@ -153,7 +154,7 @@ std::vector<ColumnFamily> BlockStore::column_families() {
         {.name = "headers", .compression = Compression::lz4},
         {.name = "bodies", .compression = Compression::lz4},
         {.name = "receipts", .compression = Compression::lz4},
-        {.name = "tx_index", .merging = Merging::tiered},
+        {.name = "tx_index", .merging = Merging::lazy},
         {.name = "numbers", .merging = Merging::tiered},
         {.name = "meta", .compression = Compression::none, .write_buffer_bytes = 1 << 20},
         {.name = "log_index", .bloom_filter = false, .merging = Merging::tiered},
@@ -445,8 +446,12 @@ void BlockStore::stage_block(WriteBatch& batch, const ExecutedBlock& block,
 
     std::array<uint8_t, 12> location{};
     store_be(location.data(), header.number);
-    for (size_t i = 0; i < block.tx_hashes.size(); ++i) {
-        store_be(location.data() + 8, static_cast<uint32_t>(i));
+    // In the order of the keys, the store finds the place of each near that of the last.
+    std::vector<uint32_t> order(block.tx_hashes.size());
+    std::iota(order.begin(), order.end(), 0);
+    std::ranges::sort(order, {}, [&](uint32_t i) -> const Hash& { return block.tx_hashes[i]; });
+    for (const uint32_t i : order) {
+        store_be(location.data() + 8, i);
         batch.put(column(tx_index), block.tx_hashes[i], location);
     }
 }

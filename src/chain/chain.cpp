@@ -699,6 +699,9 @@ Result<Backfill, std::string> Chain::backfill() const {
 LogIndexer Chain::log_indexer() const {
     return LogIndexer(impl_->source);
 }
+uint64_t Chain::log_index_blocks() const {
+    return impl_->source->log_index.end().value_or(0);
+}
 const database::KeyValueStore& Chain::store() const noexcept {
     return *impl_->source->kv;
 }

@@ -149,11 +149,11 @@ struct ChainOptions {
     std::optional<GenesisDocument> document{};  ///< In the place of `genesis`.
     bool create = true;  ///< Write the genesis block into an empty directory; else `no_genesis`.
     state::StoreOptions state{};
-    uint64_t block_cache_bytes = 32 << 20;    ///< Of the key-value store.
-    uint64_t write_buffers_bytes = 16 << 20;  ///< Of the key-value store.
-    size_t recent_blocks = 256;               ///< Decoded blocks kept in memory at most,
-    size_t recent_bytes = size_t{8} << 20;    ///< and the bytes that they take there.
-    uint64_t history = 0;    ///< Blocks whose state is kept below the head; 0: all.
+    uint64_t block_cache_bytes = 32 << 20;   ///< Of the key-value store.
+    uint64_t write_buffers_bytes = 8 << 20;  ///< Of the key-value store.
+    size_t recent_blocks = 256;              ///< Decoded blocks kept in memory at most,
+    size_t recent_bytes = size_t{8} << 20;   ///< and the bytes that they take there.
+    uint64_t history = 0;                    ///< Blocks whose state is kept below the head; 0: all.
     bool read_only = false;  ///< For the blocks of a store that nobody goes on with.
     /// Told of damage from the thread that met it, each time. Empty: the log is told.
     std::function<void(const ChainDamage&)> on_damage{};
@@ -190,6 +190,8 @@ class Chain {
     [[nodiscard]] Result<Backfill, std::string> backfill() const;
     /// Likewise for the index of logs; see log_indexer.hpp.
     [[nodiscard]] LogIndexer log_indexer() const;
+    /// How many blocks are in that index; any thread.
+    [[nodiscard]] uint64_t log_index_blocks() const;
 
     /// Rules of the child of `parent` (null: the head) at a time.
     [[nodiscard]] execution::Rules next_rules(const PendingPtr& parent, uint64_t timestamp) const;

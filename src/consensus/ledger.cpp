@@ -37,7 +37,7 @@ std::string_view checkpoint_role(raft::Role role) noexcept {
 }
 
 chain::ParallelFor parallel_for(Executor& executor) {
-    constexpr size_t PIECE = 16;
+    constexpr size_t PIECE = 64;  // Signatures that share their inversions.
     return [&executor](size_t count, const std::function<void(size_t, size_t)>& work) {
         executor.for_each((count + PIECE - 1) / PIECE, [&](size_t piece) {
             work(piece * PIECE, std::min(count, (piece + 1) * PIECE));

@@ -27,7 +27,7 @@ struct RelayOptions {
     size_t tx_bytes_max = 131'072;
     /// A frame costs more than the transactions in it. So the next one waits until the last is
     /// confirmed, and where they come in crowds so long at least, but never longer than `patience`.
-    uint64_t crowd_pause_us = 4'000;
+    uint64_t crowd_pause_us = 2'000;
     uint64_t patience_us = 20'000;
     size_t frame_bytes_max = size_t{1} << 17;
     uint64_t look_ms = 200;     ///< Time between two looks at what is due.

@@ -377,8 +377,7 @@ std::string NodeBackend::metrics() const {
                          .ledger = *parts_.ledger.status(),
                          .pool = parts_.pool->counts(),
                          .peers = parts_.network.peers(),
-                         .store = parts_.chain.store().statistics(),
-                         .missing_blocks = chain::missing_blocks(*parts_.chain.view()),
+                         .chain = &parts_.chain,
                          .ready = readiness().ready});
 }
 

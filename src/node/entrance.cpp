@@ -1,6 +1,7 @@
 #include <otento/node/entrance.hpp>
 
 #include <otento/base/clock.hpp>
+#include <otento/base/thread_class.hpp>
 #include <otento/crypto/keccak.hpp>
 #include <otento/node/deadline.hpp>
 #include <otento/node/doubts.hpp>
@@ -90,6 +91,7 @@ void Entrance::take_over(Bytes encoded, Done done) {
 }
 
 void Entrance::run() {
+    batch_thread_wakeups();
     while (true) {
         std::vector<Arrival> arrivals = crowd_.wait_until(to_time_point(UINT64_MAX));
         if (arrivals.empty() && crowd_.closed()) {
@@ -113,6 +115,8 @@ void Entrance::let_in(std::span<Arrival> arrivals) {
         encoded.push_back(std::move(arrival.tx));
     }
     auto recovered = txpool::recover_each(encoded, rules, parts_.limits.tx_bytes);
+    std::vector<LedgerHost::Submit> valid;
+    valid.reserve(arrivals.size());
     for (size_t i = 0; i < arrivals.size(); ++i) {
         Done& done = arrivals[i].done;
         if (!recovered[i]) {
@@ -120,11 +124,12 @@ void Entrance::let_in(std::span<Arrival> arrivals) {
             continue;
         }
         const Hash hash = (*recovered[i])->hash;
-        parts_.ledger.submit(*std::move(recovered[i]),
-                             [hash, done = std::move(done)](const txpool::Outcome& outcome) {
-                                 done(hash, outcome);
-                             });
+        valid.push_back({.tx = *std::move(recovered[i]),
+                         .done = [hash, done = std::move(done)](const txpool::Outcome& outcome) {
+                             done(hash, outcome);
+                         }});
     }
+    parts_.ledger.submit(std::move(valid));
 }
 
 }  // namespace otento::node

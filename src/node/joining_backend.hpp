@@ -86,8 +86,7 @@ class JoiningBackend final : public rpc::Backend {
         Readings readings;
         readings.ledger.head = view->head_number();
         readings.ledger.applied_index = view->applied_index();
-        readings.store = parts_.chain.store().statistics();
-        readings.missing_blocks = chain::missing_blocks(*view);
+        readings.chain = &parts_.chain;
         return metrics_text(readings);
     }
     [[nodiscard]] jsonrpc::BlockTime time_of(const types::Header& header) const override {

@@ -38,10 +38,11 @@ void LedgerHost::stop() {
     }
 }
 
-void LedgerHost::submit(types::RecoveredPtr tx, txpool::SubmitDone done) {
-    Message message = Submit{.tx = std::move(tx), .done = std::move(done)};
-    if (!inbox_.try_push(std::move(message))) {
-        auto& submit = std::get<Submit>(message);
+void LedgerHost::submit(std::vector<Submit> transactions) {
+    std::vector<Message> messages(std::make_move_iterator(transactions.begin()),
+                                  std::make_move_iterator(transactions.end()));
+    for (size_t i = inbox_.try_push_many(messages); i < messages.size(); ++i) {
+        auto& submit = std::get<Submit>(messages[i]);
         refuse(submit.tx->hash, txpool::PoolError::pool_full, std::move(submit.done));
     }
 }

@@ -25,9 +25,15 @@ class LedgerHost final : public ordering::OrdererEvents {
     /// Handles what is in the inbox, then ends the thread. Nothing is submitted afterwards.
     void stop();
 
+    struct Submit {
+        types::RecoveredPtr tx;
+        /// Called later, on the ledger or the relay thread: see consensus::Relay::Done.
+        txpool::SubmitDone done;
+    };
+
     // From any thread.
-    /// `done` is called later, on the ledger or the relay thread: see consensus::Relay::Done.
-    void submit(types::RecoveredPtr tx, txpool::SubmitDone done);
+    /// What comes together is journaled in one write.
+    void submit(std::vector<Submit> transactions);
     /// Answers for a transaction that is not taken: with `refusal`, unless it is here from before.
     void refuse(const Hash& hash, txpool::Refusal refusal, txpool::SubmitDone done);
     /// Accepted by other members.
@@ -44,10 +50,6 @@ class LedgerHost final : public ordering::OrdererEvents {
     void on_proposal_refused(ordering::Payload block, ordering::ProposeError error) override;
 
   private:
-    struct Submit {
-        types::RecoveredPtr tx;
-        txpool::SubmitDone done;
-    };
     /// Behind the requests that came before it, one of which may have brought the same transaction.
     struct Refuse {
         Hash hash;

@@ -141,7 +141,7 @@ class LedgerHostTest : public testing::Test {
     }
     std::future<std::string> submit(uint64_t nonce) {
         const auto answer = std::make_shared<std::promise<std::string>>();
-        ledger.submit(transaction(nonce), tell(answer));
+        ledger.submit({{.tx = transaction(nonce), .done = tell(answer)}});
         return answer->get_future();
     }
     static std::string answer_of(std::future<std::string>& future) {

@@ -166,12 +166,14 @@ void add_ledger(Families& out, const Readings& readings) {
 
 void add_process(Families& out, const Readings& readings) {
     out.gauge("otento_ready", "1 if /readyz says 200", uint64_t{readings.ready});
+    const chain::Chain* const chain = readings.chain;
+    const auto store = chain != nullptr ? chain->store().statistics() : database::StoreStatistics{};
     out.gauge("otento_missing_blocks", "Old blocks still to be fetched after joining",
-              readings.missing_blocks);
-    out.gauge("otento_store_memory_bytes", "Memory of the key-value store",
-              readings.store.memory_bytes);
-    out.gauge("otento_store_disk_bytes", "Table files of the key-value store",
-              readings.store.disk_bytes);
+              chain != nullptr ? chain::missing_blocks(*chain->view()) : 0);
+    out.gauge("otento_log_index_blocks", "Blocks whose logs are in the index of eth_getLogs",
+              chain != nullptr ? chain->log_index_blocks() : 0);
+    out.gauge("otento_store_memory_bytes", "Memory of the key-value store", store.memory_bytes);
+    out.gauge("otento_store_disk_bytes", "Table files of the key-value store", store.disk_bytes);
     out.gauge("process_resident_memory_bytes", "Resident memory", resident_bytes());
     std::vector<std::pair<uint64_t, uint64_t>> connected;
     std::vector<std::pair<uint64_t, uint64_t>> dropped;

@@ -18,8 +18,7 @@ struct Readings {
     consensus::LedgerStatus ledger{};
     txpool::PoolCounts pool{};
     std::vector<p2p::PeerStatus> peers{};
-    database::StoreStatistics store{};
-    uint64_t missing_blocks = 0;
+    const chain::Chain* chain = nullptr;  ///< Asked only what any thread may ask.
     bool ready = false;
 };
 

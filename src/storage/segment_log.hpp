@@ -25,7 +25,7 @@ struct LogRecord {
 struct LogOptions {
     std::string directory;              ///< Must exist.
     uint64_t segment_bytes = 16 << 20;  ///< A longer record gets a segment of its own size.
-    uint64_t cache_bytes = 16 << 20;    ///< Payloads of the newest records kept in memory.
+    uint64_t cache_bytes = 4 << 20;     ///< Payloads of the newest records kept in memory.
     uint64_t salt_seed = 0;             ///< Unpredictable to users; see log_record.hpp.
 };
 
