@@ -16,7 +16,9 @@ const USAGE = `usage: node examples/first-light/first-light.mjs [--dir D] [--tra
 const COMMIT_TIMEOUT_MS = 60_000;
 const AT_ONCE = 50;
 
-const options = { dir: join(ROOT, 'build/up'), transfers: 1000, fresh: false, otento: join(ROOT, 'build/release/bin/otento') };
+// The draft serves while the first scripts/up still compiles.
+const PRESET = !existsSync(join(ROOT, 'build/release/bin/otento-fleet')) && existsSync(join(ROOT, 'build/draft')) ? 'draft' : 'release';
+const options = { dir: join(ROOT, 'build/up'), transfers: 1000, fresh: false, otento: join(ROOT, `build/${PRESET}/bin/otento`) };
 for (let i = 2; i < process.argv.length; i++) {
     const argument = process.argv[i];
     if (argument === '--dir') options.dir = resolve(process.argv[++i]);

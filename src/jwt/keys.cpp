@@ -44,7 +44,7 @@ std::optional<Bytes> field_of(Value key, std::string_view name) {
     return value && value->is_string() ? from_base64url(value->text()) : std::nullopt;
 }
 
-std::string_view text_of(Value key, std::string_view name) {
+std::string_view string_member(Value key, std::string_view name) {
     const auto value = key.find(name);
     return value && value->is_string() ? value->text() : std::string_view();
 }
@@ -88,7 +88,7 @@ EVP_PKEY* rsa_key(Value key) {
 EVP_PKEY* p256_key(Value key) {
     const auto x = field_of(key, "x");
     const auto y = field_of(key, "y");
-    if (text_of(key, "crv") != "P-256" || !x || !y || x->size() != P256_BYTES ||
+    if (string_member(key, "crv") != "P-256" || !x || !y || x->size() != P256_BYTES ||
         y->size() != P256_BYTES) {
         return nullptr;
     }
@@ -105,9 +105,9 @@ EVP_PKEY* p256_key(Value key) {
 
 /// Null for a key that is none of ours: another use, another algorithm, damaged.
 KeyPtr read_key(Value key) {
-    const std::string_view type = text_of(key, "kty");
-    const std::string_view use = text_of(key, "use");
-    const std::string_view algorithm = text_of(key, "alg");
+    const std::string_view type = string_member(key, "kty");
+    const std::string_view use = string_member(key, "use");
+    const std::string_view algorithm = string_member(key, "alg");
     const std::string_view ours = type == "RSA" ? "RS256" : type == "EC" ? "ES256" : "";
     if (ours.empty() || (!use.empty() && use != "sig") ||
         (!algorithm.empty() && algorithm != ours)) {
@@ -115,7 +115,7 @@ KeyPtr read_key(Value key) {
     }
     auto out = std::make_shared<Keys::Key>();
     out->algorithm = ours;
-    out->id = text_of(key, "kid");
+    out->id = string_member(key, "kid");
     out->verifier.reset(type == "RSA" ? rsa_key(key) : p256_key(key));
     return out->verifier ? out : nullptr;
 }

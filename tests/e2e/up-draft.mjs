@@ -1,0 +1,34 @@
+// The first scripts/up: a ledger on the draft programs, whose nodes get the optimized ones and keep what they have.
+import { mkdtempSync, readFileSync, readlinkSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { ROOT, call, check, run } from './lib.mjs';
+
+const dir = mkdtempSync(join(tmpdir(), 'otento-draft-'));
+async function succeed(program, ...words) {
+    const { code, stdout, stderr } = await run(program, [...words, '--dir', dir], { timeout: 1_500_000 });
+    check(code === 0, `${program} ${words.join(' ')}: ${stdout}${stderr}`);
+    return stdout;
+}
+const up = async (...words) => JSON.parse(await succeed(join(ROOT, 'scripts/up'), '--json', ...words));
+const allRun = (preset) => JSON.parse(readFileSync(join(dir, 'fleet.json'))).nodes
+    .every((node) => readlinkSync(`/proc/${node.process.pid}/exe`).includes(`/${preset}/bin/otento`));
+
+try {
+    const { balancer, nodes } = await up('--draft', '--any-ports');
+    check(nodes.length === 3 && allRun('draft'), 'three nodes run the draft');
+    await succeed(process.execPath, join(ROOT, 'examples/first-light/first-light.mjs'), '--transfers', '100');
+    const head = await call(balancer, 'eth_getBlockByNumber', ['latest', false]);
+    check(Number(head.number) > 0, 'the draft makes blocks');
+
+    const after = await up();
+    check(allRun('release'), 'the next start gives every node the optimized program');
+    for (const node of after.nodes) {
+        check(readlinkSync(`/proc/${node.pid}/exe`).includes('/release/'), `${node.name} is told with its new process`);
+        check((await call(node.rpc, 'eth_getBlockByNumber', [head.number, false])).hash === head.hash, `${node.name} has kept the ledger`);
+    }
+} finally {
+    await run(join(ROOT, 'scripts/up'), ['--down', '--dir', dir], { timeout: 120_000 });
+    rmSync(dir, { recursive: true, force: true });
+}
+console.log('up-draft: all holds');
