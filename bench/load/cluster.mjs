@@ -15,7 +15,7 @@ const { ContractFactory, JsonRpcProvider, Network, Wallet, HDNodeWallet, Mnemoni
 
 const options = parseOptions({
     count: 30_000, connections: 64, kills: 20, vanish: 0, latencySeconds: 20, latencyRate: 20, idleSeconds: 20,
-    anvil: false, json: false, load: join(ROOT, 'build/release/bin/otento-load'), nodes: 3, raftblocktime: 50, order: 'raft',
+    rounds: 1, anvil: false, json: false, load: join(ROOT, 'build/release/bin/otento-load'), nodes: 3, raftblocktime: 50, order: 'raft',
 });
 const figures = {};
 const say = (text) => console.error(text);
@@ -186,8 +186,14 @@ async function anvil() {
     }
 }
 
-await otento();
-if (options.anvil) await anvil();
+const rounds = [];
+for (let i = 1; i <= options.rounds; i++) {
+    if (options.rounds > 1) say(`round ${i} of ${options.rounds}`);
+    await otento();
+    if (options.anvil) await anvil();
+    rounds.push({ ...figures });
+}
+for (const name of Object.keys(figures)) figures[name] = percentile(rounds.map((round) => round[name]), 50);
 if (options.json) {
     console.log(JSON.stringify(figures));
 } else {
