@@ -9,9 +9,10 @@ namespace otento {
 
 }  // namespace otento
 
-#define ASSERT(condition)                                               \
-    do {                                                                \
-        if (!(condition)) [[unlikely]] {                                \
-            ::otento::assertion_failed(#condition, __FILE__, __LINE__); \
-        }                                                               \
+/// It names the file without its path, which would differ between clones and defeat ccache.
+#define ASSERT(condition)                                                    \
+    do {                                                                     \
+        if (!(condition)) [[unlikely]] {                                     \
+            ::otento::assertion_failed(#condition, __FILE_NAME__, __LINE__); \
+        }                                                                    \
     } while (false)

@@ -1,0 +1,44 @@
+// A newcomer's way from the sources: a clone by URL, the README's first command, cmake --install, and then a ledger on the
+// installed programs while the checkout is gone. It builds what is committed, with what the compiler cache has.
+import { existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { ROOT, check, run } from '../e2e/lib.mjs';
+
+if (!existsSync(join(ROOT, '.git'))) {
+    console.log('skipped: there is no git repository to clone');
+    process.exit(77);
+}
+const dir = mkdtempSync(join(tmpdir(), 'otento-clone-'));
+const checkout = join(dir, 'checkout');
+const up = join(checkout, 'scripts/up');
+const prefix = join(dir, 'any prefix');
+
+async function succeed(program, ...words) {
+    const { code, stdout, stderr } = await run(program, words, { timeout: 0 });
+    check(code === 0, `${program} ${words.join(' ')}: ${stdout}${stderr}`);
+    return stdout;
+}
+
+try {
+    await succeed('git', 'clone', '--quiet', '--depth', '1', pathToFileURL(ROOT).href, checkout);
+    const shown = await succeed(up, '--any-ports');
+    console.log(shown);
+    check(shown.match(/in sync/g)?.length === 3 && shown.includes('Try next'), 'the first command shows a ledger');
+    const { nodes } = JSON.parse(await succeed(join(checkout, 'build/release/bin/otento-fleet'), 'status', '--json', '--dir', join(checkout, 'build/up')));
+    check(nodes.length === 3 && nodes.every((node) => node.binary.endsWith('/release/bin/otento')), 'and leaves it on the optimized program');
+    await succeed(up, '--down');
+
+    await succeed('cmake', '--install', join(checkout, 'build/release'), '--prefix', prefix);
+    renameSync(checkout, join(dir, 'moved'));
+    const otento = join(prefix, 'bin/otento');
+    await succeed(process.execPath, join(ROOT, 'examples/first-light/first-light.mjs'), '--fresh', '--transfers', '100', '--otento', otento);
+    for (const command of ['attach', 'export']) {
+        check((await succeed(otento, command, '--help')).startsWith('usage: otento'), `otento ${command} is installed`);
+    }
+} finally {
+    if (existsSync(join(checkout, 'build/up'))) await run(up, ['--down'], { timeout: 120_000 });
+    rmSync(dir, { recursive: true, force: true });
+}
+console.log('clone: all holds');
