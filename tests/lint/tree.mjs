@@ -1,5 +1,5 @@
 // Reads the tree and reports what the build cannot: line length, purpose comments, banned calls, dead files,
-// broken links in docs, file sizes, and whether the arrow table in docs/ARCHITECTURE.md equals CMake's.
+// broken links in docs, file sizes, and whether the arrow tables in docs equal CMake's.
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -76,9 +76,10 @@ for (const file of files.filter((f) => f.endsWith('.md'))) {
     });
 }
 
-// The arrow table: `| module | may use |` rows of docs/ARCHITECTURE.md against otento_module(... DEPS ...).
+// The arrow tables: their `| module | may use |` rows against otento_module(... DEPS ...).
+const TABLES = ['docs/ARCHITECTURE.md', 'docs/code-map.md'];
 const wanted = new Map();
-for (const [, name, uses] of read('docs/ARCHITECTURE.md').matchAll(/^\| `([a-z0-9]+)` \|([^|]*)\|/gm)) {
+for (const [, name, uses] of TABLES.map((file) => read(file)).join('\n').matchAll(/^\| `([a-z0-9]+)` \|([^|]*)\|/gm)) {
     wanted.set(name, [...uses.matchAll(/`([a-z0-9]+)`/g)].map((m) => m[1]).sort().join(' '));
 }
 for (const file of files.filter((f) => module(f)?.[2] === 'CMakeLists.txt')) {
@@ -87,7 +88,7 @@ for (const file of files.filter((f) => module(f)?.[2] === 'CMakeLists.txt')) {
     if (!match) continue;
     const deps = (match[2].match(/\bDEPS ([a-z0-9 ]*)/)?.[1] ?? '').trim().split(' ').filter(Boolean).sort().join(' ');
     if (wanted.get(match[1]) !== deps) {
-        report(file, 1, `arrows '${deps}' differ from docs/ARCHITECTURE.md: '${wanted.get(match[1]) ?? 'absent'}'`);
+        report(file, 1, `arrows '${deps}' differ from ${TABLES.join(' and ')}: '${wanted.get(match[1]) ?? 'absent'}'`);
     }
     wanted.delete(match[1]);
 }
