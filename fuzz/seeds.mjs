@@ -132,10 +132,13 @@ function writeCode(code, data) {
     write('fuzz_execution', Buffer.concat([world, transaction, code, code]));
 }
 const hex = (text) => Buffer.from(text.slice(2), 'hex');
+// A list of one stored receipt, whose log has a topic.
+write('fuzz_logs', hex(`0xf843f8418001010180f83af83894${'11'.repeat(20)}e1a0${'22'.repeat(32)}33`));
+
 const programs = join(SHARED, 'vectors/evm-bench/vectors');
 for (const file of existsSync(programs) ? readdirSync(programs).sort() : []) {
-    for (const { pre, call } of JSON.parse(readFileSync(join(programs, file), 'utf8'))) {
-        if (pre[call.to]?.code) writeCode(hex(pre[call.to].code), hex(call.data));
+    for (const { pre, call: message } of JSON.parse(readFileSync(join(programs, file), 'utf8'))) {
+        if (pre[message.to]?.code) writeCode(hex(pre[message.to].code), hex(message.data));
     }
 }
 const vmTests = join(SHARED, 'vectors/ethereum/vmtests-legacy.tar.zst');

@@ -47,9 +47,10 @@ export async function serve(page, rpc) {
         else passOn(target, from, to);
     });
     server.on('upgrade', (from, socket, head) => passOnSocket(target, from, socket, head));
-    await new Promise((done) => { server.listen(0, '127.0.0.1', done); });
+    await new Promise((done) => { server.listen(0, '127.0.0.1', () => done(null)); });
+    const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
     return {
-        url: `http://127.0.0.1:${server.address().port}/`,
+        url: `http://127.0.0.1:${port}/`,
         close() {
             server.close();
             server.closeAllConnections();

@@ -6,7 +6,7 @@ import { transform } from 'esbuild';
 import { compile, compileModule } from 'svelte/compiler';
 
 /// A message of Svelte's as esbuild prints it, with its place.
-const told = (file, source) => ({ message, start }) => ({
+const told = (file, source) => ({ message, start = null }) => ({
     text: message,
     location: start ? { file, line: start.line, column: start.column, lineText: source.split('\n')[start.line - 1] } : null,
 });

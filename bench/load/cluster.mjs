@@ -42,8 +42,8 @@ async function deployToken(rpc, accounts, chainId) {
 }
 
 /// Posts `count` transfers and waits until every sender's nonce says that all are committed.
-async function throughput(name, rpcs, accountsFile, { token, chainId }) {
-    const accounts = JSON.parse(readFileSync(accountsFile)).slice(0, 20);
+async function throughput(name, rpcs, accountsFile, { token = '', chainId }) {
+    const accounts = JSON.parse(readFileSync(accountsFile, 'utf8')).slice(0, 20);
     // Every sender starts at the same nonce: bring the others up to the highest one with empty transfers.
     const nonces = await Promise.all(accounts.map((a) => call(rpcs[0], 'eth_getTransactionCount', [a.address, 'latest']).then(Number)));
     const first = Math.max(...nonces);

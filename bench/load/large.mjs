@@ -54,7 +54,7 @@ async function searches(cluster) {
     for (let i = 0; i < raws.length; i += 500) {
         const body = raws.slice(i, i + 500).map((raw, n) => ({ jsonrpc: '2.0', id: n, method: 'eth_sendRawTransaction', params: [raw] }));
         const answers = await (await fetch(rpc, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) })).json();
-        const refused = answers.find((answer) => answer.error);
+        const refused = /** @type {any[]} */ (answers).find((answer) => answer.error);
         if (refused) throw new Error(refused.error.message);
     }
     await until('all logs are there', async () => Number(await call(rpc, 'eth_getTransactionCount', [wallet.address, 'latest'])) === options.logs + 1, 120);

@@ -77,7 +77,7 @@ try {
         const busy = params ? new Promise((done, fail) => {
             const child = spawn(process.execPath, [fileURLToPath(import.meta.url), 'ask', rpc, JSON.stringify({ jsonrpc: '2.0', id: 1, ...params }), String(options.seconds)]);
             child.stdout.on('data', (data) => { asked += data; });
-            child.on('exit', (code) => code === 0 ? done() : fail(new Error('the reader ended')));
+            child.on('exit', (code) => code === 0 ? done(null) : fail(new Error('the reader ended')));
         }) : sleep(options.seconds * 1000);
         const times = await latencies(busy);
         return { asked: Number(asked), p50: percentile(times, 50), p99: percentile(times, 99) };
@@ -87,7 +87,7 @@ try {
     for (const [name, params] of [['none', null], ['eth_blockNumber', { method: 'eth_blockNumber', params: [] }],
         ['eth_call (ERC-20)', { method: 'eth_call', params: [{ to: await token.getAddress(), data }, 'latest'] }]]) {
         const { asked, p50, p99 } = await measure(params);
-        console.log(`${name.padEnd(20)}${String(asked).padStart(8)}   ${p50.toFixed(1)} ms, ${p99.toFixed(1)} ms`);
+        console.log(`${String(name).padEnd(20)}${String(asked).padStart(8)}   ${p50.toFixed(1)} ms, ${p99.toFixed(1)} ms`);
     }
     provider.destroy();
 } finally {

@@ -74,6 +74,7 @@ export class Cluster {
     constructor(otento, dir) {
         this.otento = otento;
         this.dir = dir;
+        this.accounts = [];
     }
 
     static async start({ otento, nodes = 3, raftblocktime = 50, flags = '', permissioned = '' }) {

@@ -3,9 +3,9 @@ set(tools ${CMAKE_CURRENT_SOURCE_DIR}/node_modules)
 otento_timeout(timeout 600)
 
 add_test(NAME lint.tree COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/tree.mjs ${CMAKE_SOURCE_DIR})
-add_test(NAME lint.types COMMAND sh -c "$0 $1 -p tests/lint && $0 $1 -p tests/faults"
-  ${NODE_PROGRAM} ${tools}/typescript/bin/tsc)
-add_test(NAME lint.scripts COMMAND ${NODE_PROGRAM} ${tools}/eslint/bin/eslint.js -c tests/lint/eslint.config.mjs deploy examples scripts tests web)
+add_test(NAME lint.types COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/types.mjs)
+add_test(NAME lint.scripts COMMAND ${NODE_PROGRAM} ${tools}/eslint/bin/eslint.js -c tests/lint/eslint.config.mjs
+  bench contracts deploy examples fuzz scripts tests web)
 add_test(NAME lint.aws COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/aws.mjs
   ${CMAKE_SOURCE_DIR}/deploy/aws ${CMAKE_SOURCE_DIR}/build/tools/aws/bin/cfn-lint)
 add_test(NAME lint.page COMMAND sh -c "$0 node_modules/svelte-check/bin/svelte-check --workspace $1 --tsconfig $1/tsconfig.json && $0 sources.mjs"

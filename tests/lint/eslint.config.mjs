@@ -1,4 +1,4 @@
-// Rules for the scripts of tests/faults and tests/releases. Types are checked by tsc (tsconfig.json).
+// Rules for all scripts. Types are checked by tsc (types.mjs).
 import js from '@eslint/js';
 
 export default [

@@ -76,6 +76,8 @@ export class Postgres {
 
 export class Wallet {
     /// @param postgres  Instead of a file: a server of its own
+    start;  // What /api/start has answered.
+
     static async start({ otento, postgres = false }) {
         const wallet = new Wallet();
         const programs = dirname(otento);
