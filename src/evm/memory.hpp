@@ -29,20 +29,19 @@ class Memory {
     /// Grows to `size` bytes, a multiple of 32 above size(). False if the machine has no memory
     /// left.
     [[nodiscard]] bool grow(uint64_t size) noexcept {
-        if (size > capacity_ && !reserve(size)) {
+        if (size > zeroed_ && !zero_up_to(size)) {
             return false;
         }
-        std::memset(data_ + size_, 0, size - size_);
         size_ = size;
         return true;
     }
 
-    void clear() noexcept { size_ = 0; }
+    void clear() noexcept { size_ = zeroed_ = 0; }
 
     /// Gives the buffer back.
     void release() noexcept {
         std::free(std::exchange(data_, nullptr));
-        size_ = 0;
+        clear();
         capacity_ = 0;
     }
 
@@ -50,6 +49,19 @@ class Memory {
     /// Enough for most frames, and no power of two: the memories of frames that call one another
     /// should not meet in the same lines of the cache.
     static constexpr uint64_t CAPACITY_MIN = 1280;
+
+    /// And somewhat further, since memory mostly grows word by word.
+    [[nodiscard, gnu::noinline]] bool zero_up_to(uint64_t size) noexcept {
+        constexpr uint64_t AHEAD_MIN = 160;
+        constexpr uint64_t AHEAD_MAX = 2048;
+        if (size > capacity_ && !reserve(size)) {
+            return false;
+        }
+        const uint64_t end = std::min(capacity_, size + std::clamp(zeroed_, AHEAD_MIN, AHEAD_MAX));
+        std::memset(data_ + zeroed_, 0, end - zeroed_);
+        zeroed_ = end;
+        return true;
+    }
 
     [[nodiscard]] bool reserve(uint64_t size) noexcept {
         const uint64_t capacity = std::max({size, capacity_ * 2, CAPACITY_MIN});
@@ -64,6 +76,7 @@ class Memory {
 
     uint8_t* data_ = nullptr;
     uint64_t size_ = 0;
+    uint64_t zeroed_ = 0;  ///< From `size_` up to here all is zero.
     uint64_t capacity_ = 0;
 };
 
