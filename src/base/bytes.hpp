@@ -69,10 +69,14 @@ struct FixedBytes {
     }
     friend constexpr std::strong_ordering operator<=>(const FixedBytes& a,
                                                       const FixedBytes& b) noexcept {
-        // The first word decides between hashes.
+        // By words, of which the first decides between hashes; the last may overlap.
         if constexpr (N >= 8 && std::endian::native == std::endian::little) {
-            if (!std::is_constant_evaluated() && a.word(0) != b.word(0)) {
-                return std::byteswap(a.word(0)) <=> std::byteswap(b.word(0));
+            if (!std::is_constant_evaluated()) {
+                size_t at = 0;
+                while (at < N - 8 && a.word(at) == b.word(at)) {
+                    at = std::min(at + 8, N - 8);
+                }
+                return std::byteswap(a.word(at)) <=> std::byteswap(b.word(at));
             }
         }
         return a.bytes <=> b.bytes;

@@ -31,6 +31,18 @@ TEST(Bytes, an_earlier_byte_of_a_hash_outweighs_a_later_one) {
     }
 }
 
+TEST(Bytes, every_byte_of_an_address_counts_in_its_order) {
+    for (size_t i = 0; i < Address::SIZE; ++i) {
+        Address low;
+        Address high;
+        high[i] = 0x80;
+        std::fill(low.data() + i + 1, low.data() + Address::SIZE, 0xff);
+        EXPECT_LT(low, high);
+        EXPECT_GT(high, low);
+        EXPECT_TRUE(std::is_eq(high <=> Address(high)));
+    }
+}
+
 TEST(Bytes, fixed_bytes_order_like_strings) {
     EXPECT_LT((FixedBytes<2>{{0, 255}}), (FixedBytes<2>{{1, 0}}));
 }

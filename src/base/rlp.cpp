@@ -58,8 +58,11 @@ size_t string_size(BytesView view) noexcept {
     return view.size() == 1 && view[0] < STRING_OFFSET ? 1 : header_size(view.size()) + view.size();
 }
 
+void Writer::reserve(size_t size) {
+    out_.reserve(size + 2 * AHEAD);
+}
+
 uint8_t* Writer::room(size_t size) {
-    constexpr size_t AHEAD = 256;  // Most transactions and receipts are written without another.
     if (out_.size() - size_ < size) {
         out_.resize(size_ + size + AHEAD);
     }
@@ -123,7 +126,7 @@ Bytes Writer::take() {
     return std::move(out_);
 }
 
-Result<Reader::Item, Error> Reader::next() const {
+[[gnu::always_inline]] inline Result<Reader::Item, Error> Reader::next() const {
     if (rest_.empty()) {
         return Err(Error::input_too_short);
     }

@@ -35,6 +35,8 @@ class Writer {
     Writer& raw(BytesView encoded);
     Writer& begin_list();
     Writer& end_list();
+    /// Room for so many bytes in all.
+    void reserve(size_t size);
 
     /// The encoded bytes; all lists must be closed.
     [[nodiscard]] Bytes take();
@@ -44,6 +46,8 @@ class Writer {
     }
 
   private:
+    static constexpr size_t AHEAD = 256;  ///< Most transactions are written with one allocation.
+
     /// Where the next `size` bytes go.
     [[nodiscard]] uint8_t* room(size_t size);
 
@@ -52,6 +56,38 @@ class Writer {
     /// Where the payload of the innermost open list begins; 0: none is open. The room for its
     /// header, before it, holds the same of the list around it.
     size_t open_ = 0;
+};
+
+/// The encodings of many things, in one piece of memory.
+class Encodings {
+  public:
+    /// @param write  Called with a Writer and each of `items`.
+    template <typename Items, typename Write>
+    Encodings(const Items& items, Write write) {
+        constexpr size_t GUESS_MAX = 512;  // Of each, from the size of the first.
+        std::vector<size_t> ends;
+        ends.reserve(items.size());
+        for (const auto& item : items) {
+            write(all_, item);
+            ends.push_back(all_.view().size());
+            if (ends.size() == 1) {
+                all_.reserve(items.size() * std::min(GUESS_MAX, ends[0] + 8));
+            }
+        }
+        views_.reserve(ends.size());
+        for (size_t begin = 0; const size_t end : ends) {
+            views_.push_back(all_.view().subspan(begin, end - begin));
+            begin = end;
+        }
+    }
+    Encodings(const Encodings&) = delete;
+    Encodings& operator=(const Encodings&) = delete;
+
+    [[nodiscard]] std::span<const BytesView> views() const noexcept { return views_; }
+
+  private:
+    Writer all_;
+    std::vector<BytesView> views_;
 };
 
 /// Reads items of one payload in order.

@@ -319,6 +319,10 @@ uint256 exp(uint256 base, uint256 exponent) noexcept {
 }
 
 bool mul_overflows(const uint256& a, const uint256& b, uint256& out) noexcept {
+    if ((a.limbs[2] | a.limbs[3] | b.limbs[2] | b.limbs[3]) == 0) {
+        out = a * b;
+        return false;
+    }
     uint64_t product[8];
     multiply_full(a, b, product);
     out = {product[0], product[1], product[2], product[3]};

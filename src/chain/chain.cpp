@@ -415,6 +415,8 @@ Result<PendingPtr, BlockFault> Chain::Impl::build(const PendingPtr& parent,
     const auto view = state_of(parent);
     BlockExecutor executor(*view, rules, context_of(block.header, rules, &hashes),
                            root_function(parent, block.header.number), &code_cache);
+    const size_t before = (parent ? parent->executed() : head)->receipts.size();
+    executor.reserve(before + before / 4);  // Blocks are much like their parents.
     executor.begin();
 
     const auto may = rights_in(parent, block.header.number);

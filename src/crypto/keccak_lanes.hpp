@@ -101,7 +101,12 @@ class Lanes {
             return out;
         }
         uint8_t* const out = padded_[lane];
-        memset(out, 0, RATE_BYTES);
+        const Vector zero{};  // Of one memset GCC makes a string instruction, slow to start.
+#pragma GCC unroll 4
+        for (size_t word = 0; word + N <= RATE_WORDS; word += N) {
+            memcpy(out + 8 * word, &zero, sizeof zero);
+        }
+        memset(out + RATE_BYTES - 8, 0, 8);
         if (input.size != 0) {
             memcpy(out, input.data, input.size);
         }

@@ -9,6 +9,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <utility>
 
 namespace otento::crypto::keccak {
 
@@ -26,9 +27,24 @@ constexpr uint64_t ROUND_CONSTANTS[24] = {
     0x8000000080008081, 0x8000000000008080, 0x0000000080000001, 0x8000000080008008,
 };
 
+template <size_t BYTES, typename Lane, size_t... I>
+[[gnu::always_inline]] static inline Lane rotate_bytes(Lane x, std::index_sequence<I...>) {
+    using Octets [[gnu::vector_size(32)]] = uint8_t;
+    const auto octets = __builtin_bit_cast(Octets, x);
+    return __builtin_bit_cast(
+        Lane, __builtin_shufflevector(octets, octets, (I / 8 * 8 + (I + 8 - BYTES) % 8)...));
+}
+
 template <int N, typename Lane>
 [[gnu::always_inline]] static inline Lane rotate_left(Lane x) {
-    return (x << N) | (x >> (64 - N));
+    // AVX2 cannot rotate, and shifts are what it has least room for.
+    if constexpr (sizeof(Lane) == 32 && N == 1) {
+        return (x + x) | (x >> 63);
+    } else if constexpr (sizeof(Lane) == 32 && N % 8 == 0) {
+        return rotate_bytes<N / 8>(x, std::make_index_sequence<32>{});
+    } else {
+        return (x << N) | (x >> (64 - N));
+    }
 }
 
 /// chi on one row of five lanes.

@@ -77,7 +77,7 @@ TxResult BlockExecutor::add_private(const types::Transaction& tx, const Address&
 
 void BlockExecutor::add_receipt(const types::Transaction& tx, TxResult& result) {
     gas_used_ += result.gas_used;
-    types::Receipt receipt;
+    types::Receipt& receipt = receipts_.emplace_back();
     receipt.type = tx.type;
     receipt.success = result.status == evm::Status::success;
     if (!rules_.at_least(Fork::byzantium)) {
@@ -85,11 +85,9 @@ void BlockExecutor::add_receipt(const types::Transaction& tx, TxResult& result) 
         receipt.post_state = intermediate_root_(state_.diff());
     }
     receipt.cumulative_gas_used = gas_used_;
-    receipt.logs_bloom = types::logs_bloom(result.logs);
     receipt.logs = std::move(result.logs);
     receipt.gas_used = result.gas_used;
     receipt.contract_address = result.created;
-    receipts_.push_back(std::move(receipt));
 }
 
 void BlockExecutor::credit(const Address& address, const uint256& wei) {
@@ -117,6 +115,7 @@ Result<BlockOutcome, SystemCallError> BlockExecutor::finish(
         }
         credit(block_.coinbase, reward);
     }
+    types::fill_blooms(receipts_);
     out.receipts = std::move(receipts_);
     out.diff = state_.diff();
     out.gas_used = gas_used_;

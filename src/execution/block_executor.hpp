@@ -51,6 +51,9 @@ class BlockExecutor {
     [[nodiscard]] uint64_t gas_used() const noexcept { return gas_used_; }
     [[nodiscard]] uint64_t gas_left() const noexcept { return block_.gas_limit - gas_reserved_; }
     [[nodiscard]] uint64_t blob_gas_used() const noexcept { return blob_gas_used_; }
+    /// Room for the receipts of so many.
+    void reserve(size_t transactions) { receipts_.reserve(transactions); }
+    /// Without their blooms, which finish() adds.
     [[nodiscard]] const std::vector<types::Receipt>& receipts() const noexcept { return receipts_; }
     /// Between transactions; for calls on top of a partly executed block, and for overrides.
     [[nodiscard]] state::State& state() noexcept { return state_; }

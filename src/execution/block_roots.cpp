@@ -5,39 +5,24 @@
 
 namespace otento::execution {
 
-namespace {
-
-template <typename T, typename Encode>
-[[nodiscard]] Hash root_over(const std::vector<T>& items, Encode encode) {
-    std::vector<Bytes> encoded;
-    encoded.reserve(items.size());
-    for (const auto& item : items) {
-        encoded.push_back(encode(item));
-    }
-    return trie::root_of(std::vector<BytesView>(encoded.begin(), encoded.end()));
-}
-
-}  // namespace
-
 Hash transactions_root(std::span<const BytesView> transactions) {
     return trie::root_of(transactions);
 }
 
 Hash receipts_root(const std::vector<types::Receipt>& receipts) {
-    return root_over(receipts, types::encode_receipt);
+    return trie::root_of(rlp::Encodings(receipts, types::append_receipt).views());
 }
 
 Hash withdrawals_root(const std::vector<types::Withdrawal>& withdrawals) {
-    return root_over(withdrawals, [](const types::Withdrawal& withdrawal) {
-        rlp::Writer writer;
+    const auto write = [](rlp::Writer& writer, const types::Withdrawal& withdrawal) {
         writer.begin_list()
             .uint(withdrawal.index)
             .uint(withdrawal.validator_index)
             .string(withdrawal.address)
             .uint(withdrawal.amount_gwei)
             .end_list();
-        return writer.take();
-    });
+    };
+    return trie::root_of(rlp::Encodings(withdrawals, write).views());
 }
 
 Hash ommers_hash(const std::vector<types::Header>& ommers) {
@@ -54,13 +39,16 @@ Hash ommers_hash(const std::vector<types::Header>& ommers) {
 }
 
 types::Bloom receipts_bloom(const std::vector<types::Receipt>& receipts) noexcept {
-    types::Bloom out;
+    using Words = std::array<uint64_t, types::Bloom::SIZE / 8>;
+    Words all{};
     for (const auto& receipt : receipts) {
-        for (size_t i = 0; i < types::Bloom::SIZE; ++i) {
-            out[i] |= receipt.logs_bloom[i];
+        for (size_t i = 0; i < all.size(); ++i) {
+            uint64_t word = 0;
+            std::memcpy(&word, receipt.logs_bloom.data() + 8 * i, sizeof word);
+            all[i] |= word;
         }
     }
-    return out;
+    return std::bit_cast<types::Bloom>(all);
 }
 
 }  // namespace otento::execution

@@ -119,6 +119,7 @@ Result<BlockOutcome, BlockFault> execute_block(const state::StateView& parent, c
     ASSERT(senders.size() == block.transactions.size());
     BlockExecutor executor(parent, rules, context_of(block.header, rules, hashes),
                            std::move(intermediate_root), code_cache);
+    executor.reserve(block.transactions.size());
     executor.begin();
     for (size_t i = 0; i < block.transactions.size(); ++i) {
         const auto result = executor.add(block.transactions[i], senders[i]);

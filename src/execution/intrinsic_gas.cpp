@@ -19,11 +19,23 @@ constexpr uint64_t ACCESS_LIST_STORAGE_COST = 1900;  // EIP-2930
 constexpr uint64_t FLOOR_TOKEN_COST = 10;            // EIP-7623
 constexpr uint64_t TOKENS_PER_NONZERO_BYTE = 4;      // EIP-7623
 
+uint64_t count_zeros(BytesView data) noexcept {
+    constexpr uint64_t LOW_BITS = 0x7f7f7f7f7f7f7f7f;
+    uint64_t out = 0;
+    for (; data.size() >= 8; data = data.subspan(8)) {
+        const auto word = load_le<uint64_t>(data.data());
+        // Leaves the top bit of each byte that is zero.
+        out += static_cast<uint64_t>(
+            std::popcount(~(((word & LOW_BITS) + LOW_BITS) | word | LOW_BITS)));
+    }
+    return out + static_cast<uint64_t>(std::ranges::count(data, uint8_t{0}));
+}
+
 }  // namespace
 
 IntrinsicGas intrinsic_gas(const types::Transaction& tx, Fork fork) noexcept {
     const uint64_t size = tx.data.size();
-    const auto zeros = static_cast<uint64_t>(std::ranges::count(tx.data, uint8_t{0}));
+    const uint64_t zeros = count_zeros(tx.data);
     const uint64_t nonzeros = size - zeros;
 
     IntrinsicGas out;

@@ -100,6 +100,8 @@ void write_error(Writer& out, std::string_view id, const Error& error) {
 }
 
 void begin_result(Writer& out, std::string_view id) {
+    constexpr size_t WITH_A_HASH = 120;
+    out.reserve(WITH_A_HASH);
     out.begin_object();
     out.key("jsonrpc").raw("\"2.0\"");
     out.key("id").raw(id);

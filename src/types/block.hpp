@@ -89,11 +89,13 @@ enum class BlockDecodeError { rlp, transaction, trailing_bytes };
 
 /// Consensus encoding: RLP list (legacy) or type || list.
 [[nodiscard]] Bytes encode_receipt(const Receipt& receipt);
+void append_receipt(rlp::Writer& out, const Receipt& receipt);
 /// RLP list [address, topics, data].
 [[nodiscard]] Bytes encode_logs(const std::vector<Log>& logs);
 
 /// Storage form of a receipt, including the fields kept for RPC; not a consensus encoding.
 [[nodiscard]] Bytes encode_stored_receipt(const Receipt& receipt);
+void append_stored_receipt(rlp::Writer& out, const Receipt& receipt);
 [[nodiscard]] Result<Receipt, BlockDecodeError> decode_stored_receipt(BytesView in);
 /// Told of a log, which is valid meanwhile, and of the place of its receipt.
 using StoredLogVisitor = std::function<void(size_t tx_index, const Log&)>;
@@ -103,6 +105,9 @@ using StoredLogVisitor = std::function<void(size_t tx_index, const Log&)>;
 
 /// Yellow Paper 4.3.1, M3:2048.
 [[nodiscard]] Bloom logs_bloom(const std::vector<Log>& logs) noexcept;
+/// Into the empty bloom of each; faster, since the logs of a block repeat their addresses and
+/// topics.
+void fill_blooms(std::span<Receipt> receipts);
 
 /// Where the bits of an item are: worked out once, looked for in many blooms.
 class BloomItem {

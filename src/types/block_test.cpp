@@ -156,6 +156,22 @@ TEST(Receipt, storage_form_survives_a_round_trip) {
     }
 }
 
+TEST(Bloom, of_a_whole_block_is_that_of_each_receipt) {
+    std::vector<Receipt> receipts(700);
+    for (uint64_t i = 0; i < receipts.size(); ++i) {
+        // An address and topics that end alike and differ.
+        const uint256 word{i % 300};
+        receipts[i].logs.assign(
+            i % 3, {.address = word.to_address(),
+                    .topics = {word.to_be(), (word | uint256{i} << 200).to_be(), EMPTY_CODE_HASH},
+                    .data = {}});
+    }
+    fill_blooms(receipts);
+    for (const Receipt& receipt : receipts) {
+        ASSERT_EQ(receipt.logs_bloom, logs_bloom(receipt.logs));
+    }
+}
+
 TEST(Bloom, holds_each_item_and_little_else) {
     const Receipt receipt = receipt_with_logs();
     for (const Log& log : receipt.logs) {

@@ -72,10 +72,33 @@ void set_bits(Bloom& bloom, const Hash& hash) noexcept {
     }
 }
 
+/// Addresses and topics to be hashed. What has come shortly before is hashed once.
+class BloomItems {
+  public:
+    /// The place of its hash. `item` has eight bytes or more, and outlives this.
+    [[nodiscard]] uint32_t add(BytesView item) {
+        constexpr uint64_t GOLDEN_RATIO = 0x9e3779b97f4a7c15;
+        uint32_t& place = recent_[(load_be<uint64_t>(item.last(8).data()) * GOLDEN_RATIO) >> 56];
+        if (place >= items_.size() || !equal(items_[place], item)) {
+            place = static_cast<uint32_t>(items_.size());
+            items_.push_back(item);
+        }
+        return place;
+    }
+    [[nodiscard]] std::vector<Hash> hashes() const {
+        std::vector<Hash> out(items_.size());
+        crypto::keccak256_many(items_.data(), items_.size(), out.data());
+        return out;
+    }
+
+  private:
+    std::vector<BytesView> items_;
+    std::array<uint32_t, 256> recent_{};
+};
+
 }  // namespace
 
-Bytes encode_receipt(const Receipt& receipt) {
-    rlp::Writer out;
+void append_receipt(rlp::Writer& out, const Receipt& receipt) {
     if (receipt.type != TxType::legacy) {
         const uint8_t type = static_cast<uint8_t>(receipt.type);
         out.raw({&type, 1});
@@ -85,6 +108,11 @@ Bytes encode_receipt(const Receipt& receipt) {
     out.uint(receipt.cumulative_gas_used).string(receipt.logs_bloom);
     write_logs(out, receipt.logs);
     out.end_list();
+}
+
+Bytes encode_receipt(const Receipt& receipt) {
+    rlp::Writer out;
+    append_receipt(out, receipt);
     return out.take();
 }
 
@@ -94,14 +122,18 @@ Bytes encode_logs(const std::vector<Log>& logs) {
     return out.take();
 }
 
-Bytes encode_stored_receipt(const Receipt& receipt) {
-    rlp::Writer out;
+void append_stored_receipt(rlp::Writer& out, const Receipt& receipt) {
     out.begin_list().uint(static_cast<uint64_t>(receipt.type));
     write_outcome(out, receipt);
     out.uint(receipt.cumulative_gas_used).uint(receipt.gas_used);
     out.string(receipt.contract_address ? BytesView{*receipt.contract_address} : BytesView{});
     write_logs(out, receipt.logs);
     out.end_list();
+}
+
+Bytes encode_stored_receipt(const Receipt& receipt) {
+    rlp::Writer out;
+    append_stored_receipt(out, receipt);
     return out.take();
 }
 
@@ -177,6 +209,23 @@ Bloom logs_bloom(const std::vector<Log>& logs) noexcept {
     }
     flush();
     return bloom;
+}
+
+void fill_blooms(std::span<Receipt> receipts) {
+    BloomItems items;
+    std::vector<std::pair<Bloom*, uint32_t>> uses;
+    for (Receipt& receipt : receipts) {
+        for (const Log& log : receipt.logs) {
+            uses.emplace_back(&receipt.logs_bloom, items.add(log.address));
+            for (const Hash& topic : log.topics) {
+                uses.emplace_back(&receipt.logs_bloom, items.add(topic));
+            }
+        }
+    }
+    const std::vector<Hash> hashes = items.hashes();
+    for (const auto& [bloom, place] : uses) {
+        set_bits(*bloom, hashes[place]);
+    }
 }
 
 BloomItem::BloomItem(BytesView item) noexcept {

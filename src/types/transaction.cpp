@@ -277,8 +277,7 @@ Result<Transaction, TxDecodeError> decode_block_transaction(BytesView item, Deco
     return decode_envelope(*envelope);
 }
 
-Bytes encode_for(const Transaction& tx, Purpose purpose) {
-    rlp::Writer out;
+void append_for(rlp::Writer& out, const Transaction& tx, Purpose purpose) {
     if (tx.type == TxType::legacy) {
         write_legacy(out, tx, purpose);
     } else {
@@ -286,6 +285,11 @@ Bytes encode_for(const Transaction& tx, Purpose purpose) {
         out.raw({&type, 1});
         write_typed(out, tx, purpose);
     }
+}
+
+Bytes encode_for(const Transaction& tx, Purpose purpose) {
+    rlp::Writer out;
+    append_for(out, tx, purpose);
     return out.take();
 }
 

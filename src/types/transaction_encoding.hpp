@@ -9,5 +9,6 @@ namespace otento::types {
 enum class Purpose { canonical, signing };
 
 [[nodiscard]] Bytes encode_for(const Transaction& tx, Purpose purpose);
+void append_for(rlp::Writer& out, const Transaction& tx, Purpose purpose);
 
 }  // namespace otento::types
