@@ -117,10 +117,12 @@ struct BodyRecord {
 }
 
 [[nodiscard]] Bytes encode_receipts(const std::vector<Receipt>& receipts) {
+    constexpr size_t WITH_A_LOG = 192;
     rlp::Writer writer;
+    writer.reserve(receipts.size() * WITH_A_LOG);
     writer.begin_list();
     for (const auto& receipt : receipts) {
-        writer.raw(types::encode_stored_receipt(receipt));
+        types::append_stored_receipt(writer, receipt);
     }
     writer.end_list();
     return writer.take();
@@ -200,8 +202,9 @@ Err<std::string> BlockStore::damaged(Column which, BytesView key, std::string te
     return Err(std::move(text));
 }
 
-Result<std::optional<Bytes>, std::string> BlockStore::get(Column which, BytesView key) const {
-    auto value = kv_.get(column(which), key);
+Result<std::optional<Bytes>, std::string> BlockStore::get(Column which, BytesView key,
+                                                          bool fill_cache) const {
+    auto value = fill_cache ? kv_.get(column(which), key) : kv_.get_uncached(column(which), key);
     if (!value) {
         return Err(std::move(value).error().text);
     }
@@ -250,9 +253,10 @@ std::vector<uint64_t> BlockStore::blocks_by_bloom(uint64_t from, uint64_t to,
 }
 
 Result<void, std::string> BlockStore::scan_logs(uint64_t number,
-                                                const types::StoredLogVisitor& visit) const {
+                                                const types::StoredLogVisitor& visit,
+                                                bool fill_cache) const {
     const auto key = number_key(number);
-    TRY(const auto record, get(receipts, key));
+    TRY(const auto record, get(receipts, key, fill_cache));
     if (!record || !types::visit_stored_logs(*record, visit)) {
         return damaged(receipts, key, corrupt("receipts", number));
     }

@@ -70,7 +70,8 @@ class BlockStore {
                                                         const LogQuery& query) const;
     /// All logs of a block that has to be here.
     [[nodiscard]] Result<void, std::string> scan_logs(uint64_t number,
-                                                      const types::StoredLogVisitor& visit) const;
+                                                      const types::StoredLogVisitor& visit,
+                                                      bool fill_cache = true) const;
     /// The matching ones, without decoding the block.
     [[nodiscard]] Result<void, std::string> visit_logs(uint64_t number, const LogQuery& query,
                                                        const LogVisitor& visit) const;
@@ -121,7 +122,8 @@ class BlockStore {
         log_index
     };
     [[nodiscard]] database::ColumnId column(Column which) const noexcept { return first_ + which; }
-    [[nodiscard]] Result<std::optional<Bytes>, std::string> get(Column which, BytesView key) const;
+    [[nodiscard]] Result<std::optional<Bytes>, std::string> get(Column which, BytesView key,
+                                                                bool fill_cache = true) const;
     /// A record that is there and does not decode.
     [[nodiscard]] Err<std::string> damaged(Column which, BytesView key, std::string text) const;
     /// A hash kept in `meta`.

@@ -40,7 +40,8 @@ Result<void, std::string> LogIndexer::read_up_to(uint64_t head) {
         const uint64_t until = std::min(end, next_ + HEADERS_AT_ONCE);
         for (const uint64_t number : source_->blocks.blocks_by_bloom(next_, until - 1, all)) {
             TRY_VOID(source_->blocks.scan_logs(
-                number, [&](size_t, const types::Log& log) { segment_->add(number, log); }));
+                number, [&](size_t, const types::Log& log) { segment_->add(number, log); },
+                /*fill_cache=*/false));
             if (segment_->has_enough_logs()) {
                 next_ = number + 1;
                 return {};

@@ -1,8 +1,8 @@
-// The only file that includes RocksDB.
 #include <otento/database/key_value_store.hpp>
 
 #include <otento/base/inbox.hpp>
 #include <otento/base/logger.hpp>
+#include <otento/database/memtable.hpp>
 
 #include <rocksdb/cache.h>
 #include <rocksdb/db.h>
@@ -105,8 +105,7 @@ rocksdb::ColumnFamilyOptions family_options(const ColumnFamily& family,
     rocksdb::ColumnFamilyOptions options;
     options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
     options.compression = compression_of(family.compression);
-    // No memtable_insert_with_hint_prefix_extractor: with range deletions in the column RocksDB 7.8
-    // dies in an assertion on a malformed key.
+    options.memtable_factory = make_memtable_factory();
     options.write_buffer_size = family.write_buffer_bytes;
     options.level_compaction_dynamic_level_bytes = true;
     options.arena_block_size = ARENA_BLOCK_BYTES;
@@ -485,6 +484,16 @@ StoreResult<std::optional<Bytes>> KeyValueStore::get(ColumnId column, BytesView 
     return out;
 }
 
+StoreResult<std::optional<Bytes>> KeyValueStore::get_uncached(ColumnId column,
+                                                              BytesView key) const {
+    std::optional<Bytes> out;
+    const auto keep = [](void* to, BytesView value) {
+        *static_cast<decltype(out)*>(to) = to_bytes(value);
+    };
+    TRY_VOID(visit_raw(column, key, nullptr, &out, keep, /*fill_cache=*/false));
+    return out;
+}
+
 StoreResult<bool> KeyValueStore::contains(ColumnId column, BytesView key,
                                           const StoreSnapshot* snapshot) const {
     return visit(column, key, [](BytesView) {}, snapshot);
@@ -492,8 +501,9 @@ StoreResult<bool> KeyValueStore::contains(ColumnId column, BytesView key,
 
 StoreResult<bool> KeyValueStore::visit_raw(ColumnId column, BytesView key,
                                            const StoreSnapshot* snapshot, void* context,
-                                           void (*call)(void*, BytesView)) const {
+                                           void (*call)(void*, BytesView), bool fill_cache) const {
     rocksdb::ReadOptions options;
+    options.fill_cache = fill_cache;
     options.snapshot =
         snapshot == nullptr ? nullptr : static_cast<const rocksdb::Snapshot*>(snapshot->handle_);
     rocksdb::PinnableSlice value;

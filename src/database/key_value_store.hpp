@@ -193,6 +193,9 @@ class KeyValueStore {
     /// The value, or empty if there is none.
     [[nodiscard]] StoreResult<std::optional<Bytes>> get(
         ColumnId column, BytesView key, const StoreSnapshot* snapshot = nullptr) const;
+    /// As get(), for whoever reads many and each once: they do not fill the cache.
+    [[nodiscard]] StoreResult<std::optional<Bytes>> get_uncached(ColumnId column,
+                                                                 BytesView key) const;
     /// Calls visit(BytesView) with the value in place, not copied; false if there is none.
     template <typename Visit>
     [[nodiscard]] StoreResult<bool> visit(ColumnId column, BytesView key, Visit&& visit,
@@ -231,7 +234,8 @@ class KeyValueStore {
     explicit KeyValueStore(std::shared_ptr<StoreImpl> impl) noexcept;
     [[nodiscard]] StoreResult<bool> visit_raw(ColumnId column, BytesView key,
                                               const StoreSnapshot* snapshot, void* context,
-                                              void (*call)(void*, BytesView)) const;
+                                              void (*call)(void*, BytesView),
+                                              bool fill_cache = true) const;
     std::shared_ptr<StoreImpl> impl_;
 };
 

@@ -1,5 +1,6 @@
 #include <otento/database/key_value_store.hpp>
 
+#include <otento/base/random.hpp>
 #include <otento/storage/disk.hpp>
 #include <otento/storage/testing/temporary_directory.hpp>
 
@@ -13,6 +14,7 @@
 #include <filesystem>
 #include <fstream>
 #include <functional>
+#include <map>
 #include <thread>
 
 namespace otento::database {
@@ -122,6 +124,88 @@ TEST_F(KeyValueStoreTest, iterates_inside_bounds_in_byte_order) {
     it.seek_to_last();
     ASSERT_TRUE(it.valid());
     EXPECT_EQ(as_text(it.value()), "d");
+}
+
+/// In memory the order is ours, in files that of RocksDB.
+TEST_F(KeyValueStoreTest, keys_of_any_length_have_one_order_in_memory_and_in_files) {
+    using Content = std::vector<std::pair<std::string, std::string>>;
+    Random random(8);
+    const auto any_key = [&] {
+        std::string key(random.below(20) + (random.below(4) == 0 ? 110 : 0), 'k');
+        for (uint64_t i = random.below(4); i > 0; --i) {
+            key += "\x00\x01k\x80\xff"[random.below(5)];
+        }
+        return key;
+    };
+    const auto store = open();
+    std::map<std::string, std::string> model;
+    std::vector<std::pair<std::shared_ptr<const StoreSnapshot>, Content>> moments;
+    for (int i = 1; i <= 6000; ++i) {
+        const std::string key = any_key();
+        WriteBatch batch = store->batch();
+        if (i % 50 == 0) {
+            batch.remove_range(STATE, bytes_of(key), bytes_of(key + 'a'));
+            model.erase(model.lower_bound(key), model.lower_bound(key + 'a'));
+        } else if (i % 7 == 0) {
+            batch.remove(STATE, bytes_of(key));
+            model.erase(key);
+        } else {
+            batch.put(STATE, bytes_of(key), bytes_of(model[key] = std::to_string(i)));
+        }
+        ASSERT_TRUE(store->commit(batch));
+        if (i % 1500 == 0) {
+            moments.emplace_back(store->snapshot(), Content(model.begin(), model.end()));
+        }
+    }
+    for (const char* where : {"in memory", "in files"}) {
+        for (const auto& [snapshot, expected] : moments) {
+            Content found;
+            auto at = store->iterate(STATE, {.snapshot = snapshot.get()});
+            for (at.seek_to_first(); at.valid(); at.next()) {
+                found.emplace_back(as_text(at.key()), as_text(at.value()));
+                ASSERT_EQ(get(*store, STATE, found.back().first, snapshot.get()),
+                          found.back().second);
+            }
+            EXPECT_TRUE(found == expected) << where;
+        }
+        ASSERT_TRUE(store->flush());
+    }
+}
+
+TEST_F(KeyValueStoreTest, writers_whose_keys_lie_between_each_other_lose_none) {
+    constexpr int WRITERS = 4;
+    constexpr int KEYS = 40'000;
+    const auto key = [](int i) { return std::to_string(100'000 + i); };
+    const auto store = open();
+    {
+        std::vector<std::jthread> writers;
+        for (int first = 0; first < WRITERS; ++first) {
+            writers.emplace_back([&, first] {
+                for (int i = first; i < KEYS; i += WRITERS) {
+                    put(*store, STATE, key(i), "x");
+                }
+            });
+        }
+    }
+    int count = 0;
+    auto at = store->iterate(STATE);
+    for (at.seek_to_first(); at.valid(); at.next()) {
+        ASSERT_EQ(as_text(at.key()), key(count++));
+    }
+    EXPECT_EQ(count, KEYS);
+}
+
+TEST_F(KeyValueStoreTest, an_uncached_read_takes_no_memory) {
+    const auto store = open();
+    const std::string large(500'000, 'x');
+    put(*store, BODIES, "a", large);
+    ASSERT_TRUE(store->flush());
+    const uint64_t limit = store->statistics().memory_bytes + large.size() / 2;
+    EXPECT_TRUE(*store->get_uncached(BODIES, bytes_of("a")) == to_bytes(bytes_of(large)));
+    EXPECT_FALSE(*store->get_uncached(BODIES, bytes_of("b")));
+    EXPECT_LT(store->statistics().memory_bytes, limit);
+    EXPECT_TRUE(get(*store, BODIES, "a") == large);
+    EXPECT_GT(store->statistics().memory_bytes, limit);
 }
 
 TEST_F(KeyValueStoreTest, multi_get_answers_in_the_order_asked) {
