@@ -18,6 +18,22 @@ class ClockCache {
     /// Null if unknown. Valid until the next put().
     [[nodiscard]] Value* find(const Key& key) { return find(hasher_(key), key); }
 
+    /// For whoever goes through the keys key_at(0) … key_at(count - 1) and is at `i`: asks memory
+    /// for the place in the index of one far ahead, and for the entry of a nearer one.
+    template <typename KeyAt>
+    [[gnu::always_inline]] void look_ahead(size_t i, size_t count, KeyAt key_at) {
+        constexpr size_t STEPS = 6;
+        if (i + 2 * STEPS >= count) {
+            return;
+        }
+        index_.prefetch(hasher_(key_at(i + 2 * STEPS)));
+        const uint32_t at = index_.find(hasher_(key_at(i + STEPS)), [](uint32_t) { return true; });
+        if (at != HashIndex::NONE) {
+            __builtin_prefetch(&entries_[at].key);
+            __builtin_prefetch(&entries_[at].value + 1);
+        }
+    }
+
     /// Adds or replaces.
     /// @param extra_bytes  What the value holds beyond its own size; the same for a key each time.
     void put(const Key& key, Value value, size_t extra_bytes = 0) {

@@ -2,8 +2,8 @@
 
 #include <otento/crypto/keccak.hpp>
 #include <otento/state/layer_builder.hpp>
-#include <otento/state/leaves.hpp>
 #include <otento/state/record.hpp>
+#include <otento/trie/ordered_root.hpp>
 
 #include <algorithm>
 
@@ -190,12 +190,12 @@ class Writer {
 }  // namespace
 
 Hash genesis_root(const types::Genesis& genesis) {
-    Leaves leaves;
+    trie::StackTrie leaves;
     Bytes value;
     for (const auto& [key, address, account] : accounts_of(genesis)) {
         Account whole = account_of(*account);
         if (!account->storage.empty()) {
-            Leaves slots;
+            trie::StackTrie slots;
             for (const auto& [slot, name, word] : slots_of(*account)) {
                 value.clear();
                 append_slot_rlp(value, *word);

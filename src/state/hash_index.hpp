@@ -32,6 +32,11 @@ class HashIndex {
         }
     }
 
+    /// For a find() that is to come.
+    [[gnu::always_inline]] void prefetch(uint64_t hash) const noexcept {
+        __builtin_prefetch(slots_.data() + (static_cast<uint32_t>(hash) & mask_));
+    }
+
     /// Adds an entry that find() did not find.
     void insert(uint64_t hash, uint32_t position) {
         if (used_ == used_max_) {

@@ -68,7 +68,7 @@ size_t Layer::size_bytes() const noexcept {
                    data_->accounts.size() * sizeof(AccountChange) +
                    data_->tries.removed_nodes.size() * sizeof(KeyBuffer);
     for (const AccountChange& change : data_->accounts) {
-        bytes += change.slots.size() * sizeof(SlotChange);
+        bytes += change.slots.capacity() * sizeof(SlotChange);
     }
     for (const auto& [hash, code] : data_->new_code) {
         bytes += code->size();

@@ -102,6 +102,7 @@ void LayerBuilder::add_account(const Address& address, const AccountDiff& diff) 
         if (diff.code) {
             out_->new_code.emplace_back(diff.code_hash, diff.code);
         }
+        change.slots.reserve(diff.storage.size());
         for (const auto& [key, value] : diff.storage) {
             const Hash previous = had_storage && !drops ? view_.storage(address, key) : Hash{};
             if (value != previous) {

@@ -2,8 +2,8 @@
 
 #include <otento/crypto/keccak.hpp>
 #include <otento/state/columns.hpp>
-#include <otento/state/leaves.hpp>
 #include <otento/state/record.hpp>
+#include <otento/trie/ordered_root.hpp>
 
 namespace otento::state {
 namespace {
@@ -15,7 +15,7 @@ class Prover {
     Prover(const database::KeyValueStore& kv, Columns columns) : kv_(kv), columns_(columns) {}
 
     [[nodiscard]] Result<Hash, StoreError> root() {
-        Leaves leaves;
+        trie::StackTrie leaves;
         Bytes value;
         auto accounts = kv_.iterate(columns_(Column::accounts), {.fill_cache = false});
         for (accounts.seek_to_first(); accounts.valid(); accounts.next()) {
@@ -55,7 +55,7 @@ class Prover {
     }
 
     [[nodiscard]] Result<Hash, StoreError> storage_root(const Hash& area) {
-        Leaves leaves;
+        trie::StackTrie leaves;
         Bytes leaf;
         Bytes end(HASH_BYTES + HASH_BYTES + 1, 0xff);
         std::copy(area.begin(), area.end(), end.begin());

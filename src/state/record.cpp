@@ -14,6 +14,9 @@ constexpr uint8_t HAS_STORAGE = 2;
 constexpr uint8_t KNOWN_FLAGS = HAS_CODE | HAS_STORAGE;
 
 [[nodiscard]] BytesView without_leading_zeros(BytesView in) noexcept {
+    while (in.size() >= 8 && load_le<uint64_t>(in.data()) == 0) {
+        in = in.subspan(8);
+    }
     while (!in.empty() && in.front() == 0) {
         in = in.subspan(1);
     }

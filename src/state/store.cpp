@@ -163,8 +163,13 @@ Result<void, StoreError> Store::Impl::check_parent(const Layer* parent) const {
 }
 
 bool Store::Impl::flush_due(const LayerData& layer) const noexcept {
+    // Each flush writes the top of a trie anew, so a large one is flushed less often. Its new nodes
+    // take the place of old ones in memory.
+    const size_t waiting_max = std::max(
+        options_.flush_bytes, std::min(2 * options_.flush_bytes, tries_.memory_bytes() / 4));
+    const size_t dirty_max = std::max(options_.flush_bytes, options_.trie_cache_bytes / 3);
     return !base_.initialized() || layer.number - head_.flushed_number >= options_.flush_blocks ||
-           tries_.dirty_bytes() + waiting_bytes_ >= options_.flush_bytes;
+           waiting_bytes_ >= waiting_max || tries_.dirty_bytes() >= dirty_max;
 }
 
 HeadRecord Store::Impl::head_after(const LayerData& layer, bool flush) const {

@@ -36,9 +36,10 @@ struct StoreOptions {
     size_t flat_cache_bytes = size_t{256} << 20;
     size_t trie_cache_bytes = size_t{160} << 20;  ///< Trie nodes; grows on use. Likewise.
     /// Flat state, history and trie nodes go to disk every so many blocks, or earlier when so many
-    /// bytes of changes wait; until then the blocks' change records are there. See README.md.
+    /// bytes of changes wait (up to twice as many in a large state); until then the blocks' change
+    /// records are there. See README.md.
     uint32_t flush_blocks = 64;
-    size_t flush_bytes = size_t{16} << 20;
+    size_t flush_bytes = size_t{6} << 20;
     bool history = true;  ///< Write reverse diffs.
 };
 

@@ -385,12 +385,11 @@ void hash_level(std::span<const PendingNode> level, HashBatch& batch) {
 }
 
 void hash_levels(const Levels& levels) {
-    constexpr size_t PIECE = 64;  // Whose encodings stay in the cache until they are hashed.
     HashBatch batch;
     for (size_t level = levels.size(); level-- > 0;) {
         const std::span nodes(levels[level]);
-        for (size_t at = 0; at < nodes.size(); at += PIECE) {
-            hash_level(nodes.subspan(at, std::min(PIECE, nodes.size() - at)), batch);
+        for (size_t at = 0; at < nodes.size(); at += HASHED_AT_ONCE) {
+            hash_level(nodes.subspan(at, std::min(HASHED_AT_ONCE, nodes.size() - at)), batch);
         }
     }
 }
@@ -438,10 +437,10 @@ Result<NodePtr, TrieError> load_small(const NodeReader& reader, const Path& path
 
 // ---- Walking
 
-/// Calls `visit(link)` for the links of a node that have a node in memory, with `path` leading
-/// there.
+/// Calls `visit(link)` for the links of a large node that have a large one in memory, with `path`
+/// leading there.
 template <typename Visit>
-void for_each_loaded(Node& node, Path& path, Visit&& visit) {
+void for_each_large(Node& node, Path& path, Visit&& visit) {
     if (node.kind == NodeKind::extension) {
         auto& extension = static_cast<Extension&>(node);
         if (extension.link.node) {
@@ -453,7 +452,7 @@ void for_each_loaded(Node& node, Path& path, Visit&& visit) {
         auto& branch = static_cast<Branch&>(node);
         for (unsigned nibble = 0; nibble < 16; ++nibble) {
             Link* const link = branch.link(nibble);
-            if (link != nullptr && link->node) {
+            if (branch.child_leaves[nibble] == LARGE && link->node) {
                 path.push(static_cast<uint8_t>(nibble));
                 visit(*link);
                 path.pop();
@@ -462,7 +461,7 @@ void for_each_loaded(Node& node, Path& path, Visit&& visit) {
     }
 }
 
-/// As above, for walks that need no path.
+/// Likewise for all that are in memory, without a path.
 template <typename Visit>
 void for_each_loaded(Node& node, Visit&& visit) {
     if (node.kind == NodeKind::extension) {
@@ -489,7 +488,7 @@ void visit_dirty(Node& node, Path& path,
     if (!node.embedded) {
         visit(path, node);
     }
-    for_each_loaded(node, path, [&](Link& link) { visit_dirty(*link.node, path, visit); });
+    for_each_large(node, path, [&](Link& link) { visit_dirty(*link.node, path, visit); });
 }
 
 void mark_all(Node& node) {

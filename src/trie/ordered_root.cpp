@@ -14,7 +14,6 @@ const Hash EMPTY_ROOT{{0x56, 0xe8, 0x1f, 0x17, 0x1b, 0xcc, 0x55, 0xa6, 0xff, 0x8
 namespace {
 
 constexpr size_t KEY_SIZE_MAX = 64;
-constexpr size_t HASHED_AT_ONCE = 64;  // Their encodings stay in the cache meanwhile.
 constexpr uint32_t NONE = UINT32_MAX;
 
 /// A node between building and hashing. `reference` is what its parent contains: a hash item, or
@@ -34,42 +33,63 @@ struct BuildNode {
     [[nodiscard]] BytesView reference_view() const noexcept { return {reference, reference_size}; }
 };
 
+/// @param at  So many are known to be.
+size_t shared_nibbles(BytesView a, BytesView b, size_t at = 0) noexcept {
+    const size_t limit = 2 * std::min(a.size(), b.size());
+    while (at < limit && nibble_at(a.data(), at) == nibble_at(b.data(), at)) {
+        ++at;
+    }
+    return at;
+}
+
 class Builder {
   public:
-    explicit Builder(std::span<const KeyValue> entries) : entries_(entries) {
+    /// @param branch_depths  As StackTrie has them; empty: all are leaves.
+    explicit Builder(std::span<const KeyValue> entries, std::span<const uint8_t> branch_depths = {})
+        : entries_(entries), branch_depths_(branch_depths) {
         nodes_.reserve(entries.size() + entries.size() / 2 + 8);
     }
 
     Hash root() {
         const uint32_t top = build(0, entries_.size(), 0);
-        by_height_.resize(nodes_[top].height + size_t{1});
-        for (uint32_t i = 0; i < nodes_.size(); ++i) {
-            by_height_[nodes_[i].height].push_back(i);
-        }
-        for (size_t height = 0; height + 1 < by_height_.size(); ++height) {
-            const std::span level(by_height_[height]);
+        hash_all();
+        const BytesView item = reference(top);
+        return item.size() < Hash::SIZE ? crypto::keccak256(item) : Hash::from(item.subspan(1));
+    }
+
+    /// Node over the entries [begin, end), whose keys agree in their first `depth` nibbles.
+    /// Recursion is bounded by the key size.
+    uint32_t build(size_t begin, size_t end, size_t depth);
+    void hash_all() {
+        for (const std::span<const uint32_t> level : by_height_) {
             for (size_t at = 0; at < level.size(); at += HASHED_AT_ONCE) {
                 hash_nodes(level.subspan(at, std::min(HASHED_AT_ONCE, level.size() - at)));
             }
         }
-        Bytes encoded;
-        encode(nodes_[top], encoded);
-        return crypto::keccak256(encoded);
+    }
+    /// After hash_all().
+    [[nodiscard]] BytesView reference(uint32_t node) const noexcept {
+        return nodes_[node].reference_view();
     }
 
   private:
-    /// Node over the entries [begin, end), whose keys agree in their first `depth` nibbles.
-    /// Recursion is bounded by the key size.
-    uint32_t build(size_t begin, size_t end, size_t depth);
+    /// An extension over the nibbles [from, to) of `key`, if there are any.
+    uint32_t extend(uint32_t branch, BytesView key, size_t from, size_t to);
     uint32_t build_branch(size_t begin, size_t end, size_t depth);
-    uint32_t add(BuildNode node) {
+    uint32_t add(const BuildNode& node) {
+        const auto index = static_cast<uint32_t>(nodes_.size());
         nodes_.push_back(node);
-        return static_cast<uint32_t>(nodes_.size() - 1);
+        if (node.reference_size == 0) {
+            by_height_.resize(std::max(by_height_.size(), node.height + size_t{1}));
+            by_height_[node.height].push_back(index);
+        }
+        return index;
     }
     void encode(const BuildNode& node, Bytes& out) const;
     void hash_nodes(std::span<const uint32_t> indices);
 
     std::span<const KeyValue> entries_;
+    std::span<const uint8_t> branch_depths_;
     std::vector<BuildNode> nodes_;
     std::vector<std::vector<uint32_t>> by_height_;
     Bytes scratch_;
@@ -77,6 +97,12 @@ class Builder {
 
 uint32_t Builder::build(size_t begin, size_t end, size_t depth) {
     const BytesView first = entries_[begin].key;
+    if (end - begin == 1 && !branch_depths_.empty() && branch_depths_[begin] != 0) {
+        BuildNode hashed;
+        std::ranges::copy(entries_[begin].value, hashed.reference);
+        hashed.reference_size = static_cast<uint8_t>(entries_[begin].value.size());
+        return extend(add(hashed), first, depth, branch_depths_[begin]);
+    }
     if (end - begin == 1) {
         BuildNode leaf;
         leaf.key = first.data();
@@ -85,20 +111,18 @@ uint32_t Builder::build(size_t begin, size_t end, size_t depth) {
         leaf.value = entries_[begin].value;
         return add(leaf);
     }
-    const BytesView last = entries_[end - 1].key;
-    const size_t limit = 2 * std::min(first.size(), last.size());
-    size_t at = depth;
-    while (at < limit && nibble_at(first.data(), at) == nibble_at(last.data(), at)) {
-        ++at;
-    }
-    const uint32_t branch = build_branch(begin, end, at);
-    if (at == depth) {
+    const size_t at = shared_nibbles(first, entries_[end - 1].key, depth);
+    return extend(build_branch(begin, end, at), first, depth, at);
+}
+
+uint32_t Builder::extend(uint32_t branch, BytesView key, size_t from, size_t to) {
+    if (from == to) {
         return branch;
     }
     BuildNode extension;
-    extension.key = first.data();
-    extension.from = depth;
-    extension.to = at;
+    extension.key = key.data();
+    extension.from = from;
+    extension.to = to;
     extension.below = branch;
     extension.height = nodes_[branch].height + 1;
     return add(extension);
@@ -251,6 +275,70 @@ Hash root_of(std::span<const BytesView> items) {
         add(i);
     }
     return root_of_sorted(entries);
+}
+
+void StackTrie::add(const Hash& key, BytesView value) {
+    constexpr size_t ENTRIES_MAX = 2048;  // A collapse leaves 15 for each nibble at most.
+    ASSERT(!value.empty());
+    push(key, value, 0);
+    if (sizes_.size() >= ENTRIES_MAX) {
+        collapse();
+    }
+}
+
+Hash StackTrie::root() const {
+    return sizes_.empty() ? EMPTY_ROOT : Builder(entries(), branch_depths_).root();
+}
+
+void StackTrie::push(BytesView key, BytesView value, uint8_t branch_depth) {
+    append(bytes_, key);
+    append(bytes_, value);
+    sizes_.push_back(static_cast<uint32_t>(value.size()));
+    branch_depths_.push_back(branch_depth);
+}
+
+std::vector<KeyValue> StackTrie::entries() const {
+    std::vector<KeyValue> out;
+    out.reserve(sizes_.size());
+    BytesView rest(bytes_);
+    for (const size_t size : sizes_) {
+        out.push_back({.key = rest.first(Hash::SIZE), .value = rest.subspan(Hash::SIZE, size)});
+        rest = rest.subspan(Hash::SIZE + size);
+    }
+    return out;
+}
+
+/// Leaves one entry for each subtree that branches off the path to the newest key.
+void StackTrie::collapse() {
+    const StackTrie old = std::exchange(*this, {});
+    bytes_.reserve(old.bytes_.capacity());
+    const std::vector<KeyValue> all = old.entries();
+    Builder builder(all, old.branch_depths_);
+    struct Subtree {
+        size_t first;
+        size_t depth = 0;
+        uint32_t branch = NONE;  ///< None of a single entry.
+    };
+    std::vector<Subtree> subtrees;
+    for (size_t begin = 0, end = 1; begin < all.size(); begin = end++) {
+        const size_t fork = shared_nibbles(all[begin].key, all.back().key);
+        while (end < all.size() && shared_nibbles(all[begin].key, all[end].key, fork) > fork) {
+            ++end;
+        }
+        Subtree& subtree = subtrees.emplace_back(Subtree{.first = begin});
+        if (end - begin > 1) {
+            subtree.depth = shared_nibbles(all[begin].key, all[end - 1].key, fork);
+            subtree.branch = builder.build(begin, end, subtree.depth);
+        }
+    }
+    builder.hash_all();
+    for (const auto& [first, depth, branch] : subtrees) {
+        if (branch == NONE) {
+            push(all[first].key, all[first].value, old.branch_depths_[first]);
+        } else {
+            push(all[first].key, builder.reference(branch), static_cast<uint8_t>(depth));
+        }
+    }
 }
 
 }  // namespace otento::trie

@@ -1,6 +1,7 @@
 #include <otento/trie/ordered_root.hpp>
 
 #include <otento/base/hex.hpp>
+#include <otento/base/random.hpp>
 #include <otento/base/rlp.hpp>
 #include <otento/crypto/keccak.hpp>
 
@@ -41,6 +42,34 @@ TEST(OrderedRoot, list_root_equals_the_root_of_the_sorted_entries) {
         EXPECT_EQ(root_of(std::vector<BytesView>(items.begin(), items.end())),
                   root_of_sorted(entries))
             << count;
+    }
+}
+
+TEST(StackTrie, has_the_root_of_all_entries_at_once) {
+    Random random(6);
+    // Hashes; neighbours, whose nodes are embedded; few bits, which makes extensions.
+    const std::function<Hash(uint64_t)> shapes[] = {
+        [](uint64_t i) { return crypto::keccak256(uint256{i}.to_be()); },
+        [](uint64_t i) { return uint256{i * 7}.to_be(); },
+        [&](uint64_t) {
+            const auto bit = [&] { return uint256{1} << static_cast<unsigned>(random.below(256)); };
+            return (bit() | bit() | bit()).to_be();
+        }};
+    for (const auto& key_of : shapes) {
+        for (const size_t count : {0U, 1U, 2U, 2047U, 2048U, 2049U, 20'000U}) {
+            std::map<Hash, Bytes> sorted;
+            while (sorted.size() < count) {
+                const Hash key = key_of(sorted.size());
+                sorted[key] = Bytes(random.below(4) == 0 ? 40 : 1, 1);
+            }
+            StackTrie trie;
+            std::vector<KeyValue> entries;
+            for (const auto& [key, value] : sorted) {
+                trie.add(key, value);
+                entries.push_back({key, value});
+            }
+            EXPECT_EQ(trie.root(), root_of_sorted(entries)) << count;
+        }
     }
 }
 
