@@ -287,6 +287,15 @@ class IpcServerImpl final : public IpcServer {
         error_code ec;
         core_->acceptor.close(ec);
         unlink(core_->options.path.c_str());
+        // Closes a connection that was accepted and not served yet. An answer that is owed keeps
+        // the queue alive, and its client would wait for ever.
+        core_->finishing = true;
+        core_->io.restart();
+        try {
+            core_->io.poll();
+        } catch (const std::exception& error) {
+            logger::error("net", "IPC server caught error={}", error.what());
+        }
     }
 
   private:
