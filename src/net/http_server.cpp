@@ -6,10 +6,12 @@
 #include <otento/net/http.hpp>
 #include <otento/net/http_connection.hpp>
 #include <otento/net/loop.hpp>
+#include <otento/net/mailbox.hpp>
 #include <otento/net/tls_passage.hpp>
 #include <otento/net/websocket_connection.hpp>
 
 #include <otento/base/logger.hpp>
+#include <otento/base/thread_class.hpp>
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
@@ -124,10 +126,12 @@ class Worker {
         };
         if (std::this_thread::get_id() == thread_id_.load(std::memory_order_acquire)) {
             answer_here(std::move(response));
+            moderation_.note(0, monotonic_ms());
             return;
         }
-        asio::post(io_, [answer_here, response = std::move(response)]() mutable {
+        answers_.post([this, answer_here, response = std::move(response)]() mutable {
             answer_here(std::move(response));
+            moderation_.note(1, monotonic_ms());
         });
     }
 
@@ -262,6 +266,8 @@ class Worker {
     const std::weak_ptr<Workers> all_;
     HttpConnectionContext context_;
     asio::io_context io_;
+    Mailbox answers_{io_};
+    WakeupModeration moderation_;  // By the answers that other threads bring.
     std::unordered_map<uint64_t, std::shared_ptr<Connection>> connections_;
     std::atomic<size_t> connection_count_ = 0;
     std::atomic<size_t> websocket_count_ = 0;

@@ -3,7 +3,6 @@
 #include <otento/base/logger.hpp>
 
 #include <boost/asio/executor_work_guard.hpp>
-#include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 
 #include <chrono>
@@ -40,7 +39,7 @@ void Loop::stop() {
 }
 
 void Loop::post(std::function<void()> task) {
-    asio::post(impl_->io, std::move(task));
+    impl_->mailbox.post(std::move(task));
 }
 
 struct Timer::Impl {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <otento/net/loop.hpp>
+#include <otento/net/mailbox.hpp>
 
 #include <boost/asio/io_context.hpp>
 
@@ -12,6 +13,7 @@ namespace otento::net {
 
 struct Loop::Impl : std::enable_shared_from_this<Impl> {
     boost::asio::io_context io{1};
+    Mailbox mailbox{io};
     /// Buffers shared by the loop's sessions, so that idle ones hold no memory: what the socket
     /// gave, and one decrypted or to be encrypted record.
     std::array<uint8_t, 128u << 10> read_buffer;
