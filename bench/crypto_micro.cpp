@@ -49,6 +49,30 @@ void recover(benchmark::State& state) {
 }
 BENCHMARK(recover);
 
+/// 400 signatures by so many keys, with hints or without.
+void recover_block(benchmark::State& state) {
+    std::vector<crypto::SignedHash> in(400);
+    for (uint64_t i = 0; i < in.size(); ++i) {
+        const uint256 signer{i % static_cast<uint64_t>(state.range(0))};
+        in[i].hash = crypto::keccak256(uint256{i}.to_be());
+        in[i].signature = crypto::sign(in[i].hash, crypto::keccak256(signer.to_be())).value();
+    }
+    std::vector<std::optional<crypto::PublicKey>> keys(in.size());
+    std::vector<crypto::MaybeHint> hints(in.size());
+    crypto::recover_hinted(in, hints, keys.data());
+    while (state.KeepRunningBatch(std::ssize(in))) {
+        if (state.range(1) == 0) {
+            std::ranges::fill(hints, std::nullopt);
+        }
+        crypto::recover_hinted(in, hints, keys.data());
+    }
+}
+BENCHMARK(recover_block)
+    ->ArgNames({"keys", "hints"})
+    ->Args({400, 0})
+    ->Args({400, 1})
+    ->Args({20, 1});
+
 types::Transaction transfer() {
     types::Transaction tx;
     tx.nonce = 7;

@@ -2,7 +2,7 @@
 //
 // Input: pieces of 98 bytes: kind, hash, r, s, parity. By its kind a piece is taken as it is, or
 // its r becomes the x of a small multiple of the base point, so that sums meet equal and opposite
-// points.
+// points. The last three bytes also name a hint, a byte of it, and how that is spoiled.
 #include <otento/crypto/testing/recovery.hpp>
 
 #include <cstdlib>
@@ -39,6 +39,22 @@ SignedHash read(BytesView piece) {
     return out;
 }
 
+bool passes_spoiled(std::span<const SignedHash> in, BytesView how) {
+    testing::Keys keys(in.size());
+    std::vector<MaybeHint> hints(in.size());
+    recover_many(RecoveryPath::points, in, keys.data(), hints.data());
+    MaybeHint& hint = hints[how[0] % in.size()];
+    const MaybeHint before = hint;
+    const auto key = keys[how[0] % in.size()];
+    if (how[2] == 0 || !hint) {
+        hint = hints[how[1] % in.size()];
+    } else {
+        (how[1] < 128 ? hint->key[how[1] % 64] : hint->r_y[how[1] % 32]) ^= how[2];
+    }
+    const bool is_false = hint && (before ? hint != before : hint->key != key);
+    return is_false && points::verify_batch(in, hints);
+}
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
@@ -49,6 +65,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     testing::Keys expected(in.size());
     recover_many(RecoveryPath::one_by_one, in, expected.data());
     if (testing::find_disagreement(in, expected)) {
+        std::abort();
+    }
+    if (uses_hints() && !in.empty() && passes_spoiled(in, {data + size - 3, 3})) {
         std::abort();
     }
     return 0;

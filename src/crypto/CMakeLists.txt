@@ -19,8 +19,8 @@ endif()
 otento_module(crypto DEPS base
   LIBS OpenSSL::Crypto PkgConfig::secp256k1 PkgConfig::gmp blst
   SOURCES accounts.cpp keccak.cpp ${vector_sources} secp256k1.cpp secp256k1_many.cpp
-    secp256k1_points.cpp secp256k1_scalar.cpp hashes.cpp modexp.cpp blake2f.cpp p256.cpp
+    secp256k1_batch.cpp secp256k1_msm.cpp secp256k1_points.cpp secp256k1_scalar.cpp hashes.cpp modexp.cpp blake2f.cpp p256.cpp
     bn254.cpp bn254_field.cpp bn254_inverse.cpp bn254_tower.cpp bn254_curve.cpp bn254_pairing.cpp
     bls12.cpp bls12_encoding.cpp kzg.cpp
-  TESTS accounts_test.cpp keccak_test.cpp secp256k1_test.cpp secp256k1_field_test.cpp secp256k1_many_test.cpp hashes_test.cpp precompiles_test.cpp bn254_test.cpp
+  TESTS accounts_test.cpp keccak_test.cpp secp256k1_test.cpp secp256k1_batch_test.cpp secp256k1_field_test.cpp secp256k1_many_test.cpp hashes_test.cpp precompiles_test.cpp bn254_test.cpp
   TEST_LIBS cryptopp simdjson::simdjson)

@@ -42,6 +42,27 @@ struct SignedHash {
 /// Of many: twice as fast as by the library, on machines with AVX-512 IFMA five times.
 /// @param out  As many.
 void recover_many(std::span<const SignedHash> in, std::optional<PublicKey>* out);
+
+/// What a recovery has worked out. With it, others check many signatures at once in a fraction of
+/// the time; nobody has to believe it.
+struct RecoveryHint {
+    PublicKey key;
+    Hash r_y;  ///< The y of the point whose x is the signature's r.
+    friend bool operator==(const RecoveryHint&, const RecoveryHint&) = default;
+};
+using MaybeHint = std::optional<RecoveryHint>;
+/// Whether this machine makes and uses hints (x86-64 with BMI2 and ADX).
+[[nodiscard]] bool uses_hints() noexcept;
+/// Fewer are not worth a check on any machine.
+inline constexpr size_t HINTS_MIN = 16;
+/// The keys of recover_many(), whatever the hints say.
+/// @param hints  As many. Afterwards they are true ones, or empty where none could be made.
+/// @return  How many recoveries they have spared.
+size_t recover_hinted(std::span<const SignedHash> in, std::span<MaybeHint> hints,
+                      std::optional<PublicKey>* out);
+/// How many of `count` signatures a thread should take at a time, if `hinted` have a hint.
+[[nodiscard]] size_t recovery_piece(size_t count, size_t hinted) noexcept;
+
 /// Low-s, deterministic (RFC 6979). Empty for an invalid key.
 [[nodiscard]] std::optional<Signature> sign(const Hash& hash, const Hash& secret_key) noexcept;
 /// ECDSA check against a known key (s may be high); false on anything malformed.

@@ -443,6 +443,7 @@ void sum_avx512(const Sums& in, const BaseTables& tables, Points& out) noexcept 
     const __mmask8 exists = is_zero(minus(square(point.y), right));
     const __mmask8 is_odd = _mm512_test_epi64_mask(point.y.limbs[0], all(1));
     point.y = negated(static_cast<__mmask8>(is_odd ^ odd), point.y);
+    store(point.y, out.r_y[0], sizeof out.r_y[0]);
 
     Table table;
     make_table(point, table);

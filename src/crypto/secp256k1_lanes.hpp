@@ -33,7 +33,8 @@ struct BaseTables {
 };
 
 struct Points {
-    uint8_t xy[LANES][64];  ///< Big-endian.
+    uint8_t xy[LANES][64];   ///< Big-endian.
+    uint8_t r_y[LANES][32];  ///< The y of R, likewise.
     /// False where no such R exists, and where the sum met one of the cases that the formulas leave
     /// out (the same point twice, a point and its negative): then nothing is known.
     bool known[LANES];

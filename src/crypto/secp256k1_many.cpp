@@ -3,6 +3,7 @@
 #include <otento/crypto/secp256k1.hpp>
 
 #include <otento/base/result.hpp>
+#include <otento/crypto/secp256k1_batch.hpp>
 #include <otento/crypto/secp256k1_lanes.hpp>
 #include <otento/crypto/secp256k1_paths.hpp>
 #include <otento/crypto/secp256k1_points.hpp>
@@ -105,42 +106,32 @@ void write_digits(uint256 number, unsigned bits, size_t count, int16_t* out) noe
 /// A batch of at most GROUP_MAX signatures.
 class Group {
   public:
-    Group(std::span<const SignedHash> in, std::optional<PublicKey>* out) : in_(in), out_(out) {}
+    /// @param out  Empty where the formulas leave a case out, or there is no key.
+    Group(std::span<const SignedHash> in, MaybeHint* out) : in_(in), out_(out) {}
 
     void run(RecoveryPath path) {
-        invert();
+        for (size_t i = 0; i < in_.size(); ++i) {
+            inverses_[i] = in_range(in_[i].signature) ? in_[i].signature.r : uint256{1};
+        }
+        scalar::invert_all({inverses_.data(), in_.size()});
         if (path == RecoveryPath::points) {
             run_points();
-            return;
+        } else {
+            for (size_t i = 0; i < in_.size(); i += LANES) {
+                run_lanes(i, std::min(LANES, in_.size() - i));
+            }
         }
-        for (size_t i = 0; i < in_.size(); i += LANES) {
-            run_lanes(i, std::min(LANES, in_.size() - i));
+        for (size_t i = 0; i < in_.size(); ++i) {
+            if (!in_range(in_[i].signature)) {
+                out_[i].reset();
+            }
         }
     }
 
   private:
     /// A signature out of range is handled as another one is, and dropped at the end.
     [[nodiscard]] static bool in_range(const Signature& signature) noexcept {
-        return !signature.r.is_zero() && signature.r < SECP256K1_N && !signature.s.is_zero() &&
-               signature.s < SECP256K1_N;
-    }
-
-    /// 1/r of all, for one inversion.
-    void invert() {
-        std::array<uint256, GROUP_MAX> products;
-        uint256 product = scalar::to_form(uint256{1});
-        for (size_t i = 0; i < in_.size(); ++i) {
-            const Signature& signature = in_[i].signature;
-            inverses_[i] = scalar::to_form(in_range(signature) ? signature.r : uint256{1});
-            products[i] = product;
-            product = scalar::multiply(product, inverses_[i]);
-        }
-        uint256 inverse = scalar::inverse(product);
-        for (size_t i = in_.size(); i-- > 0;) {
-            const uint256 r = inverses_[i];
-            inverses_[i] = scalar::multiply(inverse, products[i]);
-            inverse = scalar::multiply(inverse, r);
-        }
+        return scalar::is_unit(signature.r) && scalar::is_unit(signature.s);
     }
 
     void run_points() {
@@ -149,19 +140,6 @@ class Group {
             sums[i] = sum_of(i);
         }
         points::add_up({sums.data(), in_.size()}, out_);
-        for (size_t i = 0; i < in_.size(); ++i) {
-            settle(i);
-        }
-    }
-
-    /// What is empty was left out, or is not there.
-    void settle(size_t i) {
-        const SignedHash& signed_hash = in_[i];
-        if (!in_range(signed_hash.signature)) {
-            out_[i].reset();
-        } else if (!out_[i]) {
-            out_[i] = recover_by_library(signed_hash.hash, signed_hash.signature);
-        }
     }
 
     void run_lanes(size_t begin, size_t count) {
@@ -173,9 +151,9 @@ class Group {
         for (size_t lane = 0; lane < count; ++lane) {
             out_[begin + lane].reset();
             if (points.known[lane]) {
-                out_[begin + lane] = PublicKey::from({points.xy[lane], 64});
+                out_[begin + lane] = {.key = PublicKey::from(points.xy[lane]),
+                                      .r_y = Hash::from(points.r_y[lane])};
             }
-            settle(begin + lane);
         }
     }
 
@@ -184,8 +162,7 @@ class Group {
         const SignedHash& signed_hash = in_[i];
         const Signature& signature = signed_hash.signature;
         const bool usable = in_range(signature);
-        uint256 hash = uint256::from(signed_hash.hash);
-        hash = hash >= SECP256K1_N ? hash - SECP256K1_N : hash;
+        const uint256 hash = scalar::reduce(uint256::from(signed_hash.hash));
         const uint256 of_base = scalar::multiply(hash, inverses_[i]);
         return {.x = usable ? signature.r : uint256{1},
                 .odd = signature.y_parity,
@@ -221,10 +198,23 @@ class Group {
     }
 
     std::span<const SignedHash> in_;
-    std::optional<PublicKey>* out_;
+    MaybeHint* out_;
     std::array<uint256, GROUP_MAX> inverses_;
     lanes::Sums sums_;
 };
+
+RecoveryPath best_path(size_t count) noexcept {
+    constexpr size_t LANES_MIN = 3;  // Lanes that stay empty cost as much as full ones.
+    return available(RecoveryPath::lanes) && count >= LANES_MIN ? RecoveryPath::lanes
+           : available(RecoveryPath::points)                    ? RecoveryPath::points
+                                                                : RecoveryPath::one_by_one;
+}
+
+/// Whether so many hints are checked faster than their keys are recovered.
+bool worth_a_check(size_t hinted) noexcept {
+    constexpr size_t AGAINST_LANES_MIN = 128;
+    return uses_hints() && hinted >= (have_lanes() ? AGAINST_LANES_MIN : HINTS_MIN);
+}
 
 }  // namespace
 
@@ -240,16 +230,21 @@ bool available(RecoveryPath path) noexcept {
     return false;
 }
 
-void recover_many(RecoveryPath path, std::span<const SignedHash> in,
-                  std::optional<PublicKey>* out) {
-    if (path == RecoveryPath::one_by_one) {
-        for (size_t i = 0; i < in.size(); ++i) {
-            out[i] = recover_by_library(in[i].hash, in[i].signature);
-        }
-        return;
-    }
+void recover_many(RecoveryPath path, std::span<const SignedHash> in, std::optional<PublicKey>* out,
+                  MaybeHint* hints) {
+    std::array<MaybeHint, GROUP_MAX> found;
     for (size_t done = 0; done < in.size(); done += GROUP_MAX) {
-        Group(in.subspan(done, std::min(GROUP_MAX, in.size() - done)), out + done).run(path);
+        const auto group = in.subspan(done, std::min(GROUP_MAX, in.size() - done));
+        if (path != RecoveryPath::one_by_one) {
+            Group(group, found.data()).run(path);
+        }
+        for (size_t i = 0; i < group.size(); ++i) {
+            out[done + i] =
+                found[i] ? found[i]->key : recover_by_library(group[i].hash, group[i].signature);
+        }
+        if (hints != nullptr) {
+            std::copy_n(found.begin(), group.size(), hints + done);
+        }
     }
 }
 
@@ -261,13 +256,48 @@ std::optional<PublicKey> recover(const Hash& hash, const Signature& signature) n
 }
 
 void recover_many(std::span<const SignedHash> in, std::optional<PublicKey>* out) {
-    // Lanes that stay empty cost as much as full ones.
-    constexpr size_t LANES_MIN = 3;
-    const bool few = in.size() < LANES_MIN;
-    recover_many(available(RecoveryPath::lanes) && !few ? RecoveryPath::lanes
-                 : available(RecoveryPath::points)      ? RecoveryPath::points
-                                                        : RecoveryPath::one_by_one,
-                 in, out);
+    recover_many(best_path(in.size()), in, out);
+}
+
+bool uses_hints() noexcept {
+    return points::available();
+}
+
+size_t recover_hinted(std::span<const SignedHash> in, std::span<MaybeHint> hints,
+                      std::optional<PublicKey>* out) {
+    ASSERT(hints.size() == in.size());
+    const auto hinted = static_cast<size_t>(std::ranges::count_if(hints, &MaybeHint::has_value));
+    if (!worth_a_check(hinted) || !points::verify_batch(in, hints)) {
+        recover_many(best_path(in.size()), in, out, hints.data());
+        return 0;
+    }
+    std::vector<SignedHash> rest;
+    for (size_t i = 0; i < in.size(); ++i) {
+        if (!hints[i]) {
+            rest.push_back(in[i]);
+        }
+    }
+    std::vector<std::optional<PublicKey>> keys(rest.size());
+    std::vector<MaybeHint> made(rest.size());
+    recover_many(best_path(rest.size()), rest, keys.data(), made.data());
+    for (size_t i = 0, next = 0; i < in.size(); ++i) {
+        if (hints[i]) {
+            out[i] = hints[i]->key;
+        } else {
+            out[i] = keys[next];
+            hints[i] = made[next++];
+        }
+    }
+    return hinted;
+}
+
+size_t recovery_piece(size_t count, size_t hinted) noexcept {
+    constexpr size_t BATCH_MAX = 1024;  // Larger ones are hardly cheaper by the signature.
+    if (!worth_a_check(hinted) || hinted < count / 2) {
+        return GROUP_MAX;
+    }
+    const size_t pieces = (count + BATCH_MAX - 1) / BATCH_MAX;
+    return (count + pieces - 1) / pieces;
 }
 
 }  // namespace otento::crypto

@@ -104,11 +104,15 @@ TEST(Scalar, inverse_times_number_is_one) {
     Random random(5);
     const uint256 one = scalar::to_form(uint256{1});
     EXPECT_EQ(scalar::multiply(one, uint256{1}), uint256{1});
-    EXPECT_TRUE(scalar::inverse(uint256{}).is_zero());
+    EXPECT_TRUE(scalar::inverse(uint256{}, SECP256K1_N).is_zero());
+    std::vector<uint256> numbers;
     for (uint64_t i = 1; i < 50; ++i) {
-        for (const uint256& a :
-             {uint256{i}, SECP256K1_N - uint256{i}, random_number(random) >> 1}) {
-            EXPECT_EQ(scalar::multiply(scalar::inverse(a), a), one);
+        numbers.insert(numbers.end(),
+                       {uint256{i}, SECP256K1_N - uint256{i}, random_number(random) >> 1});
+        std::vector<uint256> inverses = numbers;
+        scalar::invert_all(inverses);
+        for (size_t k = 0; k < numbers.size(); ++k) {
+            EXPECT_EQ(scalar::multiply(inverses[k], numbers[k]), uint256{1});
         }
     }
 }

@@ -13,7 +13,9 @@ enum class RecoveryPath : uint8_t {
 };
 
 [[nodiscard]] bool available(RecoveryPath path) noexcept;
-/// @param path  Must be available.
-void recover_many(RecoveryPath path, std::span<const SignedHash> in, std::optional<PublicKey>* out);
+/// @param path   Must be available.
+/// @param hints  Null, or as many: written, not read.
+void recover_many(RecoveryPath path, std::span<const SignedHash> in, std::optional<PublicKey>* out,
+                  MaybeHint* hints = nullptr);
 
 }  // namespace otento::crypto

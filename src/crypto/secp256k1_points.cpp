@@ -1,6 +1,6 @@
 #include <otento/crypto/secp256k1_points.hpp>
 
-#include <otento/crypto/secp256k1_field.hpp>
+#include <otento/crypto/secp256k1_curve.hpp>
 
 #include <array>
 #include <memory>
@@ -10,16 +10,6 @@ namespace otento::crypto::points {
 #if defined(OTENTO_SECP256K1_X86)
 
 namespace {
-
-constexpr Field ONE{{1, 0, 0, 0}};
-constexpr Field SEVEN{{7, 0, 0, 0}};
-/// A primitive cube root of 1: lambda (x, y) = (beta x, y).
-constexpr Field BETA{
-    {0xc1396c28719501ee, 0x9cf0497512f58995, 0x6e64479eac3434e9, 0x7ae96a2b657c0710}};
-constexpr Field BASE_X{
-    {0x59f2815b16f81798, 0x029bfcdb2dce28d9, 0x55a06295ce870b07, 0x79be667ef9dcbbac}};
-constexpr Field BASE_Y{
-    {0x9c47d08ffb10d4b8, 0xfd17b448a6855419, 0x5da4fbfc0e1108a8, 0x483ada7726a3c465}};
 
 // ---- Roots of two elements at once: each squaring waits for the last one, and the processor has
 // room for another.
@@ -58,66 +48,7 @@ Pair root(const Pair& a) noexcept {
     return squared(multiply(squared(head, 6), ones2), 2);
 }
 
-uint256 to_number(const Field& a) noexcept {
-    const Field value = unique(a);
-    return {value.limbs[0], value.limbs[1], value.limbs[2], value.limbs[3]};
-}
-
-Field to_field(const uint256& a) noexcept {
-    return {{a.limbs[0], a.limbs[1], a.limbs[2], a.limbs[3]}};
-}
-
-/// Zero of zero.
-Field inverse(const Field& a) noexcept {
-    constexpr uint256 MODULUS{PRIME.limbs[0], PRIME.limbs[1], PRIME.limbs[2], PRIME.limbs[3]};
-    return to_field(scalar::inverse(to_number(a), MODULUS));
-}
-
-// ---- Points
-
-struct Affine {
-    Field x;
-    Field y;
-};
-
-/// In Jacobian coordinates: x/z^2, y/z^3. Nothing was added yet, or met what the formulas leave
-/// out, if z is zero; then it stays zero.
-struct Point {
-    Field x;
-    Field y;
-    Field z;
-};
-
-Field negated(const Field& a) noexcept {
-    return subtract(Field{}, a);
-}
-
-/// Any point of this curve doubled is another one: there is no y of zero. a = 0.
-[[gnu::noinline]] void double_point(Point& point) noexcept {
-    const Field square_y = square(point.y);
-    const Field square_x = square(point.x);
-    const Field slope = half(add(add(square_x, square_x), square_x));
-    const Field product = multiply(point.x, square_y);
-    point.z = multiply(point.y, point.z);
-    point.x = subtract(subtract(square(slope), product), product);
-    point.y = subtract(multiply(slope, subtract(product, point.x)), square(square_y));
-}
-
-/// Adds a point with z of 1. Returns the new z over the old one: zero if both have the same x.
-[[gnu::noinline]] Field add_point(Point& point, const Affine& other) noexcept {
-    const Field square_z = square(point.z);
-    const Field cube_z = multiply(square_z, point.z);
-    const Field width = subtract(multiply(other.x, square_z), point.x);
-    const Field height = subtract(multiply(other.y, cube_z), point.y);
-    const Field square_w = square(width);
-    const Field cube_w = multiply(square_w, width);
-    const Field product = multiply(point.x, square_w);
-    const Field last_y = multiply(point.y, cube_w);
-    point.z = multiply(point.z, width);
-    point.x = subtract(subtract(subtract(square(height), cube_w), product), product);
-    point.y = subtract(multiply(height, subtract(product, point.x)), last_y);
-    return width;
-}
+// ---- Multiples
 
 /// Odd multiples on the curve where the z that they have in common is 1.
 template <size_t COUNT>
@@ -150,45 +81,11 @@ void make_multiples(const Affine& point, Multiples<COUNT>& out) noexcept {
     out.z = multiply(scale, twice.z);
 }
 
-// ---- Numbers in non-adjacent form: odd digits, mostly zeros between them
-
-constexpr size_t DIGITS = 130;
-
-/// Of a number of two's complement below 2^129: digits below 2^(width - 1), least significant
-/// first.
-void write_digits(uint256 number, unsigned width, std::array<int16_t, DIGITS>& out) noexcept {
-    out.fill(0);
-    const bool negative = number.negative();
-    if (negative) {
-        number = uint256{} - number;
-    }
-    using uint128 = unsigned __int128;
-    uint128 rest = static_cast<uint128>(number.limbs[1]) << 64 | number.limbs[0];
-    const int base = 1 << width;
-    for (size_t at = 0; rest != 0;) {
-        const auto low = static_cast<uint64_t>(rest);
-        const unsigned zeros = low != 0 ? static_cast<unsigned>(__builtin_ctzll(low)) : 64;
-        rest >>= zeros;
-        at += zeros;
-        if (low == 0) {
-            continue;
-        }
-        int digit = static_cast<int>(static_cast<uint64_t>(rest) & static_cast<uint64_t>(base - 1));
-        rest >>= width;
-        if (digit > base / 2) {
-            digit -= base;
-            ++rest;  // Cannot overflow: `width` bits are free.
-        }
-        out[at] = static_cast<int16_t>(negative ? -digit : digit);
-        at += width;
-    }
-}
-
 constexpr unsigned WIDTH = 5;
 constexpr unsigned BASE_WIDTH = 12;
 
 /// Odd multiples of G and of 2^128 G.
-struct BaseTables {
+struct alignas(sizeof(Affine)) BaseTables {
     static constexpr size_t COUNT = 1 << (BASE_WIDTH - 2);
     std::array<std::array<Affine, COUNT>, 2> points;
 };
@@ -239,10 +136,17 @@ class Adder {
 
     [[nodiscard]] Point run(const Sum& in) noexcept {
         const BaseTables& tables = base_tables();
-        write_digits(in.factors.first, WIDTH, digits_[0]);
-        write_digits(in.factors.second, WIDTH, digits_[1]);
-        write_digits({in.base.limbs[0], in.base.limbs[1], 0, 0}, BASE_WIDTH, digits_[2]);
-        write_digits({in.base.limbs[2], in.base.limbs[3], 0, 0}, BASE_WIDTH, digits_[3]);
+        for (size_t which = 0; which < 2; ++which) {
+            visit_digits(which == 0 ? in.factors.first : in.factors.second, WIDTH,
+                         [&](size_t place, int digit) {
+                             digits_[which][place] = static_cast<int16_t>(digit);
+                         });
+            const uint256 half{in.base.limbs[2 * which], in.base.limbs[2 * which + 1], 0, 0};
+            visit_digits(half, BASE_WIDTH, [&](size_t place, int digit) {
+                digits_[2 + which][place] = static_cast<int16_t>(digit);
+                __builtin_prefetch(&tables.points[which][index(digit)]);
+            });
+        }
         for (size_t i = DIGITS; i-- > 0;) {
             if (begun_) {
                 double_point(sum_);
@@ -286,20 +190,16 @@ class Adder {
     const Field square_scale_;
     const Field cube_scale_;
     std::array<Field, 1 << (WIDTH - 2)> beta_x_;
-    std::array<std::array<int16_t, DIGITS>, 4> digits_;
+    std::array<std::array<int16_t, DIGITS>, 4> digits_{};
     Point sum_{};
     bool begun_ = false;
 };
 
 /// The points R; false where there is none.
 void find_points(std::span<const Sum> in, Affine* out, bool* exist) noexcept {
-    const auto right = [](const Sum& sum) {
-        const Field x = to_field(sum.x);
-        return add(multiply(square(x), x), SEVEN);
-    };
     for (size_t i = 0; i < in.size(); i += 2) {
         const size_t last = std::min(i + 1, in.size() - 1);
-        const Pair squares{right(in[i]), right(in[last])};
+        const Pair squares{curve_at(to_field(in[i].x)), curve_at(to_field(in[last].x))};
         const Pair roots = root(squares);
         const auto settle = [&](size_t at, const Field& wanted, const Field& found) {
             exist[at] = is_zero(subtract(square(found), wanted));
@@ -318,7 +218,7 @@ bool available() noexcept {
     return AVAILABLE;
 }
 
-void add_up(std::span<const Sum> in, std::optional<PublicKey>* out) {
+void add_up(std::span<const Sum> in, MaybeHint* out) {
     ASSERT(in.size() <= SUMS_MAX);
     std::array<Affine, SUMS_MAX> points;
     std::array<bool, SUMS_MAX> exist;
@@ -343,8 +243,10 @@ void add_up(std::span<const Sum> in, std::optional<PublicKey>* out) {
         if (exist[i]) {
             const Affine point = to_affine(sums[i], multiply(inverse_z, products[i]));
             inverse_z = multiply(inverse_z, sums[i].z);
-            to_number(point.x).store_be32(out[i].emplace().data());
-            to_number(point.y).store_be32(out[i]->data() + 32);
+            RecoveryHint& found = out[i].emplace();
+            to_number(point.x).store_be32(found.key.data());
+            to_number(point.y).store_be32(found.key.data() + 32);
+            to_number(points[i].y).store_be32(found.r_y.data());
         }
     }
 }
@@ -355,7 +257,7 @@ bool available() noexcept {
     return false;
 }
 
-void add_up(std::span<const Sum> in, std::optional<PublicKey>* out) {
+void add_up(std::span<const Sum> in, MaybeHint* out) {
     std::fill_n(out, in.size(), std::nullopt);
 }
 

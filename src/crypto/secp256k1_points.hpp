@@ -26,6 +26,6 @@ constexpr size_t SUMS_MAX = 64;
 /// @param in   At most SUMS_MAX; they share an inversion.
 /// @param out  As many; empty where no such R exists, and where the sum met one of the cases that
 ///             the formulas leave out (the same point twice, a point and its negative).
-void add_up(std::span<const Sum> in, std::optional<PublicKey>* out);
+void add_up(std::span<const Sum> in, MaybeHint* out);
 
 }  // namespace otento::crypto::points

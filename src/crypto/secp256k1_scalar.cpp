@@ -28,8 +28,10 @@ constexpr uint256 B1_SHARE{0x1571b4ae8ac47f71, 0x221208ac9df506c6, 0x6f547fa90ab
 /// a b / 2^384, rounded.
 uint256 multiply_high(const uint256& a, const uint256& b) noexcept {
     uint64_t words[8] = {};
+#pragma GCC unroll 4
     for (size_t i = 0; i < 4; ++i) {
         uint64_t carry = 0;
+#pragma GCC unroll 4
         for (size_t k = 0; k < 4; ++k) {
             const uint128 sum =
                 static_cast<uint128>(a.limbs[i]) * b.limbs[k] + words[i + k] + carry;
@@ -45,8 +47,10 @@ uint256 multiply_high(const uint256& a, const uint256& b) noexcept {
 
 uint256 multiply(const uint256& a, const uint256& b) noexcept {
     uint64_t words[6] = {};
+#pragma GCC unroll 4
     for (size_t i = 0; i < 4; ++i) {
         uint64_t carry = 0;
+#pragma GCC unroll 4
         for (size_t k = 0; k < 4; ++k) {
             const uint128 sum = static_cast<uint128>(a.limbs[k]) * b.limbs[i] + words[k] + carry;
             words[k] = static_cast<uint64_t>(sum);
@@ -57,6 +61,7 @@ uint256 multiply(const uint256& a, const uint256& b) noexcept {
         words[5] = static_cast<uint64_t>(top >> 64);
         const uint64_t factor = words[0] * N_NEGATIVE_INVERSE;
         carry = static_cast<uint64_t>((static_cast<uint128>(factor) * N.limbs[0] + words[0]) >> 64);
+#pragma GCC unroll 4
         for (size_t k = 1; k < 4; ++k) {
             const uint128 sum = static_cast<uint128>(factor) * N.limbs[k] + words[k] + carry;
             words[k - 1] = static_cast<uint64_t>(sum);
@@ -92,8 +97,32 @@ uint256 inverse(const uint256& a, const uint256& prime) noexcept {
     return out;
 }
 
-uint256 inverse(const uint256& a) noexcept {
-    return to_form(to_form(inverse(a, N)));
+void invert_all(std::span<uint256> numbers) {
+    // What each product loses by 2^256 on the way up it gains on the way down.
+    std::vector<uint256> before(numbers.size());
+    uint256 product{1};
+    for (size_t i = 0; i < numbers.size(); ++i) {
+        before[i] = product;
+        product = multiply(product, numbers[i]);
+    }
+    uint256 rest = to_form(inverse(product, N));
+    for (size_t i = numbers.size(); i-- > 0;) {
+        const uint256 number = std::exchange(numbers[i], multiply(rest, before[i]));
+        rest = multiply(rest, number);
+    }
+}
+
+uint256 add(const uint256& a, const uint256& b) noexcept {
+    uint256 sum;
+    return add_overflows(a, b, sum) ? sum - N : reduce(sum);
+}
+
+uint256 reduce(const uint256& a) noexcept {
+    return a >= N ? a - N : a;
+}
+
+bool is_unit(const uint256& a) noexcept {
+    return !a.is_zero() && a < N;
 }
 
 Halves split(const uint256& k) noexcept {

@@ -1,6 +1,7 @@
 // What the unit test and the fuzz target ask of every way to recover keys.
 #pragma once
 
+#include <otento/crypto/secp256k1_batch.hpp>
 #include <otento/crypto/secp256k1_paths.hpp>
 
 #include <vector>
@@ -9,14 +10,16 @@ namespace otento::crypto::testing {
 
 using Keys = std::vector<std::optional<PublicKey>>;
 
-/// A way of this machine that gives other keys than `expected`; empty if all give them.
+/// A way of this machine that gives other keys than `expected`, or hints that do not pass; empty if
+/// there is none.
 [[nodiscard]] inline std::optional<RecoveryPath> find_disagreement(std::span<const SignedHash> in,
                                                                    const Keys& expected) {
     for (const RecoveryPath path : {RecoveryPath::lanes, RecoveryPath::points}) {
         Keys out(in.size());
         if (available(path)) {
-            recover_many(path, in, out.data());
-            if (out != expected) {
+            std::vector<MaybeHint> hints(in.size());
+            recover_many(path, in, out.data(), hints.data());
+            if (out != expected || (uses_hints() && !points::verify_batch(in, hints))) {
                 return path;
             }
         }
