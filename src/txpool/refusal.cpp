@@ -43,6 +43,8 @@ std::string words(const Closed& closed) {
             return fmt::format(
                 "this node cannot write transactions down ({}): send it to another one",
                 closed.detail);
+        case Closed::Why::unreadable:
+            return "this node cannot read its state just now: send it to another one";
         case Closed::Why::shutting_down:
             return "the node is shutting down";
     }

@@ -28,6 +28,7 @@ struct Closed {
         alone,
         crowded,
         unwritable,  ///< `detail`: what the disk says.
+        unreadable,
         shutting_down,
     };
     Why why = Why::outside;

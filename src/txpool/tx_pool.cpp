@@ -79,8 +79,13 @@ Result<void, Refusal> TxPool::check(const RecoveredTransaction& fresh,
     if (account.has_code) {
         return Err(TxError::sender_not_eoa);
     }
+    // What cannot be read looks like an account without rights and funds.
+    const auto lacks = [this](TxError what) {
+        return Err(head_.state->failed() ? Refusal(Closed{.why = Closed::Why::unreadable})
+                                         : Refusal(what));
+    };
     if (head_.rights && !head_.rights->may(tx, fresh.sender, *head_.state)) {
-        return Err(TxError::not_permitted);
+        return lacks(TxError::not_permitted);
     }
     const auto cost = execution::cost_max(tx, head_.rules);
     uint256 all;
@@ -93,7 +98,7 @@ Result<void, Refusal> TxPool::check(const RecoveredTransaction& fresh,
         others -= old->second.cost;
     }
     if (!cost || add_overflows(*cost, others, all) || all > account.balance) {
-        return Err(TxError::insufficient_funds);
+        return lacks(TxError::insufficient_funds);
     }
     return {};
 }

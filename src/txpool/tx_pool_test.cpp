@@ -474,5 +474,24 @@ TEST_F(PoolTest, a_thousand_random_steps_keep_the_books) {
     }
 }
 
+TEST_F(PoolTest, an_account_that_cannot_be_read_is_not_called_poor) {
+    struct Unreadable final : state::StateView {
+        std::optional<state::Account> account(const Address&) const override { return {}; }
+        Hash storage(const Address&, const Hash&) const override { return {}; }
+        std::shared_ptr<const Bytes> code(const Hash&) const override {
+            return std::make_shared<const Bytes>();
+        }
+        bool has_storage(const Address&) const override { return false; }
+        bool failed() const noexcept override { return true; }
+    };
+    PoolHead damaged = head();
+    damaged.state = std::make_shared<Unreadable>();
+    pool->on_committed({}, {}, damaged);
+    EXPECT_EQ(add(make(key(1), 0)),
+              "this node cannot read its state just now: send it to another one");
+    pool->on_committed({}, {}, head());
+    EXPECT_EQ(add(make(key(1), 0)), "ok");
+}
+
 }  // namespace
 }  // namespace otento::txpool
