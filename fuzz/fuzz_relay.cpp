@@ -13,6 +13,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     if (const auto kept = consensus::decode_kept(in)) {
         ASSERT(equal(consensus::encode_kept(*kept), in));
     }
+    if (const auto hints = consensus::decode_hints(in)) {
+        ASSERT(consensus::decode_hints(consensus::encode_hints(*hints)) == hints);
+    }
     const auto transactions = consensus::decode_transactions(in, 1);
     ASSERT(consensus::decode_transactions(consensus::encode_transactions(transactions), 1).size() ==
            transactions.size());

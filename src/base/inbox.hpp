@@ -62,10 +62,7 @@ class Inbox {
     [[nodiscard]] std::vector<T> wait_until(std::chrono::steady_clock::time_point deadline) {
         std::unique_lock lock(mutex_);
         ready_.wait_until(lock, deadline, [this] { return closed_ || !items_.empty(); });
-        std::vector<T> out(std::make_move_iterator(items_.begin()),
-                           std::make_move_iterator(items_.end()));
-        items_.clear();
-        return out;
+        return take_all();
     }
 
     /// The same for a time from now.
@@ -86,7 +83,10 @@ class Inbox {
     }
 
     /// Takes everything there is, without waiting.
-    [[nodiscard]] std::vector<T> drain() { return wait_until({}); }
+    [[nodiscard]] std::vector<T> drain() {
+        const std::lock_guard lock(mutex_);
+        return take_all();
+    }
 
     /// Refuses further try_push and wakes the receiver. What is inside can still be taken.
     void close() {
@@ -107,6 +107,13 @@ class Inbox {
     }
 
   private:
+    [[nodiscard]] std::vector<T> take_all() {
+        std::vector<T> out(std::make_move_iterator(items_.begin()),
+                           std::make_move_iterator(items_.end()));
+        items_.clear();
+        return out;
+    }
+
     const size_t capacity_;
     mutable std::mutex mutex_;
     std::condition_variable ready_;

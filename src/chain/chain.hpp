@@ -7,6 +7,7 @@
 // trace.
 #pragma once
 
+#include <otento/base/executor.hpp>
 #include <otento/base/inbox.hpp>
 #include <otento/chain/chain_view.hpp>
 #include <otento/chain/header_rules.hpp>
@@ -49,18 +50,18 @@ struct DecodedBlock {
     std::vector<BytesView> transactions;  ///< Canonical forms, in `encoded`.
     std::vector<Hash> tx_hashes;
     std::vector<Address> senders;
+    size_t senders_hinted = 0;  ///< Of them, found by a hint.
 };
 
-/// Runs `work(begin, end)` over [0, count) in pieces, possibly on several threads, and returns when
-/// all are done.
-using ParallelFor =
-    std::function<void(size_t count, const std::function<void(size_t begin, size_t end)>& work)>;
 /// Sender of a transaction that this node has seen before.
 using KnownSender = std::function<std::optional<Address>(const Hash& tx_hash)>;
+/// What somebody says of a block's senders, in their order.
+using HintsOf = std::function<std::vector<crypto::MaybeHint>(const Hash& block_hash)>;
 
 struct DecodeHelpers {
-    ParallelFor parallel{};      ///< Empty: one after another.
-    KnownSender known_sender{};  ///< May be asked from several threads. Empty: none known.
+    Executor* executor = nullptr;  ///< Null: one after another.
+    KnownSender known_sender{};    ///< May be asked from several threads. Empty: none known.
+    HintsOf hints{};               ///< Empty: there are none.
 };
 
 /// Decodes a block and recovers its senders. Needs no chain and runs on any thread.
@@ -152,7 +153,7 @@ struct ChainOptions {
     uint64_t block_cache_bytes = 32 << 20;   ///< Of the key-value store.
     uint64_t write_buffers_bytes = 8 << 20;  ///< Of the key-value store.
     size_t recent_blocks = 256;              ///< Decoded blocks kept in memory at most,
-    size_t recent_bytes = size_t{8} << 20;   ///< and the bytes that they take there.
+    size_t recent_bytes = size_t{6} << 20;   ///< and the bytes that they take there.
     uint64_t history = 0;                    ///< Blocks whose state is kept below the head; 0: all.
     bool read_only = false;  ///< For the blocks of a store that nobody goes on with.
     /// Told of damage from the thread that met it, each time. Empty: the log is told.

@@ -94,12 +94,17 @@ Result<DecodedBlock, BlockFault> decode_and_recover(std::shared_ptr<const Bytes>
     const auto rules = rules_of(out, config);
     out.tx_hashes.resize(transactions.size());
     out.senders.resize(transactions.size());
+    auto hints = helpers.hints ? helpers.hints(out.hash) : std::vector<crypto::MaybeHint>{};
+    hints.resize(transactions.size());
+    std::atomic<size_t> spared{0};
     std::atomic<size_t> first_bad{SIZE_MAX};
     const auto recover = [&](size_t begin, size_t end) {
         crypto::keccak256_many(out.transactions.data() + begin, end - begin,
                                out.tx_hashes.data() + begin);
         std::vector<const types::Transaction*> piece;  // Those without a known sender,
         std::vector<size_t> places;                    // and where they stand.
+        types::SenderHints of_piece;
+        of_piece.each.reserve(end - begin);
         for (size_t i = begin; i < end; ++i) {
             const auto known =
                 helpers.known_sender ? helpers.known_sender(out.tx_hashes[i]) : std::nullopt;
@@ -108,9 +113,11 @@ Result<DecodedBlock, BlockFault> decode_and_recover(std::shared_ptr<const Bytes>
             } else {
                 piece.push_back(&transactions[i]);
                 places.push_back(i);
+                of_piece.each.push_back(hints[i]);
             }
         }
-        const auto senders = execution::recover_senders(piece, rules);
+        const auto senders = execution::recover_senders(piece, rules, &of_piece);
+        spared += of_piece.spared;
         for (size_t k = 0; k < places.size(); ++k) {
             if (senders[k]) {
                 out.senders[places[k]] = *senders[k];
@@ -121,14 +128,18 @@ Result<DecodedBlock, BlockFault> decode_and_recover(std::shared_ptr<const Bytes>
             }
         }
     };
-    if (helpers.parallel) {
-        helpers.parallel(transactions.size(), recover);
+    if (helpers.executor != nullptr) {
+        const auto hinted =
+            static_cast<size_t>(std::ranges::count_if(hints, &crypto::MaybeHint::has_value));
+        helpers.executor->for_pieces(hints.size(), crypto::recovery_piece(hints.size(), hinted),
+                                     recover);
     } else {
         recover(0, transactions.size());
     }
     if (first_bad.load() != SIZE_MAX) {
         return Err(invalid_signature(first_bad.load()));
     }
+    out.senders_hinted = spared;
     return out;
 }
 

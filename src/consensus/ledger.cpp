@@ -3,7 +3,6 @@
 #include <otento/base/clock.hpp>
 #include <otento/base/hex.hpp>
 #include <otento/base/logger.hpp>
-#include <otento/txpool/recover.hpp>
 
 #include <fmt/core.h>
 
@@ -36,15 +35,6 @@ std::string_view checkpoint_role(raft::Role role) noexcept {
                                          : "VERIFIER";
 }
 
-chain::ParallelFor parallel_for(Executor& executor) {
-    constexpr size_t PIECE = 64;  // Signatures that share their inversions.
-    return [&executor](size_t count, const std::function<void(size_t, size_t)>& work) {
-        executor.for_each((count + PIECE - 1) / PIECE, [&](size_t piece) {
-            work(piece * PIECE, std::min(count, (piece + 1) * PIECE));
-        });
-    };
-}
-
 }  // namespace
 
 txpool::PoolHead make_pool_head(const chain::Chain& chain, const Clock& clock) {
@@ -60,7 +50,7 @@ txpool::PoolHead make_pool_head(const chain::Chain& chain, const Clock& clock) {
 }
 
 Ledger::Ledger(LedgerOptions options, Parts parts)
-    : options_(std::move(options)), parts_(parts), pace_(options_.block_time_ms) {
+    : options_(std::move(options)), parts_(std::move(parts)), pace_(options_.block_time_ms) {
     load_members();
     leadership_ = parts_.orderer.status()->leadership;
 }
@@ -182,17 +172,19 @@ Ledger::Applied Ledger::halt_before(const types::Header& header, const Hash& has
 Ledger::Applied Ledger::apply_foreign(const ordering::Committed& entry) {
     drop_speculation();
     const chain::DecodeHelpers helpers{
-        .parallel = parallel_for(parts_.executor),
+        .executor = &parts_.executor,
         .known_sender =
             [this](const Hash& hash) {
                 const auto known = parts_.pool.find(hash);
                 return known ? std::optional(known->sender) : std::nullopt;
             },
+        .hints = [this](const Hash& block) { return hints_.take(block); },
     };
     const auto decoded = chain::decode_and_recover(entry.payload, parts_.chain.config(), helpers);
     if (!decoded) {
         return apply_without_block(entry, decoded.error().detail);
     }
+    counters_.senders_hinted += decoded->senders_hinted;
     const types::Header& header = decoded->block->header;
     if (header.parent_hash != parts_.chain.head()->hash) {
         if (parts_.chain.view()->applied_index() == 0) {
@@ -445,6 +437,10 @@ void Ledger::mint() {
     if (!block) {
         return;
     }
+    if (const auto hints = gather_hints(block->hash(), block->executed()->tx_hashes, parts_.pool);
+        hints && parts_.spread_hints) {
+        parts_.spread_hints(*hints);
+    }
     const auto proposed = parts_.orderer.propose(block->encoded(), leadership_.term);
     if (!proposed) {
         logger::debug("ledger", "block {} was not taken: {}", block->number(),
@@ -492,21 +488,19 @@ void Ledger::on_offered(std::span<const txpool::EncodedTransaction> offered) {
     if (counts.executable + counts.queued >= parts_.pool.limits().count) {
         return;  // Not worth the signatures: whoever holds them offers them again.
     }
-    // At the first item of each piece.
-    std::vector<std::vector<txpool::RecoveredPtr>> recovered(offered.size());
+    const uint64_t now = parts_.clock.monotonic_ns();
+    offers_.add(offered, now);
+    if (now >= offers_.due_ns()) {
+        take_offers();
+    }
+}
+
+void Ledger::take_offers() {
     const execution::Rules rules =
         parts_.chain.next_rules(nullptr, next_block_time(parts_.chain, parts_.clock));
-    parallel_for(parts_.executor)(offered.size(), [&](size_t begin, size_t end) {
-        const auto all = offered.subspan(begin, end - begin);
-        std::vector<txpool::EncodedTransaction> piece(all.begin(), all.end());
-        // Offered again while the first copy is still here: no second recovery.
-        std::erase_if(piece, [&](const auto& tx) { return knows(tx.hash); });
-        recovered[begin] = txpool::recover_many(piece, rules, parts_.pool.limits().tx_bytes);
-    });
-    for (std::vector<txpool::RecoveredPtr>& piece : recovered) {
-        for (txpool::RecoveredPtr& tx : piece) {
-            (void)parts_.pool.add(std::move(tx), txpool::Origin::member, now_ms()).has_value();
-        }
+    const uint64_t now = now_ms();
+    for (txpool::RecoveredPtr& tx : offers_.take(parts_.pool, rules, parts_.executor)) {
+        (void)parts_.pool.add(std::move(tx), txpool::Origin::member, now).has_value();
     }
     mint_wanted_ = true;
 }
@@ -520,6 +514,9 @@ void Ledger::run() {
         apply_backlog();
     }
     now = parts_.clock.monotonic_ns();
+    if (now >= offers_.due_ns(pace_.next_ns())) {
+        take_offers();
+    }
     if (may_mint() && now >= pace_.next_ns()) {
         mint();
     }
@@ -530,7 +527,7 @@ void Ledger::run() {
 }
 
 uint64_t Ledger::next_deadline_ns() const noexcept {
-    uint64_t deadline = next_expiry_ns_;
+    uint64_t deadline = std::min(next_expiry_ns_, offers_.due_ns(pace_.next_ns()));
     if (retry_at_ns_ != 0) {
         deadline = std::min(deadline, retry_at_ns_);
     }

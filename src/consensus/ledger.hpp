@@ -6,9 +6,11 @@
 #include <otento/base/clock.hpp>
 #include <otento/base/executor.hpp>
 #include <otento/chain/chain.hpp>
+#include <otento/consensus/block_hints.hpp>
 #include <otento/consensus/block_pace.hpp>
 #include <otento/consensus/classic_seal.hpp>
 #include <otento/consensus/member.hpp>
+#include <otento/consensus/offers.hpp>
 #include <otento/consensus/seal.hpp>
 #include <otento/consensus/speculation.hpp>
 #include <otento/ordering/orderer.hpp>
@@ -49,6 +51,7 @@ struct LedgerStatus {
     uint64_t blocks_minted = 0;
     uint64_t blocks_applied = 0;
     uint64_t transactions_applied = 0;
+    uint64_t senders_hinted = 0;  ///< In blocks of others, found by a hint.
     uint64_t noop_blocks = 0;     ///< Committed blocks that extended nothing or broke a rule.
     uint64_t proposals_lost = 0;  ///< Blocks of ours that were dropped before commit.
     size_t speculative_blocks = 0;
@@ -71,6 +74,8 @@ class Ledger {
         ordering::Orderer& orderer;
         Executor& executor;
         Clock& clock;
+        /// To the other members, ahead of the block. Empty: there are none.
+        std::function<void(const HintsFrame&)> spread_hints{};
     };
 
     Ledger(LedgerOptions options, Parts parts);
@@ -83,10 +88,12 @@ class Ledger {
     [[nodiscard]] Result<void, txpool::TxPool::Unflushed> flush_accepted();
     [[nodiscard]] bool knows(const Hash& hash) const { return parts_.pool.find(hash) != nullptr; }
     /// What other members have accepted; what is wrong with one of them is its sender's problem.
+    /// A crowd reaches the pool in a later run(): see Offers.
     void on_offered(std::span<const txpool::EncodedTransaction> offered);
     /// Transactions of the blocks applied since the last call.
     [[nodiscard]] std::vector<Hash> take_committed() { return std::exchange(committed_, {}); }
 
+    void on_hints(HintsFrame hints) { hints_.add(std::move(hints)); }
     void on_committed(std::vector<ordering::Committed> entries);
     void on_leadership(const ordering::Leadership& leadership);
     void on_proposal_refused(const ordering::Payload& block);
@@ -126,6 +133,7 @@ class Ledger {
     void mint();
     void drop_speculation();
 
+    void take_offers();
     [[nodiscard]] txpool::PoolHead pool_head() const;
     [[nodiscard]] uint64_t now_ms() const { return parts_.clock.monotonic_ns() / 1'000'000; }
 
@@ -143,6 +151,8 @@ class Ledger {
     Speculation speculation_;
     std::deque<ordering::Committed> backlog_;
     std::vector<Hash> committed_;  ///< See take_committed().
+    Offers offers_;
+    BlockHints hints_;
     BlockPace pace_;
     uint64_t next_expiry_ns_ = 0;
     uint64_t retry_at_ns_ = 0;  ///< 0: nothing waits for a retry.

@@ -110,9 +110,10 @@ class TestNode {
             orderer.current.configuration.members.push_back(
                 {.id = member, .voter = true, .address = encode_member(address)});
         }
-        ledger =
-            std::make_unique<Ledger>(LedgerOptions{.raft_id = id, .node_secret_key = key_of(id)},
-                                     Ledger::Parts{*chain, *pool, orderer, executor, clock});
+        ledger = std::make_unique<Ledger>(
+            LedgerOptions{.raft_id = id, .node_secret_key = key_of(id)},
+            Ledger::Parts{*chain, *pool, orderer, executor, clock,
+                          [this](const HintsFrame& frame) { spread.push_back(frame); }});
     }
     ~TestNode() {
         ledger.reset();
@@ -139,6 +140,7 @@ class TestNode {
     std::unique_ptr<chain::Chain> chain;
     std::unique_ptr<txpool::TxPool> pool;
     ManualOrderer orderer;
+    std::vector<HintsFrame> spread;
     std::unique_ptr<Ledger> ledger;
 
   private:
@@ -497,12 +499,112 @@ TEST_F(LedgerTest, what_is_known_from_another_node_is_its_own_once_a_client_brin
     start();
     const txpool::RecoveredPtr gap = transfer(100, 1);  // Not executable: it stays.
     a.ledger->on_offered(std::vector<txpool::EncodedTransaction>{*gap});
+    a.ledger->run();
     EXPECT_TRUE(a.pool->local_transactions().empty());
     const auto known = a.ledger->submit(gap);
     ASSERT_FALSE(known);
     EXPECT_EQ(to_string(known.error()), "already known");
     EXPECT_TRUE(a.ledger->flush_accepted());
     EXPECT_EQ(a.pool->local_transactions().size(), 1u);
+}
+
+class HintedLedgerTest : public LedgerTest {
+  protected:
+    static constexpr size_t CROWD = 130;
+    uint64_t nonce = 0;
+
+    void SetUp() override {
+        if (!crypto::uses_hints()) {
+            GTEST_SKIP() << "no hints on this machine";
+        }
+        start();
+    }
+    std::vector<txpool::EncodedTransaction> crowd(size_t count = CROWD) {
+        std::vector<txpool::EncodedTransaction> out;
+        while (out.size() < count) {
+            out.push_back(*transfer(100, nonce++));
+        }
+        return out;
+    }
+    /// How many recoveries the follower is spared in the block of these.
+    uint64_t spared(const std::vector<txpool::EncodedTransaction>& offered,
+                    const std::function<void(HintsFrame&)>& on_the_way) {
+        const uint64_t before = b.ledger->status().senders_hinted;
+        a.ledger->on_offered(offered);
+        pass_ms(50);
+        HintsFrame hints = std::exchange(a.spread, {}).at(0);
+        on_the_way(hints);
+        b.ledger->on_hints(hints);
+        commit(a.orderer.proposed.back(), 1);
+        EXPECT_EQ(received(b), uint256{nonce});
+        EXPECT_EQ(b.chain->head()->senders, std::vector(offered.size(), account_of(100)));
+        return b.ledger->status().senders_hinted - before;
+    }
+};
+
+TEST_F(HintedLedgerTest, a_block_is_the_same_whatever_becomes_of_its_hints) {
+    const auto rich = *crypto::public_key(key_of(101));
+    EXPECT_EQ(spared(crowd(), [](HintsFrame&) {}), CROWD);
+    EXPECT_EQ(spared(crowd(), [&](HintsFrame& frame) { frame.hints[5]->key = rich; }), 0U);
+    EXPECT_EQ(spared(crowd(), [](HintsFrame& frame) { frame.block_hash[0] ^= 1; }), 0U);
+    EXPECT_EQ(spared(crowd(), [](HintsFrame& frame) { frame.hints.pop_back(); }), CROWD - 1);
+    EXPECT_EQ(spared(crowd(), [](HintsFrame& frame) { frame.hints.resize(500); }), CROWD);
+}
+
+TEST_F(HintedLedgerTest, a_member_cannot_name_another_sender) {
+    auto offered = crowd();
+    offered[0].hint->key = *crypto::public_key(key_of(101));
+    EXPECT_EQ(spared(offered, [](HintsFrame&) {}), CROWD);
+}
+
+TEST_F(HintedLedgerTest, a_crowd_waits_only_while_no_block_may_be_made) {
+    std::vector<txpool::EncodedTransaction> last;
+    do {
+        last = crowd(2);
+        a.ledger->on_offered(last);
+        a.ledger->run();
+        for (const Payload& block : std::exchange(a.orderer.proposed, {})) {
+            commit(block, 1);
+        }
+    } while (received(b) == uint256{nonce} && nonce < 100);
+    EXPECT_GT(nonce, 2U);
+    EXPECT_FALSE(a.ledger->knows(last[0].hash));
+    EXPECT_EQ(a.ledger->next_deadline_ns(), clock.now_ns + 50 * NS_PER_MS);
+    pass_ms(50);
+    commit(a.orderer.proposed.at(0), 1);
+    EXPECT_EQ(received(b), uint256{nonce});
+    EXPECT_TRUE(a.spread.empty()) << "too few for a frame";
+}
+
+TEST_F(HintedLedgerTest, offers_wait_neither_alone_nor_long_nor_in_any_number) {
+    const auto due = [](const std::vector<txpool::EncodedTransaction>& offered) {
+        Offers offers;
+        offers.add(offered, 7);
+        return offers.due_ns(5 * NS_PER_SECOND);
+    };
+    auto two = crowd(2);
+    EXPECT_EQ(due(two), 7 + 50 * NS_PER_MS);
+    EXPECT_EQ(due(std::vector(1000, two[0])), 7U);
+    two[0].hint.reset();
+    EXPECT_EQ(due({two[0]}), 7U);
+    EXPECT_EQ(due({}), UINT64_MAX);
+}
+
+TEST(BlockHints, the_oldest_give_way) {
+    BlockHints waiting;
+    const auto add = [&](uint8_t block, size_t count) {
+        waiting.add({.block_hash = {{block}}, .hints = std::vector<crypto::MaybeHint>(count)});
+    };
+    const auto take = [&](uint8_t block) { return waiting.take({{block}}).size(); };
+    for (uint8_t block = 0; block <= BlockHints::FRAMES_MAX; ++block) {
+        add(block, 20);
+    }
+    EXPECT_EQ(take(0), 0U);
+    EXPECT_EQ(take(2), 20U);
+    EXPECT_EQ(take(1), 0U);
+    add(200, BlockHints::HINTS_MAX);
+    EXPECT_EQ(take(BlockHints::FRAMES_MAX), 0U);
+    EXPECT_EQ(take(200), BlockHints::HINTS_MAX);
 }
 
 }  // namespace

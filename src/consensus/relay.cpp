@@ -10,7 +10,7 @@ namespace {
 
 constexpr uint64_t NS_PER_US = 1'000;
 constexpr unsigned TRIES_BEFORE_JUDGED = 4;
-constexpr size_t HELD_OVERHEAD_BYTES = 256;  // List, index, the pointers between.
+constexpr size_t HELD_OVERHEAD_BYTES = 352;  // List, index, hint, the pointers between.
 
 size_t memory_of(const EncodedTransaction& tx) noexcept {
     return tx.encoded->size() + HELD_OVERHEAD_BYTES;
@@ -325,10 +325,17 @@ void Relay::offer_in_line(uint64_t now_ns) {
 
 uint64_t Relay::next_frame_ns() const noexcept {
     const bool is_confirmed = !sent_.contains(sent_number_);
-    const uint64_t pause_us = !is_confirmed     ? options_.patience_us
-                              : sent_count_ > 1 ? options_.crowd_pause_us
-                                                : 0;
+    const uint64_t pause_us = !is_confirmed ? options_.patience_us
+                              : sent_count_ > 1 && missing_for_frame() != 0
+                                  ? options_.crowd_pause_us
+                                  : 0;
     return sent_at_ns_ + pause_us * NS_PER_US;
+}
+
+size_t Relay::missing_for_frame() const noexcept {
+    return sent_.contains(sent_number_)
+               ? SIZE_MAX
+               : options_.crowd_size - std::min(options_.crowd_size, unsent_.size());
 }
 
 void Relay::send_fresh(uint64_t now_ns) {
@@ -469,6 +476,8 @@ void Relay::choose_partner(bool another) {
 
 void Relay::send(const std::vector<Held*>& what, ordering::NodeId to, Contact contact,
                  uint64_t now_ns) {
+    // Only the leader recovers them, and a lone one it should not keep waiting for others.
+    const bool with_hints = what.size() > 1 && to == leader_ && port_.takes_hints(to);
     for (size_t i = 0; i < what.size() && to != 0;) {
         std::vector<EncodedTransaction> transactions;
         Sent sent{.to = to, .at_ns = now_ns, .hashes = {}};
@@ -476,6 +485,9 @@ void Relay::send(const std::vector<Held*>& what, ordering::NodeId to, Contact co
             what[i]->look_ns = now_ns + patience_ns(*what[i]);
             ++what[i]->tries;
             transactions.push_back(what[i]->tx);
+            if (!with_hints) {
+                transactions.back().hint.reset();
+            }
             sent.hashes.push_back(transactions.back().hash);
             bytes += transactions.back().encoded->size();
         }

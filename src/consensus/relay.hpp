@@ -29,6 +29,7 @@ struct RelayOptions {
     /// confirmed, and where they come in crowds so long at least, but never longer than `patience`.
     uint64_t crowd_pause_us = 2'000;
     uint64_t patience_us = 20'000;
+    size_t crowd_size = 16;  ///< So many are worth a frame without that pause.
     size_t frame_bytes_max = size_t{1} << 17;
     uint64_t look_ms = 200;     ///< Time between two looks at what is due.
     uint64_t resend_ms = 1000;  ///< Not confirmed for so long: sent again, to another one as well.
@@ -63,6 +64,7 @@ class RelayPort {
     /// is this node: no other disk is needed then.
     [[nodiscard]] virtual std::vector<ordering::NodeId> others() const = 0;
     [[nodiscard]] virtual Contact contact(ordering::NodeId member) const = 0;
+    [[nodiscard]] virtual bool takes_hints(ordering::NodeId member) const = 0;
     /// May be lost.
     virtual void send(ordering::NodeId to, FrameKind kind, std::shared_ptr<const Bytes> frame) = 0;
 
@@ -105,8 +107,10 @@ class Relay {
     void run();
     /// Monotonic; UINT64_MAX if nothing is due before the next input.
     [[nodiscard]] uint64_t next_deadline_ns() const noexcept;
-    /// What is accepted before then is not sent earlier.
+    /// What is accepted before then is not sent earlier,
     [[nodiscard]] uint64_t next_frame_ns() const noexcept;
+    /// unless it is so many.
+    [[nodiscard]] size_t missing_for_frame() const noexcept;
 
     /// Written here and not known to be committed, oldest first: what a node that is removed has to
     /// hand on.

@@ -1,8 +1,11 @@
 // What members send each other about accepted transactions.
 //
 //   keep  RLP list [number of the frame, [[Unix time in ms at which a client brought it, encoded
-//         transaction], …]]
+//         transaction, hint if there is one], …]]
 //   kept  RLP list of the numbers of frames whose transactions are all written
+//   hints RLP list [hash of a block, [hint or empty string for each of its transactions]]
+//
+// A hint is a string of 96 bytes: the sender's key, and the y of the signature's point.
 #pragma once
 
 #include <otento/types/recovered_transaction.hpp>
@@ -25,6 +28,15 @@ struct KeepFrame {
 
 [[nodiscard]] Bytes encode_kept(std::span<const uint64_t> numbers);
 [[nodiscard]] std::optional<std::vector<uint64_t>> decode_kept(BytesView frame);
+
+struct HintsFrame {
+    Hash block_hash;
+    std::vector<crypto::MaybeHint> hints;
+    friend bool operator==(const HintsFrame&, const HintsFrame&) = default;
+};
+
+[[nodiscard]] Bytes encode_hints(const HintsFrame& frame);
+[[nodiscard]] std::optional<HintsFrame> decode_hints(BytesView frame);
 
 /// As members of the release before take them: an RLP list of encoded transactions.
 [[nodiscard]] Bytes encode_transactions(std::span<const EncodedTransaction> transactions);

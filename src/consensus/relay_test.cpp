@@ -39,6 +39,7 @@ struct Company {
     std::set<Hash> impossible;
     std::set<NodeId> down;
     std::set<NodeId> old_release;
+    std::set<NodeId> hint_takers;
 };
 
 EncodedTransaction accepted(uint8_t fill, size_t size = 100) {
@@ -84,6 +85,9 @@ class Member final : public RelayPort {
         return company_.down.contains(member)          ? Contact::none
                : company_.old_release.contains(member) ? Contact::takes
                                                        : Contact::keeps;
+    }
+    [[nodiscard]] bool takes_hints(NodeId member) const override {
+        return company_.hint_takers.contains(member);
     }
     void send(NodeId to, FrameKind kind, std::shared_ptr<const Bytes> frame) override {
         company_.mail.push_back({.from = id_, .to = to, .kind = kind, .frame = *frame});
@@ -468,6 +472,24 @@ TEST_F(RelayTest, a_lone_one_is_sent_at_once_and_a_crowd_in_few_frames) {
     EXPECT_EQ(company.mail.size(), 1U) << "a lost letter does not hold up the next one";
 }
 
+TEST_F(RelayTest, a_crowd_that_is_large_enough_waits_for_nothing_but_the_last_answer) {
+    uint8_t next = 0;
+    const auto bring = [&](size_t count) {
+        for (size_t i = 0; i < count; ++i) {
+            node(2).accept(accepted(next++));
+        }
+        return company.mail.size();
+    };
+    bring(3);
+    deliver();
+    EXPECT_EQ(bring(15), 0U);
+    EXPECT_EQ(node(2).relay->missing_for_frame(), 1U);
+    EXPECT_EQ(bring(1), 1U);
+    EXPECT_EQ(bring(30), 1U);
+    deliver();
+    EXPECT_EQ(node(2).answers.size(), next);
+}
+
 TEST_F(RelayTest, what_others_have_taken_over_is_settled) {
     node(2).accept(accepted(1));
     company.mail.clear();
@@ -477,6 +499,39 @@ TEST_F(RelayTest, what_others_have_taken_over_is_settled) {
     EXPECT_EQ(node(2).relay->unsettled().size(), 0U);
     pass_ms(5'000);
     EXPECT_TRUE(company.mail.empty());
+}
+
+TEST_F(RelayTest, hints_go_with_a_crowd_to_a_leader_that_takes_them) {
+    const crypto::RecoveryHint hint{.key = {{1, 2}}, .r_y = {{3}}};
+    uint8_t next = 0;
+    const auto sent = [&](NodeId from, size_t count) {
+        deliver();
+        pass_ms(100);
+        for (size_t i = 0; i < count; ++i) {
+            EncodedTransaction tx = accepted(++next);
+            tx.hint = hint;
+            node(from).pool.insert(tx.hash);
+            node(from).relay->accept(tx, false, [](const auto&) {});
+        }
+        node(from).relay->run();
+        return decode_keep(company.mail.at(0).frame)->transactions.at(count - 1).hint;
+    };
+    EXPECT_FALSE(sent(2, 3)) << "an earlier release would not read the frame";
+    company.hint_takers = {1, 2, 3};
+    EXPECT_EQ(sent(2, 3), hint);
+    EXPECT_FALSE(sent(2, 1));
+    EXPECT_FALSE(sent(1, 3)) << "a follower only keeps them";
+}
+
+TEST(RelayFrames, hints_come_back_and_less_is_nothing) {
+    const HintsFrame hints{
+        .block_hash = {{7}},
+        .hints = {std::nullopt, crypto::RecoveryHint{{{1, 2}}, {{3}}}, std::nullopt}};
+    const Bytes frame = encode_hints(hints);
+    EXPECT_EQ(decode_hints(frame), hints);
+    for (size_t size = 0; size < frame.size(); ++size) {
+        EXPECT_FALSE(decode_hints(BytesView(frame).first(size)));
+    }
 }
 
 TEST(RelayFrames, come_back_and_less_is_nothing) {

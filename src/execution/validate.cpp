@@ -276,8 +276,8 @@ std::optional<Address> recover_sender(const Transaction& tx, const Rules& rules)
 }
 
 std::vector<std::optional<Address>> recover_senders(std::span<const types::Transaction* const> txs,
-                                                    const Rules& rules) {
-    return types::recover_senders(txs, requires_low_s(rules));
+                                                    const Rules& rules, types::SenderHints* hints) {
+    return types::recover_senders(txs, requires_low_s(rules), hints);
 }
 
 }  // namespace otento::execution

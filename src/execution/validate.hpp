@@ -116,6 +116,7 @@ void set_price(Validated& out, const types::Transaction& tx, const Rules& rules,
                                                     const Rules& rules);
 /// The same of many, which is faster than one by one: see crypto::recover_many.
 [[nodiscard]] std::vector<std::optional<Address>> recover_senders(
-    std::span<const types::Transaction* const> txs, const Rules& rules);
+    std::span<const types::Transaction* const> txs, const Rules& rules,
+    types::SenderHints* hints = nullptr);
 
 }  // namespace otento::execution

@@ -33,6 +33,9 @@ void FrameRouter::on_frame(uint64_t from, p2p::Channel channel, Bytes frame) {
         case p2p::Channel::kept:
             parts_.relay.receive(from, channel, std::move(frame));
             return;
+        case p2p::Channel::hints:
+            parts_.ledger.hinted(std::move(frame));
+            return;
         case p2p::Channel::request:
             parts_.raft.receive_request(from, std::move(frame));
             return;

@@ -9,6 +9,7 @@ namespace {
 
 constexpr size_t LEDGER_INBOX_CAPACITY = 20'000;
 constexpr size_t OFFERED_WAITING_MAX = 1'000;  // Batches of other members; they send again.
+constexpr size_t HINTS_BYTES_MAX = 2 << 20;    // Enough for the largest block.
 constexpr uint64_t INTAKE_NS = 20'000'000;     // Between two looks at what else is due.
 
 }  // namespace
@@ -17,7 +18,7 @@ LedgerHost::LedgerHost(consensus::LedgerOptions options, consensus::Ledger::Part
                        RelayHost& relay, std::function<void(ordering::Index)> applied)
     : clock_(parts.clock),
       relay_(relay),
-      ledger_(std::move(options), parts),
+      ledger_(std::move(options), std::move(parts)),
       inbox_(LEDGER_INBOX_CAPACITY),
       applied_(std::move(applied)) {
     status_.set(std::make_shared<const consensus::LedgerStatus>(ledger_.status()));
@@ -63,6 +64,12 @@ void LedgerHost::offered(std::vector<types::EncodedTransaction> transactions) {
     }
 }
 
+void LedgerHost::hinted(Bytes frame) {
+    if (frame.size() <= HINTS_BYTES_MAX) {
+        (void)hints_.try_push(std::move(frame));
+    }
+}
+
 void LedgerHost::await_block(uint64_t number) {
     (void)inbox_.try_push(Awaited{.block = number});  // Asked for again in a second.
 }
@@ -103,6 +110,11 @@ void LedgerHost::run() {
 
 void LedgerHost::run_ledger() {
     flush_accepted();
+    for (const Bytes& frame : hints_.drain()) {
+        if (auto hints = consensus::decode_hints(frame)) {
+            ledger_.on_hints(*std::move(hints));
+        }
+    }
     ledger_.run();
     if (std::vector<Hash> committed = ledger_.take_committed(); !committed.empty()) {
         relay_.committed(std::move(committed));

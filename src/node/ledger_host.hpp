@@ -38,6 +38,8 @@ class LedgerHost final : public ordering::OrdererEvents {
     void refuse(const Hash& hash, txpool::Refusal refusal, txpool::SubmitDone done);
     /// Accepted by other members.
     void offered(std::vector<types::EncodedTransaction> transactions);
+    /// A frame of hints for a block that is on its way.
+    void hinted(Bytes frame);
     /// See consensus::Ledger::await_block.
     void await_block(uint64_t number);
     [[nodiscard]] std::shared_ptr<const consensus::LedgerStatus> status() const {
@@ -83,8 +85,9 @@ class LedgerHost final : public ordering::OrdererEvents {
     RelayHost& relay_;
     consensus::Ledger ledger_;
     Inbox<Message> inbox_;
-    std::vector<RelayHost::Accepted> accepted_;  ///< Since the journal was written.
-    std::vector<Refuse> refused_;                ///< Likewise.
+    Inbox<Bytes> hints_{consensus::BlockHints::FRAMES_MAX};  ///< Wake nobody: their blocks do.
+    std::vector<RelayHost::Accepted> accepted_;              ///< Since the journal was written.
+    std::vector<Refuse> refused_;                            ///< Likewise.
     bool told_unwritten_ = false;
     std::optional<txpool::Outcome> admits_;  ///< RelayHost::admits() of this round.
     std::function<void(ordering::Index)> applied_;

@@ -148,6 +148,9 @@ void add_ledger(Families& out, const Readings& readings) {
                 status.blocks_applied);
     out.counter("otento_transactions_applied_total", "Transactions in them",
                 status.transactions_applied);
+    out.counter("otento_senders_hinted_total",
+                "Senders in blocks that were checked by the leader's hints, not recovered",
+                status.senders_hinted);
     out.counter("otento_noop_blocks_total", "Committed blocks that extended nothing",
                 status.noop_blocks);
     out.counter("otento_proposals_lost_total", "Own blocks dropped before commit",

@@ -137,8 +137,9 @@ Result<void, std::string> Node::Parts::open_order() {
     TRY_VOID(open_relay());
     ledger = std::make_unique<LedgerHost>(
         std::move(ledger_options),
-        consensus::Ledger::Parts{*chain, *pool, *raft, recovery, agreed_clock}, *relay,
-        [this](ordering::Index index) {
+        consensus::Ledger::Parts{*chain, *pool, *raft, recovery, agreed_clock,
+                                 [this](const auto& hints) { relay->spread(hints); }},
+        *relay, [this](ordering::Index index) {
             raft->applied(index);
             announcer.wake();
         });
@@ -166,6 +167,7 @@ Result<void, std::string> Node::Parts::open_relay() {
 /// As whom and where this node meets others.
 p2p::NetworkOptions Node::Parts::own_network() const {
     p2p::NetworkOptions out;
+    out.understands |= crypto::uses_hints() ? p2p::TAKES_HINTS : 0;
     out.secret_key = node_key;
     out.network_id = network_id;
     out.genesis_hash = chain->genesis_hash();

@@ -52,10 +52,11 @@ void RelayHost::stop() {
 
 /// Most come while the relay waits for the answer to its last frame, or for a crowd to gather.
 void RelayHost::accept(std::vector<Accepted> batch) {
-    accepted_.with([&](std::vector<Accepted>& waiting) {
+    const size_t count = accepted_.with([&](std::vector<Accepted>& waiting) {
         std::ranges::move(batch, std::back_inserter(waiting));
+        return waiting.size();
     });
-    if (clock_.monotonic_ns() >= quiet_until_ns_) {
+    if (count >= quiet_below_ || clock_.monotonic_ns() >= quiet_until_ns_) {
         inbox_.push_always(Wake{});
     }
 }
@@ -75,6 +76,17 @@ void RelayHost::on_leadership(const ordering::Leadership& leadership) {
 
 void RelayHost::receive(uint64_t from, p2p::Channel channel, Bytes frame) {
     (void)inbox_.try_push(Received{.from = from, .channel = channel, .frame = std::move(frame)});
+}
+
+void RelayHost::spread(const consensus::HintsFrame& hints) const {
+    const auto status = orderer_.status();
+    std::shared_ptr<const Bytes> frame;
+    for (const raft::Member& member : status->configuration.members) {
+        if (member.id != options_.raft_id && takes_hints(member.id)) {
+            frame = frame ? frame : std::make_shared<const Bytes>(consensus::encode_hints(hints));
+            network_.load()->send(member.id, p2p::Channel::hints, frame);
+        }
+    }
 }
 
 txpool::Outcome RelayHost::admits() const {
@@ -144,14 +156,15 @@ void RelayHost::run() {
 uint64_t RelayHost::next_look_ns() {
     const uint64_t quiet_until_ns = relay_.next_frame_ns();
     quiet_until_ns_ = quiet_until_ns;
+    quiet_below_ = relay_.missing_for_frame();
     const uint64_t now_ns = clock_.monotonic_ns();
     const uint64_t deadline_ns = std::min(relay_.next_deadline_ns(), waits_.next_deadline_ns());
-    if (quiet_until_ns > now_ns) {
+    // Whatever came before that was told has woken nobody.
+    const size_t came = accepted_.with([](const auto& waiting) { return waiting.size(); });
+    if (quiet_until_ns > now_ns && came < quiet_below_) {
         return std::min(deadline_ns, quiet_until_ns);
     }
-    // Whatever came before that was told has woken nobody.
-    const bool is_late = accepted_.with([](const auto& waiting) { return !waiting.empty(); });
-    return is_late ? now_ns : deadline_ns;
+    return came != 0 ? now_ns : deadline_ns;
 }
 
 void RelayHost::take_accepted() {
@@ -235,6 +248,11 @@ consensus::Contact RelayHost::contact(ordering::NodeId member) const {
     }
     return (*understands & p2p::KEEPS_TRANSACTIONS) != 0 ? consensus::Contact::keeps
                                                          : consensus::Contact::takes;
+}
+
+bool RelayHost::takes_hints(ordering::NodeId member) const {
+    const p2p::Network* network = network_;
+    return network != nullptr && (network->understands(member).value_or(0) & p2p::TAKES_HINTS) != 0;
 }
 
 void RelayHost::send(ordering::NodeId to, consensus::FrameKind kind,

@@ -46,6 +46,8 @@ class RelayHost final : private consensus::RelayPort {
     void on_leadership(const ordering::Leadership& leadership);
     /// A frame of accepted transactions, or about them, from an authenticated member.
     void receive(uint64_t from, p2p::Channel channel, Bytes frame);
+    /// To every other member that takes them.
+    void spread(const consensus::HintsFrame& hints) const;
     /// Whether a new transaction can be taken now.
     [[nodiscard]] txpool::Outcome admits() const;
 
@@ -105,9 +107,10 @@ class RelayHost final : private consensus::RelayPort {
     void await(Await& wanted);
     void hear(const Received& received);
 
-    // RelayPort, for the relay thread; others() and contact() for any.
+    // RelayPort, for the relay thread; the first three for any.
     [[nodiscard]] std::vector<ordering::NodeId> others() const override;
     [[nodiscard]] consensus::Contact contact(ordering::NodeId member) const override;
+    [[nodiscard]] bool takes_hints(ordering::NodeId member) const override;
     void send(ordering::NodeId to, consensus::FrameKind kind,
               std::shared_ptr<const Bytes> frame) override;
     void offer(std::vector<types::EncodedTransaction> transactions) override;
@@ -118,6 +121,7 @@ class RelayHost final : private consensus::RelayPort {
 
     Guarded<std::vector<Accepted>> accepted_;  ///< For the relay thread, which may not hurry.
     std::atomic<uint64_t> quiet_until_ns_{0};  ///< It looks by itself then at the latest.
+    std::atomic<size_t> quiet_below_{0};       ///< So many it wants to hear of earlier.
 
     const consensus::RelayOptions options_;
     const chain::Chain& chain_;

@@ -74,6 +74,7 @@ enum class Refusal : uint8_t {
 /// receiver does not know, so nobody is sent one before it has said that it does.
 constexpr uint64_t KEEPS_TRANSACTIONS = 1;  ///< Channel::keep and Channel::kept.
 constexpr uint64_t ANSWERS_READS = 2;       ///< Channel::read and Channel::read_answer.
+constexpr uint64_t TAKES_HINTS = 4;         ///< Channel::hints, and hints in Channel::keep.
 
 struct News {
     uint64_t unix_ms = 0;         ///< What the sender's wall clock says.

@@ -51,8 +51,9 @@ enum class Channel : uint8_t {
     kept = 5,          ///< It has.
     read = 6,          ///< Up to where a fresh read has to go, member to leader.
     read_answer = 7,   ///< Its answer.
+    hints = 8,         ///< For the senders of a block, leader to member.
 };
-constexpr Channel LAST_CHANNEL = Channel::read_answer;
+constexpr Channel LAST_CHANNEL = Channel::hints;
 
 struct NetworkOptions {
     Hash secret_key;  ///< Node key.

@@ -416,6 +416,7 @@ TEST_F(NetworkTest, a_peer_of_the_first_release_is_sent_nothing_that_it_does_not
         nodes.push_back(std::make_unique<Node>(id));
     }
     node(2).options.understands = 0;
+    node(3).options.understands |= TAKES_HINTS;
     for (const auto& each : nodes) {
         each->start();
     }
@@ -439,6 +440,13 @@ TEST_F(NetworkTest, a_peer_of_the_first_release_is_sent_nothing_that_it_does_not
     EXPECT_EQ(got[0].channel, static_cast<int>(Channel::keep));
     EXPECT_EQ(got[1].channel, static_cast<int>(Channel::kept));
     EXPECT_EQ(got[2].channel, static_cast<int>(LAST_CHANNEL));
+
+    while (node(3).network->understands(1).value_or(0) == 0 && steady_clock::now() < end) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(5));
+    }
+    node(3).network->send(1, Channel::hints, frame_of(1));
+    node(3).network->send(1, Channel::read_answer, frame_of(2));
+    EXPECT_EQ(node(1).events.wait_frames(1).at(0).channel, static_cast<int>(Channel::read_answer));
 }
 
 TEST_F(NetworkTest, unknown_peers_and_oversized_frames_are_dropped) {

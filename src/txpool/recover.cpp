@@ -31,23 +31,28 @@ std::vector<Result<RecoveredPtr, Refusal>> recover_each(std::span<const EncodedT
     std::vector<Result<std::shared_ptr<RecoveredTransaction>, Refusal>> decoded;
     std::vector<const types::Transaction*> txs;
     std::vector<BytesView> unhashed;
+    types::SenderHints hints;
+    hints.each.reserve(encoded.size());
+    txs.reserve(encoded.size());
     decoded.reserve(encoded.size());
     for (const EncodedTransaction& each : encoded) {
         decoded.push_back(decode(each, rules, bytes_max));
         if (decoded.back()) {
             txs.push_back(&(*decoded.back())->tx);
+            hints.each.push_back(each.hint);
             if (each.hash.is_zero()) {
                 unhashed.emplace_back(*each.encoded);
             }
         }
     }
-    const auto senders = execution::recover_senders(txs, rules);
+    const auto senders = execution::recover_senders(txs, rules, &hints);
     std::vector<Hash> hashes(unhashed.size());
     crypto::keccak256_many(unhashed.data(), unhashed.size(), hashes.data());
 
     std::vector<Result<RecoveredPtr, Refusal>> out;
     out.reserve(encoded.size());
     auto sender = senders.begin();
+    auto hint = hints.each.begin();
     auto hash = hashes.begin();
     for (auto& tx : decoded) {
         if (!tx) {
@@ -57,6 +62,7 @@ std::vector<Result<RecoveredPtr, Refusal>> recover_each(std::span<const EncodedT
         if ((*tx)->hash.is_zero()) {
             (*tx)->hash = *hash++;
         }
+        (*tx)->hint = *hint++;
         if (const auto found = *sender++) {
             (*tx)->sender = *found;
             out.emplace_back(*std::move(tx));

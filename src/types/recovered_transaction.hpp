@@ -14,6 +14,7 @@ struct EncodedTransaction {
     std::shared_ptr<const Bytes> encoded;  ///< Canonical form.
     Hash hash;
     uint64_t accepted_ms = 0;  ///< Unix time at which a client brought it; 0: not known.
+    crypto::MaybeHint hint{};  ///< A member's word until it is recovered; in no journal.
 };
 
 /// Its sender is known, and it has passed the rules that need no state.

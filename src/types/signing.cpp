@@ -19,15 +19,10 @@ Hash authorization_hash(const Authorization& authorization) {
 
 /// Hashes of many encodings, in lanes.
 std::vector<Hash> hash_many(std::span<const Transaction* const> txs, Purpose purpose) {
-    std::vector<Bytes> encoded;
-    std::vector<BytesView> views;
-    encoded.reserve(txs.size());
-    views.reserve(txs.size());
-    for (const Transaction* tx : txs) {
-        views.emplace_back(encoded.emplace_back(encode_for(*tx, purpose)));
-    }
+    const rlp::Encodings encoded(
+        txs, [purpose](rlp::Writer& to, const Transaction* tx) { append_for(to, *tx, purpose); });
     std::vector<Hash> out(txs.size());
-    crypto::keccak256_many(views.data(), views.size(), out.data());
+    crypto::keccak256_many(encoded.views().data(), txs.size(), out.data());
     return out;
 }
 
@@ -61,7 +56,7 @@ std::vector<Hash> transaction_hashes(std::span<const Transaction* const> txs) {
 }
 
 std::vector<std::optional<Address>> recover_senders(std::span<const Transaction* const> txs,
-                                                    bool require_low_s) {
+                                                    bool require_low_s, SenderHints* hints) {
     const std::vector<Hash> hashes = hash_many(txs, Purpose::signing);
     std::vector<crypto::SignedHash> in(txs.size());
     for (size_t i = 0; i < txs.size(); ++i) {
@@ -69,7 +64,11 @@ std::vector<std::optional<Address>> recover_senders(std::span<const Transaction*
         in[i] = {hashes[i], {.r = tx.r, .s = tx.s, .y_parity = tx.y_parity}};
     }
     std::vector<std::optional<crypto::PublicKey>> keys(txs.size());
-    crypto::recover_many(in, keys.data());
+    if (hints != nullptr) {
+        hints->spared = crypto::recover_hinted(in, hints->each, keys.data());
+    } else {
+        crypto::recover_many(in, keys.data());
+    }
     std::vector<BytesView> views(txs.size());
     for (size_t i = 0; i < txs.size(); ++i) {
         views[i] = keys[i] ? BytesView{*keys[i]} : BytesView{};

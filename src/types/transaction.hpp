@@ -6,6 +6,7 @@
 #include <otento/base/result.hpp>
 #include <otento/base/rlp.hpp>
 #include <otento/base/uint256.hpp>
+#include <otento/crypto/secp256k1.hpp>
 
 #include <optional>
 #include <span>
@@ -106,10 +107,17 @@ void append_block_transaction(rlp::Writer& out, const Transaction& tx);
 /// on).
 [[nodiscard]] std::optional<Address> recover_sender(const Transaction& tx,
                                                     bool require_low_s = true);
+/// One for each transaction; see crypto::recover_hinted.
+struct SenderHints {
+    std::vector<crypto::MaybeHint> each;
+    size_t spared = 0;  ///< Recoveries.
+};
 /// The same of many, which is faster than one by one: see crypto::recover_many.
 [[nodiscard]] std::vector<Hash> transaction_hashes(std::span<const Transaction* const> txs);
+/// @param hints  Read and written, if not null; they never change the answer.
 [[nodiscard]] std::vector<std::optional<Address>> recover_senders(
-    std::span<const Transaction* const> txs, bool require_low_s = true);
+    std::span<const Transaction* const> txs, bool require_low_s = true,
+    SenderHints* hints = nullptr);
 /// Authority of an EIP-7702 authorization; empty if invalid.
 [[nodiscard]] std::optional<Address> recover_authority(const Authorization& authorization);
 /// Signs with a 32-byte secret key: sets y_parity, r, s. For tools, wallets and tests.
