@@ -1,5 +1,6 @@
-// A ledger as it is after years, beside one of a tenth: how long a start and a join take, what memory and receipts cost, and
-// what a search through all logs does. Prints a table; scripts/bench large.
+// A ledger as it is after years, beside one of a tenth, and one with the long history and the small state:
+// how long a start and a join take, what memory and receipts cost, and what a search through all logs does.
+// Prints a table; scripts/bench large.
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -121,10 +122,14 @@ async function measure(transactions, accounts) {
 }
 
 const small = await measure(options.transactions / 10, options.accounts / 10);
+const long = await measure(options.transactions, options.accounts / 10);
 const large = await measure(options.transactions, options.accounts);
-const row = (name, unit, pick, digits = 0) => `| ${name} | ${pick(small).toFixed(digits)} ${unit} | ${pick(large).toFixed(digits)} ${unit} | ${(pick(large) / pick(small)).toFixed(2)} |`;
+const row = (name, unit, pick, digits = 0) => {
+    const cell = (of) => `${pick(of).toFixed(digits)} ${unit}${of === small ? '' : ` (${(pick(of) / pick(small)).toFixed(2)} x)`}`;
+    return `| ${name} | ${[small, long, large].map(cell).join(' | ')} |`;
+};
 console.log(`
-| | ${options.transactions / 10} transactions, ${options.accounts / 10} accounts | ${options.transactions}, ${options.accounts} | ratio |
+| | ${options.transactions / 10} transactions, ${options.accounts / 10} accounts | ten times the transactions | and ten times the accounts |
 |---|---|---|---|
 ${row('a killed node, start to ready', 'ms', (of) => of.restart)}
 ${row('a new node, start to ready', 'ms', (of) => of.join)}
