@@ -1,13 +1,13 @@
 // deploy/aws/template.yaml on an emulator that is not ours: events and its schedule start the workflow, which calls the function's
 // package, which keeps registry and target group in step with real nodes. They found a ledger, lose a machine, change one in order,
 // go on while AWS stands still, lose everything and come back from the archive. Amazon's command line reads what became of it.
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Wallet } from 'ethers';
 import { Emulator } from './aws/emulator.mjs';
 import { Tasks } from './aws/tasks.mjs';
-import { ROOT, call, check, freePorts, parseOptions, run, until } from './lib.mjs';
+import { ROOT, call, check, freePorts, parseOptions, run, takeAway, until } from './lib.mjs';
 
 const STACK = 'prod';
 const SOURCE = 'test.ecs';  // The emulator refuses events that claim to be from aws.ecs, as AWS does.
@@ -138,5 +138,5 @@ try {
     tasks.end();
     cloud.stop();
     if (process.exitCode) console.error(`kept ${dir}`);
-    else rmSync(dir, { recursive: true, force: true });
+    else takeAway(dir);
 }

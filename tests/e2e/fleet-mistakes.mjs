@@ -1,9 +1,9 @@
 // What people get wrong with a fleet: one sentence each, which names cause and way out, at once.
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { check, freePorts, parseOptions, run, until } from './lib.mjs';
+import { check, freePorts, parseOptions, run, takeAway, until } from './lib.mjs';
 
 const options = parseOptions({});
 const program = join(dirname(options.otento), 'otento-fleet');
@@ -41,17 +41,17 @@ try {
         check(code === 0, stderr);
         check((await fleet(dir, 'down')).code === 0, 'it stops');
     }
-    rmSync(join(base, 'one/node3'), { recursive: true });
+    takeAway(join(base, 'one/node3'));
     const { code, stderr } = await run('cp', ['-r', join(base, 'other/node3'), join(base, 'one/node3')]);
     check(code === 0, stderr);
     const up = fleet('one', 'up');
     await until('the fleet says what is wrong', async () => /node3 is the folder of another ledger than node1's: take it away/
         .test(JSON.parse((await fleet('one', 'status', '--json')).stdout).waits), 60);
-    rmSync(join(base, 'one/node3'), { recursive: true });
+    takeAway(join(base, 'one/node3'));
     check((await up).code === 0, 'without it the node begins anew, and up returns');
     console.log('every mistake gets its sentence');
 } finally {
     somebody.close();
     for (const dir of ['one', 'other']) await fleet(dir, 'down');
-    rmSync(base, { recursive: true, force: true });
+    takeAway(base);
 }

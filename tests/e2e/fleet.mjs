@@ -1,13 +1,13 @@
 // A fleet on this machine, as an operator has it: clients hammer the balancer while every node is replaced, one dies with its disk,
 // all get another program and the host itself is killed. Nobody adds, promotes or removes a member by hand.
-import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Wallet } from 'ethers';
 import WebSocket from 'ws';
-import { call, check, parseOptions, run, until } from './lib.mjs';
+import { call, check, parseOptions, run, takeAway, until } from './lib.mjs';
 
 // --clients 10 --writes 10000 hammers it for as long as that takes.
 const options = parseOptions({ clients: 1, writes: 0 });
@@ -136,8 +136,9 @@ try {
     }
 
     const [victim] = (await fleet('status')).nodes;
+    process.kill(victim.pid, 'SIGSTOP');  // The fleet must not start it again before the disk has gone.
+    takeAway(victim.datadir);
     process.kill(victim.pid, 'SIGKILL');
-    rmSync(victim.datadir, { recursive: true, force: true });
     await until('it comes back', async () => (await fleet('status')).nodes[0].pid !== victim.pid);
     await serve('node4,node5,node6');
     say('a node came back without its disk');
@@ -180,6 +181,6 @@ try {
     process.exitCode = 1;
 } finally {
     await run(program, ['down', '--dir', dir]);
-    if (process.exitCode) console.error(`kept ${dir}`); else rmSync(dir, { recursive: true, force: true });
+    if (process.exitCode) console.error(`kept ${dir}`); else takeAway(dir);
 }
 process.exit();

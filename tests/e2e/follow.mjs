@@ -1,11 +1,11 @@
 // otento follow and otento cutover against a server that replays a GoQuorum chain: by debug_getBlockRlp and by
 // rebuilt blocks, with pauses, restarts and kills on both sides, a lie in one block, and a node that goes on from the end.
 import { spawn } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Wallet, decodeRlp, encodeRlp } from 'ethers';
-import { JsonProcess, ROOT, call, check, freePorts, parseOptions, sleep } from './lib.mjs';
+import { JsonProcess, ROOT, call, check, freePorts, parseOptions, sleep, takeAway } from './lib.mjs';
 import { QuorumSource, loadBlocks } from './quorum-source.mjs';
 
 const options = parseOptions({ shared: join(ROOT, '../shared') });
@@ -221,5 +221,5 @@ try {
     console.error(`\nfailed: ${error.stack}\nkept ${root}`);
 }
 for (const one of sources) await one.down().catch(() => {});
-if (!failure) rmSync(root, { recursive: true, force: true });
+if (!failure) takeAway(root);
 process.exit(failure ? 1 : 0);

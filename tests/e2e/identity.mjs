@@ -2,7 +2,7 @@
 // sentence; a lost raft log never votes; a removed node comes back under a new ID and keeps its chain.
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { call, check, freePorts, own, parseOptions, sleep, until, withCluster, within } from './lib.mjs';
+import { call, check, freePorts, own, parseOptions, until, withCluster, within } from './lib.mjs';
 
 const options = parseOptions({});
 
@@ -24,8 +24,8 @@ await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
     }
 
     // Flags that are not true.
-    process.kill(cluster.node('node2').pid, 'SIGTERM');
-    await sleep(1500);
+    cluster.kill('node2', 'SIGTERM');
+    await cluster.gone('node2');
     check((await cluster.startFails(second, '--raftjoinexisting', '7')).includes('--raftjoinexisting 7 does not fit'), 'another id is refused');
     const key = readFileSync(join(second.datadir, 'geth/nodekey'), 'utf8');
     check((await cluster.startFails(second, '--nodekeyhex', '11'.repeat(32))).includes('mixed up'), 'another key is refused');
@@ -79,8 +79,8 @@ await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
     check(!cluster.log('node2').includes('fetching the state'), 'nothing was fetched');
 
     // Moved to another place: it says so itself, and everybody follows.
-    process.kill(cluster.node('node2').pid, 'SIGTERM');
-    await sleep(2000);
+    cluster.kill('node2', 'SIGTERM');
+    await cluster.gone('node2');
     const moved = await freePorts(2);
     await cluster.startOnly('node2', ['--port', String(moved[0]), '--raftport', String(moved[1]), '--advertise', 'localhost']);
     await until('the others know the new address', async () => {

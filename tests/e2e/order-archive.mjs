@@ -4,7 +4,7 @@ import { Wallet } from 'ethers';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { JsonProcess, call, check, parseOptions, run, sleep, until } from './lib.mjs';
+import { JsonProcess, call, check, parseOptions, run, sleep, takeAway, until } from './lib.mjs';
 import { Etcd } from './order/etcd.mjs';
 import { Node, Payer, TILL } from './order/node.mjs';
 
@@ -78,6 +78,6 @@ try {
     for (const node of nodes) node.process?.child.kill('SIGKILL');
     archiver?.child.kill('SIGKILL');
     etcd?.end();
-    rmSync(dir, { recursive: true, force: true });
+    takeAway(dir);
 }
 process.exit();

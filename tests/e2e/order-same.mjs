@@ -1,11 +1,11 @@
 // Two opinions on one load: the same transactions, in another order and other bundles, through the built-in Raft and through an etcd
 // that asks who one is, over TLS, and has little room. Both ledgers end with the same state.
 import { Wallet } from 'ethers';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Etcd } from './order/etcd.mjs';
-import { JsonProcess, call, check, freePorts, parseOptions, random, run, until } from './lib.mjs';
+import { JsonProcess, call, check, freePorts, parseOptions, random, run, takeAway, until } from './lib.mjs';
 
 const options = parseOptions({ transactions: 2000, accounts: 40, seed: 1 });
 const next = random(options.seed);
@@ -86,6 +86,6 @@ try {
 } finally {
     for (const node of nodes) node.child.kill('SIGKILL');
     etcd?.end();
-    rmSync(dir, { recursive: true, force: true });
+    takeAway(dir);
 }
 process.exit();

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { Etcd } from './order/etcd.mjs';
 import { Link } from './order/link.mjs';
 import { Node, Payer, TILL } from './order/node.mjs';
-import { call, check, parseOptions, run, sleep, until } from './lib.mjs';
+import { call, check, parseOptions, run, sleep, takeAway, until } from './lib.mjs';
 
 const options = parseOptions({ servers: 3, down: 4 });
 const dir = mkdtempSync(join(tmpdir(), 'otento-order-'));
@@ -157,6 +157,6 @@ try {
     for (const node of nodes) node.process?.child.kill('SIGKILL');
     etcd?.end();
     link?.end();
-    rmSync(dir, { recursive: true, force: true });
+    takeAway(dir);
 }
 process.exit();

@@ -1,11 +1,11 @@
 // A chain from GoQuorum that has permission contracts goes on under them: named in permission-config.json, from qip714Block on, also
 // after a restart. Ours stand in for them, with the same storage. In the end what the accesses of the first model allow, 4.7.
 import { spawn } from 'node:child_process';
-import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Wallet } from 'ethers';
-import { call, check, freePorts, parseOptions, run, until } from './lib.mjs';
+import { call, check, freePorts, parseOptions, run, takeAway, until } from './lib.mjs';
 
 const options = parseOptions({});
 const dir = mkdtempSync(join(tmpdir(), 'otento-permission-config-'));
@@ -83,5 +83,5 @@ try {
 } finally {
     node?.kill('SIGKILL');
     if (process.exitCode) console.error(`kept ${dir}`);
-    else rmSync(dir, { recursive: true, force: true });
+    else takeAway(dir);
 }

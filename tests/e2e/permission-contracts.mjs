@@ -1,12 +1,12 @@
 // GoQuorum's own permission contracts of both models, deployed and booted as its operators did, go on under Otento: what they hold is
 // read, accounts may do what their roles allow, and quorumPermission changes it.
 import { spawn } from 'node:child_process';
-import { mkdtempSync, openSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, openSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Interface, Wallet, getCreateAddress } from 'ethers';
-import { call, check, freePorts, parseOptions, run, until } from './lib.mjs';
+import { call, check, freePorts, parseOptions, run, takeAway, until } from './lib.mjs';
 
 const require = createRequire(new URL('goquorum/package.json', import.meta.url));
 const options = parseOptions({});
@@ -116,7 +116,7 @@ async function tryModel(model) {
         throw new Error(`${model}: ${error.message}\n${readFileSync(join(dir, 'otento.log'), 'utf8').slice(-2000)}`, { cause: error });
     } finally {
         node?.kill('SIGKILL');
-        rmSync(dir, { recursive: true, force: true });
+        takeAway(dir);
     }
 }
 

@@ -1,11 +1,11 @@
 // deploy/aws/wallet on an emulator that is not ours: the tasks run the very command that the template gives them, on new disks,
 // people come with tokens of Cognito, and apps ask AppSync, whose resolvers ask the wallet.
 import { spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Emulator } from './aws/emulator.mjs';
-import { ROOT, check, freePorts, parseOptions, run, until } from './lib.mjs';
+import { ROOT, check, freePorts, parseOptions, run, takeAway, until } from './lib.mjs';
 import { Postgres } from './wallet/wallet.mjs';
 
 const PASSWORD = 'Only for this test 1!';
@@ -127,5 +127,5 @@ try {
     cloud.stop();
     await fleet('down').catch(() => {});
     if (process.exitCode) console.error(`kept ${dir}`);
-    else rmSync(dir, { recursive: true, force: true });
+    else takeAway(dir);
 }

@@ -2,9 +2,9 @@
 // with it. No emulator gives tasks addresses without containers.
 import { spawn } from 'node:child_process';
 import { createServer } from 'node:http';
-import { mkdirSync, openSync, rmSync } from 'node:fs';
+import { mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
-import { until } from '../lib.mjs';
+import { takeAway, until } from '../lib.mjs';
 
 const CLUSTER = 'arn:aws:ecs:us-east-1:000000000000:cluster/ledger';
 const arn = (task) => `${CLUSTER.replace(':cluster/', ':task/')}/${task.id}`;
@@ -42,7 +42,7 @@ export class Tasks {
     kill(task) {
         try { process.kill(-task.process.pid, 'SIGKILL'); } catch { /* It has ended. */ }
         task.ended ??= Date.now();
-        rmSync(task.folder, { recursive: true, force: true });
+        takeAway(task.folder);
     }
 
     /// As ECS ends a task: it is told to, and its disk goes when it has ended.

@@ -1,10 +1,10 @@
 // A ledger with a wallet in front of it, as `scripts/up --wallet` starts them, and people who use its API.
 import { spawn } from 'node:child_process';
 import { createHmac } from 'node:crypto';
-import { chmodSync, mkdirSync, mkdtempSync, openSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, openSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { check, freePorts, run, until } from '../lib.mjs';
+import { check, freePorts, run, takeAway, until } from '../lib.mjs';
 import { Emulator } from '../aws/emulator.mjs';
 
 class Person {
@@ -168,6 +168,6 @@ export class Wallet {
         this.database?.process.kill('SIGKILL');
         this.cloud?.stop();
         await this.fleet('down').catch(() => {});
-        rmSync(this.dir, { recursive: true, force: true });
+        takeAway(this.dir);
     }
 }
