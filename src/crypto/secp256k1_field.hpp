@@ -19,7 +19,12 @@ inline constexpr Field PRIME{{~uint64_t{0} - FOLD + 1, ~uint64_t{0}, ~uint64_t{0
 
 // clang-format off
 
-/// (t0..t3) = (t0..t7) mod p. What is folded again may carry once more, though hardly ever.
+/// Runs `code` if there is a carry, which is as rare as one in 2^32; `jnc 1b` ends it early. It lies
+/// apart: a jump over it, taken after each operation, costs up to a tenth of a recovery.
+#define OTENTO_SECP256K1_IF_CARRY(code)                                                            \
+    "jc 2f\n1:\n\t .subsection 1\n2:\n\t" code "\n\t jmp 1b\n\t .subsection 0"
+
+/// (t0..t3) = (t0..t7) mod p. What is folded again may carry once more.
 #define OTENTO_SECP256K1_FOLD                                                                      \
     "xorl %%eax, %%eax\n\t"                                                                        \
     "movabsq %[fold], %%rdx\n\t"                                                                   \
@@ -29,10 +34,9 @@ inline constexpr Field PRIME{{~uint64_t{0} - FOLD + 1, ~uint64_t{0}, ~uint64_t{0
     "mulxq %[t7], %%rax, %[h]\n\t adcxq %%rax, %[t3]\n\t"                                          \
     "movl $0, %%eax\n\t adoxq %%rax, %[h]\n\t adcxq %%rax, %[h]\n\t"                               \
     "mulxq %[h], %%rax, %[h]\n\t"                                                                  \
-    "addq %%rax, %[t0]\n\t adcq %[h], %[t1]\n\t adcq $0, %[t2]\n\t adcq $0, %[t3]\n\t"             \
-    "jnc 1f\n\t"                                                                                   \
-    "addq %%rdx, %[t0]\n\t adcq $0, %[t1]\n\t"                                                     \
-    "1:"
+    "addq %%rax, %[t0]\n\t adcq %[h], %[t1]\n\t"                                                   \
+    OTENTO_SECP256K1_IF_CARRY("adcq $0, %[t2]\n\t adcq $0, %[t3]\n\t jnc 1b\n\t"                   \
+                              "addq %%rdx, %[t0]\n\t adcq $0, %[t1]")
 
 /// (from..to) += a B_I, where `to` is new.
 #define OTENTO_SECP256K1_ROW(b, t0, t1, t2, t3, t4)                                                \
@@ -108,10 +112,9 @@ inline constexpr Field PRIME{{~uint64_t{0} - FOLD + 1, ~uint64_t{0}, ~uint64_t{0
             "adcq %[b2], %[s2]\n\t adcq %[b3], %[s3]\n\t"
             "sbbq %[over], %[over]\n\t"
             "andq %[fold], %[over]\n\t"
-            "addq %[over], %[s0]\n\t adcq $0, %[s1]\n\t adcq $0, %[s2]\n\t adcq $0, %[s3]\n\t"
-            "jnc 1f\n\t"
-            "addq %[fold], %[s0]\n\t"
-            "1:"
+            "addq %[over], %[s0]\n\t"
+            OTENTO_SECP256K1_IF_CARRY("adcq $0, %[s1]\n\t adcq $0, %[s2]\n\t adcq $0, %[s3]\n\t"
+                                      "jnc 1b\n\t addq %[fold], %[s0]")
             : [s0] "+&r"(out.limbs[0]), [s1] "+&r"(out.limbs[1]), [s2] "+&r"(out.limbs[2]),
               [s3] "+&r"(out.limbs[3]), [over] "=&r"(over)
             : [b0] "rm"(b.limbs[0]), [b1] "rm"(b.limbs[1]), [b2] "rm"(b.limbs[2]),
@@ -127,10 +130,9 @@ inline constexpr Field PRIME{{~uint64_t{0} - FOLD + 1, ~uint64_t{0}, ~uint64_t{0
             "sbbq %[b2], %[s2]\n\t sbbq %[b3], %[s3]\n\t"
             "sbbq %[under], %[under]\n\t"
             "andq %[fold], %[under]\n\t"
-            "subq %[under], %[s0]\n\t sbbq $0, %[s1]\n\t sbbq $0, %[s2]\n\t sbbq $0, %[s3]\n\t"
-            "jnc 1f\n\t"
-            "subq %[fold], %[s0]\n\t"
-            "1:"
+            "subq %[under], %[s0]\n\t"
+            OTENTO_SECP256K1_IF_CARRY("sbbq $0, %[s1]\n\t sbbq $0, %[s2]\n\t sbbq $0, %[s3]\n\t"
+                                      "jnc 1b\n\t subq %[fold], %[s0]")
             : [s0] "+&r"(out.limbs[0]), [s1] "+&r"(out.limbs[1]), [s2] "+&r"(out.limbs[2]),
               [s3] "+&r"(out.limbs[3]), [under] "=&r"(under)
             : [b0] "rm"(b.limbs[0]), [b1] "rm"(b.limbs[1]), [b2] "rm"(b.limbs[2]),
@@ -156,6 +158,7 @@ inline constexpr Field PRIME{{~uint64_t{0} - FOLD + 1, ~uint64_t{0}, ~uint64_t{0
     return out;
 }
 
+#undef OTENTO_SECP256K1_IF_CARRY
 #undef OTENTO_SECP256K1_FOLD
 #undef OTENTO_SECP256K1_ROW
 #undef OTENTO_SECP256K1_OUTPUTS

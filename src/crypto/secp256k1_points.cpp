@@ -126,11 +126,15 @@ using PointMultiples = Multiples<1 << (WIDTH - 2)>;
 class Adder {
   public:
     explicit Adder(const PointMultiples& multiples) noexcept
-        : multiples_(multiples),
-          square_scale_(square(multiples.z)),
-          cube_scale_(multiply(square_scale_, multiples.z)) {
-        for (size_t i = 0; i < beta_x_.size(); ++i) {
-            beta_x_[i] = multiply(multiples.points[i].x, BETA);
+        : scale_(multiples.z), square_scale_(square(scale_)) {
+        const Field cube = multiply(square_scale_, scale_);
+        cube_scale_ = {cube, negated(cube)};
+        for (size_t i = 0; i < multiples.points.size(); ++i) {
+            const auto& [x, y] = multiples.points[i];
+            const Field beta_x = multiply(x, BETA);
+            const Field minus_y = negated(y);
+            multiples_[0][i] = {Affine{x, y}, Affine{x, minus_y}};
+            multiples_[1][i] = {Affine{beta_x, y}, Affine{beta_x, minus_y}};
         }
     }
 
@@ -151,21 +155,18 @@ class Adder {
             if (begun_) {
                 double_point(sum_);
             }
-            if (const int digit = digits_[0][i]; digit != 0) {
-                add(multiples_.points[index(digit)], digit < 0);
-            }
-            if (const int digit = digits_[1][i]; digit != 0) {
-                add({beta_x_[index(digit)], multiples_.points[index(digit)].y}, digit < 0);
-            }
             for (size_t which = 0; which < 2; ++which) {
+                if (const int digit = digits_[which][i]; digit != 0) {
+                    add(multiples_[which][index(digit)][sign(digit)]);
+                }
                 if (const int digit = digits_[2 + which][i]; digit != 0) {
                     const Affine& point = tables.points[which][index(digit)];
-                    add({multiply(point.x, square_scale_), multiply(point.y, cube_scale_)},
-                        digit < 0);
+                    add({multiply(point.x, square_scale_),
+                         multiply(point.y, cube_scale_[sign(digit)])});
                 }
             }
         }
-        sum_.z = multiply(sum_.z, multiples_.z);
+        sum_.z = multiply(sum_.z, scale_);
         return sum_;
     }
 
@@ -174,10 +175,12 @@ class Adder {
         return static_cast<size_t>(digit < 0 ? -digit : digit) / 2;
     }
 
-    void add(Affine point, bool negative) noexcept {
-        if (negative) {
-            point.y = negated(point.y);
-        }
+    /// A value and its negative: the sign of a digit is looked up, since it cannot be predicted.
+    template <typename T>
+    using Signed = std::array<T, 2>;
+    [[nodiscard]] static size_t sign(int digit) noexcept { return digit < 0 ? 1 : 0; }
+
+    void add(const Affine& point) noexcept {
         if (begun_) {
             add_point(sum_, point);
         } else {
@@ -186,10 +189,10 @@ class Adder {
         }
     }
 
-    const PointMultiples& multiples_;
+    const Field scale_;
     const Field square_scale_;
-    const Field cube_scale_;
-    std::array<Field, 1 << (WIDTH - 2)> beta_x_;
+    Signed<Field> cube_scale_;
+    std::array<std::array<Signed<Affine>, 1 << (WIDTH - 2)>, 2> multiples_;  ///< Of R and lambda R.
     std::array<std::array<int16_t, DIGITS>, 4> digits_{};
     Point sum_{};
     bool begun_ = false;
