@@ -2,8 +2,6 @@
 
 #include <otento/crypto/keccak.hpp>
 
-#include <bit>
-
 namespace otento::trie {
 
 namespace {
@@ -28,24 +26,40 @@ Place unchanged(const Child& child) {
     return {child, false};
 }
 
-/// Of all children the counts of references are about to change, and those with updates are about
-/// to be copied. Asked for together they take the time of one miss of the cache.
-[[gnu::always_inline]] inline void prefetch_children(Branch& branch, size_t depth,
-                                                     std::span<const Update> updates) noexcept {
-    constexpr size_t CACHE_LINE = 64;
-    constexpr size_t UPDATES_MAX = 4;
-    branch.prefetch_counts();
-    for (const Update& update : updates.first(std::min(updates.size(), UPDATES_MAX))) {
-        const uint8_t nibble = nibble_at(update.key.data(), depth);
-        const Link* const link = branch.link(nibble);
-        if (link != nullptr && link->node) {
-            const size_t links = std::min<size_t>(branch.child_leaves[nibble], 16);
-            for (size_t at = CACHE_LINE; at < sizeof(Branch) + (links * sizeof(Link));
-                 at += CACHE_LINE) {
-                __builtin_prefetch(reinterpret_cast<const char*>(link->node.get()) + at);
+/// Updates whose paths are fetched together; they fit the processor's second cache.
+constexpr size_t PREFETCHED_MAX = 256;
+
+/// Goes down the paths of all updates a level at a time, so that their misses of the cache overlap.
+void prefetch_paths(Branch& top, size_t depth, std::span<const Update> updates) noexcept {
+    struct Cursor {
+        Node* node;
+        const uint8_t* key;
+    };
+    Cursor cursors[PREFETCHED_MAX];
+    size_t count = 0;
+    for (const Update& update : updates) {
+        cursors[count++] = {&top, update.key.data()};
+    }
+    for (; count != 0; ++depth) {
+        for (const auto [node, key] : std::span(cursors, std::exchange(count, 0))) {
+            if (node->kind == NodeKind::branch) {
+                Node* const below = static_cast<Branch*>(node)->prefetch(nibble_at(key, depth));
+                cursors[count] = {below, key};
+                count += below != nullptr ? 1 : 0;
             }
         }
     }
+    asm volatile("");  // Or GCC finds that the function has no effect.
+}
+
+/// Takes those updates off the front that go on by the same nibble at `depth`.
+std::span<const Update> take_same_nibble(std::span<const Update>& updates, size_t depth) noexcept {
+    const uint8_t nibble = nibble_at(updates[0].key.data(), depth);
+    size_t count = 1;
+    while (count < updates.size() && nibble_at(updates[count].key.data(), depth) == nibble) {
+        ++count;
+    }
+    return std::exchange(updates, updates.subspan(count)).first(count);
 }
 
 /// One batch on one trie. Recursion is at most 64 levels deep: every step consumes a nibble.
@@ -72,8 +86,6 @@ class Updater {
                                              std::span<const Update> updates);
     Result<Place, TrieError> apply_branch(const Child& child, Branch& branch, size_t depth,
                                           std::span<const Update> updates);
-    /// Applies the updates to the children of a branch at `depth`; false if nothing changed.
-    Result<bool, TrieError> fan_out(Child* children, size_t depth, std::span<const Update> updates);
     /// A branch of these children, or what stands for it if there are fewer than two.
     Result<Place, TrieError> make_branch(Child* children, const Path& path);
     /// Puts an extension over the nibbles from `depth` to the end of `to_below` before `below`.
@@ -94,6 +106,8 @@ class Updater {
     const NodeReader& reader_;
     uint32_t stamp_;
     UpdateLog& log_;
+    std::vector<ChildChange> changes_;  ///< Of the branches from the root to here.
+    const Update* prefetched_end_ = nullptr;
 };
 
 Result<Place, TrieError> Updater::apply(const Child& child, size_t depth,
@@ -175,7 +189,13 @@ Result<Place, TrieError> Updater::split_extension(Extension& extension, size_t d
     if (at + 1U != extension.end) {
         rest = place_of(make_extension(extension.to_child(), std::move(rest))).child;
     }
-    TRY_VOID(fan_out(children, at, updates));
+    while (!updates.empty()) {
+        Child& below = children[nibble_at(updates[0].key.data(), at)];
+        TRY(Place place, apply(below, at + 1, take_same_nibble(updates, at)));
+        if (place.changed) {
+            below = std::move(place.child);
+        }
+    }
     const Path path = Path::prefix_of(extension.prefix, at);
     TRY(Place branch, make_branch(children, path));
     return put_before(depth, path, std::move(branch));
@@ -183,39 +203,33 @@ Result<Place, TrieError> Updater::split_extension(Extension& extension, size_t d
 
 Result<Place, TrieError> Updater::apply_branch(const Child& child, Branch& branch, size_t depth,
                                                std::span<const Update> updates) {
-    prefetch_children(branch, depth, updates);
-    Child children[16];
-    for (unsigned nibble = 0; nibble < 16; ++nibble) {
-        if (const Link* const link = branch.link(nibble)) {
-            children[nibble].hash = link->hash;
-            children[nibble].node = link->node;
-            children[nibble].leaves = branch.child_leaves[nibble];
+    if (updates.size() <= PREFETCHED_MAX && !std::less{}(updates.data(), prefetched_end_)) {
+        prefetch_paths(branch, depth, updates);
+        prefetched_end_ = std::to_address(updates.end());
+    }
+    const size_t above = changes_.size();
+    for (auto rest = updates; !rest.empty();) {
+        const uint8_t nibble = nibble_at(rest[0].key.data(), depth);
+        TRY(Place place, apply(branch.child(nibble), depth + 1, take_same_nibble(rest, depth)));
+        if (place.changed) {
+            changes_.push_back({nibble, std::move(place.child)});
         }
     }
-    TRY(const bool changed, fan_out(children, depth, updates));
-    if (!changed) {
+    const std::span changes = std::span(changes_).subspan(above);
+    if (changes.empty()) {
         return unchanged(child);
     }
-    return make_branch(children, Path::prefix_of(updates[0].key, depth));
-}
-
-Result<bool, TrieError> Updater::fan_out(Child* children, size_t depth,
-                                         std::span<const Update> updates) {
-    bool changed = false;
-    for (size_t begin = 0; begin < updates.size();) {
-        const uint8_t nibble = nibble_at(updates[begin].key.data(), depth);
-        size_t end = begin + 1;
-        while (end < updates.size() && nibble_at(updates[end].key.data(), depth) == nibble) {
-            ++end;
-        }
-        TRY(Place place, apply(children[nibble], depth + 1, updates.subspan(begin, end - begin)));
-        if (place.changed) {
-            changed = true;
-            children[nibble] = std::move(place.child);
-        }
-        begin = end;
+    if (NodePtr next = branch.successor(changes, stamp_)) {
+        changes_.resize(above);
+        return place_of(counted(std::move(next)));
     }
-    return changed;
+    Child children[16];
+    for_each_nibble(branch.mask, [&](unsigned nibble) { children[nibble] = branch.child(nibble); });
+    for (ChildChange& change : changes) {
+        children[change.nibble] = std::move(change.child);
+    }
+    changes_.resize(above);
+    return make_branch(children, Path::prefix_of(updates[0].key, depth));
 }
 
 Result<Place, TrieError> Updater::make_branch(Child* children, const Path& path) {
@@ -320,31 +334,40 @@ struct PendingNode {
     Node* node;
     Hash* hash;  ///< In the parent, or in the root.
     uint8_t depth;
-    bool is_root;
+    uint8_t leaves;  ///< As the parent counts them; 0 for a root.
 };
 
-using Levels = std::vector<std::vector<PendingNode>>;
+using Level = std::vector<PendingNode>;
 
-void collect_unhashed(Node& node, Hash* hash, size_t depth, size_t level, Levels& levels) {
-    if (levels.size() <= level) {
-        levels.emplace_back();
-    }
-    levels[level].push_back({&node, hash, static_cast<uint8_t>(depth), level == 0});
-    if (node.kind == NodeKind::extension) {
-        auto& extension = static_cast<Extension&>(node);
-        Link& link = extension.link;
-        if (link.without_hash() != nullptr && !link.node->hashed) {
-            collect_unhashed(*link.node, &link.hash, extension.end, level + 1, levels);
+[[gnu::always_inline]] inline void look_ahead(std::span<const PendingNode> level,
+                                              size_t i) noexcept {
+    const PendingNode& due = level[std::min(i + PREFETCH_DISTANCE, level.size() - 1)];
+    Branch::prefetch_node(due.node, due.leaves);
+}
+
+/// The children that have no hash: new ones, and embedded ones, which never get any.
+Level level_below(const Level& level) {
+    Level out;
+    const auto add = [&](Link& link, size_t depth, uint8_t leaves) {
+        if (Node* const node = link.without_hash()) {
+            out.push_back({node, &link.hash, static_cast<uint8_t>(depth), leaves});
         }
-    } else if (node.kind == NodeKind::branch) {
-        auto& branch = static_cast<Branch&>(node);
-        for (size_t i = 0; i < branch.count(); ++i) {
-            Link& link = branch.links()[i];
-            if (link.without_hash() != nullptr && !link.node->hashed) {
-                collect_unhashed(*link.node, &link.hash, depth + 1, level + 1, levels);
-            }
+    };
+    for (size_t i = 0; i < level.size(); ++i) {
+        look_ahead(level, i);
+        Node& node = *level[i].node;
+        if (node.kind == NodeKind::extension) {
+            auto& extension = static_cast<Extension&>(node);
+            add(extension.link, extension.end, extension.leaves);
+        } else if (node.kind == NodeKind::branch) {
+            auto& branch = static_cast<Branch&>(node);
+            for_each_nibble(branch.dirty, [&](unsigned nibble) {
+                add(branch.links()[branch.place_of(nibble)], level[i].depth + size_t{1},
+                    branch.child_leaves[nibble]);
+            });
         }
     }
+    return out;
 }
 
 /// Scratch space of one hash() call.
@@ -360,12 +383,14 @@ void hash_level(std::span<const PendingNode> level, HashBatch& batch) {
     batch.encoded.clear();
     batch.extents.clear();
     batch.targets.clear();
-    for (const PendingNode& pending : level) {
+    for (size_t i = 0; i < level.size(); ++i) {
+        look_ahead(level, i);
+        const PendingNode& pending = level[i];
         const size_t offset = batch.encoded.size();
         encode_node(*pending.node, pending.depth, batch.encoded);
         const size_t size = batch.encoded.size() - offset;
         pending.node->hashed = true;
-        if (size < 32 && !pending.is_root) {
+        if (size < 32 && pending.leaves != 0) {
             pending.node->embedded = true;
             batch.encoded.resize(offset);
         } else {
@@ -384,7 +409,11 @@ void hash_level(std::span<const PendingNode> level, HashBatch& batch) {
     }
 }
 
-void hash_levels(const Levels& levels) {
+void hash_levels(Level roots) {
+    std::vector<Level> levels;
+    for (Level next = std::move(roots); !next.empty(); next = level_below(levels.back())) {
+        levels.push_back(std::move(next));
+    }
     HashBatch batch;
     for (size_t level = levels.size(); level-- > 0;) {
         const std::span nodes(levels[level]);
@@ -406,7 +435,10 @@ Result<NodePtr, TrieError> load_large(const Path& path, BytesView stored, const 
     return node;
 }
 
-void mark_all(Node& node);
+void mark_all(Node& node) {
+    node.persisted = true;
+    for_each_loaded(node, mark_all);
+}
 
 /// Makes a small subtree again from the flat records.
 Result<NodePtr, TrieError> load_small(const NodeReader& reader, const Path& path, const Hash& hash,
@@ -425,110 +457,12 @@ Result<NodePtr, TrieError> load_small(const NodeReader& reader, const Path& path
     UpdateLog unused;
     NodePtr node = Updater(reader, stamp, unused).build(items, path.length).child.node;
     Hash found;
-    Levels levels;
-    collect_unhashed(*node, &found, path.length, 0, levels);
-    hash_levels(levels);
+    hash_levels({{node.get(), &found, path.length, 0}});
     if (found != hash) {
         return Err(TrieError::corrupt);
     }
     mark_all(*node);
     return node;
-}
-
-// ---- Walking
-
-/// Calls `visit(link)` for the links of a large node that have a large one in memory, with `path`
-/// leading there.
-template <typename Visit>
-void for_each_large(Node& node, Path& path, Visit&& visit) {
-    if (node.kind == NodeKind::extension) {
-        auto& extension = static_cast<Extension&>(node);
-        if (extension.link.node) {
-            const Path here = std::exchange(path, extension.to_child());
-            visit(extension.link);
-            path = here;
-        }
-    } else if (node.kind == NodeKind::branch) {
-        auto& branch = static_cast<Branch&>(node);
-        for (unsigned nibble = 0; nibble < 16; ++nibble) {
-            Link* const link = branch.link(nibble);
-            if (branch.child_leaves[nibble] == LARGE && link->node) {
-                path.push(static_cast<uint8_t>(nibble));
-                visit(*link);
-                path.pop();
-            }
-        }
-    }
-}
-
-/// Likewise for all that are in memory, without a path.
-template <typename Visit>
-void for_each_loaded(Node& node, Visit&& visit) {
-    if (node.kind == NodeKind::extension) {
-        Link& link = static_cast<Extension&>(node).link;
-        if (link.node) {
-            visit(link);
-        }
-    } else if (node.kind == NodeKind::branch) {
-        auto& branch = static_cast<Branch&>(node);
-        branch.prefetch_counts();
-        for (size_t i = 0; i < branch.count(); ++i) {
-            if (branch.links()[i].node) {
-                visit(branch.links()[i]);
-            }
-        }
-    }
-}
-
-void visit_dirty(Node& node, Path& path,
-                 const std::function<void(const Path&, const Node&)>& visit) {
-    if (node.persisted || !node.large()) {
-        return;
-    }
-    if (!node.embedded) {
-        visit(path, node);
-    }
-    for_each_large(node, path, [&](Link& link) { visit_dirty(*link.node, path, visit); });
-}
-
-void mark_all(Node& node) {
-    node.persisted = true;
-    for_each_loaded(node, [](Link& link) { mark_all(*link.node); });
-}
-
-size_t mark(Node& node) {
-    if (node.persisted) {
-        return 0;
-    }
-    node.persisted = true;
-    size_t bytes = 0;
-    for_each_loaded(node, [&](Link& link) {
-        const Node& below = *link.node;
-        bytes += mark(*link.node);
-        if (below.kind == NodeKind::leaf && !below.embedded) {
-            bytes += size_bytes(below);
-            link.node = {};
-        }
-    });
-    return bytes;
-}
-
-void sum_ages(Node& node, uint32_t now, std::span<size_t, 33> ages) {
-    ages[static_cast<size_t>(std::bit_width(now - node.stamp))] += size_bytes(node);
-    for_each_loaded(node, [&](Link& link) { sum_ages(*link.node, now, ages); });
-}
-
-size_t drop(Node& node, uint32_t stamp) {
-    size_t bytes = size_bytes(node);
-    for_each_loaded(node, [&](Link& link) {
-        const Node& below = *link.node;
-        if (below.persisted && !below.embedded && below.stamp < stamp) {
-            link.node = {};
-        } else {
-            bytes += drop(*link.node, stamp);
-        }
-    });
-    return bytes;
 }
 
 }  // namespace
@@ -574,13 +508,13 @@ Result<void, TrieError> update(Root& root, std::span<const Update> updates,
 }
 
 void hash(std::span<Root* const> roots) {
-    Levels levels;
+    Level changed;
     for (Root* const root : roots) {
         if (!root->hashed()) {
-            collect_unhashed(*root->node, &root->hash, 0, 0, levels);
+            changed.push_back({root->node.get(), &root->hash, 0, 0});
         }
     }
-    hash_levels(levels);
+    hash_levels(std::move(changed));
 }
 
 Result<std::optional<Bytes>, TrieError> find(const Root& root, const Hash& key,
@@ -611,28 +545,6 @@ Result<std::optional<Bytes>, TrieError> find(const Root& root, const Hash& key,
                 return std::optional<Bytes>{};
             }
         }
-    }
-}
-
-void visit_unpersisted(const Root& root,
-                       const std::function<void(const Path&, const Node&)>& visit) {
-    if (root.node) {
-        Path path;
-        visit_dirty(*root.node, path, visit);
-    }
-}
-
-size_t mark_persisted(const Root& root) {
-    return root.node ? mark(*root.node) : 0;
-}
-
-size_t drop_older(const Root& root, uint32_t stamp) {
-    return root.node ? drop(*root.node, stamp) : 0;
-}
-
-void sum_by_age(const Root& root, uint32_t now, std::span<size_t, 33> ages) {
-    if (root.node) {
-        sum_ages(*root.node, now, ages);
     }
 }
 

@@ -9,6 +9,7 @@
 
 #include <gtest/gtest.h>
 
+#include <deque>
 #include <set>
 
 namespace otento::trie {
@@ -176,6 +177,49 @@ TEST(Mpt, hashed_keys_equal_a_rebuild) {
         if (random.chance(400)) {
             nodes.flush(root, log, model);
             ASSERT_EQ(stored_paths(nodes), expected_paths(model)) << "round " << round;
+        }
+    }
+}
+
+bool all_persisted(Node& node) {
+    bool all = node.persisted;
+    for_each_loaded(node, [&](Node& below) { all = all && all_persisted(below); });
+    return all;
+}
+
+/// As a leader does: updates stack up, the oldest is committed, the newest may be dropped, and the
+/// committed trie is flushed and leaves memory below them.
+TEST(Mpt, uncommitted_roots_outlive_flushes_and_evictions) {
+    struct Version {
+        Root root;
+        Model model;
+        UpdateLog log;
+    };
+    for (uint64_t seed = 1; seed <= 10; ++seed) {
+        Random random(seed);
+        testing::MemoryNodes nodes;
+        std::deque<Version> versions(1);  // The first is committed.
+        for (uint32_t round = 1; round <= 200; ++round) {
+            Version next{versions.back().root, versions.back().model, {}};
+            const Batch batch = pick_batch(next.model, random);
+            apply(next.root, batch.updates(next.model, random), nodes, round, next.log);
+            batch.apply(next.model);
+            ASSERT_EQ(next.root.hash, rebuild(next.model)) << seed << ", round " << round;
+            versions.push_back(std::move(next));
+            if (random.chance(150)) {
+                versions.resize(1 + random.below(versions.size()));
+            }
+            while (versions.size() > 1 && random.chance(500)) {
+                std::ranges::copy(versions[0].log.removed,
+                                  std::back_inserter(versions[1].log.removed));
+                versions.pop_front();
+            }
+            if (Version& committed = versions.front(); random.chance(300)) {
+                nodes.flush(committed.root, committed.log, committed.model);
+                ASSERT_EQ(stored_paths(nodes), expected_paths(committed.model));
+                ASSERT_TRUE(!committed.root.node || all_persisted(*committed.root.node));
+                drop_older(committed.root, static_cast<uint32_t>(random.below(round + 2)));
+            }
         }
     }
 }

@@ -13,15 +13,16 @@
 #include <otento/trie/path.hpp>
 
 #include <algorithm>
-#include <atomic>
+#include <bit>
+#include <span>
 #include <utility>
 
 namespace otento::trie {
 
 struct Node;
 
-/// Counted reference to a node; null where the node is not in memory. Counts are atomic, so that a
-/// tree may be dropped by any thread; everything else about nodes belongs to one thread.
+/// Counted reference to a node; null where the node is not in memory. Trees that share nodes belong
+/// to one thread.
 class NodePtr {
   public:
     NodePtr() noexcept = default;
@@ -32,12 +33,15 @@ class NodePtr {
         return *this;
     }
     ~NodePtr();
-    /// Takes over the first count of a new node.
+    /// Takes over a count, such as the first one of a new node.
     [[nodiscard]] static NodePtr adopt(Node* node) noexcept {
         NodePtr out;
         out.node_ = node;
         return out;
     }
+
+    /// Becomes null and leaves the count as it is.
+    void release() noexcept { node_ = nullptr; }
 
     [[nodiscard]] Node* get() const noexcept { return node_; }
     Node& operator*() const noexcept { return *node_; }
@@ -53,11 +57,6 @@ class NodePtr {
 inline constexpr uint8_t SMALL_LEAVES_MAX = 32;
 /// Count of leaves of all larger ones.
 inline constexpr uint8_t LARGE = SMALL_LEAVES_MAX + 1;
-
-/// Leaves of two subtrees together.
-[[nodiscard]] constexpr uint8_t add_leaves(uint8_t a, uint8_t b) noexcept {
-    return static_cast<uint8_t>(std::min<unsigned>(LARGE, unsigned{a} + b));
-}
 
 /// Reference to a node. `hash` is valid for nodes out of memory and for hashed ones of 32 bytes or
 /// more, and else zero.
@@ -81,7 +80,7 @@ struct Child : Link {
 enum class NodeKind : uint8_t { leaf, extension, branch };
 
 struct Node {
-    std::atomic<uint32_t> references{1};
+    uint32_t references = 1;
     NodeKind kind;
     bool hashed = false;     ///< Encoding is final; `embedded` and the parent's hash are valid.
     bool embedded = false;   ///< Encoding is shorter than 32 bytes.
@@ -124,13 +123,44 @@ struct Extension : Node {
     Extension() noexcept : Node(NodeKind::extension) {}
 };
 
+/// Who goes through a list of nodes asks memory for the one so many steps ahead.
+inline constexpr size_t PREFETCH_DISTANCE = 8;
+
+/// Calls `visit(nibble)` for the bits of `mask`, from the lowest.
+template <typename Visit>
+void for_each_nibble(unsigned mask, Visit visit) {
+    for (; mask != 0; mask &= mask - 1) {
+        visit(static_cast<unsigned>(std::countr_zero(mask)));
+    }
+}
+
+/// What becomes of one place of a branch.
+struct ChildChange {
+    uint8_t nibble = 0;
+    Child child;
+};
+
 /// Branch without a value: keys have one length here. Only the present children take space.
-struct alignas(alignof(Link)) Branch : Node {
-    uint16_t mask = 0;           ///< Nibbles with a child.
+///
+/// Most branches get one successor and go soon after. Counting the children that the two share up
+/// and down again would fetch each from memory twice. So the first successor is the heir: it takes
+/// those counts over, and the old branch holds on to the heir instead. While the old one lives, an
+/// heir keeps all its children and has no heir itself, so an old root holds no chain of newer ones.
+struct Branch : Node {
     uint8_t child_leaves[16]{};  ///< By nibble.
+    uint16_t mask = 0;           ///< Nibbles with a child.
+    uint16_t dirty = 0;          ///< Children at other nibbles are hashed and persisted.
 
     /// @param children  16 places, at least two of them not empty; moved from.
     [[nodiscard]] static NodePtr make(Child* children, uint32_t stamp);
+    /// A branch like this one but for `changes`, which ascend by nibble and are moved from. Null,
+    /// and nothing is moved, if fewer than two children would be left.
+    [[nodiscard]] NodePtr successor(std::span<ChildChange> changes, uint32_t new_stamp);
+    /// Lets a child leave memory; false if it has to stay for now.
+    [[nodiscard]] bool unload(unsigned nibble) noexcept;
+    /// Sets `leaves` from `child_leaves`.
+    void count_leaves() noexcept;
+
     [[nodiscard]] size_t count() const noexcept {
         return static_cast<size_t>(__builtin_popcount(mask));
     }
@@ -139,27 +169,66 @@ struct alignas(alignof(Link)) Branch : Node {
     [[nodiscard]] const Link* links() const noexcept {
         return reinterpret_cast<const Link*>(this + 1);
     }
+    /// Among links(), of a nibble that has a child.
+    [[nodiscard]] size_t place_of(unsigned nibble) const noexcept {
+        return static_cast<size_t>(std::popcount(mask & ((1U << nibble) - 1)));
+    }
     /// Null if there is none.
     [[nodiscard]] Link* link(unsigned nibble) noexcept {
-        const unsigned bit = 1U << nibble;
-        return (mask & bit) == 0 ? nullptr : links() + __builtin_popcount(mask & (bit - 1));
+        return (mask & (1U << nibble)) == 0 ? nullptr : links() + place_of(nibble);
     }
     [[nodiscard]] Child child(unsigned nibble) {
         const Link* const found = link(nibble);
         return found == nullptr ? Child{} : Child{*found, child_leaves[nibble]};
     }
-    /// Before the heads of all children are touched.
-    [[gnu::always_inline]] void prefetch_counts() const noexcept {
-        for (size_t i = 0; i < count(); ++i) {
-            if (links()[i].node) {
-                __builtin_prefetch(links()[i].node.get());
-            }
+    /// Asks memory for the whole of a child that is about to be read; null if it is not there.
+    [[gnu::always_inline]] Node* prefetch(unsigned nibble) noexcept {
+        const Link* const found = link(nibble);
+        if (found == nullptr || !found->node) {
+            return nullptr;
+        }
+        prefetch_node(found->node.get(), child_leaves[nibble]);
+        return found->node.get();
+    }
+    /// Likewise for any node; the leaves below it tell how large it may be. With 0: its head.
+    [[gnu::always_inline]] static void prefetch_node(const Node* node, uint8_t leaves) noexcept {
+        constexpr size_t CACHE_LINE = 64;
+        const size_t bytes = sizeof(Branch) + (std::min<size_t>(leaves, 16) * sizeof(Link));
+        for (size_t at = 0; at < bytes; at += CACHE_LINE) {
+            __builtin_prefetch(reinterpret_cast<const char*>(node) + at);
         }
     }
 
   private:
+    friend void destroy(Node* node) noexcept;
+
     Branch() noexcept : Node(NodeKind::branch) {}
+    /// Its links are yet to be made.
+    [[nodiscard]] static Branch& allocate(unsigned mask, uint32_t stamp);
+
+    uint16_t bequeathed_ = 0;  ///< Nibbles whose links have their count in the heir.
+    bool is_heir_ = false;     ///< Of a branch that lives.
+    Branch* heir_ = nullptr;   ///< With a count.
 };
+
+/// Calls `visit(child)` for the children that are in memory.
+template <typename Visit>
+void for_each_loaded(Node& node, Visit visit) {
+    std::span<Link> links;
+    if (node.kind == NodeKind::extension) {
+        links = {&static_cast<Extension&>(node).link, 1};
+    } else if (node.kind == NodeKind::branch) {
+        links = {static_cast<Branch&>(node).links(), static_cast<Branch&>(node).count()};
+    }
+    for (const Link& link : links) {
+        __builtin_prefetch(link.node.get());
+    }
+    for (const Link& link : links) {
+        if (link.node) {
+            visit(*link.node);
+        }
+    }
+}
 
 /// Bytes of memory one node takes.
 [[nodiscard]] size_t size_bytes(const Node& node) noexcept;
@@ -169,11 +238,11 @@ void destroy(Node* node) noexcept;
 
 inline NodePtr::NodePtr(const NodePtr& other) noexcept : node_(other.node_) {
     if (node_ != nullptr) {
-        node_->references.fetch_add(1, std::memory_order_relaxed);
+        ++node_->references;
     }
 }
 inline NodePtr::~NodePtr() {
-    if (node_ != nullptr && node_->references.fetch_sub(1, std::memory_order_acq_rel) == 1) {
+    if (node_ != nullptr && --node_->references == 0) {
         destroy(node_);
     }
 }

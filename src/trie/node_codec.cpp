@@ -264,7 +264,6 @@ Result<NodePtr, TrieError> decode_stored(BytesView stored, const Path& path, uin
                              : Result<NodePtr, TrieError>(Err(TrieError::corrupt));
     }
     auto& branch = static_cast<Branch&>(*node);
-    branch.leaves = 0;
     for (unsigned nibble = 0; nibble < COUNTS; ++nibble) {
         const uint8_t leaves = stored[1 + nibble];
         const Link* const link = branch.link(nibble);
@@ -273,8 +272,8 @@ Result<NodePtr, TrieError> decode_stored(BytesView stored, const Path& path, uin
             return Err(TrieError::corrupt);
         }
         branch.child_leaves[nibble] = leaves;
-        branch.leaves = add_leaves(branch.leaves, leaves);
     }
+    branch.count_leaves();
     if (!branch.large()) {
         return Err(TrieError::corrupt);
     }
