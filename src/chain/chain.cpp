@@ -103,7 +103,7 @@ class Chain::Impl {
                                                     bool may_wait);
     [[nodiscard]] Result<void, ChainFailure> write_gathered();
     [[nodiscard]] Result<void, ChainFailure> commit_noop(uint64_t log_index, BytesView members);
-    [[nodiscard]] Result<void, ChainFailure> flush();
+    [[nodiscard]] Result<void, ChainFailure> flush_state(database::Durability durability);
     [[nodiscard]] Result<void, ChainFailure> prove_hashes() const;
 
     [[nodiscard]] const Header& header_of(const PendingPtr& parent) const noexcept {
@@ -645,19 +645,17 @@ Result<void, ChainFailure> Chain::Impl::commit_noop(uint64_t log_index, BytesVie
     return {};
 }
 
-Result<void, ChainFailure> Chain::Impl::flush() {
+Result<void, ChainFailure> Chain::Impl::flush_state(database::Durability durability) {
     TRY_VOID(write_gathered());
     auto batch = source->kv->batch();
     if (auto staged = state->stage_flush(batch); !staged) {
         return failure(staged.error());
     }
-    if (auto written = source->kv->commit(batch, database::Durability::synced); !written) {
+    if (auto written = source->kv->commit(batch, durability); !written) {
         return failure(written.error());
     }
     state->finish_flush();
-    if (auto flushed = source->kv->flush(); !flushed) {
-        return failure(flushed.error());
-    }
+    publish();  // The last view holds on to all that waited.
     return {};
 }
 
@@ -754,7 +752,18 @@ Result<Bytes, ChainFailure> Chain::members() const {
     return std::move(*members).value_or(Bytes{});
 }
 Result<void, ChainFailure> Chain::flush() {
-    return impl_->flush();
+    TRY_VOID(impl_->flush_state(database::Durability::synced));
+    if (auto flushed = impl_->source->kv->flush(); !flushed) {
+        return failure(flushed.error());
+    }
+    return {};
+}
+
+void Chain::flush_ahead() {
+    if (impl_->state->flush_due() && !impl_->source->kv->failure()) {
+        // What fails here fails the next commit, too, whose caller knows what to do.
+        static_cast<void>(impl_->flush_state(database::Durability::logged).has_value());
+    }
 }
 Result<void, ChainFailure> Chain::prove_state() {
     TRY_VOID(impl_->prove_hashes());

@@ -227,6 +227,9 @@ class Chain {
     [[nodiscard]] Result<Bytes, ChainFailure> members() const;
     /// Writes what the next open would have to redo. For clean shutdowns.
     [[nodiscard]] Result<void, ChainFailure> flush();
+    /// Writes the waiting state now if the next commit would have to, so that no receipt waits for
+    /// it. For the time between two blocks.
+    void flush_ahead();
 
     /// Proves a state that came from elsewhere: every account, slot and code is read, and the root
     /// they make must be that of the head; the headers that BLOCKHASH knows lead to it. Flushes

@@ -2,6 +2,7 @@
 #include <otento/base/hex.hpp>
 #include <otento/chain/block_store.hpp>
 #include <otento/chain/testing/fixture.hpp>
+#include <otento/crypto/keccak.hpp>
 
 #include <gtest/gtest.h>
 
@@ -73,6 +74,31 @@ TEST_F(ChainTest, reopens_at_its_head_with_everything_it_had) {
     EXPECT_EQ(leader->head()->tx_hashes.at(0), candidate->hash);
     EXPECT_EQ(balance(*leader, 1, NOBODY), uint256{5});
     ASSERT_TRUE(leader->commit(build(*leader, nullptr, {transfer(key(1), 1, NOBODY, 5)}, 100), 5));
+}
+
+TEST_F(ChainTest, the_state_is_flushed_between_commits_when_asked_ahead) {
+    const auto stored = [&] { return *leader->store().get(0, crypto::keccak256(NOBODY)); };
+    const auto pay = [&](const PendingPtr& parent, uint64_t nonce) {
+        return build(*leader, parent, {transfer(key(1), nonce, NOBODY, 1)}, 100);
+    };
+    const uint64_t blocks = (uint64_t{2} * state::StoreOptions{}.flush_blocks) + 10;
+    int flushes = 0;
+    PendingPtr next = pay(nullptr, 0);
+    for (uint64_t number = 1; number <= blocks; ++number) {
+        const auto before = stored();
+        ASSERT_TRUE(leader->commit(std::exchange(next, pay(next, number)), number));
+        ASSERT_EQ(stored(), before) << "block " << number << " waited for a flush";
+        leader->flush_ahead();  // Below a block that is not committed.
+        flushes += stored() != before ? 1 : 0;
+        ASSERT_EQ(balance(*leader, number, NOBODY), uint256{number});
+    }
+    EXPECT_EQ(flushes, 2);
+    next.reset();
+    leader.reset();
+    leader = open_chain(folder.path("leader"), world);
+    for (uint64_t number = 0; number <= blocks; ++number) {
+        EXPECT_EQ(balance(*leader, number, NOBODY), uint256{number});
+    }
 }
 
 TEST_F(ChainTest, gathered_blocks_are_published_once_written) {

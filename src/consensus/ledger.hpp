@@ -103,6 +103,8 @@ class Ledger {
     /// Applies, mints and forwards what is due. Call after every batch of inputs and at
     /// next_deadline_ns().
     void run();
+    /// Work that nobody waits for; after everybody has been told what run() did.
+    void tidy_up() { parts_.chain.flush_ahead(); }
     /// Monotonic; UINT64_MAX if nothing is due before the next input.
     [[nodiscard]] uint64_t next_deadline_ns() const noexcept;
 

@@ -125,6 +125,7 @@ void LedgerHost::run_ledger() {
     if (applied != reported_) {
         reported_ = applied;
         applied_(applied);
+        ledger_.tidy_up();
     }
 }
 

@@ -57,7 +57,8 @@ class Store::Impl {
     HeadRecord head_;
 
     [[nodiscard]] std::shared_ptr<const Snapshot> snapshot();
-    [[nodiscard]] bool flush_due(const LayerData& layer) const noexcept;
+    /// With the next commit.
+    [[nodiscard]] bool flush_due() const noexcept;
     void put_head(WriteBatch& batch, const HeadRecord& head) const {
         batch.put(columns_(Column::changes), bytes_of(HEAD_KEY), encode_head(head));
     }
@@ -162,13 +163,14 @@ Result<void, StoreError> Store::Impl::check_parent(const Layer* parent) const {
     return {};
 }
 
-bool Store::Impl::flush_due(const LayerData& layer) const noexcept {
+bool Store::Impl::flush_due() const noexcept {
     // Each flush writes the top of a trie anew, so a large one is flushed less often. Its new nodes
     // take the place of old ones in memory.
     const size_t waiting_max = std::max(
         options_.flush_bytes, std::min(2 * options_.flush_bytes, tries_.memory_bytes() / 4));
     const size_t dirty_max = std::max(options_.flush_bytes, options_.trie_cache_bytes / 3);
-    return !base_.initialized() || layer.number - head_.flushed_number >= options_.flush_blocks ||
+    return !base_.initialized() ||
+           head_.number + 1 - head_.flushed_number >= options_.flush_blocks ||
            waiting_bytes_ >= waiting_max || tries_.dirty_bytes() >= dirty_max;
 }
 
@@ -193,7 +195,7 @@ Result<void, StoreError> Store::Impl::stage(const LayerPtr& layer, WriteBatch& b
         (data.parent_number != head_.number || data.parent_root != head_.root)) {
         return Err(StoreError::wrong_parent);
     }
-    const bool flush = flush_due(data);
+    const bool flush = flush_due();
     for (const auto& [hash, code] : data.new_code) {
         batch.put(columns_(Column::code), hash, *code);
     }
@@ -413,7 +415,11 @@ Result<void, StoreError> Store::stage_commit(const LayerPtr& layer, WriteBatch& 
 }
 
 bool Store::needs_writing(const LayerPtr& layer) const noexcept {
-    return !layer->data().new_code.empty() || impl_->flush_due(layer->data());
+    return !layer->data().new_code.empty() || impl_->flush_due();
+}
+
+bool Store::flush_due() const noexcept {
+    return !impl_->base_.waiting().empty() && impl_->flush_due();
 }
 
 void Store::stage_head(WriteBatch& batch) const {

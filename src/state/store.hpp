@@ -122,6 +122,8 @@ class Store {
     /// Adds the record of the committed head.
     void stage_head(database::WriteBatch& batch) const;
 
+    /// True if so much waits that the next commit would flush it.
+    [[nodiscard]] bool flush_due() const noexcept;
     /// Adds all waiting trie nodes to `batch`, so that the next open has nothing to redo (clean
     /// shutdown); finish_flush() after the batch was written.
     [[nodiscard]] Result<void, StoreError> stage_flush(database::WriteBatch& batch);
