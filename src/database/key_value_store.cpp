@@ -25,11 +25,17 @@ namespace otento::database {
 namespace {
 
 constexpr int BLOOM_BITS_PER_KEY = 10;
-/// Of a tiered column: what waits on top of its largest run before all is merged.
-constexpr unsigned SPACE_AMPLIFICATION_PERCENT = 100;
-/// Sorted runs of a tiered and of a lazy column before any are merged.
-constexpr int TIERED_RUNS = 8;
-constexpr int LAZY_RUNS = 16;
+/// When the sorted runs of a column are merged.
+struct Tiers {
+    int runs;                  ///< Before any are.
+    unsigned larger_percent;   ///< A run is taken along if it is at most so much larger than the
+                               ///< newer ones together.
+    unsigned waiting_percent;  ///< Of the oldest run, on top of it, before all is merged.
+};
+constexpr Tiers TIERED{.runs = 8, .larger_percent = 30, .waiting_percent = 100};
+constexpr Tiers LAZY{.runs = 16, .larger_percent = 1, .waiting_percent = 200};
+/// Flushes differ in size: with fewer, two or three of them would be merged again and again.
+constexpr unsigned MERGED_RUNS_MIN = 4;
 /// A write buffer takes memory in such pieces. With RocksDB's megabyte a dozen columns that hold
 /// next to nothing use up the budget of all, and are flushed over and over.
 constexpr size_t ARENA_BLOCK_BYTES = 64 << 10;
@@ -116,14 +122,13 @@ rocksdb::ColumnFamilyOptions family_options(const ColumnFamily& family,
         // Levels also rewrite every file of the last one, once whatever snapshot was open when it
         // was written is gone, only to clear the sequence numbers in it.
         options.compaction_style = rocksdb::kCompactionStyleUniversal;
-        options.compaction_options_universal.max_size_amplification_percent =
-            SPACE_AMPLIFICATION_PERCENT;
-        // Flushes differ in size: a run up to twice as large as the newer ones counts as alike.
-        options.compaction_options_universal.size_ratio = 100;
-        const int runs = family.merging == Merging::lazy ? LAZY_RUNS : TIERED_RUNS;
-        options.level0_file_num_compaction_trigger = runs;
-        options.level0_slowdown_writes_trigger += runs;
-        options.level0_stop_writes_trigger += runs;
+        const Tiers& tiers = family.merging == Merging::lazy ? LAZY : TIERED;
+        options.compaction_options_universal.max_size_amplification_percent = tiers.waiting_percent;
+        options.compaction_options_universal.size_ratio = tiers.larger_percent;
+        options.compaction_options_universal.min_merge_width = MERGED_RUNS_MIN;
+        options.level0_file_num_compaction_trigger = tiers.runs;
+        options.level0_slowdown_writes_trigger += tiers.runs;
+        options.level0_stop_writes_trigger += tiers.runs;
     }
     return options;
 }
@@ -639,6 +644,12 @@ StoreStatistics KeyValueStore::statistics() const {
     out.compaction_pending_bytes = sum(rocksdb::DB::Properties::kEstimatePendingCompactionBytes);
     out.background_errors = sum(rocksdb::DB::Properties::kBackgroundErrors);
     return out;
+}
+
+bool KeyValueStore::merging() const {
+    uint64_t running = 0;
+    return impl_->db->GetIntProperty(rocksdb::DB::Properties::kNumRunningCompactions, &running) &&
+           running != 0;
 }
 
 std::string KeyValueStore::property(ColumnId column, std::string_view name) const {

@@ -227,6 +227,8 @@ class KeyValueStore {
     [[nodiscard]] StoreResult<void> checkpoint(const std::string& directory,
                                                std::span<const ColumnId> left_out = {}) const;
     [[nodiscard]] StoreStatistics statistics() const;
+    /// True while table files are being merged in the background.
+    [[nodiscard]] bool merging() const;
     /// A RocksDB property by its name, for diagnosis; empty if unknown.
     [[nodiscard]] std::string property(ColumnId column, std::string_view name) const;
 
