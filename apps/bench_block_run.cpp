@@ -316,6 +316,7 @@ class Runner {
         if (const auto committed = chain_->commit(*built, i + 1); !committed) {
             return Err("commit: " + committed.error().detail);
         }
+        chain_->flush_ahead();
         mismatch(judge(*(*built)->executed(), block,
                        expected_ == nullptr ? nullptr : &expected_->blocks[i]));
         return {};
@@ -324,6 +325,12 @@ class Runner {
     Result<void, std::string> flush() {
         if (const auto flushed = chain_->flush(); !flushed) {
             return Err("flush: " + flushed.error().detail);
+        }
+        // A flush may start merges, and one merge the next: they belong to what was written.
+        constexpr int QUIET_MS = 3;
+        for (int quiet = 0; quiet < QUIET_MS;) {
+            std::this_thread::sleep_for(std::chrono::milliseconds(1));
+            quiet = chain_->store().merging() ? 0 : quiet + 1;
         }
         return {};
     }
