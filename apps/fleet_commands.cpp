@@ -6,6 +6,7 @@
 #include <otento/base/printable.hpp>
 #include <otento/base/utc_time.hpp>
 #include <otento/jsonrpc/answer.hpp>
+#include <otento/machine/fleet_file.hpp>
 #include <otento/machine/process.hpp>
 
 #include <fmt/core.h>
@@ -87,8 +88,24 @@ Done give_order(const FleetOptions& options, const FleetOrder& order) {
     return {};
 }
 
+Done upgrade_stopped(const FleetOptions& options, machine::Fleet fleet, const std::string& binary) {
+    TRY_VOID(machine::check_program(binary));
+    fleet.binary = binary;
+    TRY_VOID(machine::write_fleet(options.folder, fleet));
+    options.json
+        ? fmt::print("true\n")
+        : fmt::print("the fleet is stopped; its next start is with {}\n", printable(binary));
+    return {};
+}
+
 Done upgrade(const FleetOptions& options) {
     TRY(const std::string binary, node_program(options));
+    if (!ask_host(options, "fleet_status")) {
+        TRY(auto fleet, machine::read_fleet(options.folder));
+        if (fleet && !machine::runs(fleet->host)) {
+            return upgrade_stopped(options, *std::move(fleet), binary);
+        }
+    }
     TRY(const HostAnswer answer, ask_host(options, "fleet_upgrade", binary));
     if (options.wait) {
         TRY_VOID(wait_for_fleet(options, ORDER_WITHIN_S, [&](Value status) {

@@ -219,6 +219,13 @@ Done fleet_up(const FleetOptions& options) {
                    "change that, --fresh begins anew\n",
                    options.folder, fleet->nodes.size());
     }
+    if (std::error_code error;
+        !options.binary.empty() && !fs::equivalent(options.binary, fleet->binary, error)) {
+        fmt::print(
+            stderr,
+            "notice: the fleet in {} keeps its program; 'upgrade --binary FILE' changes that\n",
+            options.folder);
+    }
     TRY(const machine::Process host, start_host(options));
     TRY_VOID(wait_for_fleet(options, UP_WITHIN_S, {}, [&] {
         return host.pid == 0 || machine::runs(host)

@@ -410,8 +410,7 @@ Host::Answer Host::upgrade(const std::string& binary) {
     if (::access(binary.c_str(), X_OK) != 0) {
         return Err(fmt::format("{} is no program", binary));
     }
-    // What cannot even say its version stays out of the fleet.
-    TRY_VOID(machine::run({binary, "--version"}));
+    TRY_VOID(check_program(binary));
     fleet_.binary = binary;
     TRY_VOID(save());
     return std::string("true");

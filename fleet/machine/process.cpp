@@ -128,6 +128,14 @@ Result<void, std::string> run(const std::vector<std::string>& words) {
     return {};
 }
 
+Result<void, std::string> check_program(const std::string& path) {
+    if (const auto ran = run({path, "--version"}); !ran) {
+        return Err(fmt::format("'{} --version' fails, so no node gets that program: {}", path,
+                               ran.error()));
+    }
+    return {};
+}
+
 std::string last_line(const std::string& path) {
     constexpr std::streamoff ENOUGH = 4'000;
     std::ifstream file(path, std::ios::ate | std::ios::binary);

@@ -30,6 +30,8 @@ struct Process {
 [[nodiscard]] std::optional<int> exit_code(const Process& process, bool wait = false);
 /// Runs a program to its end; the error is the last line that it printed.
 [[nodiscard]] Result<void, std::string> run(const std::vector<std::string>& words);
+/// Refuses a program that cannot even say its version.
+[[nodiscard]] Result<void, std::string> check_program(const std::string& path);
 
 /// Of a log: why a program ended, mostly.
 [[nodiscard]] std::string last_line(const std::string& path);

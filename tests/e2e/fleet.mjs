@@ -146,6 +146,7 @@ try {
     // The host may die at any time: what it began goes on with the next one.
     const binary = join(dir, 'otento-next');
     copyFileSync(options.otento, binary);
+    await refused(/false --version' fails/, 'upgrade', '--binary', '/bin/false');
     await fleet('upgrade', '--binary', binary);
     const { pid } = JSON.parse(readFileSync(join(dir, 'fleet.json'), 'utf8')).host;
     process.kill(pid, 'SIGKILL');
@@ -173,7 +174,11 @@ try {
     squatter.close();
     process.kill(JSON.parse(readFileSync(join(dir, 'fleet.json'), 'utf8')).host.pid, 'SIGKILL');
     await fleet('down');  // Also without its host.
-    await fleet('up');
+    await refused(/false --version' fails/, 'upgrade', '--binary', '/bin/false');
+    await fleet('upgrade', '--binary', options.otento);
+    const { code, stderr } = await run(program, ['up', '--binary', binary, '--dir', dir]);
+    check(code === 0 && /keeps its program; 'upgrade/.test(stderr), `up changes no program, and says what does: ${stderr}`);
+    check((await fleet('status')).nodes.every((node) => node.binary === nodes[0].binary), 'a stopped fleet takes another program');
     check(await names() === 'node4,node6' && Number(await call(balancer, 'eth_blockNumber')) >= height, 'it goes on where it was');
 } catch (error) {
     console.error(error.stack);
