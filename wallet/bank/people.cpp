@@ -80,14 +80,18 @@ Outcome<Person> admit(sql::Database& database, custody::Signer& signer, const Ne
     if (!key) {
         return Err(Refusal(Refusal::Kind::trouble, key.error()));
     }
+    // On any conflict: two wallets that both make the office meet in its id first.
     TRY_VOID(database.run(
         "INSERT INTO people(id, issuer, subject, name, email, role, active, address, sealed_key, "
-        "nonce, created_ms) VALUES ($1, $2, $3, $4, $5, $6, 1, $7, $8, 0, $9) ON CONFLICT (issuer, "
-        "subject) DO NOTHING",
+        "nonce, created_ms) VALUES ($1, $2, $3, $4, $5, $6, 1, $7, $8, 0, $9) ON CONFLICT DO "
+        "NOTHING",
         {id, newcomer.issuer, newcomer.subject, newcomer.name, newcomer.email,
          std::string(to_string(newcomer.role)), to_hex0x(key->address), key->kept,
          static_cast<int64_t>(now_ms())}));
     TRY(person, known());  // Also if somebody else was faster.
+    if (!person) {
+        return Err(Refusal(Refusal::Kind::conflict, "the new account's key is somebody else's"));
+    }
     return *std::move(person);
 }
 

@@ -29,7 +29,7 @@ class Row {
 
 struct Failure {
     std::string text{};
-    bool exists = false;  ///< A row with that key is there already.
+    bool exists = false;  ///< A row with that key, or that table, is there already.
 };
 
 template <typename T>

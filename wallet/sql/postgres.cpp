@@ -7,12 +7,13 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <cstring>
 
 namespace otento::sql {
 namespace {
 
-constexpr const char* UNIQUE_VIOLATION = "23505";
+// unique_violation, duplicate_table, duplicate_object. CREATE TABLE IF NOT EXISTS meets each of
+// them when another connection makes the table at the same time.
+constexpr std::array<std::string_view, 3> EXISTS{"23505", "42P07", "42710"};
 constexpr std::array<Oid, 3> NUMBERS{20, 21, 23};  // int8, int2, int4 in the server's catalogue.
 
 using Answered = std::unique_ptr<PGresult, decltype(&PQclear)>;
@@ -49,9 +50,8 @@ class Postgres final : public Database {
         const ExecStatusType status = PQresultStatus(answer.get());
         if (status != PGRES_TUPLES_OK && status != PGRES_COMMAND_OK) {
             const char* const code = PQresultErrorField(answer.get(), PG_DIAG_SQLSTATE);
-            return Err(
-                Failure{.text = fmt::format("the database: {}", PQerrorMessage(connection_)),
-                        .exists = code != nullptr && std::strcmp(code, UNIQUE_VIOLATION) == 0});
+            return Err(Failure{.text = fmt::format("the database: {}", PQerrorMessage(connection_)),
+                               .exists = code != nullptr && std::ranges::count(EXISTS, code) != 0});
         }
         std::vector<Row> out;
         for (int row = 0; row < PQntuples(answer.get()); ++row) {
