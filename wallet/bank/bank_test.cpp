@@ -122,8 +122,7 @@ TEST_F(BankTest, refuses_what_makes_no_sense) {
     }
     EXPECT_EQ(refusal(hanako, {.people = {taro.id}, .amount = 1, .note = long_note}),
               "a message has 280 characters at most");
-    taro.active = false;
-    ASSERT_TRUE(change_person(*database, taro));
+    ASSERT_TRUE(change_person(*database, taro.id, {.active = false}));
     EXPECT_EQ(refusal(hanako, {.people = {taro.id}, .amount = 1}), "that person has no account");
 }
 
@@ -134,11 +133,9 @@ TEST_F(BankTest, knows_who_is_logged_in) {
     EXPECT_EQ(session->person.id, hanako.id);
     EXPECT_FALSE(*find_session(*database, ""));
     EXPECT_FALSE(*find_session(*database, token + "0"));
-    hanako.active = false;
-    ASSERT_TRUE(change_person(*database, hanako));
+    ASSERT_TRUE(change_person(*database, hanako.id, {.active = false}));
     EXPECT_FALSE(*find_session(*database, token)) << "who is switched off is out at once";
-    hanako.active = true;
-    ASSERT_TRUE(change_person(*database, hanako));
+    ASSERT_TRUE(change_person(*database, hanako.id, {.active = true}));
     ASSERT_TRUE(end_session(*database, token));
     EXPECT_FALSE(*find_session(*database, token));
 }

@@ -178,6 +178,12 @@ std::string fingerprint(const Wish& wish) {
     return to_hex(crypto::keccak256(bytes_of(text)));
 }
 
+/// Until the transaction ends.
+Outcome<void> lock_person(sql::Database& database, const std::string& id) {
+    TRY_VOID(database.run("UPDATE people SET nonce = nonce WHERE id = $1", {id}));
+    return {};
+}
+
 }  // namespace
 
 std::string_view to_string(Kind kind) noexcept {
@@ -192,19 +198,14 @@ Outcome<Payment> take_wish(sql::Database& database, custody::Signer& signer, con
                            const Person& who, const Wish& wish, const uint256& balance) {
     TRY_VOID(check(who, wish));
     return sql::transact(database, [&]() -> Outcome<Payment> {
-        const std::string mark = fingerprint(wish);
         // One wish of a person after the other, whatever other wallets do with this database.
-        TRY_VOID(database.run("UPDATE people SET nonce = nonce WHERE id = $1", {who.id}));
-        TRY(const auto before,
-            database.run("SELECT id, wish FROM payments WHERE person = $1 AND once = $2",
-                         {who.id, wish.once}));
-        if (!before.empty() && before[0].text(1) != mark) {
-            return Err(Refusal(Refusal::Kind::conflict,
-                               "this Idempotency-Key was used for another request"));
+        TRY_VOID(lock_person(database, who.id));
+        if (wish.once_for_all) {
+            TRY_VOID(lock_person(database, OFFICE));
         }
-        if (!before.empty()) {
-            TRY(const auto payment, find_payment(database, before[0].text(0)));
-            return *payment;
+        TRY(const auto before, find_wish(database, who, wish));
+        if (before) {
+            return *before;
         }
         TRY(const auto people, addresses_of(database, who, wish));
         if (wish.kind == Kind::transfer) {
@@ -234,11 +235,28 @@ Outcome<Payment> take_wish(sql::Database& database, custody::Signer& signer, con
             "signer, nonce, raw, tx, state, failure, block, created_ms) VALUES ($1, $2, $3, $4, "
             "$5, "
             "$6, $7, $8, $9, $10, $11, $12, $13, 'sending', '', 0, $14)",
-            {out.id, who.id, wish.once, mark, std::string(to_string(wish.kind)), out.receiver,
-             wish.amount.to_decimal(), wish.category, wish.note, owner, made.nonce,
+            {out.id, who.id, wish.once, fingerprint(wish), std::string(to_string(wish.kind)),
+             out.receiver, wish.amount.to_decimal(), wish.category, wish.note, owner, made.nonce,
              to_hex0x(made.raw), to_hex0x(out.transaction), static_cast<int64_t>(out.created_ms)}));
         return out;
     });
+}
+
+Outcome<std::optional<Payment>> find_wish(sql::Database& database, const Person& who,
+                                          const Wish& wish) {
+    const std::string mark = fingerprint(wish);
+    TRY(auto rows, database.run("SELECT id, wish FROM payments WHERE person = $1 AND once = $2",
+                                {who.id, wish.once}));
+    if (!rows.empty() && rows[0].text(1) != mark) {
+        return Err(
+            Refusal(Refusal::Kind::conflict, "this Idempotency-Key was used for another request"));
+    }
+    if (rows.empty() && wish.once_for_all) {
+        TRY(rows, database.run(
+                      "SELECT id FROM payments WHERE signer = 'office' AND once = $1 AND wish = $2",
+                      {wish.once, mark}));
+    }
+    return rows.empty() ? std::optional<Payment>{} : find_payment(database, rows[0].text(0));
 }
 
 Outcome<std::optional<Payment>> find_payment(sql::Database& database, const std::string& id) {

@@ -27,6 +27,8 @@ struct Wish {
     std::string note{};
     /// The caller's name for this wish: said again, nothing more happens.
     std::string once{};
+    /// Nor if another administrator says the same by the same name. For what the office signs.
+    bool once_for_all = false;
 };
 
 struct Payment {
@@ -51,6 +53,9 @@ struct Payment {
 [[nodiscard]] Outcome<Payment> take_wish(sql::Database& database, custody::Signer& signer,
                                          const Coin& coin, const Person& who, const Wish& wish,
                                          const uint256& balance);
+/// What that wish has become, if it was taken before.
+[[nodiscard]] Outcome<std::optional<Payment>> find_wish(sql::Database& database, const Person& who,
+                                                        const Wish& wish);
 [[nodiscard]] Outcome<std::optional<Payment>> find_payment(sql::Database& database,
                                                            const std::string& id);
 

@@ -29,6 +29,10 @@ Outcome<std::optional<Person>> find_one(sql::Database& database, std::string_vie
     return rows.empty() ? std::nullopt : std::optional(person_of(rows[0]));
 }
 
+bool is_in_office(const Person& person) {
+    return person.active && person.role == Role::admin;
+}
+
 /// A part of a text, for LIKE with '\' as its escape.
 std::string pattern_of(std::string_view part) {
     std::string out = "%";
@@ -70,7 +74,8 @@ Outcome<Person> admit(sql::Database& database, custody::Signer& signer, const Ne
     if (person && told && (person->name != newcomer.name || person->email != newcomer.email)) {
         person->name = newcomer.name;
         person->email = newcomer.email;
-        TRY_VOID(change_person(database, *person));
+        TRY_VOID(database.run("UPDATE people SET name = $2, email = $3 WHERE id = $1",
+                              {person->id, person->name, person->email}));
     }
     if (person) {
         return *std::move(person);
@@ -117,12 +122,38 @@ Outcome<std::vector<Person>> search_people(sql::Database& database, std::string_
     return out;
 }
 
-Outcome<void> change_person(sql::Database& database, const Person& person) {
-    TRY_VOID(
-        database.run("UPDATE people SET name = $2, email = $3, role = $4, active = $5 WHERE id "
-                     "= $1",
-                     {person.id, person.name, person.email, std::string(to_string(person.role)),
-                      int64_t{person.active ? 1 : 0}}));
+Outcome<Person> change_person(sql::Database& database, const std::string& id,
+                              const Change& change) {
+    return sql::transact(database, [&]() -> Outcome<Person> {
+        // One change after the other: two who dismiss each other would each count on the other.
+        TRY_VOID(database.run("UPDATE marks SET value = value WHERE name = 'version'"));
+        TRY(auto person, find_person(database, id));
+        if (!person || id == OFFICE) {
+            return Err(Refusal(Refusal::Kind::absent, "there is nobody with that id"));
+        }
+        const bool was_in_office = is_in_office(*person);
+        person->role = change.role.value_or(person->role);
+        person->active = change.active.value_or(person->active);
+        TRY(const auto admins,
+            database.run("SELECT count(*) FROM people WHERE role = 'admin' AND active = 1"));
+        if (was_in_office && !is_in_office(*person) && admins[0].number(0) <= 1) {
+            return Err(Refusal(Refusal::Kind::conflict,
+                               "this is the last administrator: make somebody else one first"));
+        }
+        if (change.role) {
+            TRY_VOID(set_role(database, id, *change.role));
+        }
+        if (change.active) {
+            TRY_VOID(database.run("UPDATE people SET active = $2 WHERE id = $1",
+                                  {id, int64_t{*change.active ? 1 : 0}}));
+        }
+        return *std::move(person);
+    });
+}
+
+Outcome<void> set_role(sql::Database& database, const std::string& id, Role role) {
+    TRY_VOID(database.run("UPDATE people SET role = $2 WHERE id = $1",
+                          {id, std::string(to_string(role))}));
     return {};
 }
 

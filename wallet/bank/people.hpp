@@ -51,6 +51,16 @@ inline constexpr const char* EMPLOYEES = "employees";
 [[nodiscard]] Outcome<std::vector<Person>> search_people(sql::Database& database,
                                                          std::string_view part, bool all,
                                                          int64_t most);
-[[nodiscard]] Outcome<void> change_person(sql::Database& database, const Person& person);
+
+/// What is left out stays as it is, whoever changes it meanwhile.
+struct Change {
+    std::optional<Role> role{};
+    std::optional<bool> active{};
+};
+/// By an administrator; the last one stays one. The person as they are afterwards.
+[[nodiscard]] Outcome<Person> change_person(sql::Database& database, const std::string& id,
+                                            const Change& change);
+/// By the provider, whose word counts for the last administrator, too.
+[[nodiscard]] Outcome<void> set_role(sql::Database& database, const std::string& id, Role role);
 
 }  // namespace otento::bank

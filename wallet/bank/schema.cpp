@@ -29,6 +29,7 @@ constexpr std::string_view TABLES[] = {
     "TEXT NOT NULL, tx TEXT NOT NULL UNIQUE, state TEXT NOT NULL, failure TEXT NOT NULL, block "
     "BIGINT NOT NULL, created_ms BIGINT NOT NULL, UNIQUE(person, once))",
     "CREATE INDEX IF NOT EXISTS payments_open ON payments(state, created_ms)",
+    "CREATE INDEX IF NOT EXISTS payments_official ON payments(once) WHERE signer = 'office'",
     "CREATE TABLE IF NOT EXISTS entries(block BIGINT NOT NULL, position BIGINT NOT NULL, tx TEXT "
     "NOT "
     "NULL, kind TEXT NOT NULL, sender TEXT NOT NULL, receiver TEXT NOT NULL, amount TEXT NOT NULL, "

@@ -24,42 +24,23 @@ Given list_people(Call& call) {
     return json(out.end_array().take());
 }
 
-/// The last administrator stays one.
-bank::Outcome<void> check_office(const Call& call, const bank::Person& before,
-                                 const bank::Person& after) {
-    const bool leaves = before.active && before.role == bank::Role::admin &&
-                        (!after.active || after.role != bank::Role::admin);
-    TRY(const auto rows, call.database.run("SELECT count(*) FROM people WHERE role = 'admin' AND "
-                                           "active = 1"));
-    return leaves && rows[0].number(0) <= 1
-               ? bank::Outcome<void>(Err(Refusal(Refusal::Kind::conflict,
-                                                 "this is the last administrator: make somebody "
-                                                 "else one first")))
-               : bank::Outcome<void>{};
-}
-
 Given change_person(Call& call) {
-    TRY(auto person, bank::find_person(call.database, call.value("person")));
-    if (!person || person->id == bank::OFFICE) {
-        return Err(Refusal(Refusal::Kind::absent, "there is nobody with that id"));
-    }
-    const bank::Person before = *person;
+    bank::Change change;
     if (const std::string role = call.value("role"); !role.empty()) {
-        const auto known = bank::role_from(role);
-        if (!known) {
+        change.role = bank::role_from(role);
+        if (!change.role) {
             return Err(Refusal(Refusal::Kind::wrong, "a role is user, auditor or admin"));
         }
-        person->role = *known;
     }
     if (const std::string active = call.value("active"); !active.empty()) {
-        person->active = active == "true";
+        change.active = active == "true";
     }
-    TRY_VOID(check_office(call, before, *person));
-    TRY_VOID(bank::change_person(call.database, *person));
-    TRY_VOID(note_deed(call, fmt::format("{}: role {}, active {}", person->id,
-                                         to_string(person->role), person->active)));
+    TRY(const bank::Person person,
+        bank::change_person(call.database, call.value("person"), change));
+    TRY_VOID(note_deed(call, fmt::format("{}: role {}, active {}", person.id,
+                                         to_string(person.role), person.active)));
     jsonrpc::Writer out;
-    write_person(out, *person);
+    write_person(out, person);
     return json(out.take());
 }
 
@@ -83,9 +64,9 @@ template <bank::Kind KIND>
 Given official(Call& call) {
     TRY_VOID(note_deed(call, fmt::format("{} {} {}", to_string(KIND), call.value("person"),
                                          call.value("amount"))));
-    TRY(auto proposed, propose(call, KIND));
-    if (proposed) {
-        return proposed;
+    TRY(const bool two, needs_two(call, KIND));
+    if (two) {
+        return propose(call, KIND);
     }
     std::vector<std::string> people = call.list;
     if (call.values.contains("person")) {

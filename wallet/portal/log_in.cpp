@@ -129,7 +129,7 @@ bank::Outcome<bank::Person> person_of(Desk& desk, sql::Database& database,
     }
     if (person.role != role) {
         person.role = role;  // Groups are kept where people are.
-        TRY_VOID(bank::change_person(database, person));
+        TRY_VOID(bank::set_role(database, person.id, role));
     }
     return person;
 }

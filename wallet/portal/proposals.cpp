@@ -1,8 +1,10 @@
 #include <otento/portal/proposals.hpp>
 
+#include <otento/base/hex.hpp>
+#include <otento/crypto/keccak.hpp>
 #include <otento/money/amount.hpp>
 
-#include <array>
+#include <fmt/format.h>
 
 namespace otento::portal {
 namespace {
@@ -26,11 +28,32 @@ bank::Outcome<uint256> amount_of(const Call& call) {
     return *amount;
 }
 
-Given write_proposal(Call& call, std::string_view kind, const uint256& amount) {
-    const std::string id = bank::new_id();
+/// The same for a request that is sent again with its Idempotency-Key.
+std::string proposal_id(const Call& call, std::string_view kind, const uint256& amount) {
+    const std::string once = call.header("idempotency-key");
+    if (once.empty()) {
+        return bank::new_id();
+    }
+    const Hash hash =
+        crypto::keccak256(bytes_of(fmt::format("{}\n{}\n{}\n{}\n{}", call.who().id, once, kind,
+                                               amount.to_decimal(), call.value("person"))));
+    return to_hex(BytesView(hash).first(16));
+}
+
+/// Agreed with twice, or by two at once, it happens once: the proposal names the wish.
+bank::Wish wish_of(const std::string& id, Kind kind, std::string person, const uint256& amount) {
+    return {.kind = kind,
+            .people = {std::move(person)},
+            .amount = amount,
+            .once = "proposal " + id,
+            .once_for_all = true};
+}
+
+Given write_proposal(Call& call, const std::string& id, std::string_view kind,
+                     const uint256& amount) {
     TRY_VOID(call.database.run(
         "INSERT INTO proposals(id, person, kind, receiver, amount, at_ms) VALUES ($1, $2, $3, $4, "
-        "$5, $6)",
+        "$5, $6) ON CONFLICT DO NOTHING",
         {id, call.who().id, std::string(kind), call.value("person"), amount.to_decimal(),
          static_cast<int64_t>(bank::now_ms())}));
     jsonrpc::Writer out;
@@ -47,7 +70,8 @@ Given set_limit(Call& call) {
     TRY(const uint256 wanted, amount_of(call));
     TRY(const std::string before, bank::read_mark(call.database, LIMIT));
     if (!before.empty() && wanted > uint256::parse(before).value_or(uint256{})) {
-        return write_proposal(call, LIMIT, wanted);  // Or one alone could lift it.
+        // Or one alone could lift it.
+        return write_proposal(call, proposal_id(call, LIMIT, wanted), LIMIT, wanted);
     }
     TRY_VOID(bank::write_mark(call.database, LIMIT, wanted.to_decimal()));
     return json(R"({"state":"done"})");
@@ -93,12 +117,9 @@ Given agree(Call& call) {
         TRY_VOID(call.database.run("DELETE FROM proposals WHERE id = $1", {id}));
         return json(R"({"state":"done"})");
     }
-    // Said twice, or by two at once, it happens once: the proposal names the wish.
     TRY(auto given,
-        order_wish(call, {.kind = kind == to_string(Kind::mint) ? Kind::mint : Kind::burn,
-                          .people = {rows[0].text(2)},
-                          .amount = amount,
-                          .once = "proposal " + id}));
+        order_wish(call, wish_of(id, kind == to_string(Kind::mint) ? Kind::mint : Kind::burn,
+                                 rows[0].text(2), amount)));
     TRY_VOID(call.database.run("DELETE FROM proposals WHERE id = $1", {id}));
     return given;
 }
@@ -110,14 +131,21 @@ Given withdraw(Call& call) {
 
 }  // namespace
 
-Given propose(Call& call, Kind kind) {
+bank::Outcome<bool> needs_two(const Call& call, Kind kind) {
     if (kind != Kind::mint && kind != Kind::burn) {
-        return std::optional<net::HttpResponse>{};
+        return false;
     }
     TRY(const uint256 amount, amount_of(call));
-    TRY(const uint256 limit, read_limit(call.database));
-    return amount > limit ? write_proposal(call, to_string(kind), amount)
-                          : Given(std::optional<net::HttpResponse>{});
+    TRY(const bool alone, may_alone(call.database, amount));
+    return !alone;
+}
+
+Given propose(Call& call, Kind kind) {
+    TRY(const uint256 amount, amount_of(call));
+    const std::string id = proposal_id(call, to_string(kind), amount);
+    const bank::Wish wish = wish_of(id, kind, call.value("person"), amount);
+    TRY(const auto agreed, bank::find_wish(call.database, call.who(), wish));
+    return agreed ? order_wish(call, wish) : write_proposal(call, id, to_string(kind), amount);
 }
 
 bank::Outcome<bool> may_alone(sql::Database& database, const uint256& amount) {

@@ -6,7 +6,8 @@
 
 namespace otento::portal {
 
-/// @return  An answer that says who has to agree; empty: one administrator is enough.
+[[nodiscard]] bank::Outcome<bool> needs_two(const Call& call, bank::Kind kind);
+/// Answers that somebody has to agree, or what became of it if somebody has.
 [[nodiscard]] Given propose(Call& call, bank::Kind kind);
 [[nodiscard]] bank::Outcome<bool> may_alone(sql::Database& database, const uint256& amount);
 void add_proposal_calls(std::vector<Route>& out);

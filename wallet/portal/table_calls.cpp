@@ -108,7 +108,7 @@ bank::Outcome<std::vector<Wage>> read_payroll(const Call& call) {
     return out;
 }
 
-/// Each line is a wish of its own, so that a table that is sent again pays nobody twice.
+/// Each line is a wish of its own, so that a table that anybody sends again pays nobody twice.
 Given pay_wages(Call& call) {
     const std::string once = call.header("idempotency-key");
     if (once.empty()) {
@@ -127,24 +127,27 @@ Given pay_wages(Call& call) {
                                 "first, which needs a second one",
                                 money::format_amount(total, call.desk.coin.places))));
     }
-    TRY(const auto before,
-        call.database.run("SELECT id FROM payments WHERE person = $1 AND once = $2",
-                          {call.who().id, once + " 0"}));
+    bool again = false;
     for (size_t i = 0; i < wages.size(); ++i) {
+        const bank::Wish wish{.kind = bank::Kind::mint,
+                              .people = {wages[i].person},
+                              .amount = wages[i].amount,
+                              .note = call.value("message"),
+                              .once = fmt::format("{} {}", once, i),
+                              .once_for_all = true};
+        if (i == 0) {
+            TRY(const auto before, bank::find_wish(call.database, call.who(), wish));
+            again = before.has_value();
+        }
         TRY_VOID(bank::take_wish(call.database, call.desk.signer(), call.desk.coin, call.who(),
-                                 {.kind = bank::Kind::mint,
-                                  .people = {wages[i].person},
-                                  .amount = wages[i].amount,
-                                  .note = call.value("message"),
-                                  .once = fmt::format("{} {}", once, i)},
-                                 uint256{}));
+                                 wish, uint256{}));
     }
     TRY_VOID(note_deed(call, fmt::format("paid {} people", wages.size())));
     jsonrpc::Writer out;
     out.begin_object();
     out.key("people").number(uint64_t{wages.size()});
     out.key("total").string(money::format_amount(total, call.desk.coin.places));
-    out.key("again").boolean(!before.empty());
+    out.key("again").boolean(again);
     return json(out.end_object().take());
 }
 
