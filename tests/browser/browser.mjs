@@ -70,12 +70,15 @@ export async function inspect({ page, problems }, view) {
     if (excess > 0) problems.push(`${view} is ${excess} px wider than the window`);
 }
 
+/// What a browser hands to a page when these files, each a name and a text, are dropped on it.
+export const dragged = (page, ...files) => page.evaluateHandle((all) => {
+    const transfer = new globalThis.DataTransfer();
+    for (const [name, text] of all) transfer.items.add(new globalThis.File([text], name));
+    return transfer;
+}, files);
+
 /// Drops a file on the page, as from a folder of the desktop.
 export async function drop(page, name, text) {
-    const dataTransfer = await page.evaluateHandle(([fileName, content]) => {
-        const transfer = new globalThis.DataTransfer();
-        transfer.items.add(new globalThis.File([content], fileName));
-        return transfer;
-    }, [name, text]);
+    const dataTransfer = await dragged(page, [name, text]);
     await page.dispatchEvent('main', 'drop', { dataTransfer });
 }

@@ -31,7 +31,7 @@ await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
             const mine = { ...coin, contract: contract.connect(wallets[payer]), signer: wallets[signer], waiting: wallets[waiting] };
             await standInForMembers(window, node, { absent: size === 'phone' });
             await journeys.members(window, size === 'phone' ? 0 : cluster.nodes.length);
-            for (const name of ['live', 'searches', 'contract', 'wallet', 'pending', 'hostile']) {
+            for (const name of ['live', 'searches', 'contract', 'wallet', 'pending', 'hostile', 'files']) {
                 await journeys[name](window, mine, facts).catch((error) => {
                     throw new Error(`${size}, ${name}: ${error.message}\n${window.problems.join('\n')}`, { cause: error });
                 });

@@ -1,6 +1,6 @@
 // What people do on the page, each on a page of its own size. Everything waits for what is to be seen.
 import { check, until } from '../e2e/lib.mjs';
-import { drop, inspect } from './browser.mjs';
+import { dragged, drop, inspect } from './browser.mjs';
 
 const HOSTILE = '<img src=x onerror="globalThis.hurt=1"> \u202egnp.exe';
 const SHOWN = '<img src=x onerror="globalThis.hurt=1"> \\u{202e}gnp.exe';
@@ -172,6 +172,46 @@ export async function hostile(window, coin, facts) {
     await page.getByRole('link', { name: SHOWN.slice(0, 10) }).first().waitFor();  // The name of the contract, in lists.
     await inspect(window, 'contract with a hostile ABI');
     check(await page.evaluate(() => globalThis.hurt === undefined && globalThis.document.images.length === 0), 'text of others stays text');
+}
+
+/// A file that is dropped is read, whatever the dialog is doing at that moment.
+export async function files(window) {
+    const { page } = window;
+    const dialog = page.getByRole('dialog');
+    const press = (name) => dialog.getByRole('button', { name, exact: true }).click();
+    await goTo(window, 'abis');
+    const opener = page.getByRole('button', { name: 'Add an ABI' });
+    await opener.click();
+    await dialog.waitFor();
+    await page.keyboard.press('Escape');
+    await dialog.waitFor({ state: 'detached' });
+    check(await opener.evaluate((button) => button === globalThis.document.activeElement), 'the keyboard goes on where it was');
+
+    await opener.click();
+    await page.dispatchEvent('#abi-file', 'cancel', { bubbles: true });  // The chooser of files was closed, not the dialog.
+    await dialog.waitFor();
+    await drop(page, 'onto the dialog.json', '[{');
+    await seen(dialog, 'onto the dialog.json: That is not JSON');
+    // In one task: a browser tells only later that the dialog was closed.
+    await dialog.getByRole('button', { name: 'Cancel' }).evaluate((cancel, dataTransfer) => new Promise((closed) => {
+        cancel.closest('dialog').addEventListener('close', () => closed());
+        cancel.click();
+        globalThis.dispatchEvent(new globalThis.DragEvent('drop', { dataTransfer }));
+    }), await dragged(page, ['at once.json', '[{']));
+    await seen(dialog, 'at once.json: That is not JSON');
+    await press('Cancel');
+
+    const abi = (name) => [{ type: 'event', name, inputs: [] }];
+    await page.dispatchEvent('main', 'drop', { dataTransfer: await dragged(page,
+        ['Deployed.json', JSON.stringify({ abi: abi('One'), address: `0x${'1'.repeat(40)}` })], ['notes.txt', 'x'],
+        ['Anywhere.json', JSON.stringify(abi('Other'))]) });
+    await dialog.getByLabel('Its address').waitFor();
+    await press('Keep');
+    await seen(dialog, 'notes.txt: That is not JSON');
+    await press('Skip');
+    check(await dialog.getByLabel('every contract that fits').isChecked(), 'a file does not inherit the address of the one before');
+    await press('Keep');
+    for (const name of ['Deployed', 'Anywhere']) await page.getByRole('listitem').getByText(name).first().waitFor();
 }
 
 /// While the node is away the page says so, and when it is back the page goes on by itself.

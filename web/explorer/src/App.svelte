@@ -26,7 +26,7 @@
     }
 
     $effect(() => {
-        if (!inspect && (adding.open || !['home', 'unknown'].includes(here.route.view))) void fetchInspect();
+        if (!inspect && (adding.current || !['home', 'unknown'].includes(here.route.view))) void fetchInspect();
     });
 
     $effect(() => {
@@ -50,7 +50,8 @@
         over = false;
         if (!hasFiles(event)) return;
         event.preventDefault();
-        startAdding(here.route.view === 'address' ? here.route.value : null, [...event.dataTransfer!.files]);
+        const shown = here.route.view === 'address' ? here.route.value : null;
+        startAdding(adding.current?.address ?? shown, [...event.dataTransfer!.files]);
     }
 </script>
 
@@ -82,4 +83,6 @@
 </footer>
 <Away />
 {#if over}<div class="drop" aria-hidden="true"><p>Drop the ABI here</p></div>{/if}
-{#if inspect && adding.open}<inspect.AbiDialog />{/if}
+{#if inspect && adding.current}
+    {#key adding.current}<inspect.AbiDialog addition={adding.current} />{/key}
+{/if}

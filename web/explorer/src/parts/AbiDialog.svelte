@@ -1,6 +1,6 @@
 <script lang="ts">
-    import { onMount } from 'svelte';
-    import { adding } from '../adding.svelte';
+    import { onMount, untrack } from 'svelte';
+    import { endAdding, type Addition } from '../adding.svelte';
     import { keep } from '../abi/kept.svelte';
     import { readAbi, type Found } from '../abi/read';
     import { messageOf } from '../node/rpc';
@@ -8,19 +8,23 @@
     import { plural } from '../text/numbers';
     import { printable, shorten } from '../text/plain';
 
+    const props: { addition: Addition } = $props();
+    const addition = untrack(() => props.addition);  // Also when the page has the next one.
+
     const LARGEST = 50_000_000;
-    let dialog: HTMLDialogElement;
+    let dialog: HTMLDialogElement | undefined;
     let tokenName = '';  // Says more than the name of its source.
+    let waiting = $state.raw(addition.files);
     let text = $state('');
     let name = $state('');
-    let address = $state(adding.address ?? '');
-    let everywhere = $state(adding.address === null);
+    let address = $state(addition.address ?? '');
+    let everywhere = $state(addition.address === null);
     let found = $state.raw<Found | null>(null);
     let problem = $state('');
 
     onMount(async () => {
-        dialog.showModal();
-        tokenName = adding.address ? (await tokenAt(adding.address).catch(() => null))?.name ?? '' : '';
+        dialog?.showModal();
+        tokenName = addition.address ? (await tokenAt(addition.address).catch(() => null))?.name ?? '' : '';
         await nextFile();
     });
 
@@ -29,21 +33,23 @@
         try {
             found = readAbi(written, fileName);
             name = (tokenName || found.name).slice(0, 100);
-            if (found.address && !adding.address) [address, everywhere] = [found.address, false];
+            if (found.address && !addition.address) [address, everywhere] = [found.address, false];
         } catch (error) {
             problem = `${fileName ? `${printable(fileName)}: ` : ''}${messageOf(error)}`;
         }
     }
 
     function choose(event: Event & { currentTarget: HTMLInputElement }) {
-        adding.files = [...event.currentTarget.files ?? []];
+        waiting = [...event.currentTarget.files ?? []];
         void nextFile();
     }
 
     async function nextFile() {
-        const [file, ...others] = adding.files;
-        adding.files = others;
+        const [file, ...others] = waiting;
+        waiting = others;
         if (!file) return;
+        [found, problem] = [null, ''];
+        [address, everywhere] = [addition.address ?? '', addition.address === null];
         if (file.size > LARGEST) problem = `${printable(file.name)} is too large for an ABI.`;
         else read(await file.text().catch(() => ''), file.name);
     }
@@ -66,12 +72,18 @@
             problem = messageOf(error);
             return;
         }
-        if (adding.files.length > 0) await nextFile();
-        else dialog.close();
+        if (waiting.length > 0) await nextFile();
+        else close();
+    }
+
+    function close() {
+        dialog?.close();
+        endAdding(addition);
     }
 </script>
 
-<dialog bind:this={dialog} onclose={() => { adding.open = false; }} aria-labelledby="abi-title">
+<dialog bind:this={dialog} oncancel={(event) => { if (event.target === dialog) close(); }} onclose={close}
+    aria-labelledby="abi-title">
     <form onsubmit={submit} novalidate>
         <h2 id="abi-title">Add an ABI</h2>
         <p class="muted">As the compiler wrote it: a JSON array, or the file of Hardhat, Foundry or Truffle. It stays in this browser.</p>
@@ -91,14 +103,14 @@
             <div class="field">
                 <label for="abi-name">Name</label>
                 <input id="abi-name" type="text" maxlength="100" autocomplete="off" bind:value={name} />
-                </div>
+            </div>
             <fieldset>
                 <legend>Use it for</legend>
                 <label><input type="radio" bind:group={everywhere} value={false} />
-                    {adding.address ? `this contract, ${shorten(adding.address)}` : 'one contract'}</label>
+                    {addition.address ? `this contract, ${shorten(addition.address)}` : 'one contract'}</label>
                 <label><input type="radio" bind:group={everywhere} value={true} /> every contract that fits</label>
             </fieldset>
-            {#if !everywhere && !adding.address}
+            {#if !everywhere && !addition.address}
                 <div class="field"><label for="abi-address">Its address</label>
                     <input id="abi-address" type="text" class="mono" placeholder="0x…" autocomplete="off" spellcheck="false"
                         bind:value={address} /></div>
@@ -107,7 +119,8 @@
         <p class="problem" role="alert">{problem}</p>
         <div class="buttons">
             <button type="submit" class="main">Keep</button>
-            <button type="button" onclick={() => dialog.close()}>Cancel</button>
+            {#if waiting.length > 0}<button type="button" onclick={nextFile}>Skip</button>{/if}
+            <button type="button" onclick={close}>Cancel</button>
         </div>
     </form>
 </dialog>
