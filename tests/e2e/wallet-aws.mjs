@@ -76,7 +76,10 @@ try {
             if (errors) throw new Error(errors[0].message);
             return data;
         };
-        return { ask: (query, variables) => ask(tokens.IdToken, query, variables), access: (query) => ask(tokens.AccessToken, query) };
+        // A wallet answers "sending" after some seconds; an app then asks again.
+        const settle = (mutation, variables) => until('the payment has ended', async () =>
+            Object.values(await ask(tokens.IdToken, mutation, variables)).find(({ state }) => state !== 'sending'));
+        return { settle, ask: (query, variables) => ask(tokens.IdToken, query, variables), access: (query) => ask(tokens.AccessToken, query) };
     };
     const office = await person('aoi@example.com', 'coin-office');
     const chidori = await person('chidori@example.com');
@@ -85,15 +88,19 @@ try {
     check(me.balance === '0.00' && me.person.name === 'chidori' && me.person.role === 'user', JSON.stringify(me));
     check((await chidori.access('{ me { person { name } } }')).me.person.name === 'chidori', 'a token without a name takes none away');
     const to = (await daichi.ask('{ me { person { id } } }')).me.person.id;
-    check((await office.ask('mutation($to: String!) { mint(once: "m", person: $to, amount: "10") { state } }', { to: me.person.id })).mint.state === 'done', 'the office makes coins');
+    const minted = await office.settle('mutation($to: String!) { mint(once: "m", person: $to, amount: "10") { state } }', { to: me.person.id });
+    check(minted.state === 'done', 'the office makes coins');
     const pay = 'mutation($to: String!) { pay(once: "lunch", to: $to, amount: "２．５０", message: "昼ごはん") { state amount } }';
-    for (let i = 0; i < 2; i++) check((await chidori.ask(pay, { to })).pay.amount === '2.50', 'paid, and once');
+    for (let i = 0; i < 2; i++) check((await chidori.settle(pay, { to })).amount === '2.50', 'paid, and once');
     const after = await daichi.ask('{ me { balance } history { from message amount } }');
     check(after.me.balance === '2.50' && after.history.length === 1 && after.history[0].message === '昼ごはん', JSON.stringify(after));
     for (const [pattern, question] of [[/your role/, ['{ audit { agrees } }']], [/you have 7\.50/, [pay.replace('lunch', 'all').replace('２．５０', '8'), { to }]]]) {
         const error = await chidori.ask(...question).then(() => null, (e) => e);
         check(error && pattern.test(error.message), `refused with ${pattern}: ${error?.message}`);
     }
+    await office.ask('mutation($table: String!) { importPeople(table: $table) { people } }', { table: 'name,email\nDaichi,daichi@example.com\nEmi,emi@example.com' });
+    const colleagues = (await chidori.ask('{ people { name } }')).people.map(({ name }) => name).sort().join(' ');
+    check(colleagues === 'Emi aoi daichi', `a table of employees adds those who are new: ${colleagues}`);
     const { UserPoolClient: other } = await cloud.aws('cognito-idp', 'create-user-pool-client', '--user-pool-id', names.People, '--client-name', 'other', '--explicit-auth-flows', 'ALLOW_ADMIN_USER_PASSWORD_AUTH');
     const foreign = await logIn('chidori@example.com', other.ClientId);
     for (const token of [foreign.IdToken, foreign.AccessToken]) {

@@ -140,6 +140,36 @@ TEST_F(BankTest, knows_who_is_logged_in) {
     EXPECT_FALSE(*find_session(*database, token));
 }
 
+TEST_F(BankTest, knows_an_employee_again_who_has_logged_in) {
+    const auto import = [&](const std::string& email) {
+        return admit(*database, signer,
+                     {.issuer = EMPLOYEES, .subject = email, .name = "As listed", .email = email})
+            ->id;
+    };
+    const auto log_in = [&](const std::string& subject, const std::string& email, bool proven) {
+        return admit(*database, signer,
+                     {.issuer = "provider",
+                      .subject = subject,
+                      .name = "As known",
+                      .email = email,
+                      .email_is_proven = proven})
+            ->id;
+    };
+    const std::string listed_first = import("jo@example.com");
+    EXPECT_EQ(log_in("jo", "jo@example.com", true), listed_first);
+    EXPECT_EQ(import("jo@example.com"), listed_first);
+    EXPECT_EQ((*find_person(*database, listed_first))->name, "As known");
+
+    const std::string listed_later = log_in("kim", "kim@example.com", true);
+    EXPECT_EQ(import("kim@example.com"), listed_later);
+
+    const std::string pretender = log_in("x", "lee@example.com", false);
+    EXPECT_NE(import("lee@example.com"), pretender) << "anybody can claim an address";
+    log_in("kim", "kim.new@example.com", false);
+    EXPECT_NE(import("kim@example.com"), listed_later) << "it is theirs no longer";
+    EXPECT_NE(import("kim.new@example.com"), listed_later) << "and this one is not proven";
+}
+
 TEST_F(BankTest, finds_people_by_a_part_of_their_name) {
     person("100%");
     EXPECT_EQ(search_people(*database, "AN", false, 10)->size(), 1u);

@@ -29,45 +29,19 @@ Outcome<std::optional<Person>> find_one(sql::Database& database, std::string_vie
     return rows.empty() ? std::nullopt : std::optional(person_of(rows[0]));
 }
 
-bool is_in_office(const Person& person) {
-    return person.active && person.role == Role::admin;
+/// Who has that address now, by their provider's word.
+Outcome<std::optional<Person>> find_by_proven_email(sql::Database& database,
+                                                    const std::string& email) {
+    return find_one(database,
+                    "id = (SELECT person FROM proven_emails WHERE email = $1) AND email = $1",
+                    {email});
 }
 
-/// A part of a text, for LIKE with '\' as its escape.
-std::string pattern_of(std::string_view part) {
-    std::string out = "%";
-    for (const char c : part) {
-        if (c == '%' || c == '_' || c == '\\') {
-            out.push_back('\\');
-        }
-        out.push_back(c);
-    }
-    return out + "%";
-}
-
-}  // namespace
-
-std::string_view to_string(Role role) noexcept {
-    return ROLES[static_cast<size_t>(role)];
-}
-
-std::optional<Role> role_from(std::string_view text) noexcept {
-    const auto found = std::ranges::find(ROLES, text);
-    return found == ROLES.end() ? std::nullopt
-                                : std::optional(static_cast<Role>(found - ROLES.begin()));
-}
-
-Outcome<Person> admit(sql::Database& database, custody::Signer& signer, const Newcomer& newcomer) {
+Outcome<Person> find_or_make(sql::Database& database, custody::Signer& signer,
+                             const Newcomer& newcomer) {
     const auto known = [&] {
         return find_by_identity(database, newcomer.issuer, newcomer.subject);
     };
-    if (newcomer.email_is_proven && !newcomer.email.empty()) {
-        TRY_VOID(database.run(
-            "UPDATE people SET issuer = $1, subject = $2 WHERE issuer = $3 AND subject = $4 AND "
-            "NOT "
-            "EXISTS (SELECT 1 FROM people WHERE issuer = $1 AND subject = $2)",
-            {newcomer.issuer, newcomer.subject, std::string(EMPLOYEES), newcomer.email}));
-    }
     TRY(auto person, known());
     // A token that tells no name changes none.
     const bool told = newcomer.name != newcomer.subject;
@@ -98,6 +72,59 @@ Outcome<Person> admit(sql::Database& database, custody::Signer& signer, const Ne
         return Err(Refusal(Refusal::Kind::conflict, "the new account's key is somebody else's"));
     }
     return *std::move(person);
+}
+
+bool is_in_office(const Person& person) {
+    return person.active && person.role == Role::admin;
+}
+
+/// A part of a text, for LIKE with '\' as its escape.
+std::string pattern_of(std::string_view part) {
+    std::string out = "%";
+    for (const char c : part) {
+        if (c == '%' || c == '_' || c == '\\') {
+            out.push_back('\\');
+        }
+        out.push_back(c);
+    }
+    return out + "%";
+}
+
+}  // namespace
+
+std::string_view to_string(Role role) noexcept {
+    return ROLES[static_cast<size_t>(role)];
+}
+
+std::optional<Role> role_from(std::string_view text) noexcept {
+    const auto found = std::ranges::find(ROLES, text);
+    return found == ROLES.end() ? std::nullopt
+                                : std::optional(static_cast<Role>(found - ROLES.begin()));
+}
+
+Outcome<Person> admit(sql::Database& database, custody::Signer& signer, const Newcomer& newcomer) {
+    if (newcomer.issuer == EMPLOYEES) {
+        TRY(auto logged_in, find_by_proven_email(database, newcomer.email));
+        if (logged_in) {
+            return *std::move(logged_in);
+        }
+    }
+    if (!newcomer.email_is_proven || newcomer.email.empty()) {
+        return find_or_make(database, signer, newcomer);
+    }
+    TRY_VOID(database.run(
+        "UPDATE people SET issuer = $1, subject = $2 WHERE issuer = $3 AND subject = $4 AND NOT "
+        "EXISTS (SELECT 1 FROM people WHERE issuer = $1 AND subject = $2)",
+        {newcomer.issuer, newcomer.subject, std::string(EMPLOYEES), newcomer.email}));
+    TRY(Person person, find_or_make(database, signer, newcomer));
+    TRY(const auto owner, find_by_proven_email(database, newcomer.email));
+    if (!owner || owner->id != person.id) {
+        TRY_VOID(
+            database.run("INSERT INTO proven_emails(email, person) VALUES ($1, $2) ON CONFLICT "
+                         "(email) DO UPDATE SET person = excluded.person",
+                         {newcomer.email, person.id}));
+    }
+    return person;
 }
 
 Outcome<std::optional<Person>> find_by_identity(sql::Database& database, const std::string& issuer,

@@ -39,7 +39,8 @@ struct Newcomer {
 inline constexpr const char* EMPLOYEES = "employees";
 
 /// The one whom that issuer knows by that subject. Made with a key if there is none; else name and
-/// address follow what the newcomer says, and `role` stays.
+/// address follow what the newcomer says, and `role` stays. An employee of a list who has logged in
+/// with that address is left as they are.
 [[nodiscard]] Outcome<Person> admit(sql::Database& database, custody::Signer& signer,
                                     const Newcomer& newcomer);
 [[nodiscard]] Outcome<std::optional<Person>> find_person(sql::Database& database,

@@ -20,6 +20,7 @@ constexpr std::string_view TABLES[] = {
     "NULL, name TEXT NOT NULL, email TEXT NOT NULL, role TEXT NOT NULL, active BIGINT NOT NULL, "
     "address TEXT NOT NULL UNIQUE, sealed_key TEXT NOT NULL, nonce BIGINT NOT NULL, created_ms "
     "BIGINT NOT NULL, UNIQUE(issuer, subject))",
+    "CREATE TABLE IF NOT EXISTS proven_emails(email TEXT PRIMARY KEY, person TEXT NOT NULL)",
     "CREATE TABLE IF NOT EXISTS sessions(hash TEXT PRIMARY KEY, person TEXT NOT NULL, csrf TEXT "
     "NOT "
     "NULL, expires_ms BIGINT NOT NULL)",

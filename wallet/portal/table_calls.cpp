@@ -98,10 +98,14 @@ bank::Outcome<std::vector<Wage>> read_payroll(const Call& call) {
             call.database.run("SELECT id FROM people WHERE email = $1 AND active = 1",
                               {cell_of(row, email)}));
         if (!value || people.size() != 1) {
-            return Err(
-                Refusal(Refusal::Kind::wrong,
-                        fmt::format("line {}: {}; nobody was paid", i + 1,
-                                    value ? "nobody has that email address" : value.error())));
+            return Err(Refusal(
+                Refusal::Kind::wrong,
+                fmt::format(
+                    "line {}: {}; nobody was paid", i + 1,
+                    !value ? value.error()
+                    : people.empty()
+                        ? "nobody has that email address"
+                        : "several people have that email address: switch all but one off")));
         }
         out.push_back({.person = people[0].text(0), .amount = *value});
     }
