@@ -1,6 +1,8 @@
 // The company's coin through the wallet's API: paid once however often it is asked for, with the wallet and the ledger's leader killed in
 // between; a bonus that everybody reads; text that stays text; what is refused, and how; and every balance proven from events.
-import { check, parseOptions, until } from './lib.mjs';
+import { createServer } from 'node:http';
+import { json } from 'node:stream/consumers';
+import { check, freePorts, parseOptions, until } from './lib.mjs';
 import { Wallet } from './wallet/wallet.mjs';
 
 const options = parseOptions({ payments: 60, sweep: 10, leaders: false, postgres: false });
@@ -13,6 +15,25 @@ let failed = true;
 async function refused(pattern, status, work) {
     const error = await work.then(() => null, (e) => e);
     check(error && pattern.test(error.message) && error.status === status, `refused with ${status} and ${pattern}: ${error?.status} ${error?.message}`);
+}
+
+/// A node that cannot say what somebody has does not make them poor.
+async function withoutAnswers(chidori, daichi, auditor) {
+    let answer;
+    const node = createServer(async (request, response) => {
+        const calls = await json(request).catch(() => []);
+        response.end(JSON.stringify(calls.map(({ id, method }) => ({ jsonrpc: '2.0', id, ...method === 'eth_call' ? answer : { error: { code: -32000, message: 'no' } } }))));
+    });
+    const [port] = await freePorts(1);
+    await new Promise((done) => { node.listen(port, '127.0.0.1', done).unref(); });
+    const other = await wallet.second(`http://127.0.0.1:${port}`);
+    for (const [pattern, given] of [[/request timed out/, { error: { code: -32002, message: 'request timed out' } }], [/has no coin at/, { result: '0x' }]]) {
+        answer = given;
+        await refused(pattern, 503, chidori.at(other.url).get('/api/me'));
+        await refused(pattern, 503, chidori.at(other.url).pay(daichi, '1', 'unanswered'));
+        await refused(pattern, 503, auditor.at(other.url).get('/api/audit'));
+    }
+    other.process.kill('SIGKILL');
 }
 
 try {
@@ -44,6 +65,7 @@ try {
     await refused(/Idempotency-Key/, 400, chidori.pay(daichi, '1'));
     await refused(/no such payment/, 404, daichi.get(`/api/payment?id=${bonus.id}`));
     await refused(/no field ammount/, 400, chidori.post('/api/payments', { to: daichi.id, ammount: '1' }, 'x'));
+    await withoutAnswers(chidori, daichi, auditor);
     say('bonuses, and what is refused');
 
     const imported = await admin.post('/api/admin/import', { table: '氏名;メール\r\n山田 花子;hanako@example.com\r\n"Smith, Jo";jo@example.com\r\n' });

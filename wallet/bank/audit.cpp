@@ -59,22 +59,22 @@ Outcome<Audit> audit(sql::Database& database, coin::Ledger& ledger, const Coin& 
     }
     for (size_t begin = 0; begin < questions.size(); begin += ASKED_AT_ONCE) {
         const size_t end = std::min(questions.size(), begin + ASKED_AT_ONCE);
-        const auto answers = ledger.ask_all(coin.contract,
-                                            {questions.begin() + static_cast<ptrdiff_t>(begin),
-                                             questions.begin() + static_cast<ptrdiff_t>(end)},
-                                            block);
+        const auto answers = ledger.ask(coin.contract,
+                                        {questions.begin() + static_cast<ptrdiff_t>(begin),
+                                         questions.begin() + static_cast<ptrdiff_t>(end)},
+                                        block);
         if (!answers) {
             return Err(ledger_trouble(answers.error()));
         }
         for (size_t i = begin; i < end; ++i) {
-            out.accounts[i].ledger = coin::word_at((*answers)[i - begin], 0).value_or(uint256{});
+            out.accounts[i].ledger = (*answers)[i - begin];
         }
     }
-    const auto supply = ledger.ask_all(coin.contract, {coin::total_supply()}, block);
+    const auto supply = ledger.ask(coin.contract, {coin::total_supply()}, block);
     if (!supply) {
         return Err(ledger_trouble(supply.error()));
     }
-    out.supply = coin::word_at(supply->front(), 0).value_or(uint256{});
+    out.supply = supply->front();
     return out;
 }
 

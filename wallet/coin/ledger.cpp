@@ -1,6 +1,7 @@
 #include <otento/coin/ledger.hpp>
 
 #include <otento/base/hex.hpp>
+#include <otento/coin/abi.hpp>
 #include <otento/jsonrpc/answer.hpp>
 #include <otento/jsonrpc/decode.hpp>
 #include <otento/jsonrpc/writer.hpp>
@@ -128,25 +129,27 @@ Result<uint64_t, std::string> Ledger::next_nonce(const Address& who) {
     return quantity(text);
 }
 
-Result<Bytes, std::string> Ledger::ask(const Address& contract, const Bytes& data) {
+Result<std::vector<uint256>, std::string> Ledger::ask(const Address& contract,
+                                                      const std::vector<Bytes>& questions,
+                                                      std::optional<uint64_t> block) {
     Batch batch;
-    add_call(batch, contract, data, nullptr);
-    TRY(const std::string text, single(parse_answer(exchange(batch.take()))));
-    return from_hex(text).value_or(Bytes{});
-}
-
-Result<std::vector<Bytes>, std::string> Ledger::ask_all(const Address& contract,
-                                                        const std::vector<Bytes>& data,
-                                                        std::optional<uint64_t> block) {
-    Batch batch;
-    for (const Bytes& one : data) {
-        add_call(batch, contract, one, nullptr, block);
+    for (const Bytes& question : questions) {
+        add_call(batch, contract, question, nullptr, block);
     }
     TRY(const auto document, parse_answer(exchange(batch.take())));
-    std::vector<Bytes> out;
-    for (size_t i = 0; i < data.size(); ++i) {
+    std::vector<uint256> out;
+    for (size_t i = 0; i < questions.size(); ++i) {
         const auto result = jsonrpc::result_of(document.root(), std::to_string(i));
-        out.push_back(result ? from_hex(result->text()).value_or(Bytes{}) : Bytes{});
+        if (!result) {
+            return Err("the ledger says: " + result.error());
+        }
+        const auto number = word_at(from_hex(result->text()).value_or(Bytes{}), 0);
+        if (!number) {
+            return Err(fmt::format(
+                "the ledger has no coin at {}: is it the one on which the coin was made?",
+                to_hex0x(contract)));
+        }
+        out.push_back(*number);
     }
     return out;
 }

@@ -3,6 +3,7 @@
 
 #include <otento/base/bytes.hpp>
 #include <otento/base/result.hpp>
+#include <otento/base/uint256.hpp>
 #include <otento/client/transport.hpp>
 
 #include <optional>
@@ -34,13 +35,11 @@ class Ledger {
     [[nodiscard]] Result<uint64_t, std::string> chain_id();
     [[nodiscard]] Result<uint64_t, std::string> head();
     [[nodiscard]] Result<uint64_t, std::string> next_nonce(const Address& who);
-    /// What a contract answers to a question; the error is what the node says.
-    [[nodiscard]] Result<Bytes, std::string> ask(const Address& contract, const Bytes& data);
-    /// The same of many, in one go; empty where there is no answer.
+    /// The number that a contract answers to each question. An error if any has none.
     /// @param block  As it was after that one; empty: as it is.
-    [[nodiscard]] Result<std::vector<Bytes>, std::string> ask_all(
-        const Address& contract, const std::vector<Bytes>& data,
-        std::optional<uint64_t> block = {});
+    [[nodiscard]] Result<std::vector<uint256>, std::string> ask(const Address& contract,
+                                                                const std::vector<Bytes>& questions,
+                                                                std::optional<uint64_t> block = {});
     /// What a call that would be refused gives for a reason.
     [[nodiscard]] Result<Bytes, std::string> reason(const Address& from, const Address& contract,
                                                     const Bytes& data);

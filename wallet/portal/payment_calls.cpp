@@ -38,12 +38,12 @@ std::string payment_text(const Payment& payment, unsigned places) {
 
 bank::Outcome<uint256> balance_of(const Call& call) {
     const auto answer = call.desk.ask_ledger([&](coin::Ledger& ledger) {
-        return ledger.ask(call.desk.coin.contract, coin::balance_of(call.who().address));
+        return ledger.ask(call.desk.coin.contract, {coin::balance_of(call.who().address)});
     });
     if (!answer) {
         return Err(Refusal(Refusal::Kind::trouble, answer.error()));
     }
-    return coin::word_at(*answer, 0).value_or(uint256{});
+    return answer->front();
 }
 
 Given pay(Call& call) {

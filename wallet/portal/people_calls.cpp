@@ -63,7 +63,7 @@ Given get_me(Call& call) {
     const uint64_t changes = call.desk.changes;  // Before looking: nothing may come in between.
     const Address& address = call.who().address;
     const auto words = call.desk.ask_ledger([&](coin::Ledger& ledger) {
-        return ledger.ask_all(
+        return ledger.ask(
             call.desk.coin.contract,
             {coin::balance_of(address), coin::bonus_allowance(address), coin::paused()});
     });
@@ -71,8 +71,7 @@ Given get_me(Call& call) {
         return Err(Refusal(Refusal::Kind::trouble, words.error()));
     }
     const auto amount = [&](size_t i) {
-        return money::format_amount(coin::word_at((*words)[i], 0).value_or(uint256{}),
-                                    call.desk.coin.places);
+        return money::format_amount((*words)[i], call.desk.coin.places);
     };
     jsonrpc::Writer out;
     out.begin_object();
@@ -80,7 +79,7 @@ Given get_me(Call& call) {
     write_person(out, call.who());
     out.key("balance").string(amount(0));
     out.key("toGiveAway").string(amount(1));
-    out.key("paused").boolean(!coin::word_at((*words)[2], 0).value_or(uint256{}).is_zero());
+    out.key("paused").boolean(!(*words)[2].is_zero());
     out.key("changes").number(changes);
     out.key("csrf").string(call.session->csrf);
     return json(out.end_object().take());

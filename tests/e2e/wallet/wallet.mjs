@@ -136,11 +136,11 @@ export class Wallet {
     }
 
     /// Another one on the same database.
-    async second() {
+    async second(balancer = this.balancer) {
         const [port] = await freePorts(1);
-        const other = Object.assign(new Wallet(), this, { url: `http://127.0.0.1:${port}` });
+        const other = Object.assign(new Wallet(), this, { url: `http://127.0.0.1:${port}`, balancer });
         await other.serve();
-        this.others = [other.process];
+        this.others = [...this.others ?? [], other.process];
         return other;
     }
 
