@@ -129,11 +129,16 @@ await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
         return { node, id };
     });
     const byHand = comesUp('node5', 'raft_addLearner').then(async ({ node, id }) => {
+        const promote = () => insist(cluster, 'raft_promoteToPeer', [id]);
         const answers = await until('the learner can be promoted', async () => {
-            const both = await Promise.all([insist(cluster, 'raft_promoteToPeer', [id]), insist(cluster, 'raft_promoteToPeer', [id])]);
+            const both = await Promise.all([promote(), promote()]);
             return both.some((answer) => answer.ok) && both;
         });
-        for (const { ok, reason } of answers) check(ok || /not a learner/.test(reason), `promoting twice: ${reason}`);
+        for (const answer of answers) {
+            // The learner may have caught up between the two.
+            const { ok, reason } = /not in sync/.test(answer.reason) ? await promote() : answer;
+            check(ok || /not a learner/.test(reason), `promoting twice: ${reason}`);
+        }
         await until('it votes', async () => ['verifier', 'minter'].includes(await roleOf(node)));
         return { node, id };
     });
