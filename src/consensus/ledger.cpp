@@ -484,8 +484,7 @@ Result<void, txpool::TxPool::Unflushed> Ledger::flush_accepted() {
 }
 
 void Ledger::on_offered(std::span<const txpool::EncodedTransaction> offered) {
-    const txpool::PoolCounts counts = parts_.pool.counts();
-    if (counts.executable + counts.queued >= parts_.pool.limits().count) {
+    if (txpool::room_in(parts_.pool.counts(), parts_.pool.limits()) == 0) {
         return;  // Not worth the signatures: whoever holds them offers them again.
     }
     const uint64_t now = parts_.clock.monotonic_ns();

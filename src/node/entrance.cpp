@@ -51,8 +51,7 @@ txpool::Outcome Entrance::look_at_door(std::string outside) const {
     if (confirms_nothing(*status)) {
         return closed(describe_doubt(*status));
     }
-    const txpool::PoolCounts counts = parts_.pool->counts();
-    if (counts.executable + counts.queued >= parts_.limits.count) {
+    if (txpool::room_in(parts_.pool->counts(), parts_.limits) == 0) {
         return Err(txpool::PoolError::pool_full);
     }
     return {};

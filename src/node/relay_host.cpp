@@ -272,9 +272,7 @@ bool RelayHost::is_in_pool(const Hash& hash) const {
 }
 
 size_t RelayHost::room_in_pool() const {
-    const txpool::PoolCounts counts = pool_->counts();
-    const size_t used = counts.executable + counts.queued;
-    return pool_limits_.count - std::min(pool_limits_.count, used);
+    return txpool::room_in(pool_->counts(), pool_limits_);
 }
 
 bool RelayHost::is_committed(const Hash& hash) const {

@@ -4,6 +4,8 @@
 #include <otento/txpool/refusal.hpp>
 #include <otento/types/recovered_transaction.hpp>
 
+#include <algorithm>
+
 namespace otento::txpool {
 
 using types::EncodedTransaction;
@@ -39,5 +41,11 @@ struct PoolCounts {
     size_t queued = 0;
     size_t bytes = 0;
 };
+
+/// How many more a pool takes. What is queued beyond the limit leaves room for what fills its gaps.
+[[nodiscard]] inline size_t room_in(const PoolCounts& counts, const PoolLimits& limits) noexcept {
+    const size_t used = counts.executable + std::min(counts.queued, limits.queued);
+    return limits.count - std::min(limits.count, used);
+}
 
 }  // namespace otento::txpool

@@ -103,7 +103,7 @@ Result<void, Refusal> TxPool::check(const RecoveredTransaction& fresh,
     return {};
 }
 
-Result<void, Refusal> TxPool::check_room(const RecoveredTransaction& fresh,
+Result<void, Refusal> TxPool::check_room(const RecoveredTransaction& fresh, Origin origin,
                                          const Account& account) const {
     const auto old = account.txs.find(fresh.tx.nonce);
     const size_t given_back = old == account.txs.end() ? 0 : memory_of(*old->second.tx);
@@ -114,12 +114,17 @@ Result<void, Refusal> TxPool::check_room(const RecoveredTransaction& fresh,
     if (old != account.txs.end()) {
         return {};  // Takes the place of another.
     }
-    if (counts_.executable + counts_.queued >= limits_.count) {
+    if (room_in(counts_, limits_) == 0) {
         return Err(PoolError::pool_full);
     }
     if (fresh.tx.nonce == account.executable_end) {
         return allow_if(account.executable() < limits_.executable_per_account,
                         PoolError::account_limit);
+    }
+    // Each member has queued up to the limits, and acknowledged that. What is refused here comes
+    // again seconds later in the same order, so that each round would close a few gaps only.
+    if (origin == Origin::member && counts_.bytes + taken <= limits_.bytes / 2) {
+        return {};
     }
     if (account.queued() >= limits_.queued_per_account) {
         return Err(PoolError::account_limit);
@@ -142,7 +147,7 @@ Result<void, Refusal> TxPool::add(RecoveredPtr tx, Origin origin, uint64_t now_m
     Account& account = found->second;
     auto allowed = check(*tx, account);
     if (allowed) {
-        allowed = check_room(*tx, account);
+        allowed = check_room(*tx, origin, account);
     }
     if (!allowed) {
         forget_if_empty(sender);

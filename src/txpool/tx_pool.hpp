@@ -99,7 +99,7 @@ class TxPool {
 
     [[nodiscard]] Result<void, Refusal> check(const RecoveredTransaction& fresh,
                                               const Account& account) const;
-    [[nodiscard]] Result<void, Refusal> check_room(const RecoveredTransaction& fresh,
+    [[nodiscard]] Result<void, Refusal> check_room(const RecoveredTransaction& fresh, Origin origin,
                                                    const Account& account) const;
     [[nodiscard]] Result<void, Refusal> check_replacement(const RecoveredTransaction& fresh,
                                                           const RecoveredTransaction& old) const;

@@ -283,6 +283,24 @@ TEST_F(PoolTest, limits_count_and_bytes_and_accounts) {
     EXPECT_EQ(add(make(key(2), 0, 0, 1, 1'500)), "txpool is full");
 }
 
+TEST_F(PoolTest, what_members_have_accepted_is_queued_beyond_the_limits) {
+    limits.queued_per_account = 2;
+    limits.queued = 2;
+    limits.count = 3;
+    limits.bytes = 20'000;
+    reset();
+    uint64_t nonce = 1;
+    while (nonce < 100 && add(make(key(1), nonce), false) == "ok") {
+        ++nonce;
+    }
+    EXPECT_GT(pool->counts().queued, limits.count);
+    EXPECT_LE(pool->counts().bytes, limits.bytes / 2);
+    EXPECT_EQ(add(make(key(2), 1)), "txpool is full") << "the limit holds for clients";
+    EXPECT_EQ(add(make(key(1), 0)), "ok") << "there is room for what closes the gap";
+    EXPECT_EQ(order().size(), nonce);
+    EXPECT_EQ(add(make(key(2), 0), false), "txpool is full");
+}
+
 TEST_F(PoolTest, a_permanent_failure_is_dropped_and_what_follows_waits) {
     EXPECT_EQ(add(make(key(1), 0)), "ok");
     EXPECT_EQ(add(make(key(1), 1)), "ok");

@@ -16,6 +16,7 @@ otento_e2e(libraries-imported ${CMAKE_CURRENT_SOURCE_DIR}/libraries.mjs --import
 otento_e2e(anvil ${CMAKE_CURRENT_SOURCE_DIR}/anvil.mjs)
 otento_e2e(subscribers ${CMAKE_CURRENT_SOURCE_DIR}/subscribers.mjs)
 otento_e2e(hints ${CMAKE_CURRENT_SOURCE_DIR}/hints.mjs)
+otento_e2e(out-of-order ${CMAKE_CURRENT_SOURCE_DIR}/out-of-order.mjs)
 otento_e2e(log-index ${CMAKE_CURRENT_SOURCE_DIR}/log-index.mjs)
 otento_e2e(websocket ${CMAKE_CURRENT_SOURCE_DIR}/websocket.mjs)
 otento_e2e(page ${CMAKE_SOURCE_DIR}/tests/browser/explorer.mjs)
