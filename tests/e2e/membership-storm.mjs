@@ -3,7 +3,7 @@
 // twice, each answer is true afterwards, voters that run are a majority at every look, the cluster goes on.
 import { createECDH, randomBytes } from 'node:crypto';
 import { call, check, parseOptions, random, sleep, until, withCluster } from './lib.mjs';
-import { alive } from './cluster/nodes.mjs';
+import { alive, readCluster } from './cluster/nodes.mjs';
 import { Traffic } from './traffic.mjs';
 
 const options = parseOptions({ calls: 100, kills: 4, seed: 1 });
@@ -44,7 +44,8 @@ function watchQuorum(cluster) {
             for (const node of cluster.nodes) {
                 try {
                     const voters = (await call(node.rpc, 'raft_cluster', [], 2000)).filter(isVoter);
-                    const up = voters.filter((v) => cluster.nodes.some((n) => n.enode.includes(v.nodeId) && alive(n)));
+                    const started = readCluster(cluster.dir).nodes;  // A newcomer may vote before the test has seen it ready.
+                    const up = voters.filter((v) => started.some((n) => n.enode.includes(v.nodeId) && alive(n)));
                     if (2 * up.length <= voters.length && voters.length > 0) {
                         failure = new Error(`${node.name} knows ${voters.length} voters, of which ${up.length} run`);
                     }
