@@ -27,6 +27,11 @@ async function together(table, ...requests) {
     return ends;
 }
 
+/// Likewise, and none is refused.
+async function bothServed(table, ...requests) {
+    for (const { status, reason } of await together(table, ...requests)) check(status === 'fulfilled', `both are served: ${reason?.message}`);
+}
+
 const allSent = () => until('all is sent', async () => await sql("SELECT count(*) FROM payments WHERE state = 'sending'") === '0');
 
 async function firstStart() {
@@ -53,7 +58,7 @@ async function payroll({ aoi, genki }) {
     await aoi.post('/api/admin/import', { table: 'name,email\nJo,jo@example.com\nKim,kim@example.com' });
     const wages = (amount) => ({ table: `email,amount\njo@example.com,${amount}\nkim@example.com,${amount}` });
     const paid = () => sql("SELECT sum(amount::bigint) FROM payments JOIN people ON people.id = receiver WHERE email <> ''");
-    await together('payments', ...[aoi, genki].map((admin) => () => admin.post('/api/admin/payroll', wages(10), 'november')));
+    await bothServed('payments', ...[aoi, genki].map((admin) => () => admin.post('/api/admin/payroll', wages(10), 'november')));
     check(await paid() === '2000', `a table that two send at once is paid once: ${await paid()}`);
     const first = await aoi.post('/api/admin/payroll', wages(10), 'december');
     const second = await genki.post('/api/admin/payroll', wages(10), 'december');
@@ -67,11 +72,11 @@ async function proposal({ aoi, genki, hikari, emi }) {
     await aoi.post('/api/admin/limit', { amount: '100' });
     const propose = (once) => hikari.post('/api/admin/mint', { person: emi.id, amount: '500' }, once);
     const { id } = await propose('much');
-    await together('payments', ...[aoi, genki].map((admin) => () => admin.post('/api/admin/agree', { id })));
+    await bothServed('payments', ...[aoi, genki].map((admin) => () => admin.post('/api/admin/agree', { id })));
     await allSent();
     check(await emi.balance() === 1500, `what two agree with at once happens once: ${await emi.balance()}`);
     const again = await propose('much');
-    check(again.state !== 'proposed', `sent again, it says what became of it: ${JSON.stringify(again)}`);
+    check(again.state === 'done', `sent again, it says what became of it: ${JSON.stringify(again)}`);
     // Whatever the request did after its answer is done when the wallet has answered another one.
     await hikari.pay(aoi, '1', 'afterwards');
     const mints = await sql("SELECT count(*) FROM payments WHERE amount = '50000'");
@@ -81,7 +86,7 @@ async function proposal({ aoi, genki, hikari, emi }) {
 }
 
 async function person({ aoi, genki, emi }) {
-    await together('people', () => aoi.post('/api/admin/person', { person: emi.id, active: 'false' }),
+    await bothServed('people', () => aoi.post('/api/admin/person', { person: emi.id, active: 'false' }),
         () => genki.post('/api/admin/person', { person: emi.id, role: 'auditor' }));
     const found = await sql(`SELECT role, active FROM people WHERE id = '${emi.id}'`);
     check(found === 'auditor|0', `neither of two changes undoes the other: ${found}`);
