@@ -244,17 +244,16 @@ Outcome<Payment> take_wish(sql::Database& database, custody::Signer& signer, con
 
 Outcome<std::optional<Payment>> find_wish(sql::Database& database, const Person& who,
                                           const Wish& wish) {
-    const std::string mark = fingerprint(wish);
     TRY(auto rows, database.run("SELECT id, wish FROM payments WHERE person = $1 AND once = $2",
                                 {who.id, wish.once}));
-    if (!rows.empty() && rows[0].text(1) != mark) {
+    if (!rows.empty() && rows[0].text(1) != fingerprint(wish)) {
         return Err(
             Refusal(Refusal::Kind::conflict, "this Idempotency-Key was used for another request"));
     }
     if (rows.empty() && wish.once_for_all) {
         TRY(rows, database.run(
                       "SELECT id FROM payments WHERE signer = 'office' AND once = $1 AND wish = $2",
-                      {wish.once, mark}));
+                      {wish.once, fingerprint(wish)}));
     }
     return rows.empty() ? std::optional<Payment>{} : find_payment(database, rows[0].text(0));
 }
