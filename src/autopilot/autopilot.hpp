@@ -1,6 +1,6 @@
 // Who becomes a voter and who is forgotten, decided from what is seen of the members. Pure: no
 // threads, clock or sockets. Every member watches, so that a new leader knows for how long the
-// others have been in sync; the leader acts. Source: spec/fleet.md section 2.
+// others have been in sync; the leader acts. Source: src/autopilot/README.md#rules.
 #pragma once
 
 #include <otento/autopilot/settings.hpp>

@@ -261,7 +261,7 @@ TEST_F(ChainTest, a_dropped_proposal_leaves_no_trace) {
     EXPECT_FALSE(leader->commit(lost_child, 2));
 }
 
-// Issue 2: BLOCKHASH of every ancestor, evaluated while its parents are still uncommitted, gives
+// BLOCKHASH of every ancestor, evaluated while its parents are still uncommitted, gives
 // the same value on leader, followers and replay.
 TEST_F(ChainTest, blockhash_is_the_same_on_leader_follower_and_replay) {
     // Stores BLOCKHASH(calldata word) under that number: PUSH0 CALLDATALOAD DUP1 BLOCKHASH SWAP1

@@ -21,7 +21,8 @@ constexpr uint64_t GAS_LIMIT_BOUND_DIVISOR = 1024;         // Yellow Paper 4.3.4
 constexpr size_t ETHEREUM_EXTRA_DATA_MAX = 32;             // Yellow Paper 4.3.4
 constexpr size_t BLOCK_SIZE_MAX = 10'485'760 - 2'097'152;  // EIP-7934
 constexpr uint64_t MIN_DIFFICULTY = 131072;                // Yellow Paper 4.3.4
-constexpr uint64_t QUORUM_GAS_LIMIT_MIN = 700'000'000;     // spec/quorum-raft.md 2.2
+// docs/reference/goquorum-blocks.md#gas-limit
+constexpr uint64_t QUORUM_GAS_LIMIT_MIN = 700'000'000;
 constexpr uint64_t QUORUM_GAS_LIMIT_CEILING = 800'000'000;
 constexpr uint64_t QUORUM_GAS_LIMIT_DIVISOR = 4096;
 

@@ -1,6 +1,6 @@
 // What a header must look like given its parent, by rule set: strict for otento, lenient for
-// classic (as GoQuorum was, spec/quorum-raft.md 2.5), Ethereum's own for imported chains. Seals are
-// consensus' business.
+// classic (as GoQuorum was, docs/reference/goquorum-blocks.md#header-validation), Ethereum's own
+// for imported chains. Seals are consensus' business.
 #pragma once
 
 #include <otento/execution/execute_block.hpp>
@@ -35,11 +35,11 @@ inline constexpr size_t EXTRA_DATA_MAX = 1024;
 
 /// Proof-of-work difficulty of a child, Yellow Paper 4.3.4, EIP-2, EIP-100, with the ice age up to
 /// EIP-1234. Times in the header's unit, as GoQuorum did with nanoseconds
-/// (spec/quorum-raft.md 2.3).
+/// (docs/reference/goquorum-blocks.md#difficulty).
 [[nodiscard]] uint256 next_difficulty(const types::ForkSchedule& forks, const types::Header& parent,
                                       uint64_t timestamp) noexcept;
 
-/// GoQuorum's gas limit rule, spec/quorum-raft.md 2.2.
+/// GoQuorum's gas limit rule, docs/reference/goquorum-blocks.md#gas-limit.
 [[nodiscard]] uint64_t quorum_gas_limit(const types::Header& parent, uint64_t floor,
                                         uint64_t ceiling) noexcept;
 

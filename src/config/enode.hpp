@@ -1,5 +1,5 @@
 // Enode URLs: enode://<128 hex digits>@<host>:<tcp port>?discport=<udp port>&raftport=<raft port>
-// (spec/quorum-raft.md 3.2).
+// (docs/reference/goquorum-network.md#enode-urls).
 #pragma once
 
 #include <otento/base/bytes.hpp>

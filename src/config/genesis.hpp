@@ -1,5 +1,5 @@
 // Genesis document in geth's JSON form with GoQuorum's keys and `config.otento`
-// (spec/quorum-raft.md 2.11).
+// (docs/reference/goquorum-blocks.md#genesis-file).
 //
 // A document with `config.otento` starts a chain under our own rules; one without is a GoQuorum
 // chain and keeps its classic rules. `config.otento` is an object:

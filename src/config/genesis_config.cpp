@@ -346,7 +346,8 @@ std::vector<types::BlobParams> GenesisConfigReader::blob_schedule() const {
     return out;
 }
 
-/// One schedule of code sizes from the keys of all versions (spec/quorum-raft.md 2.8).
+/// One schedule of code sizes from the keys of all versions
+/// (docs/reference/goquorum-blocks.md#code-size-limit).
 void GenesisConfigReader::settle_code_sizes() {
     if (code_sizes_.empty() && code_size_change_.value_or(0) != 0) {
         code_sizes_.push_back({.block = *code_size_change_, .bytes_max = config_.code_size_max});
@@ -383,7 +384,7 @@ void GenesisConfigReader::settle_upgrade() {
 }
 
 /// GoQuorum's own tools write londonBlock and its successors into Raft genesis files; no version of
-/// it reads them (spec/quorum-raft.md 2.10).
+/// it reads them (docs/reference/goquorum-blocks.md#fork-schedule).
 void GenesisConfigReader::forget_later_forks(const JsonInput& config) {
     for (const ForkField& fork : fork_fields()) {
         if (is_behind_berlin(fork) && config_.forks.*fork.field) {

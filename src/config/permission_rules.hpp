@@ -1,5 +1,6 @@
 // Where the contracts are that say who may do what: `config.otento.permissions` of a genesis
-// document, and GoQuorum's permission-config.json, with the same keys (spec/quorum-raft.md 4.3).
+// document, and GoQuorum's permission-config.json, with the same keys
+// (docs/reference/permission-contracts.md#configuration).
 #pragma once
 
 #include <otento/config/json_input.hpp>

@@ -1,5 +1,5 @@
 // static-nodes.json: the initial cluster, one enode URL a line, and raft IDs by position
-// (spec/quorum-raft.md 3.1).
+// (docs/reference/goquorum-network.md#static-nodes).
 #pragma once
 
 #include <otento/config/enode.hpp>

@@ -1,5 +1,5 @@
-// The seal of a GoQuorum Raft block (spec/quorum-raft.md 2.4): who minted it. Audit data only: no
-// rule of a classic chain looks at it.
+// The seal of a GoQuorum Raft block (docs/reference/goquorum-blocks.md#seal): who minted it. Audit
+// data only: no rule of a classic chain looks at it.
 //
 //   extraData = 32 zero bytes || RLP [raft id in lower-case hex digits, r || s || recovery id (65)]
 //

@@ -234,7 +234,8 @@ Ledger::Applied Ledger::apply_foreign(const ordering::Committed& entry) {
 std::optional<std::string> Ledger::seal_problem(const types::Header& header,
                                                 ordering::Term term) const {
     if (parts_.chain.config().rule_set_at(header.number) == types::RuleSet::classic) {
-        return std::nullopt;  // Nothing verifies a classic seal, spec/quorum-raft.md 2.5.
+        // Nothing verifies a classic seal, docs/reference/goquorum-blocks.md#header-validation.
+        return std::nullopt;
     }
     const auto verified = verify_seal(header);
     if (!verified) {
@@ -298,7 +299,8 @@ Ledger::Applied Ledger::finish(const chain::PendingPtr& block, ordering::Index i
     return Applied::done;
 }
 
-/// Lines that GoQuorum's test harnesses wait for, spec/quorum-raft.md 3.10.
+/// Lines that GoQuorum's test harnesses wait for,
+/// docs/reference/goquorum-network.md#log-checkpoints.
 void Ledger::tell_checkpoints(const chain::ExecutedBlock& block) const {
     for (const Hash& hash : block.tx_hashes) {
         logger::info("checkpoint", "QUORUM-CHECKPOINT name=TX-ACCEPTED tx={}", to_hex0x(hash));

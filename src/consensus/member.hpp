@@ -1,6 +1,7 @@
 // A member's address record, as GoQuorum writes it into configuration changes and snapshots
-// (spec/quorum-raft.md 3.4, new form): RLP [raftId, nodeId, "", p2pPort, raftPort, hostname], and
-// behind it, where its readers stop reading: [.., wants vote, version, flags].
+// (docs/reference/goquorum-network.md#member-records, new form): RLP [raftId, nodeId, "", p2pPort,
+// raftPort, hostname], and behind it, where its readers stop reading: [.., wants vote, version,
+// flags].
 #pragma once
 
 #include <otento/base/result.hpp>

@@ -1,5 +1,5 @@
-// The precompiles against the vectors of MANIFEST.md 3.5: go-ethereum's precompile tests and
-// c-kzg-4844's.
+// The precompiles against the vectors of the archives precompiles and kzg: go-ethereum's precompile
+// tests and c-kzg-4844's.
 #include <otento/crypto/precompiles.hpp>
 
 #include <otento/base/hex.hpp>

@@ -42,8 +42,8 @@ using MovedPrecompiles = std::map<Address, std::optional<Address>>;
 struct Rules {
     Fork fork = Fork::cancun;
     size_t code_size_max = 24576;  ///< EIP-170
-    /// GoQuorum 1.8.18 quirks D1 and D2 (spec/quorum-raft.md 2.8): zero-value calls and STATICCALL
-    /// do not touch their target.
+    /// GoQuorum 1.8.18 quirks D1 and D2 (docs/reference/goquorum-blocks.md#evm-differences):
+    /// zero-value calls and STATICCALL do not touch their target.
     bool quorum_no_touch_on_zero_value = false;
     bool quorum_no_touch_on_staticcall = false;
     /// A GoQuorum genesis may schedule later forks without Homestead: EIP-2's part is missing then.

@@ -1,5 +1,4 @@
-// The precompiles' outputs and prices, and arithmetic opcode pairs: archive precompiles,
-// MANIFEST 3.5.
+// The precompiles' outputs and prices, and arithmetic opcode pairs: archive precompiles.
 #include <otento/evm/precompile.hpp>
 #include <otento/evm/testing/evm_fixture.hpp>
 #include <otento/evm/testing/json_member.hpp>

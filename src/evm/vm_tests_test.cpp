@@ -1,4 +1,4 @@
-// The legacy VM tests: one bare frame under Frontier rules; archive vmtests-legacy, MANIFEST 3.2.
+// The legacy VM tests: one bare frame under Frontier rules; archive vmtests-legacy.
 #include <otento/evm/code_cache.hpp>
 #include <otento/evm/evm.hpp>
 #include <otento/evm/testing/json_member.hpp>

@@ -58,8 +58,9 @@ TxResult BlockExecutor::run(const types::Transaction& tx, const Address& sender,
     return result;
 }
 
-// The public side of a private transaction, spec/quorum-raft.md 2.9: the nonce moves and nothing
-// else; the intrinsic gas is taken from the block's pool, yet counts as zero gas used.
+// The public side of a private transaction, docs/reference/goquorum-blocks.md#private-transactions:
+// the nonce moves and nothing else; the intrinsic gas is taken from the block's pool, yet counts as
+// zero gas used.
 TxResult BlockExecutor::add_private(const types::Transaction& tx, const Address& sender,
                                     const Validated& validated) {
     state_.begin_transaction();

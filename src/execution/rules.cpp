@@ -27,7 +27,8 @@ constexpr uint64_t WEI_PER_ETHER = 1'000'000'000'000'000'000;
     return out;
 }
 
-/// True if a block was made by GoQuorum 2.6 or later (spec/quorum-raft.md 2.12: q19plus).
+/// True if a block was made by GoQuorum 2.6 or later
+/// (docs/reference/goquorum-blocks.md#rule-profiles: q19plus).
 [[nodiscard]] bool is_upgraded(const types::ChainConfig& config, uint64_t number) noexcept {
     return active(config.classic.upgrade_block, number);
 }

@@ -19,12 +19,13 @@ struct Rules {
     /// Signatures with the chain's id count before EIP-155, too. GoQuorum took them into its pool
     /// and never mined them, so that no block of its own has any.
     bool early_chain_ids = false;
-    bool strict_accounts = true;        ///< EIP-2681 and EIP-3607; GoQuorum knows neither.
-    bool private_transactions = false;  ///< GoQuorum v 37/38 (spec/quorum-raft.md 2.9).
-    bool price_must_be_zero = false;    ///< GoQuorum "Gas price not 0".
-    bool fee_market = false;            ///< The base fee moves by EIP-1559.
-    bool free_gas = false;              ///< Prices are offered and not charged.
-    uint64_t tx_gas_max = UINT64_MAX;   ///< Most gas of one transaction: EIP-7825 from Osaka on.
+    bool strict_accounts = true;  ///< EIP-2681 and EIP-3607; GoQuorum knows neither.
+    /// GoQuorum v 37/38 (docs/reference/goquorum-blocks.md#private-transactions).
+    bool private_transactions = false;
+    bool price_must_be_zero = false;   ///< GoQuorum "Gas price not 0".
+    bool fee_market = false;           ///< The base fee moves by EIP-1559.
+    bool free_gas = false;             ///< Prices are offered and not charged.
+    uint64_t tx_gas_max = UINT64_MAX;  ///< Most gas of one transaction: EIP-7825 from Osaka on.
     bool system_calls = false;  ///< EIP-4788, 2935, and the requests of EIP-6110, 7002, 7251.
     std::optional<Address> deposit_contract;  ///< EIP-6110; absent: the main network's.
     uint256 block_reward;                     ///< Wei to the coinbase of every block.

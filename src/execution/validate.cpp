@@ -257,7 +257,8 @@ Result<Validated, TxError> validate_transaction(const Transaction& tx, const Rul
         }
         out.blob_price = room.blob_base_fee;
     }
-    // The value of a private transaction moves in private state only (spec/quorum-raft.md 2.9).
+    // The value of a private transaction moves in private state only
+    // (docs/reference/goquorum-blocks.md#private-transactions).
     const auto cost =
         tx.quorum_private ? tx.max_fee_per_gas * uint256{tx.gas_limit} : cost_max(tx, rules);
     if (!cost || *cost > sender.balance) {

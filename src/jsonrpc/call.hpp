@@ -1,4 +1,5 @@
-// Call objects and overrides of eth_call and its kin (spec/json-rpc.md section 5).
+// Call objects and overrides of eth_call and its kin
+// (docs/reference/json-rpc-protocol.md#call-objects).
 #pragma once
 
 #include <otento/jsonrpc/decode.hpp>

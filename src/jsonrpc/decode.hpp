@@ -1,5 +1,5 @@
-// Scalars of requests (spec/json-rpc.md section 2). Errors are causes in geth's words, for
-// "invalid argument N: …".
+// Scalars of requests (docs/reference/json-rpc-protocol.md#scalars). Errors are causes in geth's
+// words, for "invalid argument N: …".
 #pragma once
 
 #include <otento/base/bytes.hpp>
@@ -44,7 +44,7 @@ struct Cause {
 [[nodiscard]] Result<Address, Cause> address_from(std::string_view text);
 [[nodiscard]] Result<uint64_t, Cause> quantity64_from(std::string_view text);
 
-/// A block parameter (spec/json-rpc.md section 4).
+/// A block parameter (docs/reference/json-rpc-protocol.md#block-parameters).
 struct BlockParam {
     enum class Tag : uint8_t { number, hash, earliest, latest, safe, finalized, pending };
     Tag tag = Tag::latest;

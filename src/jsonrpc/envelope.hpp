@@ -1,4 +1,5 @@
-// JSON-RPC 2.0 messages as the server reads and writes them (spec/json-rpc.md section 1).
+// JSON-RPC 2.0 messages as the server reads and writes them
+// (docs/reference/json-rpc-protocol.md#messages).
 #pragma once
 
 #include <otento/jsonrpc/error.hpp>

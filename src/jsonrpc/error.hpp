@@ -1,4 +1,4 @@
-// Error objects of JSON-RPC 2.0 and the codes in use (spec/json-rpc.md section 3).
+// Error objects of JSON-RPC 2.0 and the codes in use (docs/reference/json-rpc-protocol.md#errors).
 #pragma once
 
 #include <string>

@@ -1,4 +1,5 @@
-// JSON forms of blocks, transactions, receipts and logs (spec/json-rpc.md section 5).
+// JSON forms of blocks, transactions, receipts and logs
+// (docs/reference/json-rpc-protocol.md#object-forms).
 #pragma once
 
 #include <otento/jsonrpc/writer.hpp>

@@ -1,5 +1,6 @@
-// One key in a file: Web3 Secret Storage, version 3, as geth writes it (spec/quorum-raft.md 5.6).
-// The key is encrypted with AES-128-CTR under a key derived from the password by scrypt or PBKDF2.
+// One key in a file: Web3 Secret Storage, version 3, as geth writes it
+// (docs/reference/goquorum-network.md#keystore). The key is encrypted with AES-128-CTR under a key
+// derived from the password by scrypt or PBKDF2.
 #pragma once
 
 #include <otento/base/bytes.hpp>

@@ -1,6 +1,7 @@
 // --permissioned: which node keys may connect at all, by permissioned-nodes.json and
-// disallowed-nodes.json in the data directory (spec/quorum-raft.md 4.1), on both ports, in both
-// directions. Edits take effect within a second, for standing sessions as well.
+// disallowed-nodes.json in the data directory (docs/reference/goquorum-network.md#node-allowlists),
+// on both ports, in both directions. Edits take effect within a second, for standing sessions as
+// well.
 //
 // People edit these files by hand while the ledger runs, and no slip of theirs may part it:
 //  - a file that is missing, empty, half saved or no list changes nothing: what was read last

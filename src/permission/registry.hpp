@@ -1,5 +1,6 @@
 // What the permission contracts of a ledger hold, read out of their storage: GoQuorum's of both
-// models and ours lie alike (contracts/permission, spec/quorum-raft.md 4.6).
+// models and ours lie alike (contracts/permission,
+// docs/reference/permission-contracts.md#stored-records).
 #pragma once
 
 #include <otento/permission/slots.hpp>
@@ -12,7 +13,7 @@ namespace otento::permission {
 
 using types::PermissionRules;
 
-/// Numbers of a status are those of the specification.
+/// Numbers of a status are those of docs/reference/permission-contracts.md#status-codes.
 struct Organisation {
     std::string full_id;  ///< "ACME.SALES" of a part.
     std::string id;

@@ -22,7 +22,8 @@ inline constexpr uint8_t ALL_ACTS = 7;
 [[nodiscard]] std::optional<uint8_t> acts_by(PermissionRules::Model model,
                                              uint64_t access) noexcept;
 
-/// Everything that an account may do, as bits of Act. Source: spec/quorum-raft.md 4.7.
+/// Everything that an account may do, as bits of Act. Source:
+/// docs/reference/permission-contracts.md#access-levels.
 [[nodiscard]] uint8_t acts_of(const Address& account, const PermissionRules& rules,
                               const state::StateView& state);
 

@@ -1,5 +1,5 @@
 // States and accesses in words, for people. Numbers of states are those of the contracts
-// (spec/quorum-raft.md 4.6).
+// (docs/reference/permission-contracts.md#status-codes).
 #pragma once
 
 #include <otento/permission/rights.hpp>

@@ -28,7 +28,7 @@ struct SubmitAnswer {
     bool known = false;  ///< Refused because it is here already, or in a block.
 };
 
-/// One element of raft_cluster (spec/quorum-raft.md 3.5.1).
+/// One element of raft_cluster (docs/reference/goquorum-network.md#cluster-members).
 struct ClusterMember {
     uint64_t raft_id = 0;
     std::string node_id;  ///< 128 hex digits, no prefix.

@@ -1,4 +1,4 @@
-// The members of the cluster as JSON (spec/quorum-raft.md 3.5.1).
+// The members of the cluster as JSON (docs/reference/goquorum-network.md#cluster-members).
 #pragma once
 
 #include <otento/jsonrpc/writer.hpp>

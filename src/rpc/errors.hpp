@@ -1,4 +1,5 @@
-// The one road from the ledger's errors to JSON-RPC errors (spec/json-rpc.md section 3).
+// The one road from the ledger's errors to JSON-RPC errors
+// (docs/reference/json-rpc-protocol.md#errors).
 #pragma once
 
 #include <otento/chain/chain_view.hpp>

@@ -1,5 +1,5 @@
 // Block parameters on a view: what "latest" and its kin mean on a chain of final blocks
-// (spec/json-rpc.md section 4).
+// (docs/reference/json-rpc-protocol.md#block-parameters).
 #pragma once
 
 #include <otento/jsonrpc/decode.hpp>

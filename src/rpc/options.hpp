@@ -1,5 +1,5 @@
-// Limits and switches of the RPC server; node/ fills them from its configuration (spec/json-rpc.md
-// section 9).
+// Limits and switches of the RPC server; node/ fills them from its configuration
+// (docs/reference/json-rpc-protocol.md#limits).
 #pragma once
 
 #include <otento/base/uint256.hpp>

@@ -1,4 +1,5 @@
-// The state overrides of eth_call, eth_simulateV1 and their kin (spec/json-rpc.md section 5).
+// The state overrides of eth_call, eth_simulateV1 and their kin
+// (docs/reference/json-rpc-protocol.md#overrides).
 #pragma once
 
 #include <otento/jsonrpc/call.hpp>

@@ -1,6 +1,6 @@
 // quorumPermission_*: what changes organisations, roles, accounts and nodes
-// (spec/quorum-raft.md 4.8). Each is a transaction to the contracts, signed by an account of this
-// node, and is answered once a block has it, with what came of it.
+// (docs/reference/permission-contracts.md#rpc-methods). Each is a transaction to the contracts,
+// signed by an account of this node, and is answered once a block has it, with what came of it.
 #include <otento/base/hex.hpp>
 #include <otento/config/enode.hpp>
 #include <otento/permission/call_data.hpp>

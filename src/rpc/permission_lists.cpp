@@ -1,6 +1,6 @@
 // quorumPermission_*: organisations, roles, accounts and nodes as the ledger has them, in
-// GoQuorum's shapes (spec/quorum-raft.md 4.8); otento_permissions: all at once, with what waits for
-// approval.
+// GoQuorum's shapes (docs/reference/permission-contracts.md#rpc-methods); otento_permissions: all
+// at once, with what waits for approval.
 #include <otento/base/hex.hpp>
 #include <otento/permission/words.hpp>
 #include <otento/rpc/errors.hpp>

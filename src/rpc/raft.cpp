@@ -1,5 +1,5 @@
 // raft_*: who leads and who belongs to the cluster, in GoQuorum's words and shapes
-// (spec/quorum-raft.md 3.5).
+// (docs/reference/goquorum-network.md#raft-methods).
 #include <otento/base/hex.hpp>
 #include <otento/jsonrpc/decode.hpp>
 #include <otento/rpc/cluster_form.hpp>

@@ -1,4 +1,4 @@
-// The standard's JSON-RPC round trips (vectors/ethereum/MANIFEST.md 3.6): import the chain by
+// The standard's JSON-RPC round trips (archives rpc-*): import the chain by
 // executing it, send each request, compare answers as JSON values. Messages of errors are not
 // compared.
 #include <otento/rpc/testing/archive.hpp>

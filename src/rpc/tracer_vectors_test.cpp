@@ -1,5 +1,5 @@
-// geth's own traces (vectors/ethereum/MANIFEST.md 3.7): single transactions of public networks, and
-// a chain with answers to debug_traceBlockByNumber. Every file is judged.
+// geth's own traces (archives tracers and tracers-chain): single transactions of public networks,
+// and a chain with answers to debug_traceBlockByNumber. Every file is judged.
 #include <otento/base/hex.hpp>
 #include <otento/config/genesis.hpp>
 #include <otento/rpc/testing/archive.hpp>

@@ -1,4 +1,4 @@
-// geth's protocol transcripts (vectors/ethereum/MANIFEST.md 3.8) against the dispatcher, with the
+// geth's protocol transcripts (archive jsonrpc-transport) against the dispatcher, with the
 // toy service they use. Subscriptions and reverse calls need a connection and are left out.
 // Messages of -32700 and -32603 are geth's internals and are not compared.
 #include <otento/jsonrpc/json.hpp>

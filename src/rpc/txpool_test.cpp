@@ -1,4 +1,5 @@
-// txpool_*: shapes of spec/json-rpc.md section 8 and of the openrpc document's examples.
+// txpool_*: shapes of docs/reference/json-rpc-protocol.md#txpool-methods and of the openrpc
+// document's examples.
 #include <otento/base/hex.hpp>
 #include <otento/rpc/testing/fixture.hpp>
 

@@ -42,7 +42,7 @@ using Refusal = std::variant<types::TxDecodeError, TxError, PoolError, Closed>;
 using Outcome = Result<void, Refusal>;
 using SubmitDone = std::function<void(const Outcome&)>;
 
-/// The words that libraries search for, spec/json-rpc.md sections 3 and 9.
+/// The words that libraries search for, docs/reference/json-rpc-protocol.md#transaction-errors.
 [[nodiscard]] std::string to_string(const Refusal& refusal);
 
 }  // namespace otento::txpool

@@ -53,7 +53,8 @@ struct CodeSizeStep {
     friend bool operator==(const CodeSizeStep&, const CodeSizeStep&) = default;
 };
 
-/// Contracts on the chain that say who may do what, and where they are (spec/quorum-raft.md 4.3).
+/// Contracts on the chain that say who may do what, and where they are
+/// (docs/reference/permission-contracts.md#configuration).
 struct PermissionRules {
     enum class Model : uint8_t { v1, v2 };
     Model model = Model::v2;
@@ -83,7 +84,8 @@ struct PermissionRules {
     friend bool operator==(const PermissionRules&, const PermissionRules&) = default;
 };
 
-/// What the blocks of a GoQuorum chain do not say themselves (spec/quorum-raft.md 2.8, 2.12).
+/// What the blocks of a GoQuorum chain do not say themselves
+/// (docs/reference/goquorum-blocks.md#rule-profiles).
 struct ClassicOptions {
     /// From here on the nodes ran GoQuorum 2.6 or later: STATICCALL touches, and Constantinople
     /// brings Petersburg along. Before it 2.2 to 2.5 (geth 1.8.18), which know no later fork.

@@ -1,6 +1,5 @@
 // Public vectors against the codecs: TransactionTests, RLPTests and BasicTests of ethereum/tests,
-// blocks of its BlockchainTests, and a whole chain written by Quorum 2.4. Data: see MANIFEST.md
-// beside the archives.
+// blocks of its BlockchainTests, and a whole chain written by Quorum 2.4.
 #include <otento/base/hex.hpp>
 #include <otento/crypto/keccak.hpp>
 #include <otento/crypto/secp256k1.hpp>

@@ -13,7 +13,7 @@ const DONE = 'Action completed successfully';
 
 /** What a transaction does, by the bit that its sender needs. */
 const ACTS = { transfer: { value: 1 }, deploy: { data: '0x00' }, call: { data: '0x01' } };
-/** Accesses of roles, spec/quorum-raft.md 4.7. */
+/** Accesses of roles, docs/reference/permission-contracts.md#access-levels. */
 const ACCESS = [[], ['transfer'], ['deploy'], ['transfer', 'deploy', 'call'], ['call'], ['transfer', 'call'], ['transfer', 'deploy'], ['deploy', 'call']];
 
 await withCluster({ otento: options.otento, nodes: 3, permissioned: 'ACME', flags: FLAGS }, async (cluster) => {

@@ -1,5 +1,5 @@
 // A JSON-RPC server that replays an exported GoQuorum chain with that node's shapes of answers
-// (spec/quorum-raft.md 5.1-5.4), and can pause, restart and lie.
+// (docs/reference/goquorum-network.md#reading-a-goquorum-node), and can pause, restart and lie.
 import { createServer } from 'node:http';
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';

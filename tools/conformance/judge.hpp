@@ -1,4 +1,4 @@
-// Verdicts on fixtures, vectors/ethereum/MANIFEST.md sections 3.1 and 3.3.
+// Verdicts on fixtures of the archives state-* and blockchain-*.
 #pragma once
 
 #include <otento/conformance/fixture.hpp>

@@ -161,7 +161,8 @@ std::string Follower::blame_parent(const Hash& parent, uint64_t number) {
                        number - 1, to_hex0x(ours));
 }
 
-// The chain does not say when its nodes were upgraded (spec/quorum-raft.md 2.12).
+// The chain does not say when its nodes were upgraded
+// (docs/reference/goquorum-blocks.md#rule-profiles).
 Result<chain::PendingPtr, execution::BlockFault> Follower::execute(
     const chain::DecodedBlock& block) {
     auto executed = chain_.verify(nullptr, block);

@@ -10,7 +10,8 @@
 namespace otento::follow {
 
 /// RLP of the block, or a sentence without the block's number. Uncles are refused: no chain ordered
-/// by Raft has any. Source: spec/quorum-raft.md 2.1, 5.3; EIP-155, 2718, 2930, 1559.
+/// by Raft has any. Source: docs/reference/goquorum-network.md#reading-a-goquorum-node; EIP-155,
+/// 2718, 2930, 1559.
 [[nodiscard]] Result<Bytes, std::string> rebuild_block(jsonrpc::Value block);
 
 }  // namespace otento::follow

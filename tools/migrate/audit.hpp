@@ -1,5 +1,5 @@
-// Who minted what: verdicts on the seals of blocks (spec/quorum-raft.md 2.4 for classic blocks,
-// consensus/seal.hpp for ours).
+// Who minted what: verdicts on the seals of blocks (docs/reference/goquorum-blocks.md#seal for
+// classic blocks, consensus/seal.hpp for ours).
 #pragma once
 
 #include <otento/migrate/seal_sighting.hpp>

@@ -33,8 +33,8 @@ struct ImportOptions {
     /// never.
     std::function<bool()> stop{};
     /// Where a block does not fit, go on with those rules of GoQuorum's history that it fits
-    /// (spec/quorum-raft.md 2.12), whatever was told or found by an earlier import. False: only say
-    /// that there are such rules.
+    /// (docs/reference/goquorum-blocks.md#rule-profiles), whatever was told or found by an earlier
+    /// import. False: only say that there are such rules.
     bool detect_rules = true;
     /// The chain's rules were told for this import: rules_found hears of them before the first
     /// block that fits them is committed.

@@ -1,5 +1,5 @@
 // Which rules made a block of a GoQuorum chain: the chain does not say when its nodes were
-// upgraded, nor how large contracts might be (spec/quorum-raft.md 2.8, 2.12).
+// upgraded, nor how large contracts might be (docs/reference/goquorum-blocks.md#rule-profiles).
 #pragma once
 
 #include <otento/execution/execute_block.hpp>
