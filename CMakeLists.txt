@@ -12,8 +12,13 @@ option(OTENTO_BENCH "Build the Google Benchmark suites too" OFF)
 option(OTENTO_FUZZ "Build the fuzz targets (needs clang)" OFF)
 option(OTENTO_DRAFT "Only otento and otento-fleet, compiled as quickly as can be" OFF)
 set(OTENTO_SANITIZE "" CACHE STRING "address,undefined or thread; empty for none")
-set(OTENTO_SHARED_DIR "${CMAKE_SOURCE_DIR}/../shared" CACHE PATH
-    "Conformance data, read in place; tests say so and are skipped where it is absent")
+
+# The public test vectors are read in place (docs/test-vectors.md). Tests that need them are skipped if they are absent.
+set(OTENTO_VECTORS "$ENV{OTENTO_VECTORS}")
+if(NOT OTENTO_VECTORS)
+  set(OTENTO_VECTORS ../shared/vectors)
+endif()
+cmake_path(ABSOLUTE_PATH OTENTO_VECTORS BASE_DIRECTORY ${CMAKE_SOURCE_DIR} NORMALIZE)
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/cmake)
 include(warnings)

@@ -2,7 +2,7 @@
 otento_program(otento-load DEPS cli types SOURCES load/load.cpp load/receipts.cpp load/transfers.cpp)
 if(OTENTO_BENCH)
   otento_program(otento-micro DEPS benchmarks LIBS benchmark::benchmark mimalloc SOURCES evm_micro.cpp crypto_micro.cpp)
-  target_compile_definitions(otento-micro PRIVATE OTENTO_SHARED_DIR="${OTENTO_SHARED_DIR}")
+  target_compile_definitions(otento-micro PRIVATE OTENTO_VECTORS="${OTENTO_VECTORS}")
   otento_program(import_bench SOURCES import_bench.cpp ../tools/migrate/testing/chain_files.cpp
     ../src/chain/testing/fixture.cpp DEPS migrate config node LIBS fmt::fmt GTest::gtest mimalloc)
   otento_program(permission_bench SOURCES permission_bench.cpp ../src/chain/testing/fixture.cpp

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { ROOT, parseOptions } from '../tests/e2e/lib.mjs';
 
 const { otento, bench: folder, rounds, samples, filter, markdown } = parseOptions({
-    bench: join(process.env.OTENTO_SHARED_DIR ?? join(ROOT, '../shared'), 'vectors/evm-bench'),
+    bench: join(process.env.OTENTO_VECTORS ?? join(ROOT, '../shared/vectors'), 'evm-bench'),
     rounds: 1, samples: '7', filter: '', markdown: false,
 });
 

@@ -47,7 +47,7 @@ void run(benchmark::State& state, const EvmVector& vector) {
 
 void register_programs() {
     static std::vector<EvmVector> programs;
-    const std::filesystem::path folder{OTENTO_SHARED_DIR "/vectors/evm-bench/vectors"};
+    const std::filesystem::path folder{OTENTO_VECTORS "/evm-bench/vectors"};
     if (std::filesystem::is_directory(folder)) {
         for (const auto& file : std::filesystem::directory_iterator(folder)) {
             auto loaded = load_evm_vectors(file.path().string());

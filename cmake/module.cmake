@@ -92,7 +92,6 @@ function(otento_module name)
     otento_include_root(test_root ${name}_test ${test_modules})
     add_executable(${name}_test ${M_TESTS} ${M_TEST_SOURCES})
     target_include_directories(${name}_test PRIVATE ${test_root})
-    target_compile_definitions(${name}_test PRIVATE OTENTO_SHARED_DIR="${OTENTO_SHARED_DIR}")
     target_link_libraries(${name}_test PRIVATE otento_${name} otento_warnings otento_options
       ${M_TEST_LIBS})
     foreach(dep ${M_TEST_DEPS})

@@ -7,12 +7,11 @@ option(OTENTO_PRECOMPILED "Parse standard headers once" ON)
 set(OTENTO_STANDARD_HEADERS <algorithm> <array> <atomic> <chrono> <cstdint> <deque> <expected> <functional> <map> <memory>
   <optional> <set> <span> <string> <string_view> <thread> <unordered_map> <utility> <variant> <vector>)
 
-# With sanitizers, three quarters of the time that tests and Boost's templates take to compile would go into optimizing them. What
-# tests spend their time in is optimized: the modules without exceptions.
-set(OTENTO_TEST_OPTIONS -O1)  # What tests themselves do is short; the modules under test are built as they ship.
+# Optimizing the tests' own code takes far longer than running it. The modules under test are built as they ship.
+set(OTENTO_TEST_OPTIONS -O0)
+# With sanitizers, the same holds for Boost's templates. The modules without exceptions, where tests spend their time, stay optimized.
 set(OTENTO_EXCEPTIONS_OPTIONS)
 if(OTENTO_SANITIZE)
-  set(OTENTO_TEST_OPTIONS -O0)
   set(OTENTO_EXCEPTIONS_OPTIONS -O0)
 endif()
 

@@ -2,7 +2,9 @@
 
 if(OTENTO_TESTS)
   add_custom_target(unit_tests COMMENT "All test programs of modules")
-  add_library(otento_test_main OBJECT ${CMAKE_SOURCE_DIR}/tests/unit/main.cpp)
+  add_library(otento_test_main OBJECT ${CMAKE_SOURCE_DIR}/tests/unit/main.cpp ${CMAKE_SOURCE_DIR}/tests/unit/data_paths.cpp)
+  target_compile_definitions(otento_test_main PRIVATE
+    OTENTO_TEST_DATA="${CMAKE_SOURCE_DIR}/tests/data" OTENTO_VECTORS="${OTENTO_VECTORS}")
   target_link_libraries(otento_test_main PRIVATE GTest::gtest otento_options)
 endif()
 

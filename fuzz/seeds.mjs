@@ -1,5 +1,5 @@
 // Writes first inputs for the fuzz targets into FOLDER/<target>/: real blocks, transactions and genesis documents
-// from the shared vectors where they are present, and a few handwritten ones. The fuzzer goes on from there.
+// from tests/data, programs from the public vectors if they are present, and a few handwritten ones. The fuzzer goes on from there.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 
 const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '..');
-const SHARED = resolve(process.env.OTENTO_SHARED_DIR ?? join(ROOT, '../shared'));
+const VECTORS = resolve(ROOT, process.env.OTENTO_VECTORS ?? '../shared/vectors');
 const folder = process.argv[2];
 const BLOCKS = 60;
 const TRANSACTIONS = 200;
@@ -52,12 +52,11 @@ function seedsOfChain(file) {
 }
 
 for (const name of ['constantinople-eip1283', 'public-and-private', 'staticcall-empty-account']) {
-    const base = join(SHARED, 'spec/vectors', name);
-    if (!existsSync(`${base}.rlp`)) continue;
+    const base = join(ROOT, 'tests/data/quorum24-small-chains', name);
     seedsOfChain(`${base}.rlp`);
     write('fuzz_config', readFileSync(`${base}.genesis.json`));
 }
-if (existsSync(join(SHARED, 'vectors/quorum24-chain-a'))) seedsOfChain(join(SHARED, 'vectors/quorum24-chain-a/chain.rlp.gz'));
+seedsOfChain(join(ROOT, 'tests/data/quorum24-chain-a/chain.rlp.gz'));
 
 const call = (method, params) => JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
 const bodies = [
@@ -135,13 +134,13 @@ const hex = (text) => Buffer.from(text.slice(2), 'hex');
 // A list of one stored receipt, whose log has a topic.
 write('fuzz_logs', hex(`0xf843f8418001010180f83af83894${'11'.repeat(20)}e1a0${'22'.repeat(32)}33`));
 
-const programs = join(SHARED, 'vectors/evm-bench/vectors');
+const programs = join(VECTORS, 'evm-bench/vectors');
 for (const file of existsSync(programs) ? readdirSync(programs).sort() : []) {
     for (const { pre, call: message } of JSON.parse(readFileSync(join(programs, file), 'utf8'))) {
         if (pre[message.to]?.code) writeCode(hex(pre[message.to].code), hex(message.data));
     }
 }
-const vmTests = join(SHARED, 'vectors/ethereum/vmtests-legacy.tar.zst');
+const vmTests = join(VECTORS, 'ethereum/vmtests-legacy.tar.zst');
 if (existsSync(vmTests)) {
     const all = execFileSync('tar', ['--zstd', '-xOf', vmTests], { encoding: 'utf8', maxBuffer: 1 << 30 });
     const codes = new Set([...all.matchAll(/"code"\s*:\s*"(0x(?:[0-9a-f]{2})+)"/g)].map((match) => match[1]));

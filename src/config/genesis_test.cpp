@@ -1,4 +1,5 @@
 #include <otento/base/hex.hpp>
+#include <otento/base/testing/data_paths.hpp>
 #include <otento/config/genesis.hpp>
 #include <otento/config/text_file.hpp>
 
@@ -490,13 +491,10 @@ TEST(Genesis, validation_refuses_what_a_node_cannot_run) {
 
 TEST(Genesis, reads_the_documents_of_real_chains) {
     for (const char* name :
-         {"/vectors/quorum24-chain-a/genesis.json", "/spec/vectors/public-and-private.genesis.json",
-          "/spec/vectors/constantinople-eip1283.genesis.json",
-          "/spec/vectors/staticcall-empty-account.genesis.json"}) {
-        const std::string path = std::string(OTENTO_SHARED_DIR) + name;
-        if (!file_exists(path)) {
-            GTEST_SKIP() << path << " is absent";
-        }
+         {"quorum24-chain-a/genesis.json", "quorum24-small-chains/public-and-private.genesis.json",
+          "quorum24-small-chains/constantinople-eip1283.genesis.json",
+          "quorum24-small-chains/staticcall-empty-account.genesis.json"}) {
+        const std::string path = test_data_path(name);
         std::vector<std::string> notices;
         const auto genesis = load_genesis(path, &notices);
         ASSERT_TRUE(genesis) << genesis.error().message;

@@ -1,4 +1,5 @@
 #include <otento/base/hex.hpp>
+#include <otento/base/testing/data_paths.hpp>
 #include <otento/config/static_nodes.hpp>
 #include <otento/config/testing/temporary_folder.hpp>
 #include <otento/config/text_file.hpp>
@@ -113,11 +114,7 @@ TEST(StaticNodes, prints_what_it_reads) {
 }
 
 TEST(StaticNodes, reads_the_list_of_a_quorum_cluster) {
-    const std::string path =
-        OTENTO_SHARED_DIR "/vectors/quorum24-chain-a/identity/static-nodes.json";
-    if (!file_exists(path)) {
-        GTEST_SKIP() << path << " is absent";
-    }
+    const std::string path = test_data_path("quorum24-chain-a/identity/static-nodes.json");
     const auto text = read_text_file(path);
     ASSERT_TRUE(text);
     const auto nodes = parse_static_nodes(*text);

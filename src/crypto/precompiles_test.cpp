@@ -91,7 +91,7 @@ const std::pair<const char*, Precompile> PRECOMPILES[] = {
 TEST(Precompiles, agree_with_the_public_vectors) {
     const UnpackedVectors vectors("precompiles", "precompiles/precompiles");
     if (!vectors.available()) {
-        GTEST_SKIP() << "no vectors";
+        GTEST_SKIP() << "the public vectors are absent";
     }
     size_t count = 0;
     for (const auto& [file, precompile] : PRECOMPILES) {
@@ -133,7 +133,7 @@ std::string yaml_field(const std::string& text, const std::string& name) {
 TEST(Precompiles, point_evaluation_agrees_with_the_kzg_vectors) {
     const UnpackedVectors vectors("kzg", "kzg/tests");
     if (!vectors.available()) {
-        GTEST_SKIP() << "no vectors";
+        GTEST_SKIP() << "the public vectors are absent";
     }
     size_t valid = 0;
     size_t invalid = 0;

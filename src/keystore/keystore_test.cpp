@@ -1,4 +1,5 @@
 #include <otento/base/hex.hpp>
+#include <otento/base/testing/data_paths.hpp>
 #include <otento/config/testing/temporary_folder.hpp>
 #include <otento/config/text_file.hpp>
 #include <otento/crypto/secp256k1.hpp>
@@ -156,13 +157,10 @@ TEST(KeyFolder, a_key_is_found_however_its_file_was_saved_or_the_fault_is_named)
 }
 
 TEST(KeyFolder, opens_the_keys_of_a_real_network) {
-    const std::string identity =
-        std::string(OTENTO_SHARED_DIR) + "/vectors/quorum24-chain-a/identity";
+    const std::string identity = test_data_path("quorum24-chain-a/identity");
     const auto password = config::read_text_file(identity + "/keystore-password.txt");
     const auto accounts = config::read_text_file(identity + "/accounts.json");
-    if (!password || !accounts) {
-        GTEST_SKIP() << "no " << identity;
-    }
+    ASSERT_TRUE(password && accounts);
     const std::string line = password->substr(0, password->find('\n'));
     const auto keys = list_keys(identity + "/keystore");
     ASSERT_EQ(keys.size(), 3U);

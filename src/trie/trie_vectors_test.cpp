@@ -1,6 +1,7 @@
 // The public TrieTests (vectors/ethereum/basic.tar.zst): entries, in some order, and the root they
 // give.
 #include <otento/base/hex.hpp>
+#include <otento/base/testing/data_paths.hpp>
 #include <otento/crypto/keccak.hpp>
 #include <otento/trie/testing/memory_nodes.hpp>
 
@@ -16,7 +17,7 @@ namespace {
 using Entries = std::vector<std::pair<std::string, std::optional<std::string>>>;
 
 std::string read_archived(const std::string& file) {
-    const std::string archive = std::string(OTENTO_SHARED_DIR) + "/vectors/ethereum/basic.tar.zst";
+    const std::string archive = public_vectors_path("ethereum/basic.tar.zst");
     if (!std::filesystem::exists(archive)) {
         return {};
     }
@@ -91,7 +92,7 @@ Hash root_of_updates(const Entries& entries) {
 void run(const std::string& file, bool secure) {
     const std::string text = read_archived(file);
     if (text.empty()) {
-        GTEST_SKIP() << "no shared vectors";
+        GTEST_SKIP() << "the public vectors are absent";
     }
     simdjson::dom::parser parser;
     size_t cases = 0;

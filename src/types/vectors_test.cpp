@@ -1,6 +1,7 @@
 // Public vectors against the codecs: TransactionTests, RLPTests and BasicTests of ethereum/tests,
 // blocks of its BlockchainTests, and a whole chain written by Quorum 2.4.
 #include <otento/base/hex.hpp>
+#include <otento/base/testing/data_paths.hpp>
 #include <otento/crypto/keccak.hpp>
 #include <otento/crypto/secp256k1.hpp>
 #include <otento/crypto/testing/vectors.hpp>
@@ -60,7 +61,7 @@ std::optional<Address> accept(const Result<Transaction, TxDecodeError>& tx, size
 TEST(Vectors, transaction_tests) {
     const UnpackedVectors vectors("basic", "basic/TransactionTests");
     if (!vectors.available()) {
-        GTEST_SKIP() << "no vectors";
+        GTEST_SKIP() << "the public vectors are absent";
     }
     size_t accepted = 0;
     size_t refused = 0;
@@ -175,7 +176,7 @@ bool is_one_item(BytesView in) {
 TEST(Vectors, rlp_tests) {
     const UnpackedVectors vectors("basic", "basic/RLPTests");
     if (!vectors.available()) {
-        GTEST_SKIP() << "no vectors";
+        GTEST_SKIP() << "the public vectors are absent";
     }
     size_t count = 0;
     for (const auto& path : vectors.files("basic/RLPTests", ".json")) {
@@ -209,7 +210,7 @@ TEST(Vectors, rlp_tests) {
 TEST(Vectors, keyaddrtest) {
     const UnpackedVectors vectors("basic", "basic/BasicTests");
     if (!vectors.available()) {
-        GTEST_SKIP() << "no vectors";
+        GTEST_SKIP() << "the public vectors are absent";
     }
     dom::parser parser;
     const dom::array tests = parser.load((vectors / "basic/BasicTests/keyaddrtest.json").string());
@@ -227,7 +228,7 @@ TEST(Vectors, keyaddrtest) {
 TEST(Vectors, txtest) {
     const UnpackedVectors vectors("basic", "basic/BasicTests");
     if (!vectors.available()) {
-        GTEST_SKIP() << "no vectors";
+        GTEST_SKIP() << "the public vectors are absent";
     }
     dom::parser parser;
     const dom::array tests = parser.load((vectors / "basic/BasicTests/txtest.json").string());
@@ -258,7 +259,7 @@ void check_blocks(const std::string& archive, const std::string& folder, size_t&
                   size_t& transactions) {
     const UnpackedVectors vectors(archive, folder);
     if (!vectors.available()) {
-        GTEST_SKIP() << "no vectors";
+        GTEST_SKIP() << "the public vectors are absent";
     }
     for (const auto& path : vectors.files(folder, ".json")) {
         dom::parser parser;
@@ -329,10 +330,7 @@ TEST(Vectors, blocks_with_set_code_transactions) {
 }
 
 TEST(Vectors, quorum_chain_decodes_and_encodes_byte_for_byte) {
-    const auto folder = crypto::testing::VECTORS / "quorum24-chain-a";
-    if (!std::filesystem::exists(folder / "chain.rlp.gz")) {
-        GTEST_SKIP() << "no vectors";
-    }
+    const std::filesystem::path folder = test_data_path("quorum24-chain-a");
     const std::string chain = output_of("gzip -dc '" + (folder / "chain.rlp.gz").string() + "'");
     const std::string lines =
         output_of("gzip -dc '" + (folder / "receipts.jsonl.gz").string() + "'");

@@ -4,11 +4,11 @@ import { existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Wallet } from 'ethers';
-import { ROOT, call, check, parseOptions, run, sleep, withCluster } from './lib.mjs';
+import { TEST_DATA, call, check, parseOptions, run, sleep, withCluster } from './lib.mjs';
 import { QuorumSource, loadBlocks } from './quorum-source.mjs';
 
 // Heights are compared with what scripts print, so no empty block may follow.
-const options = parseOptions({ nodes: 3, shared: join(ROOT, '../shared'), flags: '--confirmations 0' });
+const options = parseOptions({ nodes: 3, flags: '--confirmations 0' });
 
 const otento = (words, input) => run(options.otento, words, { input });
 
@@ -115,22 +115,17 @@ await withCluster(options, async (cluster) => {
         rmSync(folder, { recursive: true });
     }
 
-    const chain = join(options.shared, 'vectors/quorum24-chain-a/chain.rlp.gz');
-    if (existsSync(chain)) {
-        console.log('a node of GoQuorum 2.4');
-        const quorum = await new QuorumSource(loadBlocks(chain)).listen();
-        check(await exec(quorum.url, 'eth.blockNumber') === '341', 'its height');
-        const stamp = BigInt((await call(quorum.url, 'eth_getBlockByNumber', ['0x39', false])).timestamp);
-        check(stamp > 2n ** 53n && await exec(quorum.url, 'eth.getBlock(57).timestamp') === String(stamp), 'its nanoseconds, every digit');
-        check(await exec(quorum.url, 'eth.getBlock(57, true).transactions[0].gasPrice') === '0', 'its transactions');
-        check(await exec(quorum.url, 'raft.cluster.map(n => n.raftId)') === '[1, 2, 3, 4]', 'its members');
-        check((await exec(quorum.url, 'debug.getBlockRlp(1).slice(0, 2)')) === '"f9"', 'its blocks');
-        result = await otento(['attach', '--exec', 'admin.peers', quorum.url]);
-        check(result.code === 1 && result.stdout === 'Error: The method admin_peers does not exist/is not available\n', result.stdout);
-        await quorum.down();
-    } else {
-        console.log(`no ${chain}: not tried with GoQuorum's answers`);
-    }
+    console.log('a node of GoQuorum 2.4');
+    const quorum = await new QuorumSource(loadBlocks(join(TEST_DATA, 'quorum24-chain-a/chain.rlp.gz'))).listen();
+    check(await exec(quorum.url, 'eth.blockNumber') === '341', 'its height');
+    const stamp = BigInt((await call(quorum.url, 'eth_getBlockByNumber', ['0x39', false])).timestamp);
+    check(stamp > 2n ** 53n && await exec(quorum.url, 'eth.getBlock(57).timestamp') === String(stamp), 'its nanoseconds, every digit');
+    check(await exec(quorum.url, 'eth.getBlock(57, true).transactions[0].gasPrice') === '0', 'its transactions');
+    check(await exec(quorum.url, 'raft.cluster.map(n => n.raftId)') === '[1, 2, 3, 4]', 'its members');
+    check((await exec(quorum.url, 'debug.getBlockRlp(1).slice(0, 2)')) === '"f9"', 'its blocks');
+    result = await otento(['attach', '--exec', 'admin.peers', quorum.url]);
+    check(result.code === 1 && result.stdout === 'Error: The method admin_peers does not exist/is not available\n', result.stdout);
+    await quorum.down();
 
     console.log('a socket left by a killed node');
     await cluster.waitForLeader();

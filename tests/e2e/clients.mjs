@@ -9,7 +9,7 @@ import { compile } from '../../examples/first-light/compile.mjs';
 import { quorumChain, takeChain } from './imported.mjs';
 import { call, check, parseOptions, ROOT, sleep, withCluster } from './lib.mjs';
 
-const options = parseOptions({ nodes: 3, imported: false, shared: join(ROOT, '../shared') });
+const options = parseOptions({ nodes: 3, imported: false });
 if (options.imported) options.flags = '--http.seconds --http.api eth,net,web3,raft,otento';
 const { abi, bytecode } = compile(`
     // SPDX-License-Identifier: Apache-2.0
@@ -146,7 +146,7 @@ async function withFetch(cluster, address) {
 
 await withCluster(options, async (cluster) => {
     if (options.imported) {
-        const { genesis, file } = quorumChain(options.shared);
+        const { genesis, file } = quorumChain();
         await takeChain(cluster, genesis, file);
         await cluster.up();
         await cluster.waitForLeader();

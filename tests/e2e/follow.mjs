@@ -1,19 +1,15 @@
 // otento follow and otento cutover against a server that replays a GoQuorum chain: by debug_getBlockRlp and by
 // rebuilt blocks, with pauses, restarts and kills on both sides, a lie in one block, and a node that goes on from the end.
 import { spawn } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Wallet, decodeRlp, encodeRlp } from 'ethers';
-import { JsonProcess, ROOT, call, check, freePorts, parseOptions, sleep, takeAway } from './lib.mjs';
+import { JsonProcess, TEST_DATA, call, check, freePorts, parseOptions, sleep, takeAway } from './lib.mjs';
 import { QuorumSource, loadBlocks } from './quorum-source.mjs';
 
-const options = parseOptions({ shared: join(ROOT, '../shared') });
-const CHAIN = join(options.shared, 'vectors/quorum24-chain-a');
-if (!existsSync(CHAIN)) {
-    console.log(`skipped: no ${CHAIN}`);
-    process.exit(77);
-}
+const options = parseOptions({});
+const CHAIN = join(TEST_DATA, 'quorum24-chain-a');
 const facts = JSON.parse(readFileSync(join(CHAIN, 'facts.json')));
 const hashAt = (number) => number === 0 ? facts.genesisHash : facts.blocks.find((b) => b.n === number).hash;
 const blocks = loadBlocks(join(CHAIN, 'chain.rlp.gz'));
@@ -113,18 +109,18 @@ async function main() {
     check(await restored.ended === 0 && restored.lines.at(-1).head === hashAt(facts.height), restored.stderr);
 
     console.log('private transactions of GoQuorum, both ways');
-    const shared = join(options.shared, 'spec/vectors');
+    const chains = join(TEST_DATA, 'quorum24-small-chains');
     for (const debug of [true, false]) {
-        const mixed = await source(loadBlocks(join(shared, 'public-and-private.rlp')), { debug });
+        const mixed = await source(loadBlocks(join(chains, 'public-and-private.rlp')), { debug });
         const copy = new Run('follow', '--from', mixed.url, '--datadir', join(root, `private-${debug}`), '--genesis',
-            join(shared, 'public-and-private.genesis.json'), '--until', '17', '--json');
+            join(chains, 'public-and-private.genesis.json'), '--until', '17', '--json');
         check(await copy.ended === 0 && copy.lines.at(-1).number === 17, copy.stderr);
     }
 
     console.log('quirks of GoQuorum before 2.6');
-    const silent = await source(loadBlocks(join(shared, 'staticcall-empty-account.rlp')));
+    const silent = await source(loadBlocks(join(chains, 'staticcall-empty-account.rlp')));
     const found = new Run('follow', '--from', silent.url, '--datadir', join(root, 'quirks'), '--genesis',
-        join(shared, 'staticcall-empty-account.genesis.json'), '--until', '2', '--json');
+        join(chains, 'staticcall-empty-account.genesis.json'), '--until', '2', '--json');
     check(await found.ended === 0 && found.lines.at(-1).number === 2, found.stderr);
 
     console.log('a lie in one block');
@@ -148,7 +144,7 @@ async function main() {
     check(await forgiving.ended === 0 && forgiving.stderr.includes('block 57'), 'a fault that passes is told and forgiven');
 
     console.log('another chain');
-    const other = await source(loadBlocks(join(shared, 'public-and-private.rlp')));
+    const other = await source(loadBlocks(join(chains, 'public-and-private.rlp')));
     const refused = follow(other, join(root, 'other'));
     check(await refused.ended === 1 && /another genesis block/.test(refused.stderr), refused.stderr);
 

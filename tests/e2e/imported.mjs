@@ -1,7 +1,7 @@
 // A cluster that goes on with a chain of GoQuorum's.
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { check, run } from './lib.mjs';
+import { TEST_DATA, check, run } from './lib.mjs';
 
 /// Stops the cluster and gives each member the genesis and, if there is one, the chain of `file`: what each import said. Keys and
 /// addresses stay; `cluster.up()` goes on from there.
@@ -24,8 +24,8 @@ export async function takeChain(cluster, genesis, file) {
 }
 
 /// The chain that GoQuorum 2.4 wrote, an account of it with ether, and facts about it.
-export function quorumChain(shared) {
-    const folder = join(shared, 'vectors/quorum24-chain-a');
+export function quorumChain() {
+    const folder = join(TEST_DATA, 'quorum24-chain-a');
     const read = (name) => JSON.parse(readFileSync(join(folder, name), 'utf8'));
     return { genesis: join(folder, 'genesis.json'), file: join(folder, 'chain.rlp.gz'), account: read('identity/accounts.json')[0], facts: read('facts.json') };
 }

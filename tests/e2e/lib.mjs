@@ -13,6 +13,7 @@ export { takeAway } from './folders.mjs';
 export { within } from './cluster/nodes.mjs';
 
 export const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
+export const TEST_DATA = join(ROOT, 'tests/data');
 export const sleep = (ms) => new Promise((done) => setTimeout(done, ms));
 
 /// Waits until `condition` gives something true; errors count as not yet. One that gives nothing is asked again after

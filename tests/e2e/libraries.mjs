@@ -11,7 +11,7 @@ import { compile } from '../../examples/first-light/compile.mjs';
 import { quorumChain, takeChain } from './imported.mjs';
 import { call, check, parseOptions, ROOT, run, until, withCluster } from './lib.mjs';
 
-const options = parseOptions({ nodes: 3, imported: false, shared: join(ROOT, '../shared') });
+const options = parseOptions({ nodes: 3, imported: false });
 options.flags = `--allow-insecure-unlock --http.api eth,net,web3,raft,otento,personal${options.imported ? ' --http.seconds' : ''}`;
 const fork = options.imported ? 'constantinople' : 'paris';
 const folder = join(ROOT, 'tests/e2e/libraries');
@@ -165,7 +165,7 @@ async function truffle(rpc, cluster) {
 
 await withCluster(options, async (cluster) => {
     if (options.imported) {
-        const { genesis, file } = quorumChain(options.shared);
+        const { genesis, file } = quorumChain();
         await takeChain(cluster, genesis, file);
         await cluster.up();
         await cluster.waitForLeader();

@@ -3,14 +3,14 @@
 // the switch to Otento's own rules at a height; audit of all seals; errors an operator will meet.
 import { Wallet } from 'ethers';
 import { spawn } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { takeChain } from './imported.mjs';
-import { ROOT, call, check, hardhat, parseOptions, random, run, sleep, withCluster } from './lib.mjs';
+import { TEST_DATA, call, check, hardhat, parseOptions, random, run, sleep, withCluster } from './lib.mjs';
 
 // Heights are compared with files, so no empty block may follow while somebody looks.
-const options = parseOptions({ shared: join(ROOT, '../shared'), kills: 12, seed: 5, nodes: 3, raftblocktime: 20, flags: '--confirmations 0' });
+const options = parseOptions({ kills: 12, seed: 5, nodes: 3, raftblocktime: 20, flags: '--confirmations 0' });
 const next = random(options.seed);
 const hex = (number) => '0x' + number.toString(16);
 const KINDS = { ns: 10n ** 18n, seconds: 10n ** 10n };
@@ -100,35 +100,24 @@ async function block(cluster, number) {
 }
 
 await withCluster(options, async (cluster) => {
-    // The chain we start from: GoQuorum's own where the test data is, else none but a GoQuorum genesis.
-    const vectors = join(options.shared, 'vectors/quorum24-chain-a');
-    const real = existsSync(join(vectors, 'chain.rlp.gz'));
-    if (!real) console.log(`notice: no ${vectors}; starting from an empty GoQuorum chain`);
+    const vectors = join(TEST_DATA, 'quorum24-chain-a');
     const genesis = join(cluster.dir, 'quorum.json');
-    const document = real ? JSON.parse(readFileSync(join(vectors, 'genesis.json'))) : {
-        config: { chainId: 1337, homesteadBlock: 0, eip150Block: 0, eip155Block: 0, eip158Block: 0, byzantiumBlock: 0,
-            constantinopleBlock: 0, isQuorum: true },
-        difficulty: '0x0', gasLimit: '0xE0000000',
-        alloc: Object.fromEntries(cluster.accounts.map((a) => [a.address, { balance: '0x33b2e3c9fd0803ce8000000' }])),
-    };
+    const document = JSON.parse(readFileSync(join(vectors, 'genesis.json')));
     writeFileSync(genesis, JSON.stringify(document));
-    const key = real ? JSON.parse(readFileSync(join(vectors, 'identity/accounts.json')))[0].privateKey
-        : cluster.accounts[0].privateKey;
+    const key = JSON.parse(readFileSync(join(vectors, 'identity/accounts.json')))[0].privateKey;
     const work = (name) => join(cluster.dir, name);
 
     // 1. The members' data directories: our keys and addresses, the old chain.
-    for (const got of await takeChain(cluster, genesis, real ? join(vectors, 'chain.rlp.gz') : undefined)) {
+    for (const got of await takeChain(cluster, genesis, join(vectors, 'chain.rlp.gz'))) {
         const facts = JSON.parse(readFileSync(join(vectors, 'facts.json')));
         check(got.number === facts.height && got.head === facts.blocks.at(-1).hash && got.stateRoot === facts.finalStateRoot,
             'each node has GoQuorum\'s head');
     }
-    if (real) {
-        const whole = await fresh(work('whole'), genesis, join(vectors, 'chain.rlp.gz'));
-        await importUnderFire(work('fire'), genesis, join(vectors, 'chain.rlp.gz'), whole);
-        await succeed('--datadir', work('fire'), 'export', work('again.rlp'));
-        check(readFileSync(work('again.rlp')).equals(gunzipSync(readFileSync(join(vectors, 'chain.rlp.gz')))),
-            'the export is the file that GoQuorum wrote');
-    }
+    const whole = await fresh(work('whole'), genesis, join(vectors, 'chain.rlp.gz'));
+    await importUnderFire(work('fire'), genesis, join(vectors, 'chain.rlp.gz'), whole);
+    await succeed('--datadir', work('fire'), 'export', work('again.rlp'));
+    check(readFileSync(work('again.rlp')).equals(gunzipSync(readFileSync(join(vectors, 'chain.rlp.gz')))),
+        'the export is the file that GoQuorum wrote');
 
     // 2. Going on under the old rules.
     await cluster.up();
@@ -159,7 +148,7 @@ await withCluster(options, async (cluster) => {
     const again = await fresh(work('copy'), genesis, work('longer.rlp.gz'));
     check(again.number === height, 'what was minted here imports');
     const lists = [join(cluster.nodes[0].datadir, 'static-nodes.json'), join(vectors, 'identity/static-nodes.json')];
-    const audit = await succeed('audit', '--json', '--static-nodes', lists.slice(0, real ? 2 : 1).join(','), work('longer.rlp.gz'));
+    const audit = await succeed('audit', '--json', '--static-nodes', lists.join(','), work('longer.rlp.gz'));
     const ours = audit.stdout.trim().split('\n').slice(start, -1).map((line) => JSON.parse(line));
     check(ours.length === height - start && ours.every((b) => b.verdict === 'verified'), 'our seals verify as GoQuorum\'s do');
 

@@ -87,8 +87,13 @@ export class SelfStarting {
             console.error(`\nfailed: ${error.stack}`);
             for (const node of this.nodes.filter((one) => one.process)) console.error(`\n${node.name}:\n${node.log().split('\n').slice(-12).join('\n')}`);
         }
-        await Promise.all(this.nodes.filter((node) => node.runs()).map((node) => node.stop('SIGKILL')));
-        if (failure) console.error(`kept ${this.dir}`); else rmSync(this.dir, { recursive: true, force: true });
+        await this.end({ keep: failure !== null });
         process.exit(failure ? 1 : 0);
+    }
+
+    /// Kills all nodes and removes their folder.
+    async end({ keep = false } = {}) {
+        await Promise.all(this.nodes.filter((node) => node.runs()).map((node) => node.stop('SIGKILL')));
+        if (keep) console.error(`kept ${this.dir}`); else rmSync(this.dir, { recursive: true, force: true });
     }
 }

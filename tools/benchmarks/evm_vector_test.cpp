@@ -2,6 +2,7 @@
 // interpreter and register form must both give what is expected.
 #include <otento/benchmarks/evm_world.hpp>
 
+#include <otento/base/testing/data_paths.hpp>
 #include <otento/evm/code_cache.hpp>
 
 #include <gtest/gtest.h>
@@ -65,8 +66,7 @@ TEST(EvmVectors, differences_are_named_whatever_the_spelling_of_statuses) {
 class EvmBenchFiles : public ::testing::TestWithParam<const char*> {};
 
 TEST_P(EvmBenchFiles, give_the_agreed_results) {
-    const auto file =
-        std::filesystem::path{OTENTO_SHARED_DIR "/vectors/evm-bench/vectors"} / GetParam();
+    const auto file = std::filesystem::path{public_vectors_path("evm-bench/vectors")} / GetParam();
     if (!std::filesystem::exists(file)) {
         GTEST_SKIP() << file << " is absent";
     }

@@ -1,4 +1,5 @@
 #include <otento/base/hex.hpp>
+#include <otento/base/testing/data_paths.hpp>
 #include <otento/config/static_nodes.hpp>
 #include <otento/config/text_file.hpp>
 #include <otento/consensus/classic_seal.hpp>
@@ -42,7 +43,7 @@ std::vector<BlockAudit> audit(const types::ChainConfig& config,
     return out;
 }
 
-// The worked example of spec/quorum-raft.md 2.4.
+// The worked example of docs/reference/goquorum-blocks.md#seal.
 TEST(ClassicSeal, the_worked_example_recovers_its_node) {
     types::Header header;
     header.parent_hash = "0x135c8dba7d9c2a3676a5e5f23fe6e293a36ec1116ffb08a07cc524207b6f6478"_hash;
@@ -155,12 +156,10 @@ TEST(SealAudit, takes_several_lists_and_incomplete_ones) {
 }
 
 TEST(SealAudit, finds_the_minters_of_a_real_chain) {
-    const std::string folder = std::string(OTENTO_SHARED_DIR) + "/vectors/quorum24-chain-a";
+    const std::string folder = test_data_path("quorum24-chain-a");
     simdjson::dom::parser parser;
     simdjson::dom::element facts;
-    if (parser.load(folder + "/facts.json").get(facts) != simdjson::SUCCESS) {
-        GTEST_SKIP() << "no " << folder;
-    }
+    ASSERT_EQ(parser.load(folder + "/facts.json").get(facts), simdjson::SUCCESS);
     std::vector<types::Block> blocks;
     const std::string content = testing::gunzip(folder + "/chain.rlp.gz");
     for (const Bytes& encoded : testing::split_blocks(bytes_of(content))) {

@@ -2,6 +2,7 @@
 // their own nodes said about them.
 #include <otento/base/hex.hpp>
 #include <otento/base/rlp.hpp>
+#include <otento/base/testing/data_paths.hpp>
 #include <otento/chain/testing/fixture.hpp>
 #include <otento/config/genesis.hpp>
 #include <otento/config/text_file.hpp>
@@ -20,8 +21,8 @@ namespace {
 namespace dom = simdjson::dom;
 using testing::World;
 
-const std::string CHAIN_A = std::string(OTENTO_SHARED_DIR) + "/vectors/quorum24-chain-a";
-const std::string SMALL = std::string(OTENTO_SHARED_DIR) + "/spec/vectors/";
+const std::string CHAIN_A = test_data_path("quorum24-chain-a");
+const std::string SMALL = test_data_path("quorum24-small-chains/");
 
 std::string_view text(dom::element from) {
     return from.get_string();
@@ -52,9 +53,7 @@ std::string sha256_hex(const std::string& content) {
 TEST(ChainFacts, every_header_and_receipt_of_chain_a_is_as_quorum_had_it) {
     dom::parser parser;
     dom::element facts;
-    if (parser.load(CHAIN_A + "/facts.json").get(facts) != simdjson::SUCCESS) {
-        GTEST_SKIP() << "no " << CHAIN_A;
-    }
+    ASSERT_EQ(parser.load(CHAIN_A + "/facts.json").get(facts), simdjson::SUCCESS);
     World world(CHAIN_A + "/genesis.json");
     const auto report = world.import({CHAIN_A + "/chain.rlp.gz"});
     ASSERT_TRUE(report) << report.error().message;
@@ -96,9 +95,7 @@ TEST(ChainFacts, every_header_and_receipt_of_chain_a_is_as_quorum_had_it) {
 TEST(ChainFacts, accounts_storage_and_history_of_chain_a_are_as_quorum_had_them) {
     dom::parser parser;
     dom::element facts;
-    if (parser.load(CHAIN_A + "/facts.json").get(facts) != simdjson::SUCCESS) {
-        GTEST_SKIP() << "no " << CHAIN_A;
-    }
+    ASSERT_EQ(parser.load(CHAIN_A + "/facts.json").get(facts), simdjson::SUCCESS);
     World world(CHAIN_A + "/genesis.json");
     ASSERT_TRUE(world.import({CHAIN_A + "/chain.rlp.gz"}));
     world.reopen();  // From disk, too.
@@ -129,9 +126,6 @@ TEST(ChainFacts, accounts_storage_and_history_of_chain_a_are_as_quorum_had_them)
 
 TEST(ChainFacts, the_whole_final_state_of_chain_a_is_as_quorum_dumped_it) {
     const std::string packed = CHAIN_A + "/state-final.json.gz";
-    if (!config::file_exists(packed)) {
-        GTEST_SKIP() << "no " << packed;
-    }
     World world(CHAIN_A + "/genesis.json");
     ASSERT_TRUE(world.import({CHAIN_A + "/chain.rlp.gz"}));
     const auto state = **world.chain->view()->state_at(world.chain->head_number());
@@ -164,9 +158,6 @@ TEST(ChainFacts, the_whole_final_state_of_chain_a_is_as_quorum_dumped_it) {
 
 TEST(ChainFacts, the_export_of_chain_a_is_the_file_it_came_from) {
     const std::string file = CHAIN_A + "/chain.rlp.gz";
-    if (!config::file_exists(file)) {
-        GTEST_SKIP() << "no " << file;
-    }
     World world(CHAIN_A + "/genesis.json");
     ASSERT_TRUE(world.import({file}));
     const std::string out = world.folder.path("again.rlp");
@@ -192,9 +183,7 @@ TEST(ChainFacts, small_chains_import_with_their_hashes_and_gas) {
         const std::string base = SMALL + name;
         dom::parser parser;
         dom::element expected;
-        if (parser.load(base + ".expected.json").get(expected) != simdjson::SUCCESS) {
-            GTEST_SKIP() << "no " << base;
-        }
+        ASSERT_EQ(parser.load(base + ".expected.json").get(expected), simdjson::SUCCESS);
         World world(base + ".genesis.json");
         const auto report = world.import({base + ".rlp"});
         ASSERT_TRUE(report) << name << ": " << report.error().message;
@@ -214,7 +203,7 @@ TEST(ChainFacts, small_chains_import_with_their_hashes_and_gas) {
     }
 }
 
-// The negative cross-check of spec/quorum-raft.md 2.13: GoQuorum 2.7 refuses two of the chains.
+// GoQuorum 2.7 rejects two of the chains (docs/reference/goquorum-blocks.md#evm-differences).
 TEST(ChainFacts, the_rules_of_later_versions_refuse_what_later_versions_refused) {
     struct Case {
         const char* name;
@@ -224,9 +213,6 @@ TEST(ChainFacts, the_rules_of_later_versions_refuse_what_later_versions_refused)
                              {"constantinople-eip1283", false},
                              {"staticcall-empty-account", false}}) {
         const std::string base = SMALL + item.name;
-        if (!config::file_exists(base + ".rlp")) {
-            GTEST_SKIP() << "no " << base;
-        }
         types::Genesis genesis = *config::load_genesis(base + ".genesis.json");
         genesis.config.classic.upgrade_block = 0;
         genesis.config.classic.upgrade_known = true;

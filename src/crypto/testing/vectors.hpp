@@ -1,6 +1,8 @@
-// Conformance data for tests: the archives under OTENTO_SHARED_DIR, unpacked into a folder that
-// disappears. Header-only, for test programs alone; they define OTENTO_SHARED_DIR.
+// Conformance data for tests: the archives under OTENTO_VECTORS, unpacked into a folder that
+// disappears. Header-only, for test programs alone.
 #pragma once
+
+#include <otento/base/testing/data_paths.hpp>
 
 #include <algorithm>
 #include <cstdio>
@@ -11,13 +13,11 @@
 
 namespace otento::crypto::testing {
 
-inline const std::filesystem::path VECTORS = std::filesystem::path(OTENTO_SHARED_DIR) / "vectors";
-
 /// The members of `vectors/ethereum/ARCHIVE.tar.zst` under a prefix, unpacked.
 class UnpackedVectors {
   public:
     explicit UnpackedVectors(const std::string& archive, const std::string& members = "") {
-        const auto path = VECTORS / "ethereum" / (archive + ".tar.zst");
+        const std::filesystem::path path = public_vectors_path("ethereum/" + archive + ".tar.zst");
         if (!std::filesystem::exists(path)) {
             return;
         }

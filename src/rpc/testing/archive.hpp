@@ -2,6 +2,7 @@
 #pragma once
 
 #include <otento/base/assert.hpp>
+#include <otento/base/testing/data_paths.hpp>
 
 #include <algorithm>
 #include <cstdlib>
@@ -14,8 +15,7 @@ namespace otento::rpc::testing {
 class Archive {
   public:
     explicit Archive(const std::string& name) : name_(name) {
-        const std::string packed =
-            std::string(OTENTO_SHARED_DIR) + "/vectors/ethereum/" + name + ".tar.zst";
+        const std::string packed = public_vectors_path("ethereum/" + name + ".tar.zst");
         if (!std::filesystem::exists(packed)) {
             return;
         }

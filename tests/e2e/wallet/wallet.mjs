@@ -54,6 +54,14 @@ class Person {
     }
 }
 
+/// Logs in to a demo wallet as `user` and returns the session.
+export async function logIn(url, user) {
+    const response = await fetch(`${url}/api/login`, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ person: user.id }) });
+    const person = new Person(url, user, response.headers.get('set-cookie').split(';')[0]);
+    person.csrf = (await person.get('/api/me')).csrf;
+    return person;
+}
+
 /// A PostgreSQL server in a folder, as whoever may run one: it refuses root.
 export class Postgres {
     static async start(folder, port) {
@@ -154,12 +162,8 @@ export class Wallet {
     }
 
     /// Somebody who has logged in.
-    async person(name) {
-        const found = this.start.people.find((one) => one.name.startsWith(name));
-        const answer = await fetch(`${this.url}/api/login`, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ person: found.id }) });
-        const person = new Person(this.url, found, answer.headers.get('set-cookie').split(';')[0]);
-        person.csrf = (await person.get('/api/me')).csrf;
-        return person;
+    person(name) {
+        return logIn(this.url, this.start.people.find((one) => one.name.startsWith(name)));
     }
 
     async end(failed) {

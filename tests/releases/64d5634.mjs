@@ -8,16 +8,17 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { readCluster, writeCluster } from '../e2e/cluster/nodes.mjs';
 import { ports } from '../e2e/cluster/ports.mjs';
-import { Cluster, call, check, parseOptions, until } from '../e2e/lib.mjs';
+import { Cluster, TEST_DATA, call, check, parseOptions, until } from '../e2e/lib.mjs';
 import { sign } from '../faults/transfer.mjs';
 
-const options = parseOptions({ release: '' });
-const facts = JSON.parse(readFileSync(join(options.release, 'facts.json')));
+const options = parseOptions({});
+const release = join(TEST_DATA, 'releases/64d5634');
+const facts = JSON.parse(readFileSync(join(release, 'facts.json')));
 
 /** The folder of the stopped cluster, with addresses that are free here. */
 async function unpack() {
     const dir = mkdtempSync(join(tmpdir(), 'otento-release-'));
-    execFileSync('tar', ['--zstd', '--strip-components=1', '-xf', join(options.release, 'cluster.tar.zst'), '-C', dir]);
+    execFileSync('tar', ['--zstd', '--no-same-owner', '--strip-components=1', '-xf', join(release, 'cluster.tar.zst'), '-C', dir]);
     writeFileSync(join(dir, 'cluster.json'), readFileSync(join(dir, 'cluster.json'), 'utf8').replaceAll('FOLDER', dir));
     const cluster = readCluster(dir);
     const taken = new Set();

@@ -1,0 +1,63 @@
+// Starts the fleet, wallet and archive that an earlier release stored, using the programs under test.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { freePorts, run, takeAway } from '../e2e/lib.mjs';
+import { logIn } from '../e2e/wallet/wallet.mjs';
+
+/** Replaces the recorded ports with free ones. Each node's member list names them too, as docs/operations.md requires. */
+async function moveToFreePorts(folder, binaries) {
+    const file = join(folder, 'fleet.json');
+    const state = JSON.parse(readFileSync(file, 'utf8').replaceAll('BINARIES', binaries).replaceAll('FOLDER', folder));
+    const moved = new Map();
+    const move = async (port) => {
+        const [free] = await freePorts(1);
+        moved.set(String(port), free);
+        return free;
+    };
+    for (const name of ['balancer', 'page', 'wallet']) state[name] = `127.0.0.1:${await move(state[name].split(':')[1])}`;
+    for (const node of state.nodes) {
+        for (const name of ['p2pPort', 'raftPort', 'httpPort']) node[name] = await move(node[name]);
+    }
+    writeFileSync(file, JSON.stringify(state));
+    for (const name of ['nodes.txt', ...state.nodes.map((node) => `${node.name}/static-nodes.json`)]) {
+        const text = readFileSync(join(folder, name), 'utf8');
+        writeFileSync(join(folder, name), text.replace(/(?<=127\.0\.0\.1:|raftport=)\d+/g, (port) => moved.get(port)));
+    }
+}
+
+export class FleetRelease {
+    /** Unpacks the sample in the folder `release` into a temporary folder. */
+    constructor(release, otento) {
+        this.record = JSON.parse(readFileSync(join(release, 'record.json'), 'utf8'));
+        this.binaries = dirname(otento);
+        this.dir = mkdtempSync(join(tmpdir(), 'otento-release-'));
+        this.archive = join(this.dir, 'archive');
+        execFileSync('tar', ['--zstd', '--no-same-owner', '-xf', join(release, 'fleet-wallet-archive.tar.zst'), '-C', this.dir]);
+    }
+
+    /** Runs one of the three programs, requires exit code 0 and returns its standard output. */
+    async succeed(program, ...words) {
+        const { code, stdout, stderr } = await run(join(this.binaries, program), words, { timeout: 180_000 });
+        assert.equal(code, 0, `${program} ${words.join(' ')}: ${stderr}`);
+        return stdout;
+    }
+
+    async start() {
+        const folder = join(this.dir, 'fleet');
+        await moveToFreePorts(folder, this.binaries);
+        this.fleet = JSON.parse(await this.succeed('otento-fleet', 'up', '--dir', folder, '--json', '--wallet'));
+    }
+
+    /** Logs in to the wallet as the user with this ID. */
+    user(id) {
+        return logIn(this.fleet.wallet, { id });
+    }
+
+    async stop() {
+        await run(join(this.binaries, 'otento-fleet'), ['down', '--dir', join(this.dir, 'fleet')], { timeout: 120_000 });
+        takeAway(this.dir);
+    }
+}
