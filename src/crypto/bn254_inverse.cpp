@@ -1,7 +1,8 @@
 // Inversion by Bernstein and Yang's division steps, in variable time: "Fast constant-time gcd
 // computation and modular inversion". 62 steps at a time need the low words of both numbers only;
 // they make a matrix, which is then applied to the whole numbers. Several zeros are cancelled at
-// once, as described in libsecp256k1's doc/safegcd_implementation.md, section 7.
+// once, as described in section 7 of
+// https://github.com/bitcoin-core/secp256k1/blob/master/doc/safegcd_implementation.md
 #include <otento/crypto/bn254_field.hpp>
 
 #include <array>

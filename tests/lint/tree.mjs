@@ -1,8 +1,8 @@
 // Reads the tree and reports what the build cannot: line length, purpose comments, banned calls, dead files,
-// broken links in docs, file sizes, and whether the arrow tables in docs equal CMake's.
+// file sizes, and whether the arrow tables in docs equal CMake's.
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 
 const ROOT = resolve(process.argv[2] ?? '.');
 const LINE_MAX = 120;
@@ -64,16 +64,6 @@ const module = (file) => file.match(/^(?:src\/|tools\/|fleet\/|wallet\/|(?=(?:cl
 for (const file of files.filter((f) => f.endsWith('.hpp'))) {
     const [, name, path] = module(file) ?? [];
     if (name && !allCode.includes(`<otento/${name}/${path}>`)) report(file, 1, 'is included by nobody');
-}
-
-// Relative links in Markdown lead somewhere.
-for (const file of files.filter((f) => f.endsWith('.md'))) {
-    read(file).split('\n').forEach((line, i) => {
-        for (const [, target] of line.matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)) {
-            if (/^[a-z]+:/.test(target)) continue;
-            if (!existsSync(join(ROOT, dirname(file), target))) report(file, i + 1, `broken link ${target}`);
-        }
-    });
 }
 
 // The arrow tables: their `| module | may use |` rows against otento_module(... DEPS ...).

@@ -43,7 +43,7 @@ std::vector<BlockAudit> audit(const types::ChainConfig& config,
     return out;
 }
 
-// The worked example of docs/reference/goquorum-blocks.md#seal.
+// The worked example of docs/reference/goquorum-blocks.md#seal-example.
 TEST(ClassicSeal, the_worked_example_recovers_its_node) {
     types::Header header;
     header.parent_hash = "0x135c8dba7d9c2a3676a5e5f23fe6e293a36ec1116ffb08a07cc524207b6f6478"_hash;

@@ -203,7 +203,7 @@ TEST(ChainFacts, small_chains_import_with_their_hashes_and_gas) {
     }
 }
 
-// GoQuorum 2.7 rejects two of the chains (docs/reference/goquorum-blocks.md#evm-differences).
+// GoQuorum 2.7 rejects two of the chains (docs/reference/goquorum-blocks.md#test-chains).
 TEST(ChainFacts, the_rules_of_later_versions_refuse_what_later_versions_refused) {
     struct Case {
         const char* name;
