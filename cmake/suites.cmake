@@ -1,7 +1,7 @@
 # Read by ctest for each test program (unit_tests.cmake): what suites it has.
 if(NOT EXISTS ${program})
   add_test(${name}_NOT_BUILT ${name}_NOT_BUILT)  # Or a run without unit tests would count it as failed.
-  set_tests_properties(${name}_NOT_BUILT PROPERTIES LABELS unit)
+  set_tests_properties(${name}_NOT_BUILT PROPERTIES LABELS "unit;quick")
   return()
 endif()
 if(NOT EXISTS ${known} OR NOT ${known} IS_NEWER_THAN ${program} OR NOT ${known} IS_NEWER_THAN ${CMAKE_CURRENT_LIST_FILE})
@@ -15,7 +15,7 @@ if(NOT EXISTS ${known} OR NOT ${known} IS_NEWER_THAN ${program} OR NOT ${known} 
   foreach(suite ${suites})
     string(REGEX REPLACE "[\n.]" "" suite "${suite}")
     string(APPEND text "add_test([=[${prefix}${suite}]=] [=[${program}]=] [=[--gtest_filter=${suite}.*]=])
-set_tests_properties([=[${prefix}${suite}]=] PROPERTIES LABELS unit TIMEOUT ${timeout} SKIP_RETURN_CODE 77)
+set_tests_properties([=[${prefix}${suite}]=] PROPERTIES LABELS \"unit;quick\" TIMEOUT ${timeout} SKIP_RETURN_CODE 77)
 ")
   endforeach()
   file(WRITE ${known} "${text}")

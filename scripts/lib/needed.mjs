@@ -29,10 +29,9 @@ for (const argument of files) {
 if (needed.has('bin/otento')) for (const name of ['console', 'tools']) needed.add(`bin/otento-${name}`);
 
 // A unit test has a name once its program is built. The name begins with the module's: raft.ElectionTest.…
-const text = chosen.join(' ');
-const module = text.match(/(?:-R|--tests-regex)[ =]?\^?([a-z0-9]+)/)?.[1];
-if (/(?:-L|--label-regex)[ =]?\^?unit/.test(text)) needed.add('unit_tests');
-else if (module && targets.has(`${module}_test`)) needed.add(`${module}_test`);
+for (const { name } of selected.filter((test) => test.name.endsWith('_NOT_BUILT'))) needed.add(name.replace('_NOT_BUILT', ''));
+const module = chosen.join(' ').match(/(?:-R|--tests-regex)[ =]?\^?([a-z0-9]+)/)?.[1];
+if (module && targets.has(`${module}_test`)) needed.add(`${module}_test`);
 
 // Nothing known: it may be a test within any of the programs.
 const everything = chosen.length === 0 || (needed.size === 0 && !selected.some((test) => test.command));

@@ -83,3 +83,10 @@ set_tests_properties(e2e.libraries e2e.libraries-imported PROPERTIES RESOURCE_LO
 # The longest begin first, so that none is left over at the end.
 set_tests_properties(e2e.aws e2e.chain-damage e2e.libraries-imported PROPERTIES COST 100)
 set_tests_properties(e2e.archive e2e.blockhash e2e.libraries e2e.order e2e.page e2e.up PROPERTIES COST 50)
+
+# The first level of scripts/test (docs/contributing.md#tests).
+foreach(name
+    first-light clients clients-imported bad-input websocket founding join membership replacement recover order archive  # Ledger.
+    fleet wallet migrate)
+  set_property(TEST e2e.${name} APPEND PROPERTY LABELS quick)
+endforeach()

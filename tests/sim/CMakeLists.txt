@@ -60,3 +60,6 @@ foreach(line ${mutation_lines})
   set_tests_properties(sim.mutation.${mutation} PROPERTIES
     LABELS sim TIMEOUT ${timeout} REQUIRED_FILES $<TARGET_FILE:otento-sim-mutants>)
 endforeach()
+
+# The first level of scripts/test (docs/contributing.md#tests).
+set_property(TEST sim.mixed.1 sim.membership.1 sim.regressions APPEND PROPERTY LABELS quick)

@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 const KEPT_MS = 15 * 60_000;  // No test takes longer.
-const reservations = join(tmpdir(), 'otento-test-ports');
+// Each user has a separate folder, because another user's folder is not writable.
+const reservations = join(tmpdir(), `otento-test-ports-${process.getuid?.()}`);
 
 /**
  * Above those that `otento-fleet --any-ports` takes, and below those that outgoing connections are given: Linux takes these from
