@@ -67,15 +67,15 @@ after(() => release.stop());
 
 describe('public names', () => {
     it('accepts every subcommand and flag', async () => {
-        // The parser rejects an unknown flag even next to --help, and it accepts aliases that the help does not list.
-        const help = (program, words) => run(join(release.binaries, program), [...words, '--help']);
         for (const [command, flags] of Object.entries(surface.flags)) {
             const [program, ...words] = command.split(' ');
-            const accepted = await help(program, [...words, ...flags.map((flag) => `${flag}=1`)]);
-            assert.equal(accepted.code, 0, `${command}: ${accepted.stderr}`);
-            assert.ok(accepted.stdout.startsWith('usage: '), `${command} prints its help`);
-            if (words.length > 0) assert.notEqual(accepted.stdout, (await help(program, [])).stdout, `${command} exists`);
-            assert.match((await help(program, [...words, '--no-such-flag=1'])).stderr, /unknown flag/);
+            const invoke = (...more) => run(join(release.binaries, program), more);
+            const help = await invoke(...words, '--help');
+            assert.ok(help.stdout.startsWith('usage: '), `${command} prints its help`);
+            if (words.length > 0) assert.notEqual(help.stdout, (await invoke('--help')).stdout, `${command} exists`);
+            // The parser reports the first unknown flag and runs nothing. This also finds aliases that the help does not list.
+            const { stderr } = await invoke(...words, ...flags.map((flag) => `${flag}=1`), '--no-such-flag=1');
+            assert.match(stderr, /unknown flag --no-such-flag/, `${command}: ${stderr}`);
         }
     });
 

@@ -21,6 +21,7 @@ async function moveToFreePorts(folder, binaries) {
     for (const node of state.nodes) {
         for (const name of ['p2pPort', 'raftPort', 'httpPort']) node[name] = await move(node[name]);
     }
+    state.flags.push('--advertise', '127.0.0.1');  // A node announces new ports only if it knows its address.
     writeFileSync(file, JSON.stringify(state));
     for (const name of ['nodes.txt', ...state.nodes.map((node) => `${node.name}/static-nodes.json`)]) {
         const text = readFileSync(join(folder, name), 'utf8');
