@@ -1,10 +1,15 @@
-# Files, flags and requests of real users, read in place from OTENTO_SHARED_DIR. Each is a command that ends with 0 if the
-# program behaves right, with 1 if not, and with 2 if it could not find out. Some take ports without a look at who has them.
+# Regression tests for files, flags and requests that Otento once handled incorrectly. Each file covers one topic.
+# The tests reserve their own loopback ports, so they can run in parallel with other tests.
 otento_timeout(timeout 300)
-file(GLOB cases CONFIGURE_DEPENDS ${OTENTO_SHARED_DIR}/cases/*/*/run)
-foreach(run ${cases})
-  cmake_path(GET run PARENT_PATH folder)
-  cmake_path(GET folder FILENAME name)
-  add_test(NAME cases.${name} COMMAND ${run} $<TARGET_FILE:otento>)
-  set_tests_properties(cases.${name} PROPERTIES LABELS cases RESOURCE_LOCK cluster SKIP_RETURN_CODE 2 TIMEOUT ${timeout})
-endforeach()
+function(otento_cases topic file)
+  add_test(NAME cases.${topic}
+    COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/${file} --otento $<TARGET_FILE:otento>)
+  set_tests_properties(cases.${topic} PROPERTIES LABELS cases SKIP_RETURN_CODE 77 TIMEOUT ${timeout})
+endfunction()
+
+otento_cases(flags flags.mjs)
+otento_cases(genesis genesis.mjs)
+otento_cases(keys keys.mjs)
+otento_cases(node-lists node-lists.mjs)
+otento_cases(output output.mjs)
+otento_cases(rpc rpc.mjs)
