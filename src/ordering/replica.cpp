@@ -112,6 +112,13 @@ void Replica::receive(NodeId from, raft::Message message) {
             "two hold different histories of the ledger. Keep this data directory, find out which "
             "of them is right, and let the other node join anew",
             from, raft_.commit_index()));
+    } else if (taken.error() == raft::StepError::bad_change) {
+        if (std::exchange(forbidden_change_from_, from) != from) {
+            logger::error("ordering",
+                          "rejected a membership change from member {} that the Raft rules forbid; "
+                          "check that node, and that all members began with the same member list",
+                          from);
+        }
     } else if (!failed_) {
         logger::debug("ordering", "dropped a message from={} reason={}", from,
                       to_string(taken.error()));

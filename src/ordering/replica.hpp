@@ -188,6 +188,7 @@ class Replica {
     uint64_t retry_at_ms_ = 0;
 
     bool sync_running_ = false;
+    NodeId forbidden_change_from_ = 0;  ///< Sender of the last forbidden change that was logged.
     bool curable_ = true;
     uint64_t outpaced_since_ms_ = 0;
     Index delivered_ = 0;

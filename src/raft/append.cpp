@@ -1,4 +1,5 @@
 // The follower's side of log replication: Raft 5.3 and Figure 2, AppendEntries RPC, receiver.
+#include <otento/raft/configuration.hpp>
 #include <otento/raft/engine.hpp>
 
 namespace otento::raft {
@@ -76,6 +77,17 @@ Raft::Impl::AppendPlan Raft::Impl::plan_append(const AppendEntries& message) con
             if (!configuration || configuration->voters() == 0) {
                 return plan;
             }
+            const Configuration& previous =
+                !plan.configurations.empty() ? plan.configurations.back().second
+                : plan.truncate_from != 0    ? configurations_.at(plan.truncate_from - 1)
+                                             : configurations_.newest();
+            // A snapshot may already include the entry.
+            const bool is_new =
+                plan.truncate_from != 0 || entry.index > configurations_.newest_index();
+            if (is_new && !may_follow(previous, *configuration, options_.id)) {
+                plan.bad_change = true;
+                return plan;
+            }
             plan.configurations.emplace_back(entry.index, *std::move(configuration));
         }
     }
@@ -96,7 +108,9 @@ Outcome Raft::Impl::receive(NodeId from, AppendEntries& message) {
         return Err(StepError::malformed_message);
     }
     if (plan.verdict == AppendPlan::Verdict::impossible) {
-        return Err(plan.other_history ? StepError::other_history : StepError::malformed_message);
+        return Err(plan.other_history ? StepError::other_history
+                   : plan.bad_change  ? StepError::bad_change
+                                      : StepError::malformed_message);
     }
     hear_leader(from, message.term);
     recall_until_ = std::max(

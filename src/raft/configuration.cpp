@@ -83,6 +83,15 @@ Result<Configuration, StepError> next_configuration(const Configuration& current
     return proposed;
 }
 
+bool may_follow(const Configuration& current, const Configuration& next, NodeId self) {
+    if (current.members.empty() || (next.epoch > current.epoch && current.find(self) == nullptr)) {
+        return true;
+    }
+    Configuration proposed = next;
+    proposed.epoch = current.epoch;  // Initial members that were prepared differently may differ.
+    return next_configuration(current, std::move(proposed)).has_value();
+}
+
 Bytes encode_configuration(const Configuration& configuration) {
     Bytes out;
     if (configuration.settings.empty() && configuration.epoch == 0) {

@@ -25,4 +25,11 @@ inline constexpr size_t SETTINGS_BYTES_MAX = 4096;
 [[nodiscard]] Result<Configuration, StepError> next_configuration(const Configuration& current,
                                                                   Configuration proposed);
 
+/// Returns true if follower `self` may accept `next` as the entry that follows `current`.
+///
+/// A leader proposes only what next_configuration() allows. The one other source of entries is a
+/// recovery, which starts a later epoch and removes all other members, so only a node that joined
+/// afterwards can receive its entry. A node without a configuration has nothing to compare.
+[[nodiscard]] bool may_follow(const Configuration& current, const Configuration& next, NodeId self);
+
 }  // namespace otento::raft

@@ -102,6 +102,7 @@ class Raft::Impl {
         enum class Verdict { impossible, rejected, accepted };
         Verdict verdict = Verdict::impossible;
         bool other_history = false;  ///< Impossible because of what is committed here.
+        bool bad_change = false;     ///< Impossible because of a forbidden configuration change.
         Index conflict_index = 0;
         Term conflict_term = 0;
         size_t known = 0;         ///< Entries at the front that we have.
