@@ -65,8 +65,9 @@ int run_node(const config::NodeOptions& options) {
     node::raise_open_files_limit();
     DiskPatience patience(options, signals);
     for (;;) {
-        auto node =
-            node::Node::start(options, [] { ::kill(::getpid(), SIGUSR1); }, archive_head(options));
+        auto node = node::Node::start(
+            options, [] { ::kill(::getpid(), SIGUSR1); }, archive_head(options),
+            archived_generation(options));
         if (!node) {
             if (!patience.expects_better()) {
                 return fail(node.error());

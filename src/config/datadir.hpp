@@ -25,6 +25,8 @@ struct Datadir {
     [[nodiscard]] std::string ordered_elsewhere() const { return geth() + "/ordered-by-etcd"; }
     /// Where the raft log of a ledger begins that etcd has ordered before.
     [[nodiscard]] std::string raft_base() const { return geth() + "/raft-base"; }
+    /// Written by `otento restore`: the generation of the cluster that this node will bootstrap.
+    [[nodiscard]] std::string generation() const { return geth() + "/generation"; }
     /// What other members have accepted and this one has written down, too.
     [[nodiscard]] std::string copies() const { return geth() + "/copies.journal"; }
 };

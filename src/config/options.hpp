@@ -87,10 +87,11 @@ struct NodeOptions {
     bool removed_refuses = false;   ///< A removed node answers no reads either.
     uint64_t log_entries_kept = 10'000;  ///< Behind the state, for members that were away.
     std::vector<uint64_t>
-        members_gone;                   ///< Raft ids nobody waits for where all members are needed.
-    uint64_t state_mb_per_second = 64;  ///< To members that fetch the state.
-    uint64_t state_block_mb = 2;        ///< Newest blocks fetched before this node takes part.
-    std::string raft_log_dir;           ///< Empty: `<datadir>`.
+        members_gone;  ///< Raft ids nobody waits for where all members are needed.
+    std::vector<std::string> skipped_blocks;  ///< Hashes of invalid committed blocks, in hex.
+    uint64_t state_mb_per_second = 64;        ///< To members that fetch the state.
+    uint64_t state_block_mb = 2;  ///< Newest blocks fetched before this node takes part.
+    std::string raft_log_dir;     ///< Empty: `<datadir>`.
     bool emit_checkpoints = false;
     uint32_t election_timeout_min_ms = 150;
     uint32_t election_timeout_max_ms = 300;

@@ -3,6 +3,7 @@
 #include <otento/base/clock.hpp>
 #include <otento/base/hex.hpp>
 #include <otento/base/logger.hpp>
+#include <otento/crypto/keccak.hpp>
 
 #include <fmt/core.h>
 
@@ -87,6 +88,11 @@ void Ledger::follow_configuration(const raft::Configuration& configuration) {
 // ----------------------------------------------------------------------------------------------
 
 void Ledger::on_committed(std::vector<ordering::Committed> entries) {
+    if (rejected_front_ &&
+        std::ranges::any_of(entries, [this](const auto& entry) { return extends_head(entry); })) {
+        rejected_front_ = false;  // The cluster has skipped the rejected block; see reject().
+        go_on();
+    }
     std::move(entries.begin(), entries.end(), std::back_inserter(backlog_));
 }
 
@@ -182,34 +188,22 @@ Ledger::Applied Ledger::apply_foreign(const ordering::Committed& entry) {
     };
     const auto decoded = chain::decode_and_recover(entry.payload, parts_.chain.config(), helpers);
     if (!decoded) {
-        return apply_without_block(entry, decoded.error().detail);
+        const auto block = types::decode_block(*entry.payload);
+        if (!block) {
+            return reject(entry, crypto::keccak256(*entry.payload), decoded.error().detail);
+        }
+        const Hash hash = types::header_hash(block->header);
+        return block->header.parent_hash == parts_.chain.head()->hash
+                   ? reject(entry, hash, decoded.error().detail)
+                   : apply_detached(entry, block->header, hash);
     }
     counters_.senders_hinted += decoded->senders_hinted;
     const types::Header& header = decoded->block->header;
     if (header.parent_hash != parts_.chain.head()->hash) {
-        if (parts_.chain.view()->applied_index() == 0) {
-            // The first block of a log builds on what its cluster was started on.
-            return halt(fmt::format(
-                "block {} of the cluster builds on {}, but this node was started on block {} {}: "
-                "import the blocks that the other members have into a new data directory",
-                header.number, to_hex0x(header.parent_hash), parts_.chain.head_number(),
-                to_hex0x(parts_.chain.head()->hash)));
-        }
-        // What was built on a proposal that never got into the log is higher than that. It is the
-        // same no-op everywhere.
-        const bool is_next = header.number <= parts_.chain.head_number() + 1;
-        const auto ours = parts_.chain.view()->hash_of(header.number);
-        if (is_next && !ours) {
-            return wait(fmt::format("block {} here cannot be read", header.number));
-        }
-        if (is_next && *ours != decoded->hash) {
-            return halt_before(header, decoded->hash);
-        }
-        return apply_without_block(entry,
-                                   fmt::format("block {} does not extend the head", header.number));
+        return apply_detached(entry, header, decoded->hash);
     }
     if (const auto problem = seal_problem(header, entry.term)) {
-        return apply_without_block(entry, *problem);
+        return reject(entry, decoded->hash, *problem);
     }
     const auto verified = parts_.chain.verify(nullptr, *decoded);
     if (!verified) {
@@ -223,12 +217,63 @@ Ledger::Applied Ledger::apply_foreign(const ordering::Committed& entry) {
             }
             return wait(text);  // The fault of our disk, not of the block.
         }
-        // What the log alone decides is the same no-op on every node; what depends on execution is
-        // not.
-        return fault.error == chain::BlockError::header ? apply_without_block(entry, text)
-                                                        : halt(text);
+        return reject(entry, decoded->hash, text);
     }
     return finish(*verified, entry.index);
+}
+
+/// Handles a committed block whose parent is not the head.
+Ledger::Applied Ledger::apply_detached(const ordering::Committed& entry,
+                                       const types::Header& header, const Hash& hash) {
+    if (parts_.chain.view()->applied_index() == 0) {
+        // The first block of a log builds on what its cluster was started on.
+        return halt(fmt::format(
+            "block {} of the cluster builds on {}, but this node was started on block {} {}: "
+            "import the blocks that the other members have into a new data directory",
+            header.number, to_hex0x(header.parent_hash), parts_.chain.head_number(),
+            to_hex0x(parts_.chain.head()->hash)));
+    }
+    // What was built on a proposal that never got into the log is higher than that. It is the
+    // same no-op everywhere.
+    const bool is_next = header.number <= parts_.chain.head_number() + 1;
+    const auto ours = parts_.chain.view()->hash_of(header.number);
+    if (is_next && !ours) {
+        return wait(fmt::format("block {} here cannot be read", header.number));
+    }
+    if (is_next && *ours != hash) {
+        return halt_before(header, hash);
+    }
+    return apply_without_block(entry,
+                               fmt::format("block {} does not extend the head", header.number));
+}
+
+/// Handles a committed block that would extend the head but is invalid on this node.
+///
+/// Other nodes may have accepted the block, because validity depends on the fork schedule and the
+/// release. The ledger therefore halts and keeps its applied index, so that a restart with a
+/// corrected configuration judges the block again. It skips the block only if the operator says so,
+/// or if the log shows that the cluster did: a later committed block has the same parent.
+Ledger::Applied Ledger::reject(const ordering::Committed& entry, const Hash& hash,
+                               std::string_view why) {
+    if (std::ranges::find(options_.skipped_blocks, hash) != options_.skipped_blocks.end() ||
+        std::any_of(backlog_.begin() + 1, backlog_.end(),
+                    [this](const auto& later) { return extends_head(later); })) {
+        return apply_without_block(entry, why);
+    }
+    rejected_front_ = true;
+    return halt(fmt::format(
+        "this node rejects the block in log entry {} ({}). If the other members have applied it, "
+        "restart this node with their genesis file and release. If no member can execute it, "
+        "restart the members with --skipblock {}",
+        entry.index, why, to_hex0x(hash)));
+}
+
+bool Ledger::extends_head(const ordering::Committed& entry) const {
+    if (!entry.is_block) {
+        return false;
+    }
+    const auto block = types::decode_block(*entry.payload);
+    return block && block->header.parent_hash == parts_.chain.head()->hash;
 }
 
 std::optional<std::string> Ledger::seal_problem(const types::Header& header,

@@ -36,6 +36,8 @@ struct LedgerOptions {
     size_t speculative_blocks_max = 8;  ///< Proposed and not committed.
     size_t speculative_bytes_max = size_t{128} << 20;
     bool emit_checkpoints = false;  ///< GoQuorum's QUORUM-CHECKPOINT lines, for harnesses.
+    /// Hashes of invalid committed blocks that the operator allows this node to skip (--skipblock).
+    std::vector<Hash> skipped_blocks{};
 };
 
 enum class LedgerState : uint8_t {
@@ -52,7 +54,7 @@ struct LedgerStatus {
     uint64_t blocks_applied = 0;
     uint64_t transactions_applied = 0;
     uint64_t senders_hinted = 0;  ///< In blocks of others, found by a hint.
-    uint64_t noop_blocks = 0;     ///< Committed blocks that extended nothing or broke a rule.
+    uint64_t noop_blocks = 0;     ///< Committed blocks that extended nothing or were skipped.
     uint64_t proposals_lost = 0;  ///< Blocks of ours that were dropped before commit.
     size_t speculative_blocks = 0;
     size_t apply_backlog = 0;
@@ -117,6 +119,11 @@ class Ledger {
     [[nodiscard]] Applied apply(const ordering::Committed& entry);
     [[nodiscard]] Applied compare(const ordering::Committed& entry);
     [[nodiscard]] Applied apply_foreign(const ordering::Committed& entry);
+    [[nodiscard]] Applied apply_detached(const ordering::Committed& entry,
+                                         const types::Header& header, const Hash& hash);
+    [[nodiscard]] Applied reject(const ordering::Committed& entry, const Hash& hash,
+                                 std::string_view why);
+    [[nodiscard]] bool extends_head(const ordering::Committed& entry) const;
     [[nodiscard]] Applied halt_before(const types::Header& header, const Hash& hash);
     [[nodiscard]] Applied apply_without_block(const ordering::Committed& entry,
                                               std::string_view why);
@@ -152,6 +159,7 @@ class Ledger {
     uint64_t awaited_block_ = 0;  ///< See await_block().
     Speculation speculation_;
     std::deque<ordering::Committed> backlog_;
+    bool rejected_front_ = false;  ///< The ledger has halted because it rejects the first entry.
     std::vector<Hash> committed_;  ///< See take_committed().
     Offers offers_;
     BlockHints hints_;

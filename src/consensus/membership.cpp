@@ -3,6 +3,7 @@
 #include <otento/autopilot/settings.hpp>
 #include <otento/base/hex.hpp>
 #include <otento/base/printable.hpp>
+#include <otento/consensus/cluster_settings.hpp>
 #include <otento/crypto/keccak.hpp>
 #include <otento/storage/hard_state.hpp>
 
@@ -267,6 +268,11 @@ MemberPlan plan_remove(const MemberRequest& request, const ordering::Status& sta
     if (request.raft_id == from.self) {
         return HandOver{};
     }
+    if (!request.force) {
+        ClusterSettings settings = decode_cluster_settings(next.settings);
+        settings.evicted_ids.push_back(request.raft_id);
+        next.settings = encode_cluster_settings(settings);
+    }
     return Change{std::move(next), done(request.raft_id).answer};
 }
 
@@ -338,11 +344,13 @@ MemberPlan plan_set_autopilot(const MemberRequest& request, const Configuration&
     if (!problem.empty()) {
         return refuse(problem);
     }
-    if (configuration.settings == request.settings) {
+    ClusterSettings changed = decode_cluster_settings(configuration.settings);
+    if (changed.autopilot == *settings) {
         return done(0);
     }
+    changed.autopilot = *settings;
     Configuration next = configuration;
-    next.settings = request.settings;
+    next.settings = encode_cluster_settings(changed);
     return Change{std::move(next), done(0).answer};
 }
 

@@ -30,9 +30,11 @@ struct MemberRequest {
     uint64_t asker = 0;       ///< Raft id of the node that got the call.
     uint64_t raft_id = 0;     ///< Target of promote, remove and hand_over (there 0: the best one).
     MemberAddress address{};  ///< Target of the others; its raft_id is not looked at.
-    bool force = false;       ///< Promote although the learner is not in sync.
-    bool repeated = false;    ///< Asked before and maybe done: finding it done is success.
-    Bytes settings{};         ///< Of set_autopilot: autopilot::encode_settings().
+    /// With promote: promotes a learner that is not in sync. With remove: the removal is automatic,
+    /// so the node may rejoin with a join token.
+    bool force = false;
+    bool repeated = false;  ///< Asked before and maybe done: finding it done is success.
+    Bytes settings{};       ///< Of set_autopilot: autopilot::encode_settings().
     friend bool operator==(const MemberRequest&, const MemberRequest&) = default;
 };
 

@@ -244,7 +244,7 @@ void MembershipService::steer(const ordering::Status& status, uint64_t now_ms) {
         status.commit_term != status.leadership.term) {
         return;  // The next look is soon enough.
     }
-    MemberPlan planned = pilot_.next_plan(status, now_ms);
+    MemberPlan planned = pilot_.next_plan(status, port_.complete_members(), now_ms);
     if (const auto* hand_over = std::get_if<HandOver>(&planned)) {
         static_cast<void>(port_.transfer(hand_over->to).has_value());
     } else if (auto* change = std::get_if<Change>(&planned)) {

@@ -1,6 +1,7 @@
 #include <otento/consensus/pilot.hpp>
 
 #include <otento/base/logger.hpp>
+#include <otento/consensus/cluster_settings.hpp>
 
 #include <fmt/core.h>
 
@@ -27,9 +28,9 @@ std::string describe(const Decision& decision) {
 
 void Pilot::look(const ordering::Status& status, const std::vector<Sighting>& sightings,
                  uint64_t now_ms) {
-    settings_ =
-        autopilot::decode_settings(status.configuration.settings).value_or(autopilot::Settings{});
-    unsettled_ = status.configuration.settings.empty() && wished_.has_value();
+    const auto agreed = decode_cluster_settings(status.configuration.settings).autopilot;
+    settings_ = agreed.value_or(autopilot::Settings{});
+    unsettled_ = !agreed && wished_.has_value();
     const uint64_t since_ms = now_ms > patience_ms_ ? now_ms - patience_ms_ : 0;
     bool waits = false;
     std::vector<autopilot::Member> seen;
@@ -61,7 +62,8 @@ void Pilot::look(const ordering::Status& status, const std::vector<Sighting>& si
     look_at_ms_ = now_ms + (waits && status.leads() ? LOOK_SOON_MS : LOOK_EVERY_MS);
 }
 
-MemberPlan Pilot::next_plan(const ordering::Status& status, uint64_t now_ms) const {
+MemberPlan Pilot::next_plan(const ordering::Status& status, std::vector<uint64_t> complete,
+                            uint64_t now_ms) const {
     if (unsettled_) {
         return plan({.action = MemberAction::set_autopilot,
                      .asker = status.self,
@@ -79,11 +81,13 @@ MemberPlan Pilot::next_plan(const ordering::Status& status, uint64_t now_ms) con
             break;
         case Decision::Action::remove:
             request.action = MemberAction::remove;
+            request.force = true;
             break;
     }
-    return plan(
-        request, status,
-        {.self = status.self, .alive_since_ms = now_ms > patience_ms_ ? now_ms - patience_ms_ : 0});
+    return plan(request, status,
+                {.self = status.self,
+                 .alive_since_ms = now_ms > patience_ms_ ? now_ms - patience_ms_ : 0,
+                 .complete = std::move(complete)});
 }
 
 void Pilot::done(const ordering::Status& status, uint64_t now_ms) {

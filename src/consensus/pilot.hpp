@@ -44,7 +44,9 @@ class Pilot {
     void look(const ordering::Status& status, const std::vector<Sighting>& sightings,
               uint64_t now_ms);
     /// At the leader, when the configuration is committed and nothing else waits: what to do now.
-    [[nodiscard]] MemberPlan next_plan(const ordering::Status& status, uint64_t now_ms) const;
+    /// @param complete  The members that have all blocks; the last of them is never removed.
+    [[nodiscard]] MemberPlan next_plan(const ordering::Status& status,
+                                       std::vector<uint64_t> complete, uint64_t now_ms) const;
     /// The plan was carried out.
     void done(const ordering::Status& status, uint64_t now_ms);
     [[nodiscard]] std::shared_ptr<const AutopilotReport> report(uint64_t now_ms) const;

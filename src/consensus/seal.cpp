@@ -55,7 +55,7 @@ std::string_view to_string(SealError error) noexcept {
         case SealError::malformed:
             return "extraData is not an otento seal";
         case SealError::bad_signature:
-            return "the seal's signature recovers no key";
+            return "the seal's signature recovers no key or has a high s value";
         case SealError::wrong_second:
             return "the header's timestamp differs from its seal";
     }
@@ -89,7 +89,8 @@ Result<VerifiedSeal, SealError> verify_seal(const types::Header& header) {
         return Err(SealError::wrong_second);
     }
     const auto signer = crypto::recover(signed_hash(header, parts->seal), parts->signature);
-    if (!signer) {
+    // Signing always gives a low s. Accepting its mirror would let anyone change a block's hash.
+    if (!signer || parts->signature.s > crypto::SECP256K1_N_HALF) {
         return Err(SealError::bad_signature);
     }
     return VerifiedSeal{.seal = parts->seal, .signer = *signer};

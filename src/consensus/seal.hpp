@@ -25,7 +25,7 @@ struct Seal {
 
 enum class SealError {
     malformed,      ///< extraData is not a seal of version 1.
-    bad_signature,  ///< No key recovers.
+    bad_signature,  ///< No key recovers, or s is in the upper half of the group order.
     wrong_second,   ///< timestamp differs from the seal's nanoseconds.
 };
 [[nodiscard]] std::string_view to_string(SealError error) noexcept;

@@ -143,6 +143,7 @@ uint64_t NodeBackend::peer_count() const {
 
 rpc::NodeInfo NodeBackend::node_info() const {
     rpc::NodeInfo out = options_.info;
+    out.generation = parts_.orderer.status()->configuration.epoch;
     for (rpc::ClusterMember& member : raft_cluster()) {
         if (member.raft_id == options_.raft_id) {
             out.self = std::move(member);
@@ -325,6 +326,10 @@ rpc::Readiness NodeBackend::readiness() const {
     if (const auto failure = parts_.chain.store().failure()) {
         return not_ready("cannot write: " + failure->text);
     }
+    const auto identity = options_.identity_notice();
+    if (identity && !identity->ready) {
+        return *identity;
+    }
     const auto status = parts_.orderer.status();
     if (!status->failed.empty()) {
         return not_ready("raft log: " + status->failed);
@@ -352,7 +357,10 @@ rpc::Readiness NodeBackend::readiness() const {
         return not_ready(status->trouble);
     }
     if (status->leadership.leader == 0) {
-        return not_ready("no leader is known; a majority of the members must be up");
+        return not_ready(
+            "no leader is known; a majority of the members must be up. If they have moved or were "
+            "replaced, restart this node with --join HOST:PORT of a current member. If a majority "
+            "is lost for good, stop this node and run otento recover");
     }
     const uint64_t applied = ledger->applied_index;
     if (status->leader_commit_index == 0 || applied + READY_LAG_MAX < status->leader_commit_index) {
@@ -366,6 +374,9 @@ rpc::Readiness NodeBackend::readiness() const {
     std::string reason = missing == 0
                              ? "in sync"
                              : fmt::format("in sync, fetching {} old blocks meanwhile", missing);
+    if (identity) {
+        reason += "; " + identity->reason;
+    }
     if (!status->unfit_text.empty()) {
         reason += "; leaves leading to the others: " + status->unfit_text;
     }

@@ -26,6 +26,8 @@ struct BackendOptions {
     std::function<std::optional<rpc::Readiness>()> chain_notice;
     /// Why nothing can be said of the chain yet; empty: it can.
     std::function<std::string()> replay_notice;
+    /// Why the chain may not be the cluster's, or a warning about its rules; empty: neither.
+    std::function<std::optional<rpc::Readiness>()> identity_notice;
 };
 
 class NodeBackend final : public rpc::Backend {

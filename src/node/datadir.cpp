@@ -367,7 +367,7 @@ Result<std::unique_ptr<chain::Chain>, std::string> open_existing_chain(
 }
 
 std::string rule_change_problem(const types::ChainConfig& stored, const types::ChainConfig& wanted,
-                                uint64_t head) {
+                                const types::Header& head) {
     using types::ForkSchedule;
     struct Point {
         std::string_view name;
@@ -400,13 +400,35 @@ std::string rule_change_problem(const types::ChainConfig& stored, const types::C
          wanted.permissions ? std::optional(0UL) : std::nullopt},
     };
     for (const Point& point : points) {
-        const bool happened =
-            point.have.value_or(UINT64_MAX) <= head || point.want.value_or(UINT64_MAX) <= head;
+        const bool happened = point.have.value_or(UINT64_MAX) <= head.number ||
+                              point.want.value_or(UINT64_MAX) <= head.number;
         if (point.have != point.want && happened) {
             return mismatch(point.name, point.have, point.want);
         }
     }
-    const bool ours_began = ours(stored, true).value_or(UINT64_MAX) <= head;
+    const bool ours_began = ours(stored, true).value_or(UINT64_MAX) <= head.number;
+    // Forks after the merge are scheduled by time, and only Otento's own rules have them.
+    const ForkSchedule& had = stored.forks_at(head.number);
+    const ForkSchedule& wants = wanted.forks_at(head.number);
+    const Point timed[] = {
+        {"Shanghai fork timestamp", had.shanghai_time, wants.shanghai_time},
+        {"Cancun fork timestamp", had.cancun_time, wants.cancun_time},
+        {"Prague fork timestamp", had.prague_time, wants.prague_time},
+        {"Osaka fork timestamp", had.osaka_time, wants.osaka_time},
+    };
+    for (const Point& point : timed) {
+        const uint64_t first =
+            std::min(point.have.value_or(UINT64_MAX), point.want.value_or(UINT64_MAX));
+        if (ours_began && point.have != point.want && first <= head.timestamp) {
+            return mismatch(point.name, point.have, point.want);
+        }
+    }
+    if (stored.chain_id != wanted.chain_id) {
+        return fmt::format(
+            "mismatching chain ID in database (have {}, want {}): the chain has blocks under the "
+            "old ID; take a new data directory",
+            stored.chain_id, wanted.chain_id);
+    }
     if (stored.tx_gas_max != wanted.tx_gas_max && ours_began) {
         return mismatch("transaction gas limit", stored.tx_gas_max, wanted.tx_gas_max);
     }

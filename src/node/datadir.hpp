@@ -77,8 +77,9 @@ struct OpenedChain {
     const config::NodeOptions& options);
 
 /// geth's refusal to change a fork that has happened: empty, or "mismatching … in database".
-/// @param head  Number of the chain's head.
+/// @param head  The header of the chain's head.
 [[nodiscard]] std::string rule_change_problem(const types::ChainConfig& stored,
-                                              const types::ChainConfig& wanted, uint64_t head);
+                                              const types::ChainConfig& wanted,
+                                              const types::Header& head);
 
 }  // namespace otento::node

@@ -23,6 +23,9 @@ Finding find(const Symptoms& symptoms) {
     if (symptoms.unapplied_ms >= Fitness::UNAPPLIED_MS) {
         return {"state", "it does not get on with what is committed"};
     }
+    if (symptoms.rules_differ) {
+        return {"rules", "a majority of the voters has another fork schedule or other chain rules"};
+    }
     if (symptoms.clock_ms != 0) {
         return {"clock", fmt::format("its clock is {} s {} that of the members",
                                      std::abs(symptoms.clock_ms) / 1000,

@@ -11,7 +11,8 @@
 namespace otento::node {
 
 /// The words for what may be wrong, as metrics have them.
-constexpr std::array<std::string_view, 4> UNFIT_REASONS = {"log", "disk", "state", "clock"};
+constexpr std::array<std::string_view, 5> UNFIT_REASONS = {"log", "disk", "state", "clock",
+                                                           "rules"};
 
 /// What is seen of a node's parts at one moment. A healthy one leaves all as it is here.
 struct Symptoms {
@@ -20,6 +21,7 @@ struct Symptoms {
     std::string state;          ///< Why the ledger writes nothing.
     uint64_t unapplied_ms = 0;  ///< For how long it has not got on, though entries wait.
     int64_t clock_ms = 0;       ///< Our clock is ahead of the members' by so much.
+    bool rules_differ = false;  ///< A majority of the voters has other chain rules.
 };
 
 /// One owner, without a clock of its own.

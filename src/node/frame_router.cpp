@@ -1,7 +1,9 @@
 #include <otento/node/frame_router.hpp>
 
 #include <otento/base/logger.hpp>
+#include <otento/consensus/cluster_settings.hpp>
 #include <otento/consensus/membership.hpp>
+#include <otento/net/loop.hpp>
 #include <otento/sync/join_response.hpp>
 
 #include <fmt/core.h>
@@ -11,6 +13,10 @@
 
 namespace otento::node {
 namespace {
+
+/// A member is replaced only after its own log has been absent for this long, so that a copy of its
+/// key cannot evict it during a restart.
+constexpr auto LOST_LOG_GRACE = std::chrono::seconds(5);
 
 bool equal_in_constant_time(BytesView a, BytesView b) {
     uint8_t difference = a.size() == b.size() ? 0 : 1;
@@ -55,12 +61,18 @@ void FrameRouter::on_peer(uint64_t raft_id, bool connected) {
 }
 
 void FrameRouter::on_lost(uint64_t raft_id) {
+    if (const auto other = strange_logs_.find(raft_id); other != strange_logs_.end()) {
+        other->second.since = std::chrono::steady_clock::now();
+    }
     parts_.raft.lost(raft_id);
 }
 
 bool FrameRouter::admit(uint64_t raft_id, uint64_t log_birth) {
     const bool admitted = known_logs_.admit(raft_id, log_birth);
-    if (!admitted && std::exchange(strange_logs_[raft_id], log_birth) != log_birth) {
+    if (admitted) {
+        strange_logs_.erase(raft_id);
+    } else if (strange_logs_[raft_id].birth != log_birth) {
+        strange_logs_[raft_id] = {.birth = log_birth, .since = std::chrono::steady_clock::now()};
         logger::warn("p2p",
                      "member {} came with another raft log than before: it lost its log, or its "
                      "node key is used twice. Remove raft ID {} and add the node again",
@@ -84,9 +96,11 @@ void FrameRouter::on_refused(uint64_t raft_id, p2p::Refusal reason) {
     }
     parts_.raft.expel(fmt::format(
         "member {} knows this raft ID with another raft log: ours was lost, or another node uses "
-        "our key. This node does not vote. On a member run raft_removePeer({}), move the raft log "
-        "away, start with --join, and add the node again",
+        "our key. This node does not vote. With a join token it rejoins by itself. Otherwise, on a "
+        "member run raft_removePeer({}), move the raft log away, start with --join, and add the "
+        "node again",
         raft_id, parts_.raft.status()->self));
+    parts_.log_lost();
 }
 
 void FrameRouter::on_question(p2p::Question question) {
@@ -129,18 +143,45 @@ void FrameRouter::on_question(p2p::Question question) {
 
 void FrameRouter::answer_who(const p2p::Question& question, const sync::JoinRequest& who,
                              const Answer& answer) {
-    const auto describe = [this, key = question.node_key, host = sync::host_of(question.remote)] {
+    const auto describe = [this, key = question.node_key, host = sync::host_of(question.remote),
+                           raft_port = network_.load()->raft_port()] {
         sync::JoinResponse out = sync::join_response_to(key, *parts_.raft.status(),
                                                         *parts_.ledger.status()->member_keys);
         out.seen_host = host;
+        out.raft_port = raft_port;
         return out;
     };
-    const sync::JoinResponse known = describe();
+    sync::JoinResponse known = describe();
     const BytesView wanted = bytes_of(parts_.join_token);
     const bool has_token = !wanted.empty() && equal_in_constant_time(who.token, wanted);
-    const bool approved =
-        parts_.ledger_nodes.approves(question.node_key, parts_.raft.status()->configuration);
-    if (known.raft_id != 0 || (!has_token && !approved)) {
+    const bool approved = parts_.ledger_nodes.approves(question.node_key);
+    const auto respond = [describe, answer](const consensus::MemberAnswer& outcome) {
+        sync::JoinResponse told = describe();
+        told.text = outcome.text;
+        answer(sync::encode_join_response(told));
+    };
+    if (known.raft_id != 0 && has_token && has_lost_log(known.raft_id)) {
+        // Its next request adds it under a new ID, so it never votes again under the old one.
+        logger::info("p2p", "member {} has lost its Raft log and is removed so that it can rejoin",
+                     known.raft_id);
+        parts_.raft.change_membership(
+            {.action = consensus::MemberAction::remove, .raft_id = known.raft_id, .force = true},
+            respond);
+        return;
+    }
+    const bool evicted = known.removed && is_evicted(question.node_key);
+    if (evicted) {
+        known.text += " by an operator, so it cannot rejoin by itself";
+    } else if (known.raft_id == 0 && !who.token.empty() && !has_token && !approved) {
+        known.text = wanted.empty()
+                         ? "the member accepts no join token (it has no --accept-join-token)"
+                         : "the join token is wrong (--join-token must equal the member's "
+                           "--accept-join-token)";
+        if (token_log_.admit(net::monotonic_ms())) {
+            logger::warn("p2p", "rejected a join request from {}: {}", question.remote, known.text);
+        }
+    }
+    if (known.raft_id != 0 || evicted || (!has_token && !approved)) {
         answer(sync::encode_join_response(known));
         return;
     }
@@ -154,19 +195,35 @@ void FrameRouter::answer_who(const p2p::Question& question, const sync::JoinRequ
     }
     logger::info("p2p", "{} joins, {}", consensus::enode_text(request.address),
                  approved ? "approved on the ledger" : "with the token");
-    parts_.raft.change_membership(std::move(request),
-                                  [describe, answer](const consensus::MemberAnswer& outcome) {
-                                      sync::JoinResponse told = describe();
-                                      told.text = outcome.text;
-                                      answer(sync::encode_join_response(told));
-                                  });
+    parts_.raft.change_membership(std::move(request), respond);
+}
+
+/// Returns true if the member has only tried to connect with another Raft log for a while.
+bool FrameRouter::has_lost_log(uint64_t raft_id) const {
+    const auto other = strange_logs_.find(raft_id);
+    return other != strange_logs_.end() && !network_.load()->reaches(raft_id) &&
+           std::chrono::steady_clock::now() >= other->second.since + LOST_LOG_GRACE;
+}
+
+/// Returns true if an operator removed the latest Raft ID that the key has had.
+bool FrameRouter::is_evicted(const p2p::NodeKey& node_key) const {
+    uint64_t latest = 0;
+    const auto status = parts_.ledger.status();
+    for (const auto& [raft_id, key] : *status->member_keys) {
+        latest = key == node_key ? std::max(latest, raft_id) : latest;
+    }
+    const auto settings =
+        consensus::decode_cluster_settings(parts_.raft.status()->configuration.settings);
+    return std::ranges::find(settings.evicted_ids, latest) != settings.evicted_ids.end();
 }
 
 bool FrameRouter::permits(const p2p::NodeKey& node_key) {
     // Where the ledger says who may connect, no file does.
     const auto by_ledger =
         parts_.ledger_nodes.permits(node_key, parts_.raft.status()->configuration);
-    return by_ledger ? *by_ledger : parts_.permissions.permits(node_key);
+    // This node cannot see the approval of a later member before that member has updated it.
+    return by_ledger ? *by_ledger || parts_.joined_later(node_key)
+                     : parts_.permissions.permits(node_key);
 }
 
 bool FrameRouter::was_member(const p2p::NodeKey& node_key) {

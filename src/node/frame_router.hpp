@@ -5,6 +5,7 @@
 #include <otento/node/ledger_nodes.hpp>
 #include <otento/node/orderer_host.hpp>
 #include <otento/node/permissions.hpp>
+#include <otento/p2p/log_limit.hpp>
 #include <otento/p2p/network.hpp>
 #include <otento/sync/known_logs.hpp>
 #include <otento/sync/requests.hpp>
@@ -32,6 +33,9 @@ class FrameRouter final : public p2p::NetworkEvents {
         std::string join_token;    ///< Adds whoever brings it; empty: nobody.
         Permissions& permissions;  ///< The network thread's.
         const LedgerNodes& ledger_nodes;
+        std::function<void()> log_lost;  ///< A member knows this node's ID with another Raft log.
+        /// Returns true for a member that joined after the end of this node's log.
+        std::function<bool(const p2p::NodeKey&)> joined_later;
     };
     FrameRouter(Parts parts, sync::KnownLogs known_logs)
         : parts_(std::move(parts)), known_logs_(std::move(known_logs)) {}
@@ -54,14 +58,21 @@ class FrameRouter final : public p2p::NetworkEvents {
     using Answer = std::function<void(Bytes)>;
     void answer_who(const p2p::Question& question, const sync::JoinRequest& who,
                     const Answer& answer);
+    [[nodiscard]] bool has_lost_log(uint64_t raft_id) const;
+    [[nodiscard]] bool is_evicted(const p2p::NodeKey& node_key) const;
     void answer_standing(const Answer& answer) const;
     void answer_hand_on(sync::HandOn given, const Answer& answer);
     void answer_member(const sync::Request& question, Answer answer);
     void answer_anchor(const sync::GetAnchor& question, Answer answer);
 
     const Parts parts_;
-    sync::KnownLogs known_logs_;                 // The network thread's.
-    std::map<uint64_t, uint64_t> strange_logs_;  // The network thread's; told once each.
+    sync::KnownLogs known_logs_;  // The network thread's.
+    struct OtherLog {
+        uint64_t birth = 0;
+        std::chrono::steady_clock::time_point since{};
+    };
+    std::map<uint64_t, OtherLog> strange_logs_;  // The network thread's; told once each.
+    p2p::LogLimit token_log_;                    // The network thread's.
     bool told_twice_ = false;                    // The network thread's.
     std::atomic<p2p::Network*> network_{nullptr};
 };

@@ -37,40 +37,45 @@ void LedgerNodes::refresh(const chain::ChainView& view) {
     entered_.set(std::make_shared<const Entered>(std::move(entered)));
 }
 
-std::shared_ptr<const LedgerNodes::Entered> LedgerNodes::find(
-    const raft::Configuration& members) const {
-    auto entered = entered_.get();
-    const auto is_entered = [&](const raft::Member& member) {
+std::optional<bool> LedgerNodes::find(const p2p::NodeKey& node_key) const {
+    const auto entered = entered_.get();
+    return entered && entered->contains(node_key) ? std::optional(entered->at(node_key))
+                                                  : std::nullopt;
+}
+
+bool LedgerNodes::is_enforced(const raft::Configuration& members) const {
+    const auto listed = std::ranges::count_if(members.members, [this](const raft::Member& member) {
         const auto address = consensus::decode_member(member.address);
-        return address && entered->contains(address->node_key);
-    };
-    const bool count =
-        entered && !entered->empty() && std::ranges::all_of(members.members, is_entered);
-    return count ? entered : nullptr;
+        return member.voter && address && find(address->node_key).has_value();
+    });
+    return 2 * static_cast<size_t>(listed) > members.voters();
 }
 
 std::optional<bool> LedgerNodes::permits(const p2p::NodeKey& node_key,
                                          const raft::Configuration& members) const {
-    const auto entered = find(members);
-    if (!entered) {
+    if (!entered_.get()) {
         return std::nullopt;
     }
-    const auto found = entered->find(node_key);
-    return (found != entered->end() && found->second) ||
-           consensus::find_member(members, node_key).has_value();
+    const std::optional<bool> approved = find(node_key);
+    const auto member = consensus::find_member(members, node_key);
+    if (approved == false && !member) {
+        return false;
+    }
+    if (!is_enforced(members)) {
+        return std::nullopt;
+    }
+    return approved.has_value() || (member && members.is_voter(member->raft_id));
 }
 
-bool LedgerNodes::approves(const p2p::NodeKey& node_key, const raft::Configuration& members) const {
-    const auto entered = find(members);
-    return entered && entered->contains(node_key) && entered->at(node_key);
+bool LedgerNodes::approves(const p2p::NodeKey& node_key) const {
+    return find(node_key).value_or(false);
 }
 
 std::vector<uint64_t> LedgerNodes::unwelcome(const raft::Configuration& members) const {
     std::vector<uint64_t> out;
-    const auto entered = find(members);
     for (const raft::Member& member : members.members) {
         const auto address = consensus::decode_member(member.address);
-        if (entered && !address->gone && !entered->at(address->node_key)) {
+        if (address && !address->gone && find(address->node_key) == false) {
             out.push_back(member.id);
         }
     }

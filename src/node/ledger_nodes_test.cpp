@@ -51,17 +51,18 @@ class LedgerNodesTest : public ::testing::Test {
     int looks_ = 0;
 };
 
-TEST_F(LedgerNodesTest, count_once_all_members_are_entered) {
+TEST_F(LedgerNodesTest, count_once_most_voters_are_entered) {
     const raft::Configuration members = cluster_of("12");
     EXPECT_EQ(nodes_.permits(node_key('9'), members), std::nullopt) << "nobody has looked";
     look();
     EXPECT_EQ(nodes_.permits(node_key('9'), members), std::nullopt) << "node 2 would be locked out";
     EXPECT_TRUE(nodes_.unwelcome(members).empty());
-    EXPECT_FALSE(nodes_.approves(node_key('1'), members));
+    EXPECT_TRUE(nodes_.approves(node_key('1'))) << "also while the list is not enforced";
+    EXPECT_FALSE(nodes_.approves(node_key('2')));
     add('2');
     look();
     EXPECT_EQ(nodes_.permits(node_key('9'), members), false);
-    EXPECT_TRUE(nodes_.approves(node_key('2'), members));
+    EXPECT_TRUE(nodes_.approves(node_key('2')));
 }
 
 TEST_F(LedgerNodesTest, tell_who_has_to_leave_and_let_it_stay_until_then) {
@@ -74,6 +75,19 @@ TEST_F(LedgerNodesTest, tell_who_has_to_leave_and_let_it_stay_until_then) {
     EXPECT_EQ(nodes_.unwelcome(cluster_of("12")), std::vector<uint64_t>{2});
     EXPECT_EQ(nodes_.permits(node_key('2'), cluster_of("12")), true) << "its vote still counts";
     EXPECT_EQ(nodes_.permits(node_key('2'), cluster_of("1")), false);
+    EXPECT_EQ(nodes_.permits(node_key('2'), cluster_of("789")), false)
+        << "after a restore with new keys";
+}
+
+TEST_F(LedgerNodesTest, an_unlisted_member_does_not_turn_the_list_off) {
+    add('2');
+    look();
+    raft::Configuration members = cluster_of("128");
+    EXPECT_EQ(nodes_.permits(node_key('9'), members), false);
+    EXPECT_EQ(nodes_.permits(node_key('8'), members), true) << "its vote counts";
+    members.members.back().voter = false;
+    EXPECT_EQ(nodes_.permits(node_key('9'), members), false);
+    EXPECT_EQ(nodes_.permits(node_key('8'), members), false) << "a learner needs an approval";
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <otento/base/hex.hpp>
 #include <otento/base/logger.hpp>
+#include <otento/base/printable.hpp>
 #include <otento/base/random.hpp>
 #include <otento/charter/charter.hpp>
 #include <otento/config/genesis.hpp>
@@ -134,6 +135,14 @@ Result<void, std::string> Node::Parts::open_order() {
     ledger_options.emit_checkpoints = options.emit_checkpoints;
     ledger_options.gas_limit_floor = options.gas_limit_floor.value_or(0);
     ledger_options.gas_limit_ceiling = options.gas_limit_ceiling.value_or(0);
+    for (const std::string& text : options.skipped_blocks) {
+        const auto hash = fixed_from_hex<32>(text);
+        if (!hash) {
+            return Err(fmt::format("--skipblock: \"{}\" is not a block hash (0x and 64 hex digits)",
+                                   printable(text)));
+        }
+        ledger_options.skipped_blocks.push_back(*hash);
+    }
     TRY_VOID(open_relay());
     ledger = std::make_unique<LedgerHost>(
         std::move(ledger_options),
@@ -188,18 +197,15 @@ Result<void, std::string> Node::Parts::listen_p2p() {
     network_options.raft_id = raft_id;
     network_options.question_bytes_max = sync::REQUEST_BYTES_MAX;
     network_options.own_news = [this] {
-        const auto view = chain->view();
-        const uint64_t awaited = confirmations.awaited(view->head_number());
-        if (awaited != 0) {
-            ledger->await_block(awaited);
+        const p2p::News news = own_status();
+        if (news.awaited_block != 0) {
+            ledger->await_block(news.awaited_block);
         }
-        return p2p::News{.missing_blocks = chain::missing_blocks(*view),
-                         .awaited_block = awaited,
-                         .blocks = view->head_number() + 1,
-                         .head = view->head()->hash};
+        return news;
     };
     network_options.hear_news = [this](uint64_t from, const p2p::News& news) {
         agreed_clock.hear(from, news.unix_ms);
+        receive_status(from, news);
         if (news.awaited_block != 0) {
             ledger->await_block(news.awaited_block);
         }
@@ -230,6 +236,13 @@ Result<void, std::string> Node::Parts::listen_p2p() {
             static_cast<void>(maintenance.run([this] { wait_to_return(); }));
         }
     };
+    const auto on_log_lost = [this] {
+        log_lost = true;
+        if (!options.join_token.empty()) {
+            static_cast<void>(maintenance.run([this] { wait_to_return(); }));
+        }
+    };
+    const auto joined_later = [this](const p2p::NodeKey& key) { return joined_after_log(key); };
     const auto take_over = [this](sync::HandOn given, auto done) {
         return take_over_from_removed(std::move(given), std::move(done));
     };
@@ -238,7 +251,8 @@ Result<void, std::string> Node::Parts::listen_p2p() {
     };
     router = std::make_unique<FrameRouter>(
         FrameRouter::Parts{*raft, *ledger, *relay, *state_server, *chain, maybe_removed, take_over,
-                           founders, options.accept_join_token, *permissions, ledger_nodes},
+                           founders, options.accept_join_token, *permissions, ledger_nodes,
+                           on_log_lost, joined_later},
         std::move(known_logs));
     auto started = p2p::Network::start(std::move(network_options), endpoints, *router);
     if (!started) {
@@ -253,6 +267,7 @@ Result<void, std::string> Node::Parts::listen_p2p() {
                  options.listen_host, network->p2p_port(), network->raft_port());
     ledger->start();
     if (has_log) {
+        TRY_VOID(watch_cluster());
         hear_members_first();
     }
     raft->start(*ledger, *network);
@@ -272,9 +287,11 @@ Result<void, std::string> Node::Parts::listen_p2p() {
 
 Result<std::unique_ptr<Node>, std::string> Node::start(const config::NodeOptions& options,
                                                        std::function<void()> wake,
-                                                       ArchiveHead archive_head) {
+                                                       ArchiveHead archive_head,
+                                                       ReadArchivedGeneration archived_generation) {
     auto parts = std::make_unique<Parts>(options, std::move(wake));
     parts->archive_head = std::move(archive_head);
+    parts->archived_generation = std::move(archived_generation);
     logger::info("start", "1 config: {} data directory {}", cli::version(), options.datadir);
     std::unique_ptr<Node> node(new Node(std::move(parts)));
     TRY_VOID(node->parts_->load_keys());
@@ -360,6 +377,9 @@ void Node::stop() {
         if (const auto flushed = parts.chain->flush(); !flushed) {
             logger::warn("stop", "the next start has more to do: {}", flushed.error().detail);
         }
+        // Last, because a request to an unreachable node takes seconds to time out.
+        parts.discovery.reset();
+        parts.archive_watch.reset();
         logger::info("stop", "stopped at block {}", parts.chain->head_number());
         parts.joining_backend.reset();
         parts.backend.reset();
@@ -393,9 +413,9 @@ Result<std::string, std::string> init_datadir(const config::NodeOptions& options
     std::error_code error;
     if (std::filesystem::exists(datadir.genesis(), error) && chain->head_number() != 0) {
         const auto stored = config::load_genesis(datadir.genesis());
-        const std::string problem =
-            stored ? rule_change_problem(stored->config, genesis->config, chain->head_number())
-                   : stored.error().message;
+        const std::string problem = stored ? rule_change_problem(stored->config, genesis->config,
+                                                                 chain->head()->block->header)
+                                           : stored.error().message;
         if (!problem.empty()) {
             return Err(problem);
         }

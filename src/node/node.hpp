@@ -12,20 +12,29 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace otento::node {
 
 /// Newest block of the archive that the node is told of; empty: it has none. May block.
 using ArchiveHead = std::function<Result<std::optional<uint64_t>, std::string>()>;
 
+/// The latest generation of the ledger that the archive has recorded.
+struct ArchivedGeneration {
+    uint64_t generation = 0;
+    std::vector<std::string> members{};  ///< The node keys of that generation's members, in hex.
+};
+/// Reads it from the archive. May block, and may outlive the node.
+using ReadArchivedGeneration = std::function<Result<ArchivedGeneration, std::string>()>;
+
 class Node {
   public:
     /// Starts everything, or says in one sentence what to do about it.
     /// @param wake  Called from any thread when one of the next three has something to say.
-    /// @param archive_head  Null: there is no archive.
+    /// @param archive_head, archived_generation  Null: there is no archive.
     [[nodiscard]] static Result<std::unique_ptr<Node>, std::string> start(
         const config::NodeOptions& options, std::function<void()> wake,
-        ArchiveHead archive_head = {});
+        ArchiveHead archive_head = {}, ReadArchivedGeneration archived_generation = {});
     ~Node();
     Node(const Node&) = delete;
     Node& operator=(const Node&) = delete;

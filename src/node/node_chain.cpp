@@ -1,5 +1,7 @@
 // The node's steps that concern its chain: opening it, and what takes its place where its database
 // is damaged (docs/adr/0010-old-blocks-follow.md).
+#include <otento/config/genesis.hpp>
+#include <otento/node/chain_rules.hpp>
 #include <otento/node/node_parts.hpp>
 #include <otento/storage/durable_file.hpp>
 #include <otento/sync/damaged_chain.hpp>
@@ -67,16 +69,41 @@ Result<void, std::string> Node::Parts::open_chain() {
     if (!chain) {
         TRY(chain, node::open_chain(wanted, datadir));
     }
-    if (std::error_code ignored; !std::filesystem::exists(datadir.genesis(), ignored)) {
-        TRY(const auto whole, genesis.load());  // Of --genesis: archives and joiners ask for it.
-        TRY_VOID(keep_genesis(datadir, *whole));
-    }
+    rules = rules_digest(chain->config());
+    TRY_VOID(update_kept_genesis());
     TRY_VOID(reach_log());
     logger::info("start", "3 storage: {}", datadir.chain());
     logger::info("start", "4 chain: id {}, genesis {}, head {} {}, applied log entry {}",
                  genesis.config.chain_id, to_hex0x(chain->genesis_hash()), chain->head_number(),
                  to_hex0x(chain->head()->hash), chain->applied_index());
     return {};
+}
+
+/// Copies the file of --genesis into the data directory if it is new or its rules have changed. The
+/// archiver, `otento export` and `otento recover` use that copy.
+Result<void, std::string> Node::Parts::update_kept_genesis() {
+    if (options.genesis.empty()) {
+        return {};
+    }
+    if (auto kept = config::load_genesis_outline(datadir.genesis(), true)) {
+        TRY_VOID(add_permission_config(kept->config, options, datadir));
+        if (rules_digest(kept->config) == rules) {
+            return {};
+        }
+        const std::string problem =
+            rule_change_problem(kept->config, genesis.config, chain->head()->block->header);
+        if (!problem.empty()) {
+            logger::warn("start", "--genesis changes rules that were already in force: {}",
+                         problem);
+        }
+    }
+    TRY(const auto whole, genesis.load());
+    types::Genesis updated = *whole;
+    // An import has found these, and the operator's file need not state them.
+    updated.config.classic = genesis.config.classic;
+    updated.config.code_size_max = genesis.config.code_size_max;
+    updated.config.code_size_steps = genesis.config.code_size_steps;
+    return keep_genesis(datadir, updated);
 }
 
 /// Puts a damaged database aside, so that a new one can be made, unless it still opens and serves

@@ -45,6 +45,11 @@ Symptoms Node::Parts::symptoms(const raft::Configuration& members) {
     } else {
         out.state = status->reason;
     }
+    Disagreement difference = agreement.current();
+    out.rules_differ = difference.outvoted_on_rules;
+    if (out.state.empty()) {
+        out.state = std::move(difference.history);
+    }
     return out;
 }
 

@@ -3,11 +3,13 @@
 #include <otento/node/node_parts.hpp>
 #include <otento/storage/durable_file.hpp>
 #include <otento/sync/damaged_chain.hpp>
+#include <otento/sync/generation.hpp>
 #include <otento/sync/state_fetch.hpp>
 
 #include <otento/base/logger.hpp>
 #include <otento/config/static_nodes.hpp>
 #include <otento/consensus/membership.hpp>
+#include <otento/crypto/keccak.hpp>
 
 #include <fmt/core.h>
 
@@ -17,9 +19,6 @@
 namespace otento::node {
 namespace {
 
-constexpr std::string_view SUPERSEDED =
-    "the ledger went on without this node's log when its majority was lost (otento recover): this "
-    "node joins anew";
 constexpr auto FIRST_WORD_PATIENCE = std::chrono::seconds(1);
 constexpr auto REFUSAL_PATIENCE = std::chrono::seconds(3);
 constexpr auto LEAVE_PATIENCE = std::chrono::seconds(2);
@@ -64,7 +63,8 @@ rpc::NodeInfo Node::Parts::own_info() const {
                                        .raft_port = options.raft_port}),
             .listen_host = options.listen_host,
             .listen_port = p2p_port,
-            .datadir = datadir.root};
+            .datadir = datadir.root,
+            .rules = rules};
 }
 
 sync::Dialer Node::Parts::dialer() const {
@@ -207,6 +207,13 @@ Result<void, std::string> Node::Parts::found_or_join(sync::JoinOptions wanted) {
     founding.names = wanted.names;
     founding.list_file = datadir.root + "/static-nodes.json";
     founding.head = {.number = chain->head_number(), .hash = chain->view()->head()->hash};
+    // Nodes that were restored to different generations must not bootstrap a cluster together.
+    TRY(const uint64_t generation, sync::read_restored_generation(datadir));
+    if (generation != 0) {
+        Bytes both = to_bytes(founding.head.hash);
+        append_be(both, generation);
+        founding.head.hash = crypto::keccak256(both);
+    }
     if (founding.head.number == 0 && archive_head) {
         founding.objection = [this] { return founding_objection(); };
     }
@@ -249,53 +256,37 @@ void Node::Parts::wait_to_return() {
     const auto status = raft->status();
     for (const p2p::Endpoint& member : sync::endpoints_of(status->configuration, status->self)) {
         wanted->targets.push_back({.host = member.host, .p2p_port = member.p2p_port});
-        if (const auto own = consensus::find_member(status->configuration, public_key)) {
-            wanted->own = *own;
+    }
+    if (const auto known = discovered.get()) {
+        for (const p2p::Endpoint& member : *known) {
+            wanted->targets.push_back({.host = member.host, .p2p_port = member.p2p_port});
         }
+    }
+    // The address in the log may now be a successor's, so the node asks with its current one.
+    if (const auto own = consensus::find_member(status->configuration, public_key)) {
+        wanted->own.spare = own->spare;
     }
     if (leaving) {
         wanted->token.clear();  // It only hands on what it has accepted.
     }
     wanted->former_id = status->self;
     wanted->known = status->configuration;
-    wanted->superseded = [this](uint64_t) { end_epoch(); };
+    wanted->superseded = [this](uint64_t generation) { end_epoch(generation); };
+    wanted->successor = [this] { return successor.load(); };
+    wanted->log_lost = log_lost;
     wanted->unsettled = sync::Unsettled{
         .list = [this] { return relay->unsettled(); },
         .settle = [this](std::vector<Hash> hashes) { relay->settle(std::move(hashes)); }};
     wanted->have.applied_index = ledger->status()->applied_index;
-    if (!wanted->targets.empty()) {
+    if (!wanted->targets.empty() || !wanted->names.empty()) {
         start_joiner(*std::move(wanted));
     }
-}
-
-/// An operator has gone on without the majority that this node's log belongs to. It must not lead
-/// or vote with the others of old, now or after a restart; the log itself goes when it joins anew.
-void Node::Parts::end_epoch() {
-    superseded = true;
-    raft->expel(std::string(SUPERSEDED));
-    if (const auto marked = storage::write_durably(log_directory() + "/superseded", {}); !marked) {
-        logger::error("raft", "{}: remove this node's data directory before it starts again",
-                      marked.error());
-    }
-}
-
-/// Why this node answers probes only; empty: it answers. Its blocks may be others than the ledger's
-/// where that went on without its log.
-std::string Node::Parts::silence_reason() const {
-    if (superseded) {
-        return std::string(SUPERSEDED);
-    }
-    return options.removed_refuses && backend ? backend->removed_reason() : std::string();
 }
 
 /// The others may know that this node's log is of no use any more: what they say comes before any
 /// vote. Whoever does not answer within a second cannot say it.
 void Node::Parts::hear_members_first() {
-    std::error_code error;
-    if (std::filesystem::exists(log_directory() + "/superseded", error)) {
-        superseded = true;
-        raft->expel(std::string(SUPERSEDED));
-        static_cast<void>(maintenance.run([this] { wait_to_return(); }));
+    if (superseded) {
         return;
     }
     const auto began = std::chrono::steady_clock::now();

@@ -6,7 +6,9 @@
 #include <otento/net/ipc_server.hpp>
 #include <otento/node/agreed_clock.hpp>
 #include <otento/node/announcer.hpp>
+#include <otento/node/archive_watch.hpp>
 #include <otento/node/backend.hpp>
+#include <otento/node/chain_agreement.hpp>
 #include <otento/node/chain_health.hpp>
 #include <otento/node/datadir.hpp>
 #include <otento/node/entrance.hpp>
@@ -25,6 +27,7 @@
 #include <otento/sync/block_fetch.hpp>
 #include <otento/sync/founder.hpp>
 #include <otento/sync/joiner.hpp>
+#include <otento/sync/member_discovery.hpp>
 #include <otento/sync/place.hpp>
 #include <otento/sync/state_renewal.hpp>
 #include <otento/sync/state_server.hpp>
@@ -66,6 +69,8 @@ struct Node::Parts {
     sync::Place place;  ///< Who we are, as far as is known before the raft log is open.
     std::function<void()> wake;
     ArchiveHead archive_head;
+    ReadArchivedGeneration archived_generation;
+    Hash rules;  ///< The digest of the chain's rules.
 
     rpc::Confirmations confirmations{clock, options.confirmations};
     std::unique_ptr<rpc::LocalAccounts> accounts;  ///< Outlives all that may answer a send.
@@ -89,6 +94,8 @@ struct Node::Parts {
     std::unique_ptr<Permissions> permissions;
     LedgerNodes ledger_nodes;
     uint64_t sent_away_ms = 0;  ///< The announcer's: when it last told a member to leave.
+    ChainAgreement agreement;
+    Published<std::vector<p2p::Endpoint>> discovered;  ///< The members that other nodes report.
     std::unique_ptr<FrameRouter> router;
     std::unique_ptr<p2p::Network> network;
     std::unique_ptr<sync::BlockFetcher> block_fetcher;
@@ -102,7 +109,12 @@ struct Node::Parts {
     bool joining = false;
     std::atomic<bool> leaving = false;                ///< It wants to be removed.
     std::atomic<bool> superseded = false;             ///< The ledger has gone on without its log.
+    std::atomic<uint64_t> successor = 0;              ///< The generation that did so, if known.
+    std::atomic<bool> log_lost = false;               ///< The members know its ID with another log.
     Guarded<std::shared_ptr<sync::Founder>> founder;  ///< While there is no ledger.
+    std::unique_ptr<sync::MemberDiscovery> discovery;  ///< Only with Raft.
+    std::unique_ptr<ArchiveWatch> archive_watch;       ///< Only with Raft and --archive.
+    uint64_t watch_started_ns = 0;
     std::unique_ptr<JoiningBackend> joining_backend;
     rpc::Backend* shown = nullptr;  ///< One of the two.
     std::atomic<bool> restart_wanted = false;
@@ -150,7 +162,15 @@ struct Node::Parts {
     [[nodiscard]] std::string progress() const;
     [[nodiscard]] p2p::NetworkOptions own_network() const;
     void wait_to_return();
-    void end_epoch();
+    [[nodiscard]] p2p::News own_status();
+    void receive_status(uint64_t from, const p2p::News& news);
+    [[nodiscard]] Result<void, std::string> watch_cluster();
+    void apply_discovery(const sync::Discovery& found);
+    [[nodiscard]] bool joined_after_log(const p2p::NodeKey& key) const;
+    void end_epoch(uint64_t generation);
+    void stop_as_superseded();
+    [[nodiscard]] std::optional<rpc::Readiness> identity_notice() const;
+    [[nodiscard]] Result<void, std::string> update_kept_genesis();
     void hear_members_first();
     [[nodiscard]] std::string silence_reason() const;
     [[nodiscard]] bool is_stranger() const;

@@ -161,7 +161,8 @@ Result<void, std::string> Node::Parts::listen_rpc() {
                     [this](std::function<void()> task) { return slow_rpc.run(std::move(task)); },
                 .stranger_notice = [this] { return stranger_notice(); },
                 .chain_notice = [this] { return chain_notice(); },
-                .replay_notice = [this] { return replay_notice(); }},
+                .replay_notice = [this] { return replay_notice(); },
+                .identity_notice = [this] { return identity_notice(); }},
             NodeBackend::Parts{*chain, pool_index, *entrance, *relay, *raft, *ledger, *network,
                                *accounts});
     }

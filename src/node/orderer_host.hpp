@@ -47,6 +47,8 @@ class OrdererHost : public ordering::Orderer {
     /// The ledger has applied everything up to `index`.
     virtual void applied(ordering::Index index) = 0;
 
+    /// Takes the members that other nodes report, which the log may not name yet.
+    virtual void add_discovered(const std::vector<p2p::Endpoint>& /*members*/) {}
     /// No connection leads to that member any more.
     virtual void lost(uint64_t /*raft_id*/) {}
     // Frames from authenticated members, which mean something to Raft.

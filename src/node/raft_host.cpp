@@ -91,6 +91,10 @@ uint64_t RaftHost::held_up_ms() const noexcept {
     return attention_.lacks_ms(now_ms());
 }
 
+void RaftHost::add_discovered(const std::vector<p2p::Endpoint>& members) {
+    inbox_.push_always(Discovered{.members = members});
+}
+
 void RaftHost::lost(uint64_t raft_id) {
     (void)inbox_.try_push(Lost{.member = raft_id});
 }
@@ -437,6 +441,7 @@ void RaftHost::handle(Message& message) {
                 expelled_ = true;
                 replica_->expel(std::move(expel.reason));
             },
+            [this](Discovered& found) { directory_.set_discovered(std::move(found.members)); },
             [this](const Hold& hold) { compaction_.hold(hold.index, now_ms()); },
         },
         message);

@@ -78,6 +78,7 @@ class RaftHost final : public OrdererHost,
         return autopilot_.get();
     }
     [[nodiscard]] uint64_t held_up_ms() const noexcept override;
+    void add_discovered(const std::vector<p2p::Endpoint>& members) override;
     void lost(uint64_t raft_id) override;
     void receive(uint64_t from, Bytes frame) override;
     void change_membership(consensus::MemberRequest request,
@@ -141,12 +142,15 @@ class RaftHost final : public OrdererHost,
     struct Expel {
         std::string reason;
     };
+    struct Discovered {
+        std::vector<p2p::Endpoint> members;
+    };
     struct Flushed {
         ordering::Index index = 0;
         bool ok = false;
     };
     using Message = std::variant<Frame, Lost, Proposal, Synced, Applied, HandOver, Ask, MemberFrame,
-                                 CatchUp, ReadFrame, Describe, Flushed, Expel, Hold>;
+                                 CatchUp, ReadFrame, Describe, Flushed, Expel, Hold, Discovered>;
 
     // consensus::MembershipPort, for the service.
     [[nodiscard]] const ordering::Status& current() const override { return *current_; }

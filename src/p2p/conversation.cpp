@@ -12,6 +12,10 @@
 namespace otento::p2p {
 namespace {
 
+constexpr std::string_view PERMISSION_REMEDY =
+    " (an administrator must approve this node with quorumPermission_addNode or "
+    "quorumPermission_updateNodeStatus, or list it in permissioned-nodes.json)";
+
 using Heard = Result<Bytes, std::string>;
 
 class ConversationImpl final : public Conversation, private net::SessionEvents {
@@ -87,8 +91,10 @@ class ConversationImpl final : public Conversation, private net::SessionEvents {
         } else if (kind == static_cast<uint8_t>(FrameKind::answer)) {
             heard_.push_always(std::move(body));
         } else if (kind == static_cast<uint8_t>(FrameKind::refusal)) {
-            session.close(fmt::format("{} port {} refuses us: {}", options_.host, options_.port,
-                                      to_string(decode_refusal(body))));
+            const Refusal refusal = decode_refusal(body);
+            session.close(fmt::format("{} port {} refuses us: {}{}", options_.host, options_.port,
+                                      to_string(refusal),
+                                      refusal == Refusal::permission ? PERMISSION_REMEDY : ""));
         } else {
             session.close("unexpected frame");
         }

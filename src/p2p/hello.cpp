@@ -109,6 +109,9 @@ Bytes encode_news(const News& news) {
         .uint(news.awaited_block)
         .uint(news.blocks)
         .string(news.head)
+        .uint(news.applied_index)
+        .uint(uint64_t{news.halted})
+        .string(news.rules)
         .end_list();
     return out.take();
 }
@@ -133,8 +136,14 @@ std::optional<News> decode_news(BytesView body) noexcept {
     if (!blocks) {
         return std::nullopt;
     }
-    const auto head = items->at_end() ? Result<Hash, rlp::Error>(Hash{}) : items->read_fixed<32>();
-    if (!head) {
+    const auto next_hash = [&items] {
+        return items->at_end() ? Result<Hash, rlp::Error>(Hash{}) : items->read_fixed<32>();
+    };
+    const auto head = next_hash();
+    const auto applied_index = next();
+    const auto halted = next();
+    const auto rules = next_hash();
+    if (!head || !applied_index || !halted || !rules) {
         return std::nullopt;
     }
     return News{.unix_ms = *unix_ms,
@@ -142,7 +151,10 @@ std::optional<News> decode_news(BytesView body) noexcept {
                 .understands = *understands,
                 .awaited_block = *awaited_block,
                 .blocks = *blocks,
-                .head = *head};
+                .head = *head,
+                .applied_index = *applied_index,
+                .halted = *halted != 0,
+                .rules = *rules};
 }
 
 Bytes encode_refusal(Refusal refusal) {

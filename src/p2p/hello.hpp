@@ -83,6 +83,10 @@ struct News {
     uint64_t awaited_block = 0;   ///< The sender's clients wait for it; 0: for none.
     uint64_t blocks = 0;          ///< That the sender's chain has; earlier releases say nothing.
     Hash head{};                  ///< The newest of them; zero: it does not say.
+    // Release ec390ea and earlier ones send none of the following.
+    uint64_t applied_index = 0;  ///< The log entry at which the sender had those blocks.
+    bool halted = false;         ///< The sender applies no further blocks.
+    Hash rules{};                ///< The digest of the sender's chain rules and fork schedule.
     friend bool operator==(const News&, const News&) = default;
 };
 /// RLP list of these in their order. Later releases may add to it, and earlier ones end sooner.

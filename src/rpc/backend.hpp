@@ -46,6 +46,8 @@ struct NodeInfo {
     std::string listen_host;
     uint16_t listen_port = 0;
     std::string datadir;
+    uint64_t generation = 0;  ///< Increased by `otento restore` and `otento recover`.
+    Hash rules{};             ///< The digest of the chain rules and the fork schedule.
 };
 
 /// A connection to another member; admin_peers.

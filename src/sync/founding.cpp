@@ -156,7 +156,8 @@ Verdict Founding::decide(const std::vector<std::string>& places, const std::stri
         if (response.head != head_) {
             return KeepWaiting{fmt::format(
                 "{} has a chain up to block {} ({}), this node one up to block {} ({}): founders "
-                "begin with the same one. Restore or import all of them up to the same block",
+                "begin with the same one. Restore all of them from the same archive to the same "
+                "block, or import the same blocks",
                 place, response.head.number, short_text(response.head.hash), head_.number,
                 short_text(head_.hash))};
         }

@@ -5,7 +5,7 @@
 #include <otento/consensus/membership.hpp>
 #include <otento/sync/member_directory.hpp>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <filesystem>
 #include <future>
@@ -19,6 +19,9 @@ constexpr uint64_t REPLAY_MAX = 2'000;
 /// Entries kept before the one that was committed when we asked: the state may be a little older.
 constexpr uint64_t HELD_BEFORE = 100;
 constexpr auto HOLD_PAUSE = std::chrono::seconds(5);
+constexpr auto CONFIRM_TIMEOUT = std::chrono::seconds(15);
+constexpr auto CONFIRM_PAUSE = std::chrono::milliseconds(50);
+constexpr size_t FAILURES_SHOWN_MAX = 3;
 constexpr auto PAUSE = std::chrono::milliseconds(500);
 constexpr auto LONG_PAUSE = std::chrono::seconds(10);
 constexpr auto SAY_AGAIN = std::chrono::seconds(30);
@@ -65,6 +68,7 @@ void Joiner::run() {
             report("joining: nobody to ask: " + named.problem);
         }
         answered_ = false;
+        failures_.clear();
         for (const JoinTarget& target : named.targets) {
             if (stopping_ || ask(target) == Step::done) {
                 return;
@@ -72,10 +76,16 @@ void Joiner::run() {
         }
         if (!answered_ && !options_.if_nobody_answers.empty()) {
             report(options_.if_nobody_answers);
+        } else if (!answered_ && !failures_.empty()) {
+            // While any member responds, its response is more useful than these errors.
+            failures_.resize(std::min(failures_.size(), FAILURES_SHOWN_MAX));
+            report(fmt::format("joining: no member accepted the connection: {}",
+                               fmt::join(failures_, "; ")));
         }
         heard_ = true;
         // A member that was called a stranger by mistake has no hurry.
-        const bool idle = options_.former_id != 0 && !stranger_;
+        const bool idle = options_.former_id != 0 && !stranger_ && !options_.log_lost &&
+                          !(options_.successor && options_.successor() != 0);
         (void)wake_.wait_until(std::chrono::steady_clock::now() + (idle ? LONG_PAUSE : PAUSE));
     }
 }
@@ -88,9 +98,14 @@ Joiner::Step Joiner::ask(const JoinTarget& target) {
     auto answer =
         member ? request_to_join(**member) : Result<JoinResponse, std::string>(Err(member.error()));
     if (!answer) {
-        report(fmt::format("joining: no answer from {} port {}: {}", target.host, target.p2p_port,
-                           answer.error()));
+        std::string failure = fmt::format("{} ({})", to_string(target), answer.error());
+        if (std::ranges::find(failures_, failure) == failures_.end()) {
+            failures_.push_back(std::move(failure));
+        }
         return Step::again;
+    }
+    if (options_.successor && answer->epoch < options_.successor()) {
+        return Step::again;  // This is another machine of the superseded cluster.
     }
     answered_ = true;
     return take_in(**member, *answer);
@@ -113,7 +128,9 @@ Joiner::Step Joiner::take_in(p2p::Conversation& member, const JoinResponse& answ
         notice_epoch(member, answer.epoch);
     }
     stranger_ = answer.raft_id == 0;
-    if (answer.raft_id != 0 && answer.raft_id <= options_.former_id) {
+    // The IDs of a cluster that superseded this node's log say nothing about the former ID.
+    const bool in_successor = options_.successor && options_.successor() != 0;
+    if (answer.raft_id != 0 && answer.raft_id <= options_.former_id && !in_successor) {
         // We are what we were, and whoever refused us did not know yet. Or, as IDs only grow, this
         // one is behind and knows us from before.
         return Step::again;
@@ -271,9 +288,12 @@ Result<bool, std::string> Joiner::keep_own_state(p2p::Conversation& member, Join
 
 Result<void, std::string> Joiner::get_state(p2p::Conversation& member, const JoinResponse& answer,
                                             Joined& joined) {
-    TRY(const bool keeps, keep_own_state(member, joined, answer.commit_index));
-    if (keeps) {
-        return {};
+    // Log indexes of different generations cannot be compared.
+    if (answer.epoch == options_.known.epoch || options_.former_id == 0) {
+        TRY(const bool keeps, keep_own_state(member, joined, answer.commit_index));
+        if (keeps) {
+            return {};
+        }
     }
     const raft::Member* found = joined.configuration.find(answer.leader);
     const auto leader = found == nullptr ? std::nullopt : to_endpoint(*found);
@@ -313,17 +333,51 @@ Result<void, std::string> Joiner::fetch_from(p2p::Conversation& source, Joined& 
     if (!anchor.ok) {
         return discard_state("the member's log has moved on beyond the state; fetching again");
     }
-    // The others have a word, too, on which chain this is.
-    for (const auto& witness : hold.members()) {
-        const auto second = witness ? fetch_anchor(*witness, proven->applied_index, proven->number)
-                                    : Result<Anchor, std::string>(Anchor{});
-        if (second && second->block_hash != Hash{} && second->block_hash != proven->block_hash) {
-            return discard_state(
-                fmt::format("two members disagree about block {}", proven->number));
-        }
+    if (anchor.block_hash != proven->block_hash) {
+        return discard_state(
+            fmt::format("the member's own block {} differs from the one it sent", proven->number));
     }
+    TRY_VOID(confirm_head(hold.members(), source.peer_key(), *proven));
     TRY(joined.base, to_base(proven->applied_index, anchor));
     return finish_state(options_.files.incoming);
+}
+
+/// Waits until a majority of the reachable voters, including the source, have the fetched head
+/// block. A voter that does not have the block yet counts as reachable, but not as agreeing.
+Result<void, std::string> Joiner::confirm_head(const Dialer::Members& witnesses,
+                                               const p2p::NodeKey& source,
+                                               const ProvenState& proven) {
+    const auto deadline = std::chrono::steady_clock::now() + CONFIRM_TIMEOUT;
+    for (;;) {
+        size_t reachable = 1;
+        size_t agreeing = 1;
+        for (const auto& witness : witnesses) {
+            if (!witness || witness->peer_key() == source) {
+                continue;
+            }
+            const auto anchor = fetch_anchor(*witness, proven.applied_index, proven.number);
+            if (anchor && !anchor->block_hash.is_zero() &&
+                anchor->block_hash != proven.block_hash) {
+                return discard_state(
+                    fmt::format("two members disagree about block {}", proven.number));
+            }
+            reachable += anchor ? 1 : 0;
+            agreeing += anchor && anchor->block_hash == proven.block_hash ? 1 : 0;
+        }
+        if (2 * agreeing > reachable) {
+            return {};
+        }
+        if (stopping_) {
+            return Err(std::string("stopped"));
+        }
+        if (std::chrono::steady_clock::now() >= deadline) {
+            return discard_state(fmt::format(
+                "only {} of {} reachable voters have block {} of the fetched state; stop or repair "
+                "the members that apply no blocks",
+                agreeing, reachable, proven.number));
+        }
+        (void)wake_.wait_for(CONFIRM_PAUSE);
+    }
 }
 
 /// The state is proven while the newest blocks come in: either takes seconds on a large ledger.

@@ -51,6 +51,11 @@ struct JoinOptions {
     /// A member of it has gone on in a later epoch, without us. Called once, on the joiner's
     /// thread.
     std::function<void(uint64_t epoch)> superseded{};
+    /// Returns the generation that has superseded this node's log, or 0. Members of earlier
+    /// generations are ignored. Null: the node has no log.
+    std::function<uint64_t()> successor{};
+    /// The node has lost the log of `former_id` and asks the cluster to replace that ID.
+    bool log_lost = false;
     JoinFiles files;
     chain::ChainOptions chain;  ///< For opening what was fetched.
     /// Newest blocks to fetch before the node takes part; the others follow in the background.
@@ -92,6 +97,9 @@ class Joiner {
         const std::function<void()>& alive);
     [[nodiscard]] Result<void, BlockFetchProblem> fetch_newest_blocks(
         p2p::Conversation& source, chain::Backfill& missing, const std::function<void()>& alive);
+    [[nodiscard]] Result<void, std::string> confirm_head(const Dialer::Members& witnesses,
+                                                         const p2p::NodeKey& source,
+                                                         const ProvenState& proven);
     [[nodiscard]] Err<std::string> discard_state(std::string why) const;
     [[nodiscard]] Result<bool, std::string> keep_own_state(p2p::Conversation& member,
                                                            Joined& joined, uint64_t commit_index);
@@ -103,6 +111,8 @@ class Joiner {
     const std::function<void(std::string)> finished_;
     Published<std::string> progress_;
     bool answered_ = false;  ///< Somebody has, in this round; the thread's.
+    std::vector<std::string>
+        failures_;  ///< Why targets did not respond in this round; the thread's.
     std::atomic<bool> stopping_ = false;
     std::atomic<bool> stranger_ = false;
     std::atomic<bool> heard_ = false;

@@ -1,6 +1,6 @@
 #include <otento/sync/member_directory.hpp>
 
-#include <otento/consensus/member.hpp>
+#include <otento/consensus/membership.hpp>
 
 #include <algorithm>
 
@@ -32,6 +32,30 @@ void MemberDirectory::add_listed(p2p::Endpoint& member) const {
         const p2p::PeerAddress known{member.host, member.p2p_port, member.raft_port};
         if (listed.node_key == member.node_key && listed.raft_port != 0 && place != known) {
             member.others.push_back(place);
+        }
+    }
+}
+
+void MemberDirectory::set_discovered(std::vector<p2p::Endpoint> discovered) {
+    discovered_ = std::move(discovered);
+    configuration_index_ = UINT64_MAX;  // The next follow() reports the result.
+}
+
+void MemberDirectory::add_discovered(const raft::Configuration& configuration,
+                                     std::vector<p2p::Endpoint>& members) const {
+    for (const p2p::Endpoint& found : discovered_) {
+        const auto known = std::ranges::find(members, found.node_key, &p2p::Endpoint::node_key);
+        if (known != members.end() && known->raft_id == found.raft_id) {
+            if (known->host != found.host || known->p2p_port != found.p2p_port ||
+                known->raft_port != found.raft_port) {
+                known->others.push_back({found.host, found.p2p_port, found.raft_port});
+            }
+        } else if (found.raft_id > consensus::highest_id(configuration)) {
+            // Once the log has reached this ID, the log decides whether it is still a member.
+            if (known != members.end()) {
+                members.erase(known);  // The node has rejoined under a new ID.
+            }
+            members.push_back(found);
         }
     }
 }
@@ -76,6 +100,7 @@ std::optional<std::vector<p2p::Endpoint>> MemberDirectory::follow(const ordering
             }
         }
     }
+    add_discovered(status.configuration, members);
     return members;
 }
 

@@ -23,6 +23,9 @@ class MemberDirectory {
     /// What to tell the network, if that has changed.
     [[nodiscard]] std::optional<std::vector<p2p::Endpoint>> follow(const ordering::Status& status,
                                                                    uint64_t now_ms);
+    /// Takes the members that other nodes have reported (member_discovery.hpp). They add addresses
+    /// to known members, and members that joined after the end of this node's log.
+    void set_discovered(std::vector<p2p::Endpoint> discovered);
     /// UINT64_MAX if nothing is due.
     [[nodiscard]] uint64_t next_deadline_ms() const noexcept;
 
@@ -33,9 +36,12 @@ class MemberDirectory {
     };
 
     void add_listed(p2p::Endpoint& member) const;
+    void add_discovered(const raft::Configuration& configuration,
+                        std::vector<p2p::Endpoint>& members) const;
 
     std::vector<p2p::Endpoint> contacts_;
     std::vector<p2p::Endpoint> listed_;
+    std::vector<p2p::Endpoint> discovered_;
     std::vector<p2p::Endpoint> members_;
     std::vector<Leaving> leaving_;
     raft::Index configuration_index_ = UINT64_MAX;

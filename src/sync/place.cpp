@@ -4,6 +4,7 @@
 #include <otento/base/logger.hpp>
 #include <otento/config/static_nodes.hpp>
 #include <otento/storage/hard_state.hpp>
+#include <otento/sync/generation.hpp>
 #include <otento/sync/join_file.hpp>
 
 #include <fmt/core.h>
@@ -112,7 +113,11 @@ Result<Place, std::string> find_place(const config::NodeOptions& options,
         enodes = std::vector<config::Enode>{};
     }
     TRY(const std::optional<Joined> joined, read_joined(datadir.joined()));
-    if (*stored && joined && joined->raft_id != (*stored)->raft_id) {
+    TRY(const std::optional<uint64_t> successor, read_superseded(log_directory));
+    // A restored cluster numbers its members from 1 again, so it may assign the same ID.
+    const bool joined_successor =
+        joined && successor.value_or(0) != 0 && joined->configuration.epoch >= *successor;
+    if (*stored && joined && (joined->raft_id != (*stored)->raft_id || joined_successor)) {
         // The cluster has given us a new id; the log of the old one is of no use any more.
         TRY_VOID(leave_behind(log_directory, (*stored)->raft_id));
         stored = std::optional<storage::Identity>{};
@@ -142,6 +147,7 @@ Result<Place, std::string> find_place(const config::NodeOptions& options,
     }
     if (listed != 0 && listed == out.raft_id && !joined) {
         out.bootstrap = bootstrap_of(*enodes);
+        TRY(out.bootstrap.epoch, read_restored_generation(datadir));
         if (!out.remembered) {
             TRY_VOID(check_size(out.bootstrap));
         }

@@ -255,7 +255,8 @@ Bytes encode_join_response(const JoinResponse& answer) {
         .uint(uint64_t{answer.removed})
         .string(bytes_of(answer.seen_host))
         .string(bytes_of(answer.text))
-        .uint(answer.epoch);
+        .uint(answer.epoch)
+        .uint(uint64_t{answer.raft_port});
     return out.end_list().take();
 }
 
@@ -275,6 +276,13 @@ Result<JoinResponse, rlp::Error> decode_join_response(BytesView in) {
     TRY(const BytesView text, items.read_string());
     if (!items.at_end()) {
         TRY(out.epoch, items.read_uint64());
+    }
+    if (!items.at_end()) {
+        TRY(const uint64_t raft_port, items.read_uint64());
+        if (raft_port > UINT16_MAX) {
+            return Err(rlp::Error::overflow);
+        }
+        out.raft_port = static_cast<uint16_t>(raft_port);
     }
     out.configuration = to_bytes(configuration);
     out.member_keys = to_bytes(member_keys);

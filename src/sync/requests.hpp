@@ -84,6 +84,8 @@ struct JoinResponse {
     std::string seen_host;  ///< From where the asker came, as an address.
     std::string text;       ///< For the asker's log.
     uint64_t epoch = 0;     ///< See raft::Configuration.
+    /// The port on which the responder listens for Raft now; 0 from release ec390ea.
+    uint16_t raft_port = 0;
 };
 
 [[nodiscard]] Bytes encode_join_response(const JoinResponse& answer);
