@@ -59,13 +59,18 @@ TxResult BlockExecutor::run(const types::Transaction& tx, const Address& sender,
 }
 
 // The public side of a private transaction, docs/reference/goquorum-blocks.md#private-transactions:
-// the nonce moves and nothing else; the intrinsic gas is taken from the block's pool, yet counts as
-// zero gas used.
+// the nonce increases and the sender pays the coinbase for the intrinsic gas. That gas is taken
+// from the block's pool, yet counts as zero gas used.
 TxResult BlockExecutor::add_private(const types::Transaction& tx, const Address& sender,
                                     const Validated& validated) {
     state_.begin_transaction();
     const uint64_t nonce = state_.nonce(sender);
     state_.set_nonce(sender, nonce + 1);
+    if (!validated.price.is_zero()) {
+        const uint256 gas{validated.intrinsic.gas};
+        state_.subtract_balance(sender, gas * validated.price);
+        state_.add_balance(block_.coinbase, gas * validated.tip);
+    }
     state_.end_transaction(rules_.at_least(Fork::spurious_dragon));
     gas_reserved_ += validated.intrinsic.gas;
     TxResult result;

@@ -163,6 +163,13 @@ namespace {
     return {};
 }
 
+/// Returns the gas limit times the fee cap, or nothing if the product overflows.
+[[nodiscard]] std::optional<uint256> gas_cost_max(const Transaction& tx) noexcept {
+    uint256 cost;
+    return mul_overflows(tx.max_fee_per_gas, uint256{tx.gas_limit}, cost) ? std::nullopt
+                                                                          : std::optional(cost);
+}
+
 }  // namespace
 
 Result<IntrinsicGas, TxError> validate_stateless(const Transaction& tx,
@@ -259,8 +266,7 @@ Result<Validated, TxError> validate_transaction(const Transaction& tx, const Rul
     }
     // The value of a private transaction moves in private state only
     // (docs/reference/goquorum-blocks.md#private-transactions).
-    const auto cost =
-        tx.quorum_private ? tx.max_fee_per_gas * uint256{tx.gas_limit} : cost_max(tx, rules);
+    const auto cost = tx.quorum_private ? gas_cost_max(tx) : cost_max(tx, rules);
     if (!cost || *cost > sender.balance) {
         return Err(TxError::insufficient_funds);
     }

@@ -225,6 +225,15 @@ TEST_F(ValidateTest, quorum_takes_no_price) {
     EXPECT_EQ(check(), "transaction type not supported: private transaction");
 }
 
+TEST_F(ValidateTest, rejects_a_private_transaction_whose_gas_cost_overflows) {
+    rules.private_transactions = true;
+    tx.quorum_private = true;
+    EXPECT_EQ(check(), "ok");
+    // The gas limit is even, so the product wraps to zero.
+    tx.max_fee_per_gas = tx.max_priority_fee_per_gas = uint256{1} << 255;
+    EXPECT_EQ(check(), to_string(TxError::insufficient_funds));
+}
+
 TEST(IntrinsicGas, follows_the_forks) {
     Transaction tx;
     tx.data = Bytes{0, 0, 1, 2, 3};

@@ -203,6 +203,15 @@ TEST(ChainFacts, small_chains_import_with_their_hashes_and_gas) {
     }
 }
 
+TEST(ChainFacts, the_sender_of_a_priced_private_transaction_pays_for_intrinsic_gas) {
+    const std::string folder = test_data_path("goquorum-24.4-priced-private");
+    World world(folder + "/genesis.json");
+    const auto report = world.import({folder + "/chain.rlp.gz"});
+    ASSERT_TRUE(report) << report.error().message;
+    EXPECT_EQ(to_hex0x(world.chain->head()->hash),
+              "0x019636130ae2288f297ddb66e54e7618106590ad5417ff869c4ddb2661d4f70e");
+}
+
 // GoQuorum 2.7 rejects two of the chains (docs/reference/goquorum-blocks.md#test-chains).
 TEST(ChainFacts, the_rules_of_later_versions_refuse_what_later_versions_refused) {
     struct Case {
