@@ -1,4 +1,4 @@
-// otento audit: who minted what.
+// otento audit: checks that blocks form one chain, and reports who minted each block.
 #include "commands.hpp"
 
 #include <otento/base/hex.hpp>
@@ -8,17 +8,19 @@
 #include <otento/jsonrpc/writer.hpp>
 #include <otento/migrate/audit.hpp>
 #include <otento/migrate/block_file.hpp>
+#include <otento/migrate/chain_audit.hpp>
 #include <otento/node/datadir.hpp>
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <functional>
 
 namespace otento::apps {
 namespace {
 
-/// Headers of a chain, to be walked through more than once.
-using Visit = std::function<void(const types::Header&, bool has_private)>;
+/// Blocks of a chain, to be walked through more than once.
+using Visit = std::function<void(const types::Block&)>;
 using Walk = std::function<Result<void, std::string>(const Visit&)>;
 
 Result<void, std::string> walk_files(const std::vector<std::string>& files, const Visit& visit) {
@@ -43,7 +45,7 @@ Result<void, std::string> walk_files(const std::vector<std::string>& files, cons
                 return named(fmt::format("number {} of the file: {}", (*file)->blocks(),
                                          to_string(block.error())));
             }
-            visit(block->header, migrate::has_private_transaction(*block));
+            visit(*block);
         }
     }
     return {};
@@ -55,7 +57,7 @@ Result<void, std::string> walk_chain(const chain::ChainView& view, const Visit& 
         if (!block) {
             return Err(block.error().text);
         }
-        visit((*block)->block->header, migrate::has_private_transaction(*(*block)->block));
+        visit(*(*block)->block);
     }
     return {};
 }
@@ -121,6 +123,7 @@ struct Totals {
     uint64_t verified = 0;
     uint64_t unverifiable = 0;
     uint64_t forged = 0;
+    uint64_t unlisted = 0;
 };
 
 Totals sum(const migrate::SealAudit& audit) {
@@ -130,11 +133,33 @@ Totals sum(const migrate::SealAudit& audit) {
         out.verified += minter.verified;
         out.unverifiable += minter.unverifiable;
         out.forged += minter.forged;
+        out.unlisted += minter.unlisted;
     }
     return out;
 }
 
-void print_json_summary(const migrate::SealAudit& audit) {
+/// The results of the checks of numbers, parents and bodies.
+struct ChainReport {
+    struct Error {
+        uint64_t number = 0;
+        std::string text;
+    };
+    std::optional<uint64_t> first;  ///< Lowest block number; empty without blocks.
+    uint64_t last = 0;
+    std::vector<Error> errors;
+    std::vector<bool> repeated;  ///< For each block in the order of the input.
+
+    void add(uint64_t number, const migrate::BlockFindings& findings) {
+        first = std::min(first.value_or(number), number);
+        last = std::max(last, number);
+        repeated.push_back(findings.repeated);
+        for (const std::string& text : findings.errors) {
+            errors.push_back({.number = number, .text = text});
+        }
+    }
+};
+
+void print_json_summary(const migrate::SealAudit& audit, const ChainReport& report) {
     const Totals totals = sum(audit);
     jsonrpc::Writer out;
     const auto write_counts = [&out](const auto& counts) {
@@ -142,9 +167,22 @@ void print_json_summary(const migrate::SealAudit& audit) {
         out.key("verified").number(counts.verified);
         out.key("unverifiable").number(counts.unverifiable);
         out.key("forged").number(counts.forged);
+        out.key("unlisted").number(counts.unlisted);
     };
     out.begin_object();
     write_counts(totals);
+    out.key("first");
+    report.first ? out.number(*report.first) : out.null();
+    out.key("last");
+    report.first ? out.number(report.last) : out.null();
+    out.key("chainErrors").begin_array();
+    for (const ChainReport::Error& error : report.errors) {
+        out.begin_object();
+        out.key("number").number(error.number);
+        out.key("why").string(error.text);
+        out.end_object();
+    }
+    out.end_array();
     out.key("minters").begin_array();
     for (const auto& [id, minter] : audit.minters()) {
         out.begin_object();
@@ -157,33 +195,68 @@ void print_json_summary(const migrate::SealAudit& audit) {
     print_json(out.view());
 }
 
-void print_table(const migrate::SealAudit& audit) {
-    fmt::print("{:>8} {:>9} {:>9} {:>13} {:>7}  {}\n", "raft id", "blocks", "verified",
-               "unverifiable", "forged", "node key");
+void print_table(const migrate::SealAudit& audit, const ChainReport& report) {
+    for (const ChainReport::Error& error : report.errors) {
+        fmt::print("block {}: broken chain: {}\n", error.number, error.text);
+    }
+    if (report.first) {
+        fmt::print("Checked the numbers, parents, bodies and seals of blocks {} to {}\n",
+                   *report.first, report.last);
+    }
+    fmt::print("{:>8} {:>9} {:>9} {:>13} {:>7} {:>9}  {}\n", "raft id", "blocks", "verified",
+               "unverifiable", "forged", "unlisted", "node key");
     for (const auto& [id, minter] : audit.minters()) {
-        fmt::print("{:>8} {:>9} {:>9} {:>13} {:>7}  {}\n",
+        fmt::print("{:>8} {:>9} {:>9} {:>13} {:>7} {:>9}  {}\n",
                    id == 0 ? std::string("none") : std::to_string(id), minter.blocks,
-                   minter.verified, minter.unverifiable, minter.forged,
+                   minter.verified, minter.unverifiable, minter.forged, minter.unlisted,
                    minter.node ? to_hex(*minter.node) : std::string("not known"));
     }
     const Totals totals = sum(audit);
-    fmt::print("{:>8} {:>9} {:>9} {:>13} {:>7}\n", "all", totals.blocks, totals.verified,
-               totals.unverifiable, totals.forged);
+    fmt::print("{:>8} {:>9} {:>9} {:>13} {:>7} {:>9}\n", "all", totals.blocks, totals.verified,
+               totals.unverifiable, totals.forged, totals.unlisted);
+}
+
+/// Returns why the audit fails, or an empty string if it passes.
+std::string audit_failure(const Totals& totals, const ChainReport& report) {
+    std::string out;
+    const auto add = [&out](const std::string& text) { out += (out.empty() ? "" : "; ") + text; };
+    if (!report.errors.empty()) {
+        add(fmt::format("the blocks do not form one chain (block {}: {})",
+                        report.errors.front().number, report.errors.front().text));
+    }
+    if (totals.forged != 0) {
+        add(fmt::format("{} forged seals", totals.forged));
+    }
+    if (totals.unlisted != 0) {
+        add(fmt::format(
+            "{} blocks were signed by nodes outside --static-nodes; if those nodes were members, "
+            "add them to the list",
+            totals.unlisted));
+    }
+    return out;
 }
 
 int audit_all(const Walk& walk, const types::ChainConfig& config,
               const migrate::MemberList& members, bool json) {
     migrate::SealAudit audit(config, members);
-    auto walked = walk([&](const types::Header& header, bool) { audit.learn(header); });
-    std::string cut_off;
-    if (!walked) {
-        cut_off = walked.error();
-    }
-    walked = walk([&](const types::Header& header, bool is_private) {
-        if (header.number == 0) {
+    migrate::ChainAudit chain_audit;
+    ChainReport report;
+    const auto first_pass = walk([&](const types::Block& block) {
+        const migrate::BlockFindings findings = chain_audit.check(block);
+        report.add(block.header.number, findings);
+        if (!findings.repeated) {
+            audit.learn(block.header);
+        }
+    });
+    size_t position = 0;
+    const auto second_pass = walk([&](const types::Block& block) {
+        const bool repeated = position < report.repeated.size() && report.repeated[position];
+        ++position;
+        if (block.header.number == 0 || repeated) {
             return;
         }
-        const migrate::BlockAudit verdict = audit.judge(header, is_private);
+        const migrate::BlockAudit verdict =
+            audit.judge(block.header, migrate::has_private_transaction(block));
         if (json) {
             print_block(verdict);
         } else if (verdict.verdict != migrate::Verdict::verified) {
@@ -192,14 +265,18 @@ int audit_all(const Walk& walk, const types::ChainConfig& config,
         }
     });
     if (json) {
-        print_json_summary(audit);
+        print_json_summary(audit, report);
     } else {
-        print_table(audit);
+        print_table(audit, report);
     }
-    if (!cut_off.empty()) {
-        return fail(cut_off);
+    if (!first_pass || !second_pass) {
+        return fail(first_pass ? second_pass.error() : first_pass.error());
     }
-    return sum(audit).forged == 0 ? 0 : fail(fmt::format("{} forged seals", sum(audit).forged));
+    if (position != report.repeated.size()) {
+        return fail("the input changed between the audit's two passes; name files, not a pipe");
+    }
+    const std::string failure = audit_failure(sum(audit), report);
+    return failure.empty() ? 0 : fail(failure);
 }
 
 }  // namespace

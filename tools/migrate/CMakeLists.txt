@@ -3,8 +3,8 @@ find_package(ZLIB REQUIRED)
 otento_module(migrate
   DEPS consensus
   LIBS ZLIB::ZLIB
-  SOURCES audit.cpp block_file.cpp export.cpp import.cpp last_block.cpp rule_search.cpp seal_sighting.cpp
-  TESTS audit_test.cpp chain_facts_test.cpp import_test.cpp
+  SOURCES audit.cpp block_file.cpp chain_audit.cpp export.cpp import.cpp last_block.cpp rule_search.cpp seal_sighting.cpp
+  TESTS audit_test.cpp chain_audit_test.cpp chain_facts_test.cpp import_test.cpp
   TEST_SOURCES ../../src/chain/testing/fixture.cpp testing/chain_files.cpp
   TEST_DEPS config
   TEST_LIBS simdjson::simdjson)

@@ -1,5 +1,7 @@
 #include <otento/migrate/audit.hpp>
 
+#include <otento/base/hex.hpp>
+
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -19,6 +21,8 @@ std::string_view to_string(Verdict verdict) noexcept {
             return "unverifiable";
         case Verdict::forged:
             return "forged";
+        case Verdict::unlisted:
+            return "unlisted";
     }
     return "unknown";
 }
@@ -49,14 +53,22 @@ bool SealAudit::is_node_of(uint64_t raft_id, const crypto::PublicKey& key) const
     if (is_listed(raft_id, key)) {
         return true;
     }
-    if (members_.complete && members_.nodes.contains(raft_id)) {
-        return false;
-    }
     if (!members_.nodes.contains(raft_id) && nodes_.contains(key)) {
         return true;  // Removed and back under a new id.
     }
+    return !members_.complete && signed_repeatedly(raft_id, key);
+}
+
+bool SealAudit::signed_repeatedly(uint64_t raft_id, const crypto::PublicKey& key) const {
     const auto seen = seen_.find({raft_id, key});
     return seen != seen_.end() && seen->second >= SIGHTINGS_MIN;
+}
+
+bool SealAudit::is_id_of_listed_node(uint64_t raft_id) const {
+    return members_.nodes.contains(raft_id) ||
+           std::ranges::any_of(nodes_, [&](const crypto::PublicKey& key) {
+               return seen_.contains({raft_id, key});
+           });
 }
 
 void SealAudit::decide(const SealSighting& sighting, bool has_private, BlockAudit& out) const {
@@ -82,14 +94,27 @@ void SealAudit::decide(const SealSighting& sighting, bool has_private, BlockAudi
             return;
         }
     }
-    if (has_private) {
+    // A seal over private logs recovers a random key. A key that recovers twice is a real signer.
+    const auto signer = std::ranges::find_if(sighting.keys, [&](const crypto::PublicKey& key) {
+        return signed_repeatedly(sighting.raft_id, key);
+    });
+    if (signer != sighting.keys.end()) {
+        out.node = *signer;
+    }
+    if (members_.complete && !is_id_of_listed_node(sighting.raft_id)) {
+        out.verdict = Verdict::unlisted;
+        out.why = fmt::format("neither raft id {} nor the signer {} is in the list of members",
+                              sighting.raft_id, to_hex(*out.node));
+        return;
+    }
+    if (has_private && signer == sighting.keys.end()) {
         out.verdict = Verdict::unverifiable;
         out.why = "the seal covers logs of private transactions, which are not in the chain";
         return;
     }
     // A raft id with an established key leaves no room for another one.
     const bool established =
-        members_.nodes.contains(sighting.raft_id) ||
+        members_.complete || members_.nodes.contains(sighting.raft_id) ||
         std::ranges::any_of(seen_, [&](const auto& entry) {
             return entry.first.first == sighting.raft_id && entry.second >= SIGHTINGS_MIN;
         });
@@ -107,13 +132,16 @@ BlockAudit SealAudit::judge(const types::Header& header, bool has_private) {
     out.hash = types::header_hash(header);
     const SealSighting sighting = look_at_seal(config_, header);
     out.raft_id = sighting.raft_id;
-    decide(sighting, has_private, out);
+    // Only GoQuorum's seal can cover private logs.
+    decide(sighting, has_private && config_.rule_set_at(header.number) != types::RuleSet::otento,
+           out);
     MinterTotals& totals = minters_[out.raft_id];
     ++totals.blocks;
     totals.verified += out.verdict == Verdict::verified ? 1 : 0;
     totals.unverifiable += out.verdict == Verdict::unverifiable ? 1 : 0;
     totals.forged += out.verdict == Verdict::forged ? 1 : 0;
-    if (out.verdict == Verdict::verified) {
+    totals.unlisted += out.verdict == Verdict::unlisted ? 1 : 0;
+    if (out.verdict == Verdict::verified || out.verdict == Verdict::unlisted) {
         totals.node = out.node;
     }
     return out;

@@ -17,6 +17,7 @@ enum class Verdict {
     verified,      ///< Signed by the node that the raft id stands for.
     unverifiable,  ///< What would be needed to tell is not there.
     forged,        ///< Not signed by that node, or no seal at all where one must be.
+    unlisted,      ///< The complete member list has neither the raft id nor the signer.
 };
 [[nodiscard]] std::string_view to_string(Verdict verdict) noexcept;
 
@@ -34,7 +35,8 @@ struct MinterTotals {
     uint64_t verified = 0;
     uint64_t unverifiable = 0;
     uint64_t forged = 0;
-    std::optional<crypto::PublicKey> node;  ///< The one that verified blocks name.
+    uint64_t unlisted = 0;
+    std::optional<crypto::PublicKey> node;  ///< The signer of the verified or unlisted blocks.
 };
 
 /// Who had which raft id. A cluster that was set up anew gave the same ids to other nodes: several
@@ -63,6 +65,10 @@ class SealAudit {
     void decide(const SealSighting& sighting, bool has_private, BlockAudit& out) const;
     [[nodiscard]] bool is_node_of(uint64_t raft_id, const crypto::PublicKey& key) const;
 
+    /// Returns whether at least two blocks with this raft id recover to this key.
+    [[nodiscard]] bool signed_repeatedly(uint64_t raft_id, const crypto::PublicKey& key) const;
+    /// Returns whether a listed node holds this raft id, according to the list or to its seals.
+    [[nodiscard]] bool is_id_of_listed_node(uint64_t raft_id) const;
     [[nodiscard]] bool is_listed(uint64_t raft_id, const crypto::PublicKey& key) const;
 
     const types::ChainConfig& config_;

@@ -3,6 +3,7 @@
 #include <otento/config/static_nodes.hpp>
 #include <otento/config/text_file.hpp>
 #include <otento/consensus/classic_seal.hpp>
+#include <otento/consensus/seal.hpp>
 #include <otento/migrate/audit.hpp>
 #include <otento/migrate/testing/chain_files.hpp>
 
@@ -24,11 +25,11 @@ std::vector<types::Block> blocks_of(const chain::Chain& chain) {
     return out;
 }
 
-/// @param members  Node keys of raft ids 1, 2, …; as a complete list.
+/// @param members  Node keys of raft ids 1, 2, …; a complete list unless it is empty.
 std::vector<BlockAudit> audit(const types::ChainConfig& config,
                               const std::vector<crypto::PublicKey>& members,
                               const std::vector<types::Block>& blocks) {
-    MemberList list{.nodes = {}, .complete = true};
+    MemberList list{.nodes = {}, .complete = !members.empty()};
     for (const crypto::PublicKey& key : members) {
         list.nodes.emplace(list.nodes.size() + 1, key);
     }
@@ -135,6 +136,59 @@ TEST(SealAudit, tells_verified_from_forged_and_unverifiable) {
     blocks[3].header.extra_data = Bytes(40, 1);
     verdicts = audit(world.genesis.config, {key(1), key(2)}, blocks);
     EXPECT_EQ(verdicts[2].verdict, Verdict::forged);
+}
+
+TEST(SealAudit, reports_signers_outside_a_complete_list) {
+    World world(testing::classic_genesis());
+    testing::mint(*world.chain, 1, 1);
+    testing::mint(*world.chain, 9, 2);
+    testing::mint(*world.chain, 8, 1);
+    auto blocks = blocks_of(*world.chain);
+    const auto key = [](uint64_t id) { return *crypto::public_key(testing::node_key(id)); };
+    // A private transaction must not excuse an unlisted signer.
+    for (const bool is_private : {false, true}) {
+        for (size_t number = 2; number <= 4; ++number) {
+            blocks[number].transactions[0].quorum_private = is_private;
+        }
+        const auto verdicts = audit(world.genesis.config, {key(1)}, blocks);
+        EXPECT_EQ(verdicts[0].verdict, Verdict::verified);
+        EXPECT_EQ(verdicts[1].verdict, Verdict::unlisted);
+        EXPECT_EQ(verdicts[1].node, key(9));
+        EXPECT_EQ(verdicts[3].verdict, Verdict::unlisted);
+    }
+    // The same holds if the signer uses a listed raft id more than once.
+    for (size_t number = 2; number <= 3; ++number) {
+        consensus::seal_classic_header(blocks[number].header, 1, testing::node_key(9), false);
+    }
+    EXPECT_EQ(audit(world.genesis.config, {key(1)}, blocks)[1].verdict, Verdict::forged);
+}
+
+TEST(SealAudit, reports_a_high_s_in_both_seal_formats) {
+    for (const types::RuleSet rule_set : {types::RuleSet::classic, types::RuleSet::otento}) {
+        types::ChainConfig config;
+        config.rule_set = rule_set;
+        std::vector<types::Block> blocks(2);
+        types::Header& header = blocks[1].header;
+        header.number = 1;
+        if (rule_set == types::RuleSet::classic) {
+            consensus::seal_classic_header(header, 1, testing::node_key(1), false);
+        } else {
+            consensus::seal_header(header, {.raft_id = 1}, testing::node_key(1));
+        }
+        const std::vector members{*crypto::public_key(testing::node_key(1))};
+        EXPECT_EQ(audit(config, members, blocks)[0].verdict, Verdict::verified);
+
+        constexpr size_t SIZE = crypto::EncodedSignature::SIZE;
+        crypto::Signature signature = *crypto::decode_signature(
+            crypto::EncodedSignature::from(BytesView(header.extra_data).last(SIZE)));
+        signature.s = crypto::SECP256K1_N - signature.s;
+        signature.y_parity = !signature.y_parity;
+        header.extra_data.resize(header.extra_data.size() - SIZE);
+        append(header.extra_data, crypto::encode_signature(signature));
+        const BlockAudit altered = audit(config, members, blocks)[0];
+        EXPECT_EQ(altered.verdict, Verdict::forged);
+        EXPECT_NE(altered.why.find("high s"), std::string::npos) << altered.why;
+    }
 }
 
 // A cluster was set up anew on the old chain, with other nodes under the same ids.
