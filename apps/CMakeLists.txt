@@ -12,7 +12,7 @@ add_custom_target(commit BYPRODUCTS ${commit} COMMENT "Asking for the commit" VE
 set_source_files_properties(${commit} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 otento_program(otento DEPS node keystore client
   SOURCES main.cpp commands.cpp account_command.cpp allocator.cpp archive_head.cpp crash_report.cpp devnet_command.cpp disk_patience.cpp
-    enode_command.cpp genesis_command.cpp init_command.cpp permission_command.cpp program_beside.cpp recover_command.cpp running_node.cpp status_command.cpp stop_signal.cpp ${commit}
+    enode_command.cpp genesis_command.cpp init_command.cpp permission_command.cpp program_beside.cpp running_node.cpp status_command.cpp stop_signal.cpp ${commit}
   LIBS simdjson::simdjson ${allocator})
 add_dependencies(otento commit)
 otento_program(otento-fleet DEPS machine cloud cli
@@ -28,6 +28,7 @@ endif()
 otento_program(otento-tools DEPS node archiver conformance benchmarks migrate
   SOURCES tools_main.cpp commands.cpp allocator.cpp archive_command.cpp archive_place.cpp audit_command.cpp bench_command.cpp crash_report.cpp
     cutover_command.cpp export_command.cpp follow_command.cpp follow_options.cpp import_command.cpp import_progress.cpp restore_command.cpp
+    archive_head_command.cpp recover_archive.cpp recover_command.cpp
     statetest_command.cpp stop_signal.cpp bench_block_command.cpp bench_block_file.cpp bench_block_load.cpp bench_block_run.cpp
   LIBS simdjson::simdjson ${allocator})
 otento_program(otento-console DEPS console config SOURCES console_main.cpp)

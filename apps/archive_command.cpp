@@ -1,5 +1,5 @@
-// otento archive: copies blocks out of running nodes as they come. otento archive head and verify:
-// say and prove what came of it.
+// otento archive: copies blocks out of running nodes as they come, or repairs an archive.
+// otento archive verify: checks an archive's files.
 #include "archive_place.hpp"
 #include "stop_signal.hpp"
 
@@ -7,6 +7,7 @@
 #include <otento/archive/verify.hpp>
 
 #include <otento/archiver/archiver.hpp>
+#include <otento/archiver/repair.hpp>
 #include <otento/base/clock.hpp>
 #include <otento/base/hex.hpp>
 #include <otento/base/logger.hpp>
@@ -36,7 +37,7 @@ class ArchiveTeller {
 
     void tell(const Status& status) {
         const uint64_t now_ns = clock_.monotonic_ns();
-        const bool news = status.state != state_;
+        const bool news = status.state != state_ || (status.ahead != 0) != was_ahead_;
         const bool moved = status.number != number_;
         const uint64_t every_s = status.state == State::copying ? 2 : 60;
         if (json_ && (news || moved)) {
@@ -51,6 +52,7 @@ class ArchiveTeller {
         }
         state_ = status.state;
         number_ = status.number;
+        was_ahead_ = status.ahead != 0;
     }
 
   private:
@@ -60,6 +62,15 @@ class ArchiveTeller {
         }
         if (!status.text.empty()) {
             logger::warn("archive", "{}: {}", to_string(status.state), status.text);
+        } else if (status.number && status.ahead != 0) {
+            logger::warn("archive",
+                         "{}: block {} is archived, but {} is {} blocks behind the archive; if the "
+                         "ledger was restored or recovered to an earlier block, archive it to a "
+                         "new place",
+                         to_string(status.state), *status.number, status.source, status.ahead);
+        } else if (status.number > status.source_head) {  // The source's head is not known yet.
+            logger::info("archive", "{}: block {} is archived", to_string(status.state),
+                         *status.number);
         } else if (status.number) {
             logger::info("archive", "{}: block {} is archived, {} behind {}, delay {} ms",
                          to_string(status.state), *status.number, status.lag(), status.source,
@@ -76,6 +87,7 @@ class ArchiveTeller {
         out.key("source").string(status.source);
         out.key("sourceHead").number(status.source_head);
         out.key("lag").number(status.lag());
+        out.key("ahead").number(status.ahead);
         out.key("delayMs").number(status.delay_ms);
         out.key("copied").number(status.copied);
         out.key("bytesWritten").number(status.bytes_written);
@@ -91,6 +103,7 @@ class ArchiveTeller {
     State state_ = State::failed;
     std::string text_;
     std::optional<uint64_t> number_;
+    bool was_ahead_ = false;
     uint64_t told_ns_ = 0;
 };
 
@@ -138,6 +151,38 @@ int run_archiver(archiver::Archiver& archiver, ArchiveTeller& teller) {
     return status.state == State::lie || status.state == State::failed ? fail(status.text) : 0;
 }
 
+int run_repair(archive::Place& place, std::span<const std::unique_ptr<follow::Source>> sources,
+               std::string genesis, bool json) {
+    std::vector<std::string> repaired;
+    const auto note_repair = [&repaired](const std::string& file) {
+        logger::info("archive", "repaired {}", file);
+        repaired.push_back(file);
+    };
+    const auto report = archiver::repair(
+        place, sources,
+        {.genesis = std::move(genesis), .repaired = note_repair, .stop = stop_wanted});
+    logger::flush();
+    if (!report) {
+        return fail(report.error().text);
+    }
+    if (!json) {
+        fmt::print("{} is intact up to block {}; files repaired: {}\n", place.name(), report->head,
+                   repaired.size());
+        return 0;
+    }
+    jsonrpc::Writer out;
+    out.begin_object();
+    out.key("number").number(report->head);
+    out.key("head").data(report->hash);
+    out.key("repaired").begin_array();
+    for (const std::string& file : repaired) {
+        out.string(file);
+    }
+    out.end_array().end_object();
+    print_json(out.view());
+    return 0;
+}
+
 }  // namespace
 
 int run_archive(const config::CommandLine& line) {
@@ -165,6 +210,9 @@ int run_archive(const config::CommandLine& line) {
     if (sources->empty()) {
         return misused("--from names no node", line.command);
     }
+    if (tool.repair) {
+        return run_repair(**place, *sources, std::move(genesis), tool.json);
+    }
     const SystemClock clock;
     ArchiveTeller teller(tool.json, clock);
     archiver::Archiver archiver(
@@ -174,21 +222,6 @@ int run_archive(const config::CommandLine& line) {
     const int code = run_archiver(archiver, teller);
     logger::flush();
     return code;
-}
-
-int run_archive_head(const config::CommandLine& line) {
-    const auto place = open_archive(line.tool);
-    if (!place) {
-        return fail(place.error());
-    }
-    const auto found = archive::find_ledger(**place);
-    if (!found) {
-        return fail(found.error().text);
-    }
-    if (*found) {
-        fmt::print("{}\n", (*found)->head);
-    }
-    return 0;
 }
 
 int run_archive_verify(const config::CommandLine& line) {
@@ -228,6 +261,9 @@ int run_archive_verify(const config::CommandLine& line) {
         fmt::print("{} is whole: blocks 0 to {}, {} bytes in {} files, the newest block is {}\n",
                    tool.place, report->head, report->bytes, report->files, to_hex0x(report->hash));
     }
+    fmt::print(tool.json ? stderr : stdout,
+               "Not checked: seals ('otento audit' checks them) and execution ('otento restore' "
+               "executes every block)\n");
     return 0;
 }
 

@@ -113,7 +113,6 @@ int run_node(const config::NodeOptions& options) {
 
 constexpr Command COMMANDS[] = {
     {"init", run_init},
-    {"recover", run_recover},
     {"account new", run_account},
     {"account list", run_account},
     {"account import", run_account},

@@ -1,6 +1,7 @@
 // otento recover: goes on with what one survivor has, where the majority of a cluster is lost for
 // good.
 #include "commands.hpp"
+#include "recover_archive.hpp"
 
 #include <otento/base/clock.hpp>
 #include <otento/base/hex.hpp>
@@ -31,6 +32,8 @@ struct Survivor {
 };
 
 struct Ledger {
+    std::unique_ptr<chain::Chain> chain;
+    archiver::SurvivorChain survivor;
     sync::Dialer dialer;
     ordering::LogFacts log;
     std::string log_directory;
@@ -39,8 +42,9 @@ struct Ledger {
 };
 
 Result<Ledger, std::string> read_ledger(const config::NodeOptions& options, storage::Disk& disk) {
-    TRY(const auto chain, node::open_existing_chain(options));
     Ledger out;
+    TRY(out.chain, node::open_existing_chain(options));
+    const chain::Chain* const chain = out.chain.get();
     out.log_directory = node::raft_log_directory(options);
     auto facts = ordering::read_log_facts(disk, out.log_directory);
     if (!facts) {
@@ -60,7 +64,9 @@ Result<Ledger, std::string> read_ledger(const config::NodeOptions& options, stor
         return Err(fmt::format("{} does not hold the key that the raft log belongs to", key_path));
     }
     out.chain_id = chain->config().chain_id;
-    out.number = chain->head_number();
+    TRY(out.survivor, read_survivor_chain(*chain, disk, out.log_directory));
+    out.survivor.generation = out.log.configuration.epoch;
+    out.number = out.survivor.head;
     out.dialer = {.secret_key = *key,
                   .own_key = *own_key,
                   .network_id = options.network_id.value_or(out.chain_id),
@@ -188,6 +194,10 @@ int run_recover(const config::CommandLine& line) {
     if (const std::string why = objection(survivors, *own->standing); !why.empty()) {
         return fail(why);
     }
+    const auto archived_generation = check_archive_for_recovery(line, ledger->survivor);
+    if (!archived_generation) {
+        return fail(archived_generation.error());
+    }
     fmt::print(
         "\nThe ledger would go on from block {} with this node as its only member. What only the "
         "silent members have is lost then; none of them can come back with what it has.\n",
@@ -196,11 +206,13 @@ int run_recover(const config::CommandLine& line) {
         return fail("that is not the chain id: nothing has changed");
     }
     const uint64_t now_ms = SystemClock().unix_ns() / NS_PER_MS;
-    const auto begun = ordering::begin_epoch(*disk, ledger->log_directory,
-                                             std::max(ledger->log.configuration.epoch + 1, now_ms));
+    const uint64_t generation =
+        std::max({ledger->log.configuration.epoch + 1, now_ms, *archived_generation + 1});
+    const auto begun = ordering::begin_epoch(*disk, ledger->log_directory, generation);
     if (!begun) {
         return fail(begun.error().text);
     }
+    fmt::print("The ledger's generation is now {}.\n", generation);
     fmt::print(
         "Done. Start this node as always; then add others with empty data directories, or start "
         "the silent ones: they join anew, as any node does.\n");

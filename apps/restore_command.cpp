@@ -3,9 +3,10 @@
 #include "import_progress.hpp"
 #include "stop_signal.hpp"
 
+#include <otento/archive/damage.hpp>
 #include <otento/archiver/genesis_document.hpp>
-
 #include <otento/archiver/restore.hpp>
+#include <otento/archiver/restore_plan.hpp>
 #include <otento/base/clock.hpp>
 #include <otento/base/hex.hpp>
 #include <otento/base/logger.hpp>
@@ -14,6 +15,7 @@
 #include <otento/config/text_file.hpp>
 #include <otento/node/datadir.hpp>
 #include <otento/node/thread_pool.hpp>
+#include <otento/storage/durable_file.hpp>
 
 #include <fmt/core.h>
 
@@ -27,6 +29,8 @@ namespace fs = std::filesystem;
 using config::Datadir;
 
 constexpr int ENDS_ELSEWHERE = 3;  // Exit code.
+/// Holds the restored ledger's generation: one decimal number and a newline. The node reads it.
+constexpr const char* GENERATION_FILE = "geth/generation";
 
 bool exists(const std::string& path) {
     std::error_code error;
@@ -61,26 +65,41 @@ Result<void, std::string> check_datadir(const config::NodeOptions& options, cons
     return {};
 }
 
+/// Returns the archive's genesis document, checked against the manifest and the mark.
+archive::PlaceResult<std::string> read_archived_genesis(archive::Place& place,
+                                                        const archive::Catalog& catalog) {
+    TRY(const Bytes text, archive::read_genesis_file(place, catalog));
+    auto document = archiver::read_genesis_document(as_text(text), archive::GENESIS_FILE);
+    if (!document) {
+        return Err(archive::damage(place, document.error()));
+    }
+    if (document->mark != catalog.mark) {
+        return Err(archive::damage(
+            place, fmt::format("{} does not match the genesis block and chain ID in {}",
+                               archive::GENESIS_FILE, archive::MARK_FILE)));
+    }
+    return std::move(document->text);
+}
+
 /// The chain of the data directory, begun with the archive's genesis document if there is none.
 Result<node::OpenedChain, std::string> open_restored_chain(const config::NodeOptions& options,
                                                            archive::Place& place,
-                                                           const archive::Mark& mark) {
+                                                           const archive::Catalog& catalog) {
     const Datadir datadir{.root = options.datadir};
-    TRY_VOID(check_datadir(options, datadir, mark));
+    TRY_VOID(check_datadir(options, datadir, catalog.mark));
     if (!exists(datadir.genesis())) {
-        const auto text = place.read(archive::GENESIS_FILE);
-        if (!text || !*text) {
-            return Err(text ? fmt::format("{} has no {}", place.name(), archive::GENESIS_FILE)
-                            : text.error().text);
+        const auto text = read_archived_genesis(place, catalog);
+        if (!text && text.error().damaged) {
+            return Err(fmt::format(
+                "{}; or run 'otento init --datadir {} GENESIS.json' with a copy of the genesis "
+                "document, and restore again",
+                text.error().text, datadir.root));
         }
-        TRY(const auto document,
-            archiver::read_genesis_document(as_text(**text), archive::GENESIS_FILE));
-        if (document.mark.genesis != mark.genesis) {
-            return Err(fmt::format("{}/{} is damaged: it makes another genesis block", place.name(),
-                                   archive::GENESIS_FILE));
+        if (!text) {
+            return Err(text.error().text);
         }
         TRY_VOID(node::open_datadir(options));
-        TRY_VOID(node::keep_document(datadir, document.text));
+        TRY_VOID(node::keep_document(datadir, *text));
     }
     config::NodeOptions existing = options;
     existing.genesis.clear();
@@ -88,18 +107,70 @@ Result<node::OpenedChain, std::string> open_restored_chain(const config::NodeOpt
 }
 
 /// What is there, and what to type next.
-void tell_outcome(const chain::Chain& chain, const std::string& datadir) {
+void tell_outcome(const chain::Chain& chain, const std::string& datadir, uint64_t generation) {
     const auto head = chain.head();
     const types::Header& header = head->block->header;
-    logger::info("restore", "{} has block {} {} of {}, state root {}", datadir, header.number,
-                 to_hex0x(head->hash),
+    logger::info("restore", "{} has block {} {} of {}, state root {}, generation {}", datadir,
+                 header.number, to_hex0x(head->hash),
                  utc_time_text(archiver::block_time_ns(header) / NS_PER_SECOND),
-                 to_hex0x(header.state_root));
+                 to_hex0x(header.state_root), generation);
     logger::info("restore",
-                 "next: restore every node of the new cluster to this very block, then start them "
-                 "together: otento --datadir {} --bootstrap-expect N --join HOST:PORT … and the "
-                 "flags they had",
+                 "next, with Raft: restore every node of the new cluster to this same block, then "
+                 "start them together: otento --datadir {} --bootstrap-expect N --join HOST:PORT … "
+                 "with their previous flags",
                  datadir);
+    logger::info("restore",
+                 "next, with --order etcd://…: restore only this node, then start all nodes with "
+                 "their previous flags; etcd supplies the blocks that the archive lacks");
+}
+
+/// Tells the user what a restore without the manifest cannot check.
+void warn_without_manifest(const archive::Place& place, const archive::Catalog& catalog) {
+    if (const auto checked = archive::check_manifest(place, catalog); !checked) {
+        logger::warn("restore", "{}", checked.error().text);
+        logger::warn("restore",
+                     "continuing without the manifest. Every block is checked and executed, but "
+                     "restore cannot check whether files after block {} are missing, whether {} "
+                     "is unchanged, or which generation the old cluster had",
+                     catalog.head().value_or(0), archive::GENESIS_FILE);
+    }
+}
+
+/// Executes the archive's blocks and reports the result. Returns the exit code.
+int restore_blocks(const config::CommandLine& line, archive::Place& place, archive::Catalog catalog,
+                   node::OpenedChain& opened, uint64_t generation) {
+    const config::ToolOptions& tool = line.tool;
+    const std::string& datadir = line.options.datadir;
+    chain::Chain& chain = *opened.chain;
+    archiver::RestoreOptions options{.to_block = tool.to_block.value_or(UINT64_MAX),
+                                     .to_time_ns = tool.to_time_ns.value_or(UINT64_MAX),
+                                     .scratch = opened.datadir.geth() + "/restore.rlp"};
+    options.import.progress = [](const auto& at) { tell_progress("restore", at); };
+    options.import.stop = stop_wanted;
+    options.import.rules_found = [&](const types::ChainConfig& config, const std::string&) {
+        opened.genesis.config = config;
+        return node::keep_genesis(opened.datadir, opened.genesis);
+    };
+    node::ThreadPool pool(std::max(1U, std::thread::hardware_concurrency()) - 1);
+    SystemClock clock;
+    const auto report = archiver::restore(place, std::move(catalog), chain, pool, clock, options);
+    const auto flushed = chain.flush();
+    std::string error;
+    if (!report || report->stopped) {
+        error = fmt::format("{}{} has block {}; the same command goes on from there",
+                            report ? "stopped: " : report.error().message + "; ", datadir,
+                            chain.head_number());
+    } else if (!flushed) {
+        error = flushed.error().detail;
+    } else {
+        tell_outcome(chain, datadir, generation);
+    }
+    logger::flush();
+    if (tool.json) {
+        print_outcome(chain, report ? report->progress.imported : report.error().progress.imported,
+                      error);
+    }
+    return error.empty() ? 0 : fail(error);
 }
 
 }  // namespace
@@ -120,58 +191,45 @@ int run_restore(const config::CommandLine& line) {
         return fail(catalog ? fmt::format("{}: there is no archive here", tool.place)
                             : catalog.error().text);
     }
-    const uint64_t archived = (*catalog)->head().value_or(0);
-    if (tool.to_block.value_or(0) > archived) {
-        return fail(fmt::format("{} ends at block {}", tool.place, archived));
-    }
+    const auto newest = (*catalog)->newest_file();
+    const uint64_t archived = newest ? newest->last : 0;
     if (tool.if_ends_at.value_or(archived) != archived) {
         logger::info("restore", "nothing restored: {} ends at block {}, not {}", tool.place,
                      archived, *tool.if_ends_at);
         logger::flush();
         return ENDS_ELSEWHERE;
     }
-    auto opened = open_restored_chain(line.options, **place, (*catalog)->mark);
+    warn_without_manifest(**place, **catalog);
+    if (const auto checked = archiver::check_restore_target(
+            **place, **catalog, {.block = tool.to_block, .time_ns = tool.to_time_ns});
+        !checked) {
+        return fail(checked.error());
+    }
+    const auto generation = archiver::restored_generation(**place, **catalog);
+    if (!generation) {
+        return fail(generation.error().text);
+    }
+    auto opened = open_restored_chain(line.options, **place, **catalog);
     if (!opened) {
         return fail(opened.error());
     }
-    chain::Chain& chain = *opened->chain;
-    if (chain.head_number() > tool.to_block.value_or(UINT64_MAX)) {
+    const chain::Chain& chain = *opened->chain;
+    const bool too_late =
+        chain.head_number() > 0 &&
+        archiver::block_time_ns(chain.head()->block->header) > tool.to_time_ns.value_or(UINT64_MAX);
+    if (chain.head_number() > tool.to_block.value_or(UINT64_MAX) || too_late) {
         return fail(fmt::format("{} has block {} already: restore into a new directory", datadir,
                                 chain.head_number()));
     }
+    // Written before the blocks, so that an interrupted restore has a generation, too.
+    if (const auto written = storage::write_durably(fmt::format("{}/{}", datadir, GENERATION_FILE),
+                                                    bytes_of(fmt::format("{}\n", *generation)));
+        !written) {
+        return fail(written.error());
+    }
     logger::info("restore", "from {}, which ends at block {}, into {}, which has block {}",
                  tool.place, archived, datadir, chain.head_number());
-
-    archiver::RestoreOptions options{.to_block = tool.to_block.value_or(UINT64_MAX),
-                                     .to_time_ns = tool.to_time_ns.value_or(UINT64_MAX),
-                                     .scratch = opened->datadir.geth() + "/restore.rlp"};
-    options.import.progress = [](const auto& at) { tell_progress("restore", at); };
-    options.import.stop = stop_wanted;
-    options.import.rules_found = [&](const types::ChainConfig& config, const std::string&) {
-        opened->genesis.config = config;
-        return node::keep_genesis(opened->datadir, opened->genesis);
-    };
-    node::ThreadPool pool(std::max(1U, std::thread::hardware_concurrency()) - 1);
-    SystemClock clock;
-    const auto report =
-        archiver::restore(**place, **std::move(catalog), chain, pool, clock, options);
-    const auto flushed = chain.flush();
-    std::string error;
-    if (!report || report->stopped) {
-        error = fmt::format("{}{} has block {}; the same command goes on from there",
-                            report ? "stopped: " : report.error().message + "; ", datadir,
-                            chain.head_number());
-    } else if (!flushed) {
-        error = flushed.error().detail;
-    } else {
-        tell_outcome(chain, datadir);
-    }
-    logger::flush();
-    if (tool.json) {
-        print_outcome(chain, report ? report->progress.imported : report.error().progress.imported,
-                      error);
-    }
-    return error.empty() ? 0 : fail(error);
+    return restore_blocks(line, **place, **std::move(catalog), *opened, *generation);
 }
 
 }  // namespace otento::apps

@@ -24,6 +24,7 @@ constexpr Command TOOLS[] = {
     {"archive head", run_archive_head},
     {"archive verify", run_archive_verify},
     {"restore", run_restore},
+    {"recover", run_recover},
     {"statetest", run_statetest},
     {"bench evm", run_bench_evm},
     {"bench block", run_bench_block},

@@ -14,7 +14,7 @@ constexpr cli::Command COMMANDS[] = {
     {"export", "--datadir DIR", "FILE [FIRST LAST]",
      "Write blocks as 'geth export' does; a range is appended, .gz is compressed"},
     {"audit", "--datadir DIR", "[FILE…]",
-     "Say who minted what: verdicts on the seals of a data directory's blocks, or of files'"},
+     "Check the numbers, parents, bodies and seals of the blocks in a data directory or in files"},
     {"account new", "--datadir DIR", "", "Make the key of an account in the keystore folder"},
     {"account list", "--datadir DIR", "", "List the accounts whose keys are there"},
     {"account import", "--datadir DIR", "KEYFILE", "Take in a private key, written in hex"},

@@ -63,8 +63,8 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
     };
     const Names followers = {"follow", "cutover"};
 
-    add({"import", "audit", "status", "follow", "cutover", "archive", "archive verify", "restore",
-         "statetest", "bench evm", "bench block"},
+    add({"import", "audit", "status", "follow", "cutover", "archive", "archive head",
+         "archive verify", "restore", "statetest", "bench evm", "bench block"},
         {"json"}, {toggle, tool.json}, "Answers as JSON on standard output");
 
     add({"init"}, {"public-rules"}, {toggle, tool.public_rules},
@@ -90,8 +90,8 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
     add({"export"}, {"LAST"}, {number, tool.last_block}, "Number of the last one");
 
     add({"audit"}, {"static-nodes"}, {paths, tool.static_nodes},
-        "Lists of the members, in the order of their raft ids (default: that of the data "
-        "directory)");
+        "Lists of the members, in the order of their raft ids. A signer outside these lists fails "
+        "the audit (default: the data directory's list, which may be incomplete)");
 
     add(followers, {"from"}, {text, tool.from}, "Node to copy: a URL, HOST:PORT or a local socket");
     add(followers, {"until", "height"}, {number, tool.height}, "Last block to copy");
@@ -105,6 +105,9 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
 
     add({"recover"}, {"yes"}, {word, tool.yes},
         "The ledger's chain id, for scripts: nothing is asked");
+    add({"recover"}, {"ignore-archive"}, {toggle, tool.ignore_archive},
+        "Recovers even if the archive of --archive has other blocks or a later generation, or "
+        "cannot be read. Blocks that only the archive has are lost");
 
     add({"archive"}, {"from"}, {text, tool.from},
         "Nodes to copy, separated by commas: URLs, HOST:PORT or local sockets. One is asked, the "
@@ -112,6 +115,8 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
     add({"archive"}, {"to"}, {path, tool.place},
         "Where the archive lies: a folder, or s3://BUCKET/PREFIX");
     add({"archive"}, {"once"}, {toggle, tool.once}, "Copies to the newest block and ends");
+    add({"archive"}, {"repair"}, {toggle, tool.repair},
+        "Fetches the archive's missing and damaged files again, verifies it and exits");
     add({"restore"}, {"from"}, {path, tool.place}, "The archive: a folder, or s3://BUCKET/PREFIX");
     add({"restore"}, {"to-block"}, {number, tool.to_block}, "Last block (default: the newest)");
     add({"restore"}, {"if-ends-at"}, {number, tool.if_ends_at},

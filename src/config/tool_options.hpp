@@ -42,6 +42,8 @@ struct ToolOptions {
 
     bool public_rules = false;  ///< Of init.
     std::string yes;            ///< Of recover: the chain id, in place of an answer.
+    /// Lets `recover` continue although the archive is ahead, differs or cannot be read.
+    bool ignore_archive = false;
 
     // genesis
     uint64_t chain_id = 1337;
@@ -73,6 +75,7 @@ struct ToolOptions {
     std::string endpoint;
     std::string region;
     bool once = false;
+    bool repair = false;  ///< `archive` rewrites missing and damaged files, then exits.
     std::optional<uint64_t> to_block;
     std::optional<uint64_t> to_time_ns;
     std::optional<uint64_t> if_ends_at;

@@ -68,6 +68,11 @@ std::optional<ListedPiece> parse_entry(Value entry) {
 
 }  // namespace
 
+bool has_newer_format(std::string_view json) {
+    const auto document = jsonrpc::parse(std::string(json), LIMITS);
+    return document && number_member(document->root(), "format").value_or(0) > FORMAT;
+}
+
 Result<Mark, std::string> parse_mark(std::string_view json) {
     TRY(const auto document, parse_document(json));
     const auto chain_id = number_member(document.root(), "chainId");
@@ -111,6 +116,13 @@ Result<Manifest, std::string> parse_manifest(std::string_view json) {
             out.members.push_back(*key);
         }
     }
+    if (document.root().find("generation")) {
+        const auto generation = number_member(document.root(), "generation");
+        if (!generation || *generation > GENERATION_MAX) {
+            return Err(std::string("has an invalid generation"));
+        }
+        out.generation = *generation;
+    }
     return out;
 }
 
@@ -145,6 +157,7 @@ std::string print_manifest(const Manifest& manifest) {
         out.string(to_hex(member));
     }
     out.end_array();
+    out.key("generation").number(manifest.generation);
     out.end_object();
     return out.take() + "\n";
 }

@@ -13,7 +13,8 @@ Manifest example() {
     const auto blocks = testing::make_blocks(6);
     return {.genesis_sha256 = testing::hash_of(blocks[1]),
             .pieces = {testing::store(place, blocks, 0, 3), testing::store(place, blocks, 4, 5)},
-            .members = {NodeKey{}, NodeKey{}}};
+            .members = {NodeKey{}, NodeKey{}},
+            .generation = 7};
 }
 
 TEST(Manifest, is_read_as_it_is_written) {
@@ -37,7 +38,55 @@ TEST(Manifest, of_another_format_or_damaged_is_refused) {
     EXPECT_EQ(problem(text, "\"first\":0", "\"first\":0.0"), "is damaged at file 1");
     EXPECT_EQ(problem(text, "\"files\"", "\"Files\""), "lacks genesis or files");
     EXPECT_EQ(problem(text, "\"format\":1,", R"("format":1,"later":{"x":[1]},)"), "");
+    EXPECT_EQ(problem(text, "\"generation\":7", "\"generation\":-7"), "has an invalid generation");
     EXPECT_FALSE(parse_manifest("").has_value());
+}
+
+TEST(Manifest, without_a_generation_has_generation_zero) {
+    std::string text = print_manifest(example());
+    const std::string_view field = ",\"generation\":7";
+    text.erase(text.find(field), field.size());
+    EXPECT_EQ(parse_manifest(text)->generation, 0);
+}
+
+TEST(FindLedger, does_not_report_a_damaged_archive_as_shorter_or_absent) {
+    MemoryPlace place;
+    const auto blocks = testing::make_blocks(30);
+    testing::fill(place, blocks, {{0, 9}, {10, 19}, {20, 29}});
+    const std::string middle = testing::store(place, blocks, 10, 19).piece.name();
+    const std::string last = testing::store(place, blocks, 20, 29).piece.name();
+    const auto intact = place.files;
+    const auto is_damaged = [&] {
+        const auto found = find_ledger(place);
+        place.files = intact;
+        return !found && found.error().damaged;
+    };
+    EXPECT_FALSE(is_damaged());
+    for (const std::string& file : {middle, last, std::string(MARK_FILE)}) {
+        place.files.erase(file);
+        EXPECT_TRUE(is_damaged()) << file << " is missing";
+        place.files[file].resize(10);
+        EXPECT_TRUE(is_damaged()) << file << " is cut";
+    }
+    place.files[MANIFEST_FILE].resize(10);
+    EXPECT_TRUE(is_damaged());
+}
+
+TEST(FindLedger, lists_again_when_a_listing_misses_a_new_file) {
+    MemoryPlace place;
+    const auto blocks = testing::make_blocks(30);
+    testing::fill(place, blocks, {{0, 9}});
+    testing::store(place, blocks, 20, 29);
+    int listings = 0;
+    place.fails = [&](const std::string& operation) {
+        if (operation.starts_with("list") && ++listings == 2) {
+            testing::store(place, blocks, 10, 19);
+        }
+        return false;
+    };
+    const auto ledger = find_ledger(place);
+    ASSERT_TRUE(ledger.has_value()) << ledger.error().text;
+    EXPECT_EQ((*ledger)->head, 29);
 }
 
 TEST(FindLedger, says_whether_there_is_one_and_how_far_it_goes) {
@@ -46,7 +95,6 @@ TEST(FindLedger, says_whether_there_is_one_and_how_far_it_goes) {
     const auto blocks = testing::make_blocks(30);
     testing::fill(place, blocks, {{0, 9}, {10, 19}});
     testing::store(place, blocks, 20, 22);  // Newer than the manifest.
-    testing::store(place, blocks, 25, 29);  // Behind a gap.
     const auto ledger = find_ledger(place);
     ASSERT_TRUE(ledger.has_value() && ledger->has_value());
     EXPECT_EQ((*ledger)->head, 22);

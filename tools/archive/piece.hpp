@@ -35,6 +35,10 @@ struct Piece {
     [[nodiscard]] bool contains(const Piece& other) const noexcept {
         return first <= other.first && other.last <= last;
     }
+    /// Returns whether `hash` matches the last block's hash prefix in the file name.
+    [[nodiscard]] bool ends_with(const Hash& hash) const noexcept {
+        return equal(BytesView(hash).first(tip.size()), tip);
+    }
     friend bool operator==(const Piece&, const Piece&) = default;
 };
 

@@ -17,6 +17,7 @@ namespace otento::archive {
 struct PlaceFailure {
     std::string text;        ///< A sentence for the operator: cause and way out.
     bool temporary = false;  ///< Later it may go well.
+    bool damaged = false;    ///< A file is missing or corrupt. See damage.hpp.
 };
 
 template <typename T>

@@ -1,5 +1,6 @@
 #include <otento/archive/run_reader.hpp>
 
+#include <otento/archive/damage.hpp>
 #include <otento/base/rlp.hpp>
 #include <otento/crypto/precompiles.hpp>
 
@@ -53,8 +54,7 @@ PlaceResult<std::optional<Run>> RunReader::read(const EachBlock& each) {
                                          "manifest"))
                        : check_piece(piece, *std::move(file), next_, parent_, each);
         if (!run) {
-            return Err(PlaceFailure{
-                .text = fmt::format("{}/{}: {}", place_.name(), piece.name(), run.error())});
+            return Err(damage(place_, piece, run.error()));
         }
         next_ = run->last + 1;
         parent_ = run->hash;
@@ -70,12 +70,22 @@ PlaceResult<std::optional<Bytes>> RunReader::fetch(const Piece& piece) {
     TRY(auto now, read_catalog(place_));
     if (!now || std::ranges::find(now->pieces, piece) != now->pieces.end() ||
         now->head().value_or(0) < piece.last) {
-        return Err(
-            PlaceFailure{.text = fmt::format("{}/{} is gone, and no other file has its blocks",
-                                             place_.name(), piece.name())});
+        return Err(damage(place_, piece, "the file is missing, and no other file has its blocks"));
     }
     catalog_ = *std::move(now);
     return std::optional<Bytes>();
+}
+
+PlaceResult<std::optional<CheckedBlock>> read_block(Place& place, Catalog catalog,
+                                                    uint64_t number) {
+    std::optional<CheckedBlock> out;
+    TRY_VOID(RunReader(place, catalog, number).read([&out](const CheckedBlock& block, BytesView) {
+        if (!out) {
+            out = block;
+        }
+        return true;
+    }));
+    return out;
 }
 
 }  // namespace otento::archive

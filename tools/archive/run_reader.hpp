@@ -50,4 +50,8 @@ class RunReader {
     std::optional<Hash> parent_;
 };
 
+/// Reads and checks one block. Returns nothing if `number` is above the catalog's head.
+[[nodiscard]] PlaceResult<std::optional<CheckedBlock>> read_block(Place& place, Catalog catalog,
+                                                                  uint64_t number);
+
 }  // namespace otento::archive

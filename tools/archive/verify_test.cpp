@@ -14,6 +14,11 @@ class VerifyTest : public ::testing::Test {
         const auto verified = verify(place);
         return verified ? std::string() : verified.error().text;
     }
+    static std::string with_remedy(const std::string& problem) {
+        return "memory: " + problem +
+               "; to repair the archive from running nodes, run 'otento archive --repair --from "
+               "URL --to memory'";
+    }
     Bytes& file_of(uint64_t first) {
         const auto found = std::ranges::find_if(place.files, [first](const auto& file) {
             const auto piece = parse_piece(file.first, 0);
@@ -58,13 +63,15 @@ TEST_F(VerifyTest, names_what_is_missing) {
         return text;
     };
     const auto last = place.files.rbegin();  // manifest.json
-    EXPECT_EQ(without(last->first), "memory: manifest.json is gone; an archiver writes it anew");
-    EXPECT_NE(without(GENESIS_FILE).find("genesis.json is gone"), std::string::npos);
-    EXPECT_NE(without(MARK_FILE).find("the mark ledger.json is gone"), std::string::npos);
+    EXPECT_EQ(without(last->first), with_remedy("manifest.json is missing"));
+    EXPECT_EQ(without(GENESIS_FILE), with_remedy("genesis.json is missing"));
+    EXPECT_EQ(without(MARK_FILE), with_remedy("ledger.json is missing"));
     const std::string second = testing::store(place, blocks, 10, 19).piece.name();
-    EXPECT_EQ(without(second), "memory: blocks 10 to 19 are missing");
+    EXPECT_EQ(without(second), with_remedy("blocks 10 to 19 are missing"));
     testing::store(place, blocks, 22, 25);
-    EXPECT_EQ(problem(), "memory: blocks 20 to 21 are missing");
+    EXPECT_EQ(problem(), with_remedy("blocks 20 to 21 are missing"));
+    testing::store(place, blocks, 30, 31);
+    EXPECT_EQ(problem(), with_remedy("blocks 20 to 21, 26 to 29 are missing"));
     place.files.clear();
     EXPECT_EQ(problem(), "memory: there is no archive here");
 }

@@ -1,5 +1,6 @@
 #include <otento/archive/writer.hpp>
 
+#include <otento/archive/damage.hpp>
 #include <otento/base/hex.hpp>
 #include <otento/crypto/precompiles.hpp>
 
@@ -63,9 +64,11 @@ PlaceResult<std::unique_ptr<Writer>> Writer::open(Place& place, const Mark& mark
     Hash genesis_sha256;
     if (catalog->manifest) {
         genesis_sha256 = catalog->manifest->genesis_sha256;
+    } else if (catalog->manifest_error) {
+        return Err(check_manifest(place, *catalog).error());
     } else {
-        TRY(const auto document, place.read(GENESIS_FILE));
-        genesis_sha256 = crypto::sha256(document.value_or(Bytes{}));
+        TRY(const Bytes document, read_genesis_file(place, *catalog));
+        genesis_sha256 = crypto::sha256(document);
     }
     std::unique_ptr<Writer> out(new Writer(place, *std::move(catalog), genesis_sha256));
     TRY_VOID(out->look_again());
@@ -82,8 +85,40 @@ PlaceResult<void> Writer::reload() {
     const std::vector<Piece>& pieces = catalog_.pieces;
     const std::optional<Manifest>& manifest = catalog_.manifest;
     manifest_outdated_ = !manifest || manifest->pieces.size() != pieces.size() ||
-                         (!pieces.empty() && manifest->pieces.back().piece != pieces.back());
+                         (!pieces.empty() && manifest->pieces.back().piece != pieces.back()) ||
+                         manifest->generation < generation_;
+    if (manifest) {
+        adopt_generation(*manifest);
+    }
     return {};
+}
+
+void Writer::adopt_generation(const Manifest& manifest) {
+    if (manifest.generation > generation_) {
+        generation_ = manifest.generation;
+        members_ = manifest.members;
+    }
+}
+
+PlaceResult<void> Writer::refresh_generation() {
+    TRY(const auto content, place_.read(MANIFEST_FILE));
+    if (!content) {
+        return {};
+    }
+    // A damaged manifest must not stop a running archiver, whose next manifest replaces it.
+    if (const auto manifest = parse_manifest(as_text(*content))) {
+        adopt_generation(*manifest);
+    }
+    return {};
+}
+
+PlaceResult<void> Writer::record_generation(uint64_t generation, std::vector<NodeKey> members) {
+    if (generation > generation_) {
+        generation_ = generation;
+        members_ = std::move(members);
+        manifest_outdated_ = true;
+    }
+    return write_manifest();
 }
 
 PlaceResult<void> Writer::look_again() {
@@ -106,13 +141,8 @@ PlaceResult<void> Writer::look_again() {
 }
 
 PlaceResult<std::optional<Hash>> Writer::hash_of(uint64_t number) {
-    Catalog copy = catalog_;
-    std::optional<Hash> out;
-    TRY_VOID(RunReader(place_, copy, number).read([&](const CheckedBlock& block, BytesView) {
-        out = out.value_or(block.hash);
-        return true;
-    }));
-    return out;
+    TRY(const auto block, read_block(place_, catalog_, number));
+    return block ? std::optional(block->hash) : std::nullopt;
 }
 
 void Writer::add(const CheckedBlock& block, BytesView encoded) {
@@ -197,11 +227,16 @@ PlaceResult<void> Writer::finish_merging() {
                        hash, merge->blocks);
 }
 
-bool Writer::manifest_is_due() const noexcept {
+bool Writer::manifest_is_due() const {
+    if (!manifest_outdated_ || !catalog_.missing_blocks().empty()) {
+        return false;
+    }
+    if (generation_ > (catalog_.manifest ? catalog_.manifest->generation : 0)) {
+        return true;
+    }
     const bool merged = !catalog_.others.empty();
-    return manifest_outdated_ && merged &&
-           (manifest_bytes_ < SMALL_MANIFEST_BYTES ||
-            bytes_since_manifest_ >= BYTES_PER_MANIFEST_BYTE * manifest_bytes_);
+    return merged && (manifest_bytes_ < SMALL_MANIFEST_BYTES ||
+                      bytes_since_manifest_ >= BYTES_PER_MANIFEST_BYTE * manifest_bytes_);
 }
 
 PlaceResult<std::optional<ListedPiece>> Writer::describe(const Piece& piece) {
@@ -219,14 +254,16 @@ PlaceResult<std::optional<ListedPiece>> Writer::describe(const Piece& piece) {
     const Hash sha256 = crypto::sha256(*file);
     const auto run = check_piece(piece, *std::move(file), piece.first);
     if (!run) {
-        return Err(PlaceFailure{
-            .text = fmt::format("{}/{}: {}", place_.name(), piece.name(), run.error())});
+        return Err(damage(place_, piece, run.error()));
     }
     return std::optional(ListedPiece{.piece = piece, .sha256 = sha256, .hash = run->hash});
 }
 
 PlaceResult<std::optional<Manifest>> Writer::describe_all() {
-    Manifest out{.genesis_sha256 = genesis_sha256_, .pieces = {}, .members = members_};
+    Manifest out{.genesis_sha256 = genesis_sha256_,
+                 .pieces = {},
+                 .members = members_,
+                 .generation = generation_};
     for (const Piece& piece : catalog_.pieces) {
         TRY(const auto listed, describe(piece));
         if (!listed) {
@@ -238,12 +275,14 @@ PlaceResult<std::optional<Manifest>> Writer::describe_all() {
 }
 
 PlaceResult<void> Writer::write_manifest() {
-    if (!manifest_outdated_) {
+    if (!manifest_outdated_ || !catalog_.missing_blocks().empty()) {
         return {};
     }
+    TRY_VOID(refresh_generation());
     TRY(auto manifest, describe_all());
     if (!manifest) {
         TRY_VOID(reload());
+        TRY_VOID(check_file_list(place_, catalog_));
         TRY(manifest, describe_all());
     }
     if (!manifest) {

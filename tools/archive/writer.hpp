@@ -50,11 +50,24 @@ class Writer {
     /// Does a piece of the work that keeps files few; each takes about as long as one file.
     /// @return  False: there is nothing to do.
     [[nodiscard]] PlaceResult<bool> tidy();
-    /// Brings the manifest up to date, if it is not.
+    /// Brings the manifest up to date, if it is not. Does nothing while blocks are missing,
+    /// because the old manifest may be the only record of them.
     [[nodiscard]] PlaceResult<void> write_manifest();
 
     /// For the next manifest.
     void set_members(std::vector<NodeKey> members) { members_ = std::move(members); }
+
+    /// Returns the highest generation that this writer has read from the manifest or recorded.
+    [[nodiscard]] uint64_t generation() const noexcept { return generation_; }
+    /// Reads the manifest and adopts its generation and members if another archiver has recorded
+    /// a higher generation.
+    [[nodiscard]] PlaceResult<void> refresh_generation();
+    /// Writes a higher generation and its members to the manifest. While blocks are missing, the
+    /// manifest is written later.
+    [[nodiscard]] PlaceResult<void> record_generation(uint64_t generation,
+                                                      std::vector<NodeKey> members);
+
+    [[nodiscard]] const Catalog& catalog() const noexcept { return catalog_; }
     [[nodiscard]] uint64_t bytes_written() const noexcept { return bytes_written_; }
 
   private:
@@ -81,7 +94,8 @@ class Writer {
     [[nodiscard]] PlaceResult<std::optional<Manifest>> describe_all();
     [[nodiscard]] PlaceResult<void> go_on_merging();
     [[nodiscard]] PlaceResult<void> finish_merging();
-    [[nodiscard]] bool manifest_is_due() const noexcept;
+    [[nodiscard]] bool manifest_is_due() const;
+    void adopt_generation(const Manifest& manifest);
     /// Removes one superfluous file; false if there is none.
     [[nodiscard]] PlaceResult<bool> remove_superfluous();
 
@@ -89,6 +103,7 @@ class Writer {
     Catalog catalog_;
     const Hash genesis_sha256_;
     std::vector<NodeKey> members_;
+    uint64_t generation_ = 0;
     std::vector<ListedPiece> written_pieces_;  ///< Since the last manifest.
 
     std::optional<Tip> tip_;

@@ -154,13 +154,36 @@ TEST_F(WriterTest, closes_a_gap_and_goes_on_behind_it) {
     ASSERT_TRUE(first->write_manifest().has_value());
     const auto lost = (*read_catalog(place))->pieces[1];
     place.files.erase(lost.name());
-    EXPECT_EQ(problem(), "memory: blocks 100 to 199 are missing");
+    EXPECT_TRUE(problem().starts_with("memory: blocks 100 to 199 are missing")) << problem();
     const auto writer = open();
     EXPECT_EQ(writer->tip()->number, lost.first - 1);
     feed(*writer, 100);
     ASSERT_TRUE(writer->flush().has_value());
     EXPECT_EQ(writer->tip()->number, 599);
     EXPECT_EQ(problem(), "");
+}
+
+TEST_F(WriterTest, keeps_the_manifest_that_records_missing_blocks) {
+    testing::fill(place, blocks, {{0, 9}, {10, 19}});
+    place.files[MARK_FILE] =
+        to_bytes(bytes_of(print_mark({.chain_id = 1, .genesis = testing::hash_of(blocks[0])})));
+    place.files.erase(testing::store(place, blocks, 10, 19).piece.name());
+    const auto writer = open();
+    feed(*writer, 3);
+    ASSERT_TRUE(writer->flush() && writer->write_manifest());
+    EXPECT_TRUE(problem().starts_with("memory: blocks 13 to 19 are missing")) << problem();
+}
+
+TEST_F(WriterTest, never_lowers_the_generation_that_another_writer_recorded) {
+    const auto one = open();
+    const auto two = open();
+    ASSERT_TRUE(one->record_generation(7, {NodeKey{}}).has_value());
+    feed(*two, 10);
+    ASSERT_TRUE(two->flush() && two->write_manifest());
+    const Manifest manifest = *(*read_catalog(place))->manifest;
+    EXPECT_EQ(manifest.pieces.size(), 1);
+    EXPECT_EQ(manifest.generation, 7);
+    EXPECT_EQ(manifest.members.size(), 1);
 }
 
 TEST_F(WriterTest, learns_that_another_was_first) {

@@ -1,5 +1,6 @@
 #include <otento/archiver/archiver.hpp>
 
+#include <otento/archive/damage.hpp>
 #include <otento/archiver/genesis_document.hpp>
 #include <otento/base/clock.hpp>
 #include <otento/base/hex.hpp>
@@ -26,6 +27,11 @@ constexpr size_t BATCH_BLOCKS_MAX = 64;
 constexpr uint32_t WAIT_MS = 5'000;
 constexpr uint64_t MEMBERS_EVERY_MS = 60'000;
 constexpr uint32_t RIVAL_MS = 5'000;  ///< Patience with another archiver.
+
+/// Returns how many archived blocks have a higher number than `head`.
+uint64_t blocks_above(std::optional<uint64_t> archived, uint64_t head) noexcept {
+    return archived > head ? *archived - head : 0;
+}
 
 }  // namespace
 
@@ -124,15 +130,37 @@ const Status& Archiver::leave_source(const SourceFailure& failure) {
     return end(hopeless ? State::failed : State::unreachable, failure.text);
 }
 
+const Status& Archiver::reject_source(const std::string& reason) {
+    same_ledger_ = false;
+    // The rejected source's head is not a target for the next source.
+    status_.source_head = std::min(status_.source_head, std::max<uint64_t>(next_number(), 1) - 1);
+    heard_.clear();
+    until_.reset();
+    if (sources_.go_on()) {
+        logger::warn("archive", "{}; switching to {}", reason, sources_.current().endpoint());
+        return end(status_.state);
+    }
+    return end(options_.once ? State::failed : State::unreachable, reason);
+}
+
 const Status& Archiver::step() {
     if (!writer_) {
         return open();
+    }
+    if ((generation_due_ || !same_ledger_) && !check_generation()) {
+        // Blocks that were fetched before the cluster failed may be the last copy.
+        const bool last_copy =
+            status_.state == State::unreachable && writer_->waiting_blocks() != 0;
+        return last_copy ? flush() : status_;
     }
     if (!same_ledger_) {
         if (const auto problem = compare_with_source()) {
             return status_;
         }
         same_ledger_ = true;
+        if (members_asked_ns_ == 0) {
+            ask_for_members();
+        }
     }
     if (standing_by_) {
         return stand_by();
@@ -170,7 +198,7 @@ const Status& Archiver::finish() {
     }
     if (writer_->waiting_blocks() != 0) {
         flush();
-        if (writer_->waiting_blocks() != 0) {
+        if (writer_->waiting_blocks() != 0 || !status_.text.empty()) {
             return status_;
         }
     }
@@ -211,7 +239,6 @@ const Status& Archiver::open() {
         return fail(writer.error());
     }
     writer_ = *std::move(writer);
-    ask_for_members();
     return end(State::copying);
 }
 
@@ -254,6 +281,10 @@ std::optional<std::string> Archiver::compare_with_source() {
                                to_hex0x(genesis_)))
             .text;
     }
+    if (auto problem = compare_across_gap()) {
+        return problem;
+    }
+    status_.ahead = 0;
     if (!writer_->tip()) {
         return std::nullopt;
     }
@@ -266,13 +297,36 @@ std::optional<std::string> Archiver::compare_with_source() {
         return end(State::lie,
                    fmt::format(
                        "block {} is {} in {}, but {} calls it {}: one of the two is not the "
-                       "chain that was archived; if the source is right, remove the files "
-                       "from that block on",
+                       "chain that was archived; if the source is right, archive it to a new "
+                       "place",
                        tip.number, to_hex0x(tip.hash), place_.name(), source.endpoint(),
                        to_hex0x((*named)->hash)))
             .text;
     }
     return *named ? std::nullopt : compare_with_shorter_source();
+}
+
+std::optional<std::string> Archiver::compare_across_gap() {
+    const archive::Catalog& catalog = writer_->catalog();
+    if (catalog.missing_blocks().empty()) {
+        return std::nullopt;
+    }
+    follow::Source& source = sources_.current();
+    const archive::Piece newest = *catalog.newest_file();
+    const auto named = source.header(newest.last);
+    if (!named) {
+        return leave_source(named.error()).text;
+    }
+    if (*named && newest.ends_with((*named)->hash)) {
+        return std::nullopt;
+    }
+    return reject_source(
+               fmt::format("{} cannot supply the archive's missing blocks because it {} block {}. "
+                           "If the ledger was restored to an earlier block, archive it to a new "
+                           "place. {}",
+                           source.endpoint(), *named ? "has a different" : "does not have",
+                           newest.last, archive::check_file_list(place_, catalog).error().text))
+        .text;
 }
 
 // It lags, which shows when news is awaited; or its ledger was restored to an earlier block and
@@ -299,6 +353,7 @@ std::optional<std::string> Archiver::compare_with_shorter_source() {
                        source.endpoint()))
             .text;
     }
+    status_.ahead = blocks_above(writer_->written(), *head);
     return std::nullopt;
 }
 
@@ -308,9 +363,14 @@ const Status& Archiver::await_block(uint64_t next, uint32_t wait_ms) {
         return leave_source(head.error());
     }
     set_head(*head);
+    // A source without otento_awaitBlock seems to be at `next - 1` whenever it lacks `next`.
+    const bool shorter = *head + 1 < next || (*head < next && status_.ahead != 0);
+    if (*head + 1 != next) {
+        status_.ahead = blocks_above(writer_->written(), *head);
+    }
     if (*head < next && wait_ms == WAIT_MS) {
-        const bool shorter = *head + 1 < next;
         same_ledger_ = !sources_.find_block(next) && !shorter;
+        generation_due_ = true;
     }
     return end(State::following);
 }
@@ -329,6 +389,7 @@ const Status& Archiver::copy(uint64_t next) {
                                  .text = fmt::format("block {} {}", number, *problem),
                                  .number = number});
         }
+        waiting_generation_ = source_generation_;
         ++status_.copied;
         suspicions_ = 0;
     }
@@ -369,6 +430,11 @@ uint32_t Archiver::flush_in_ms() const noexcept {
 }
 
 const Status& Archiver::flush() {
+    flushed_ns_ = clock_.monotonic_ns();
+    generation_due_ = true;
+    if (!check_generation_before_write()) {
+        return status_;
+    }
     const archive::Tip tip = *writer_->tip();
     if (const auto dissent = sources_.find_dissent(tip.number, tip.hash)) {
         return end(State::lie,
@@ -377,7 +443,6 @@ const Status& Archiver::flush() {
                                tip.number, to_hex0x(tip.hash), sources_.current().endpoint(),
                                to_hex0x(dissent->hash), dissent->endpoint));
     }
-    flushed_ns_ = clock_.monotonic_ns();
     if (flushed_ns_ - members_asked_ns_ >= MEMBERS_EVERY_MS * NS_PER_MS) {
         ask_for_members();
     }
@@ -396,6 +461,7 @@ const Status& Archiver::flush() {
 }
 
 const Status& Archiver::stand_by() {
+    generation_due_ = true;
     const uint64_t next = writer_->written() ? *writer_->written() + 1 : 0;
     const auto head = sources_.await_head(next, WAIT_MS);
     if (!head) {
@@ -424,6 +490,9 @@ const Status& Archiver::stand_by() {
 }
 
 void Archiver::ask_for_members() {
+    if (source_generation_.value_or(writer_->generation()) != writer_->generation()) {
+        return;  // The manifest lists the members of its own generation only.
+    }
     members_asked_ns_ = clock_.monotonic_ns();
     auto members = sources_.current().members();
     if (members && *members && !(*members)->empty()) {

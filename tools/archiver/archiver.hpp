@@ -17,7 +17,7 @@ enum class State {
     copying,      ///< Far behind: many blocks at a time.
     following,    ///< All is archived, or will be within a second or two.
     standby,      ///< Another archiver is at work on the same place; this one takes over from it.
-    unreachable,  ///< No source answers.
+    unreachable,  ///< No source answers, or none may be used.
     stuck,        ///< The place does not take anything at the moment.
     done,         ///< With ArchiverOptions::once.
     lie,          ///< Sources disagree, or one says what does not add up, again and again.
@@ -29,8 +29,9 @@ struct Status {
     State state = State::copying;
     std::optional<uint64_t> number = {};  ///< Newest block that is safe in the archive.
     uint64_t source_head = 0;             ///< As far as it is known.
-    uint64_t copied = 0;                  ///< Blocks since the start.
-    uint64_t bytes_written = 0;           ///< Into the place, merged files included.
+    uint64_t ahead = 0;          ///< Archived blocks that the current source does not have.
+    uint64_t copied = 0;         ///< Blocks since the start.
+    uint64_t bytes_written = 0;  ///< Into the place, merged files included.
     /// From hearing of a block to having it archived: of the newest ones, or of one that waits.
     uint64_t delay_ms = 0;
     std::string source = {};  ///< Who is asked.
@@ -71,6 +72,22 @@ class Archiver {
     const Status& leave_source(const follow::SourceFailure& failure);
     const Status& fail(const archive::PlaceFailure& failure);
 
+    /// Switches to another source because the current one must not be archived. Without another
+    /// one, the archiver waits, or fails with `once`.
+    const Status& reject_source(const std::string& reason);
+
+    // The next four are in archiver_generation.cpp. Those that return false have set the status.
+
+    /// Requests the source's generation. Rejects a lower one than the archive's and records a
+    /// higher one.
+    [[nodiscard]] bool check_generation();
+    /// Writes the source's generation and members to the manifest if its chain has the archive's
+    /// head.
+    [[nodiscard]] bool record_generation();
+    /// Discards the unwritten blocks if the manifest has a higher generation than their source.
+    [[nodiscard]] bool check_generation_before_write();
+    const Status& reject_generation(uint64_t generation);
+
     const Status& open();
     /// The genesis document, for an archive that does not exist yet.
     [[nodiscard]] Result<std::string, std::string> find_genesis(const Hash& wanted,
@@ -79,6 +96,9 @@ class Archiver {
     [[nodiscard]] std::optional<std::string> compare_with_source();
     /// The same where the source ends before the archive does.
     [[nodiscard]] std::optional<std::string> compare_with_shorter_source();
+    /// Returns why the source must not supply the archive's missing blocks, or nothing if it has
+    /// the newest block that was ever archived.
+    [[nodiscard]] std::optional<std::string> compare_across_gap();
 
     /// @param wait_ms  0: only asks.
     const Status& await_block(uint64_t next, uint32_t wait_ms);
@@ -105,7 +125,10 @@ class Archiver {
     std::unique_ptr<archive::Writer> writer_;
     Hash genesis_;
     Status status_;
-    bool same_ledger_ = false;  ///< Compared since the source was last changed or away.
+    bool same_ledger_ = false;    ///< Compared since the source was last changed or away.
+    bool generation_due_ = true;  ///< The next step requests the source's generation.
+    std::optional<uint64_t> source_generation_;   ///< Empty if the source reports none.
+    std::optional<uint64_t> waiting_generation_;  ///< Of the source of the unwritten blocks.
     size_t batch_blocks_ = 1;
     size_t batch_blocks_max_;
     size_t suspicions_ = 0;  ///< Wrong blocks in a row.

@@ -70,6 +70,16 @@ class ArchiverTest : public ::testing::Test {
         return verified ? std::string() : verified.error().text;
     }
 
+    archive::Manifest manifest() { return *(*archive::read_catalog(place))->manifest; }
+    /// Takes enough steps for the archiver to finish whatever it has to do.
+    const Status& settle(Archiver& archiver) {
+        for (int i = 0; i < 100; ++i) {
+            archiver.step();
+            clock.now_ms += 50;
+        }
+        return archiver.status();
+    }
+
     NodeScript one;
     NodeScript two;
     MemoryPlace place;
@@ -254,6 +264,124 @@ TEST_F(ArchiverTest, stands_by_where_another_is_at_work_and_takes_over) {
     one.head = 410;
     EXPECT_EQ(run(second, 410).number, 410) << "the first one is gone";
     EXPECT_EQ(problem(), "");
+}
+
+TEST_F(ArchiverTest, reports_a_source_that_is_behind_the_archive) {
+    Archiver first = open({&one}, true);
+    EXPECT_EQ(run(first, UINT64_MAX).ahead, 0);
+    for (const bool otento : {true, false}) {
+        one.otento = otento;
+        one.head = 200;
+        Archiver archiver = open({&one});
+        EXPECT_EQ(settle(archiver).ahead, 100);
+        one.head = 300;
+        EXPECT_EQ(settle(archiver).ahead, 0);
+    }
+}
+
+TEST_F(ArchiverTest, fills_a_gap_only_with_blocks_of_the_archived_chain) {
+    Archiver first = open({&one}, true);
+    run(first, UINT64_MAX);
+    place.files.erase(manifest().pieces.back().piece.name());
+    const auto damaged = place.files;
+    two.blocks = archive::testing::fork_blocks(two.blocks, 290);
+    for (const uint64_t head : {uint64_t{295}, uint64_t{310}}) {
+        two.head = head;
+        Archiver other = open({&two}, true);
+        EXPECT_EQ(run(other, UINT64_MAX).state, State::failed);
+        EXPECT_NE(other.status().text.find("--repair"), std::string::npos) << other.status().text;
+        EXPECT_EQ(place.files, damaged);
+    }
+    Archiver both = open({&two, &one}, true);
+    EXPECT_EQ(run(both, UINT64_MAX).state, State::done) << both.status().text;
+    EXPECT_EQ(problem(), "");
+}
+
+TEST_F(ArchiverTest, writes_fetched_blocks_when_all_sources_have_failed) {
+    Archiver archiver = open({&one});
+    run(archiver, 300);
+    one.head = 301;
+    while (archiver.step().copied < 302) {
+    }
+    ASSERT_EQ(archiver.status().number, 300);
+    one.down = true;
+    EXPECT_EQ(settle(archiver).number, 301);
+}
+
+TEST_F(ArchiverTest, records_a_higher_generation_and_its_members_without_new_blocks) {
+    one.raft = false;
+    Archiver archiver = open({&one});
+    run(archiver, 300);
+    settle(archiver);
+    EXPECT_EQ(manifest().generation, 0);
+    one.generation = 5;
+    one.member = 'b';
+    settle(archiver);
+    EXPECT_EQ(manifest().generation, 5);
+    EXPECT_EQ(manifest().members.at(0)[0], 0xbb);
+    EXPECT_EQ(problem(), "");
+}
+
+TEST_F(ArchiverTest, records_no_generation_of_a_source_without_the_archived_head) {
+    Archiver first = open({&one}, true);
+    run(first, UINT64_MAX);
+    two.generation = 5;
+    two.member = 'b';
+    two.head = 200;
+    Archiver shorter = open({&two}, true);
+    EXPECT_EQ(run(shorter, UINT64_MAX).state, State::done);
+    two.blocks = archive::testing::fork_blocks(two.blocks, 250);
+    two.head = 310;
+    Archiver forked = open({&two}, true);
+    EXPECT_EQ(run(forked, UINT64_MAX).state, State::lie);
+    EXPECT_EQ(manifest().generation, 0);
+    EXPECT_EQ(manifest().members.at(0)[0], 0xaa);
+    EXPECT_EQ((*archive::find_ledger(place))->head, 300);
+}
+
+TEST_F(ArchiverTest, archives_nothing_from_a_lower_generation) {
+    one.generation = 5;
+    Archiver first = open({&one}, true);
+    run(first, UINT64_MAX);
+    const auto files = place.files;
+    two.generation = 4;
+    two.blocks = archive::testing::fork_blocks(two.blocks, 301);
+    two.head = 320;
+    Archiver once = open({&two}, true);
+    EXPECT_EQ(run(once, UINT64_MAX).state, State::failed);
+    EXPECT_NE(
+        once.status().text.find("two has generation 4, but the archive memory has generation 5"),
+        std::string::npos)
+        << once.status().text;
+    Archiver service = open({&two});
+    EXPECT_EQ(settle(service).state, State::unreachable);
+    EXPECT_EQ(place.files, files);
+
+    one.head = 310;
+    Archiver both = open({&two, &one}, true);
+    EXPECT_EQ(run(both, UINT64_MAX).state, State::done) << both.status().text;
+    EXPECT_EQ(both.status().number, 310);
+
+    one.generation.reset();  // An older release does not report one.
+    one.head = 315;
+    Archiver unknown = open({&one}, true);
+    EXPECT_EQ(run(unknown, UINT64_MAX).number, 315);
+    EXPECT_EQ(manifest().generation, 5);
+}
+
+TEST_F(ArchiverTest, stops_when_another_archiver_records_a_higher_generation) {
+    one.generation = 1;
+    Archiver old_cluster = open({&one});
+    run(old_cluster, 300);
+    settle(old_cluster);
+    two.generation = 2;
+    Archiver new_cluster = open({&two}, true);
+    run(new_cluster, UINT64_MAX);
+    one.head = 310;
+    EXPECT_EQ(settle(old_cluster).state, State::unreachable);
+    old_cluster.finish();
+    EXPECT_EQ((*archive::find_ledger(place))->head, 300);
+    EXPECT_EQ(manifest().generation, 2);
 }
 
 }  // namespace

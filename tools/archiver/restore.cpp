@@ -1,6 +1,7 @@
 #include <otento/archiver/restore.hpp>
 
 #include <otento/archive/run_reader.hpp>
+#include <otento/archiver/restore_plan.hpp>
 #include <otento/base/clock.hpp>
 #include <otento/consensus/seal.hpp>
 #include <otento/migrate/block_file.hpp>
@@ -95,7 +96,8 @@ Result<ImportReport, ImportFailure> restore(archive::Place& place, archive::Cata
     import.progress = [&total](const ImportProgress& file) { total.tell(file); };
     import.check_last_seal = false;  // The archive has its hash twice.
     archive::RunReader reader(place, catalog, next, chain.head()->hash);
-    for (Wanted wanted; !wanted.last && !out.stopped;) {
+    // A damaged file after the last wanted block must not fail the restore.
+    for (Wanted wanted; !wanted.last && !out.stopped && chain.head_number() < options.to_block;) {
         wanted = {};
         const auto run = reader.read([&](const archive::CheckedBlock& block, BytesView encoded) {
             wanted.last = wanted.last || block.header.number > options.to_block ||
@@ -103,6 +105,10 @@ Result<ImportReport, ImportFailure> restore(archive::Place& place, archive::Cata
             wanted.bytes += wanted.last ? 0 : encoded.size();
             return true;
         });
+        if (!run && run.error().damaged) {
+            return failed(fmt::format("{}; {}", run.error().text,
+                                      partial_restore_advice(chain.head_number())));
+        }
         if (!run) {
             return failed(run.error().text);
         }

@@ -68,7 +68,22 @@ TEST_F(RestoreTest, keeps_what_it_has_when_a_file_is_damaged) {
     }
     const std::string problem = restore_to(UINT64_MAX);
     EXPECT_NE(problem.find("the file is damaged"), std::string::npos) << problem;
+    EXPECT_NE(problem.find("otento archive --repair"), std::string::npos) << problem;
+    EXPECT_NE(problem.find("--to-block 9 "), std::string::npos) << problem;
     EXPECT_EQ(copy->head_number(), 9);
+    EXPECT_EQ(restore_to(9), "");
+}
+
+TEST_F(RestoreTest, does_not_read_a_damaged_file_after_the_last_wanted_block) {
+    place.files[archive::testing::store(place, blocks, 10, 19).piece.name()].resize(10);
+    EXPECT_EQ(restore_to(9), "");
+    EXPECT_EQ(copy->head_number(), 9);
+}
+
+TEST_F(RestoreTest, does_not_need_the_manifest) {
+    place.files[archive::MANIFEST_FILE].resize(10);
+    EXPECT_EQ(restore_to(UINT64_MAX), "");
+    EXPECT_EQ(copy->head()->hash, original->head()->hash);
 }
 
 }  // namespace

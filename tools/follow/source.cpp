@@ -303,8 +303,12 @@ Result<std::optional<uint64_t>, SourceFailure> Source::waiting_transactions() {
 
 Result<std::optional<std::vector<FixedBytes<64>>>, SourceFailure> Source::members() {
     using Keys = std::vector<FixedBytes<64>>;
-    TRY(const auto document, ask("raft_cluster", "[]"));
-    const auto list = document ? document->root().find("result") : std::nullopt;
+    TRY(auto document, ask("raft_cluster", "[]"));
+    auto list = document ? document->root().find("result") : std::nullopt;
+    if (!document) {  // Most nodes do not serve the raft module over HTTP.
+        TRY(document, ask("otento_members", "[]"));
+        list = document ? document->root().find("result")->find("members") : std::nullopt;
+    }
     if (!list || !list->is_array()) {
         return std::optional<Keys>();
     }
@@ -316,6 +320,22 @@ Result<std::optional<std::vector<FixedBytes<64>>>, SourceFailure> Source::member
         }
     }
     return std::optional(std::move(out));
+}
+
+Result<std::optional<uint64_t>, SourceFailure> Source::generation() {
+    const auto document = ask("otento_status", "[]");
+    // A proxy or a client role may deny this method and still allow reading blocks.
+    if (!document && document.error().error != SourceError::refused) {
+        return Err(document.error());
+    }
+    const auto field = document && *document
+                           ? (*document)->root().find("result")->find("generation")
+                           : std::nullopt;
+    if (!field) {
+        return std::optional<uint64_t>();
+    }
+    const auto number = jsonrpc::decode_number64(*field, "");
+    return number ? std::optional(*number) : std::nullopt;
 }
 
 Result<std::optional<std::string>, SourceFailure> Source::genesis_document() {

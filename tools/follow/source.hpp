@@ -59,6 +59,8 @@ class Source {
     [[nodiscard]] Result<std::optional<uint64_t>, SourceFailure> waiting_transactions();
     /// Public keys of the members of the Raft cluster; empty if it does not tell.
     [[nodiscard]] Result<std::optional<std::vector<FixedBytes<64>>>, SourceFailure> members();
+    /// Returns the ledger's generation from otento_status, or nothing if the source reports none.
+    [[nodiscard]] Result<std::optional<uint64_t>, SourceFailure> generation();
     /// The genesis document; empty if it does not tell.
     [[nodiscard]] Result<std::optional<std::string>, SourceFailure> genesis_document();
 

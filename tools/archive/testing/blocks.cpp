@@ -46,6 +46,22 @@ std::vector<Bytes> make_blocks(size_t count, const Bytes& genesis) {
     return out;
 }
 
+std::vector<Bytes> fork_blocks(std::vector<Bytes> blocks, size_t first) {
+    for (size_t number = first; number < blocks.size(); ++number) {
+        types::Block block = *types::decode_block(blocks[number]);
+        block.header.parent_hash = hash_of(blocks[number - 1]);
+        block.header.gas_limit += 1;
+        blocks[number] = types::encode_block(block);
+    }
+    return blocks;
+}
+
+void set_generation(MemoryPlace& place, uint64_t generation) {
+    Manifest manifest = *parse_manifest(as_text(place.files.at(MANIFEST_FILE)));
+    manifest.generation = generation;
+    place.files[MANIFEST_FILE] = to_bytes(bytes_of(print_manifest(manifest)));
+}
+
 Hash hash_of(BytesView block) {
     return check_block(block)->hash;
 }

@@ -71,8 +71,17 @@ std::optional<std::string> NodeTransport::result_of(const std::string& method,
         return fmt::format(R"({{"size":{},"data":"{}"}})", script_.genesis.size(),
                            to_hex0x(bytes_of(script_.genesis)));
     }
-    if (method == "raft_cluster") {
-        return fmt::format(R"([{{"nodeId":"{}"}}])", std::string(128, 'a'));
+    const std::string members =
+        fmt::format(R"([{{"nodeId":"{}"}}])", std::string(128, script_.member));
+    if (method == "raft_cluster" && script_.raft) {
+        return members;
+    }
+    if (method == "otento_members" && script_.otento) {
+        return fmt::format(R"({{"revision":"1","members":{}}})", members);
+    }
+    if (method == "otento_status" && script_.otento) {
+        return script_.generation ? fmt::format(R"({{"generation":{}}})", *script_.generation)
+                                  : "{}";
     }
     return std::nullopt;
 }

@@ -18,9 +18,12 @@ struct NodeScript {
     std::string genesis = {};  ///< Document; empty: not served.
     uint64_t head = 0;
     bool down = false;
-    bool otento = true;                  ///< Serves that module.
-    std::map<uint64_t, Bytes> lies{};    ///< Blocks that it has otherwise.
-    std::map<std::string, int> calls{};  ///< How often each method was asked.
+    bool otento = true;                    ///< Serves that module.
+    std::map<uint64_t, Bytes> lies{};      ///< Blocks that it has otherwise.
+    std::map<std::string, int> calls{};    ///< How often each method was asked.
+    std::optional<uint64_t> generation{};  ///< Empty: otento_status has no such field.
+    char member = 'a';                     ///< The hex digit that fills the key of its only member.
+    bool raft = true;                      ///< Serves the raft module.
 };
 
 class NodeTransport final : public client::Transport {
