@@ -287,6 +287,9 @@ void add_rpc(std::vector<Flag>& out, NodeOptions& o) {
 }
 
 void add_operator_port(std::vector<Flag>& out, OperatorPortOptions& o) {
+    const auto known_clients = [](const std::string& clients) {
+        return clients == "none" || clients == "browsers" || clients == "remote";
+    };
     add_group(
         out, "JSON-RPC for operators",
         {
@@ -314,6 +317,10 @@ void add_operator_port(std::vector<Flag>& out, OperatorPortOptions& o) {
              {path, o.client_ca},
              "Authorities whose client certificates may connect; then a token is not needed, "
              "unless a flag above names one"},
+            {{"rpc.operator-token"},
+             {word, o.token_required_from, known_clients, "must be none, browsers or remote"},
+             "Clients of --http and --ws that need such a token to change the cluster: none, "
+             "browsers, or remote (browsers and other machines)"},
         });
 }
 

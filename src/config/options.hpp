@@ -34,6 +34,9 @@ struct OperatorPortOptions {
     std::string tls_certificate = {};
     std::string tls_key = {};
     std::string client_ca = {};
+    /// Which clients of the HTTP and WebSocket ports need the operator's token to change the
+    /// cluster: "none", "browsers" or "remote".
+    std::string token_required_from = "none";
 };
 
 /// Limits of the transaction pool, in transactions.

@@ -1,7 +1,7 @@
 otento_module(net DEPS base
   LIBS Boost::headers CURL::libcurl OpenSSL::SSL Threads::Threads
   EXCEPTIONS  # Asio and Beast throw.
-  SOURCES acceptor.cpp client.cpp fetch.cpp loop.cpp mailbox.cpp
+  SOURCES acceptor.cpp client.cpp credentials.cpp fetch.cpp loop.cpp mailbox.cpp
     http_policy.cpp http_parser.cpp http_response.cpp http_connection.cpp http_server.cpp page.cpp
     message_connection.cpp websocket_connection.cpp
     frame.cpp tls_certificate.cpp tls_door.cpp tls.cpp session.cpp listener.cpp

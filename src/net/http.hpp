@@ -32,6 +32,7 @@ struct HttpRequest {
     std::vector<std::pair<std::string, std::string>> own_headers = {};
     bool accepts_html = false;  ///< A browser shows what comes back.
     std::shared_ptr<const Client> client = {};
+    std::string origin = {};  ///< Value of the Origin header.
 };
 
 struct HttpResponse {

@@ -238,6 +238,7 @@ struct HttpParser::Impl {
                     break;
                 case http::field::origin:
                     request.origin = field.value();
+                    request.request.origin = field.value();
                     break;
                 case http::field::authorization:
                     request.authorization = field.value();

@@ -17,8 +17,11 @@ namespace asio = boost::asio;
 class MessageConnection::Peer final : public MessagePeer {
   public:
     Peer(std::weak_ptr<asio::io_context> io, std::weak_ptr<MessageConnection> connection,
-         const MessageLimits& limits)
-        : io_(std::move(io)), connection_(std::move(connection)), limits_(limits) {}
+         const MessageLimits& limits, Credentials credentials)
+        : io_(std::move(io)),
+          connection_(std::move(connection)),
+          limits_(limits),
+          credentials_(std::move(credentials)) {}
 
     bool push(std::shared_ptr<const std::string> message) override {
         if (closed_) {
@@ -42,6 +45,7 @@ class MessageConnection::Peer final : public MessagePeer {
     }
 
     [[nodiscard]] bool gone() const noexcept override { return closed_; }
+    [[nodiscard]] Credentials credentials() const override { return credentials_; }
 
     /// Runs a task on the connection's thread, if it is open by then.
     template <typename Task>
@@ -65,6 +69,7 @@ class MessageConnection::Peer final : public MessagePeer {
     const std::weak_ptr<asio::io_context> io_;
     const std::weak_ptr<MessageConnection> connection_;
     const MessageLimits limits_;
+    const Credentials credentials_;
     std::atomic<size_t> count_ = 0;  ///< Of messages on their way.
     std::atomic<size_t> bytes_ = 0;
     std::atomic<bool> closed_ = false;
@@ -92,8 +97,12 @@ struct MessageConnection::Exchange {
 };
 
 MessageConnection::MessageConnection(std::weak_ptr<asio::io_context> io,
-                                     const MessageLimits& limits, const MessageHandler& handler)
-    : io_(std::move(io)), limits_(limits), handler_(handler) {}
+                                     const MessageLimits& limits, const MessageHandler& handler,
+                                     Credentials credentials)
+    : io_(std::move(io)),
+      limits_(limits),
+      handler_(handler),
+      credentials_(std::move(credentials)) {}
 
 MessageConnection::~MessageConnection() = default;
 
@@ -105,7 +114,7 @@ bool MessageConnection::may_take() const noexcept {
 
 void MessageConnection::take(std::string message) {
     if (!peer_) {
-        peer_ = std::make_shared<Peer>(io_, weak_from_this(), limits_);
+        peer_ = std::make_shared<Peer>(io_, weak_from_this(), limits_, credentials_);
     }
     ++in_flight_;
     in_flight_bytes_ += message.size();

@@ -18,7 +18,7 @@ class MessageConnection : public Connection,
   public:
     /// @param io  Of the connection's thread; what owns it owns limits and handler, too.
     MessageConnection(std::weak_ptr<boost::asio::io_context> io, const MessageLimits& limits,
-                      const MessageHandler& handler);
+                      const MessageHandler& handler, Credentials credentials = {});
     ~MessageConnection() override;
 
     void finish() final;
@@ -57,6 +57,7 @@ class MessageConnection : public Connection,
     const std::weak_ptr<boost::asio::io_context> io_;
     const MessageLimits& limits_;
     const MessageHandler& handler_;
+    const Credentials credentials_;
     std::shared_ptr<Peer> peer_;  ///< From the first message on.
     std::deque<Output> output_;   ///< The first one is being written.
     size_t output_bytes_ = 0;

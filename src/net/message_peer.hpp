@@ -2,6 +2,7 @@
 #pragma once
 
 #include <otento/net/client.hpp>
+#include <otento/net/credentials.hpp>
 
 #include <functional>
 #include <memory>
@@ -16,6 +17,9 @@ class MessagePeer : public Client {
     /// that leaves too much unread is cut off.
     /// @return  False if it is gone.
     virtual bool push(std::shared_ptr<const std::string> message) = 0;
+
+    /// Returns the credentials of the handshake that opened the connection.
+    [[nodiscard]] virtual Credentials credentials() const { return {}; }
 };
 
 /// Answers one message: any thread, once; an empty text answers nothing.

@@ -45,8 +45,9 @@ Handshake handshake_of(const ParsedRequest& request) {
 
 class WebSocketConnection final : public MessageConnection {
   public:
-    WebSocketConnection(TcpSocket socket, WebSocketContext context)
-        : MessageConnection(std::move(context.io), context.options->messages, *context.handler),
+    WebSocketConnection(TcpSocket socket, WebSocketContext context, Credentials credentials)
+        : MessageConnection(std::move(context.io), context.options->messages, *context.handler,
+                            std::move(credentials)),
           stream_(std::move(socket)),
           on_closed_(std::move(context.on_closed)) {
         const std::chrono::milliseconds silence(context.options->ping_ms);
@@ -146,7 +147,11 @@ class WebSocketConnection final : public MessageConnection {
 
 std::shared_ptr<Connection> accept_websocket(TcpSocket socket, const ParsedRequest& request,
                                              WebSocketContext context) {
-    auto connection = std::make_shared<WebSocketConnection>(std::move(socket), std::move(context));
+    Credentials credentials = credentials_of(request.request);
+    error_code disconnected;  // The address is then 0.0.0.0, which counts as remote.
+    credentials.remote = socket.remote_endpoint(disconnected).address().to_string();
+    auto connection = std::make_shared<WebSocketConnection>(std::move(socket), std::move(context),
+                                                            std::move(credentials));
     connection->start(handshake_of(request));
     return connection;
 }

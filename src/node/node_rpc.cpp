@@ -72,6 +72,9 @@ std::unique_ptr<rpc::Dispatcher> Node::Parts::make_dispatcher(
     rpc::Options served = rpc_options(std::move(modules.served));
     // geth calls it insecure where anybody may ask.
     served.unlocked_accounts = options.allow_insecure_unlock || &listener == &options.auth.listener;
+    if (&listener != &options.auth.listener) {  // That port authenticates every request.
+        served.operator_guard = operator_guard(options.auth, access);
+    }
     if (!joining) {
         served.refusal = [this] { return silence_reason(); };
     }
@@ -143,7 +146,6 @@ Result<void, std::string> Node::Parts::open_operator_port() {
     if (!options.auth.listener.enabled) {
         return {};
     }
-    TRY(access, open_operator_access(options.auth, datadir.jwt_secret(), clock));
     auth.dispatcher = make_dispatcher(options.auth.listener, "--authrpc.api");
     return open_port(auth, auth);
 }
@@ -181,6 +183,9 @@ Result<void, std::string> Node::Parts::listen_rpc() {
         // The last blocks before a pause wake nobody when their line is due.
         return std::min(interests->announce(), std::chrono::milliseconds(HeadReport::PAUSE_MS));
     });
+    if (options.auth.listener.enabled || options.auth.token_required_from != "none") {
+        TRY(access, open_operator_access(options.auth, datadir.jwt_secret(), clock));
+    }
     if (options.http.enabled) {
         http.dispatcher = make_dispatcher(options.http, "--http.api");
     }

@@ -130,6 +130,7 @@ Result<OperatorAccess, std::string> open_operator_access(const config::OperatorP
     OperatorAccess out;
     TRY(out.door, open_door(options));
     if (!options.client_ca.empty()) {
+        out.requires_certificate = true;
         out.summary = "a client certificate of " + options.client_ca;
     }
     if (!options.jwks.empty()) {
@@ -141,13 +142,29 @@ Result<OperatorAccess, std::string> open_operator_access(const config::OperatorP
         TRY(out.authorizer, open_secret(path, clock));
         out.summary += (out.summary.empty() ? "" : " and ") + ("a token by the secret of " + path);
     }
-    if (out.authorizer && !out.door && !is_loopback(options.listener.host)) {
+    if (options.listener.enabled && out.authorizer && !out.door &&
+        !is_loopback(options.listener.host)) {
         logger::warn("start",
                      "  --authrpc.addr {}: tokens travel there for everybody to read; "
                      "--authrpc.tlscert and --authrpc.tlskey keep them secret",
                      options.listener.host);
     }
     return out;
+}
+
+rpc::OperatorGuard operator_guard(const config::OperatorPortOptions& options,
+                                  const OperatorAccess& access) {
+    if (options.token_required_from == "none") {
+        return {};
+    }
+    const auto verify = [&access](std::string_view authorization) -> std::string {
+        // With a client CA, a token alone does not identify an operator.
+        if (access.requires_certificate) {
+            return "this node identifies operators by client certificate; use its --authrpc port";
+        }
+        return access.authorizer->refusal(authorization);
+    };
+    return {.verify = verify, .remote_clients = options.token_required_from == "remote"};
 }
 
 }  // namespace otento::node

@@ -167,10 +167,12 @@ void add_autopilot_methods(std::vector<Method>& out) {
                    .sync = otento_autopilot});
     out.push_back({.name = "otento_setAutopilot",
                    .signature = "settings -> all settings, once the members have agreed",
-                   .async = otento_set_autopilot});
+                   .async = otento_set_autopilot,
+                   .changes_cluster = true});
     out.push_back({.name = "otento_reportGone",
                    .signature = "raft ID -> true; that node and its disk have gone for good",
-                   .async = otento_report_gone});
+                   .async = otento_report_gone,
+                   .changes_cluster = true});
 }
 
 }  // namespace otento::rpc

@@ -143,6 +143,12 @@ class Run : public std::enable_shared_from_this<Run> {
         if (method == nullptr) {
             return method_not_found(request.method);
         }
+        if (method->changes_cluster) {
+            const OperatorGuard& guard = dispatcher_.options_.operator_guard;
+            if (auto rejection = guard.check(method->name, caller_.credentials)) {
+                return rejection;
+            }
+        }
         if (dispatcher_.options_.refusal) {
             if (std::string reason = dispatcher_.options_.refusal(); !reason.empty()) {
                 return Error{.code = jsonrpc::SERVER_ERROR, .message = std::move(reason)};

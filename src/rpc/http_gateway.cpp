@@ -79,7 +79,7 @@ void HttpGateway::dispatch(HttpRequest request, net::HttpRespond respond) {
         [this, respond = std::move(respond)](std::string answer) {
             respond(labelled({.body = std::move(answer)}));
         },
-        std::move(request.client));
+        Caller(request.client, net::credentials_of(request)));
 }
 
 void HttpGateway::dispatch_fresh(const Freshness& wanted, HttpRequest request,

@@ -26,12 +26,16 @@ using jsonrpc::Writer;
 /// Who has asked.
 struct Caller {
     Caller() = default;
-    Caller(std::shared_ptr<const net::Client> over_http) : client(std::move(over_http)) {}
+    Caller(std::shared_ptr<const net::Client> over_http, net::Credentials of_request = {})
+        : client(std::move(over_http)), credentials(std::move(of_request)) {}
     Caller(const std::shared_ptr<net::MessagePeer>& of_messages)
-        : client(of_messages), peer(of_messages) {}
+        : client(of_messages),
+          peer(of_messages),
+          credentials(of_messages ? of_messages->credentials() : net::Credentials{}) {}
 
     std::shared_ptr<const net::Client> client;  ///< Null: somebody who waits for ever.
     std::shared_ptr<net::MessagePeer> peer;     ///< Can be told of something later; null over HTTP.
+    net::Credentials credentials;
 };
 
 /// What a method sees of the node. Lives as long as the call.
@@ -72,6 +76,8 @@ struct Method {
     SyncMethod sync = nullptr;  ///< Exactly one of the two.
     AsyncMethod async = nullptr;
     bool slow = false;  ///< May run for milliseconds: goes to the executor, if there is one.
+    /// Changes members, leadership or permissions, so Options::operator_guard applies.
+    bool changes_cluster = false;
 
     [[nodiscard]] size_t params_max() const {
         const auto params = signature.substr(0, signature.find("->"));

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <otento/base/uint256.hpp>
+#include <otento/rpc/operator_guard.hpp>
 
 #include <functional>
 #include <string>
@@ -45,6 +46,9 @@ struct Options {
     /// Accounts that are unlocked sign for whoever comes through this door, and can be unlocked
     /// here. Where it is false, only calls that bring the password sign.
     bool unlocked_accounts = false;
+
+    /// Decides who may call the methods that change the cluster.
+    OperatorGuard operator_guard = {};
 
     /// Why no call is run at the moment; empty text: they are.
     std::function<std::string()> refusal = {};

@@ -300,7 +300,8 @@ void add_all(std::vector<Method>& out, std::index_sequence<I...>) {
     (out.push_back({.name = CHANGES[I].method,
                     .signature = CHANGES[I].signature,
                     .async = carry_out<I>,
-                    .slow = true}),
+                    .slow = true,
+                    .changes_cluster = true}),
      ...);
 }
 
