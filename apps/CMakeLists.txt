@@ -17,7 +17,7 @@ otento_program(otento DEPS node keystore client
 add_dependencies(otento commit)
 otento_program(otento-fleet DEPS machine cloud cli
   SOURCES fleet_main.cpp fleet_program.cpp fleet_client.cpp fleet_commands.cpp fleet_up.cpp balance_command.cpp lambda_command.cpp
-    task_command.cpp stop_signal.cpp)
+    fleet_health.cpp fleet_settings.cpp fleet_token.cpp fleet_wait.cpp task_command.cpp stop_signal.cpp)
 if(allocator)
   set_source_files_properties(allocator.cpp PROPERTIES COMPILE_DEFINITIONS OTENTO_MIMALLOC)
 endif()

@@ -3,6 +3,7 @@
 #include "stop_signal.hpp"
 
 #include <otento/haproxy/haproxy.hpp>
+#include <otento/machine/client_access.hpp>
 #include <otento/machine/process.hpp>
 
 #include <fmt/core.h>
@@ -18,7 +19,8 @@ Result<void, std::string> run_balancer(const FleetOptions& options) {
         return Err(std::string("name the nodes: 'otento-fleet balance node1:8545 node2:8545 …'"));
     }
     const std::string text =
-        haproxy::configuration(options.balancer, std::string_view{}, options.arguments);
+        haproxy::configuration(options.balancer, std::string_view{}, options.arguments,
+                               !machine::is_loopback_listener(options.balancer));
     if (options.print) {
         fmt::print("{}", text);
         return {};

@@ -15,4 +15,7 @@ namespace otento::apps {
 /// @param flags  Further ones of the node.
 [[nodiscard]] Result<void, std::string> run_task(const std::vector<std::string>& flags);
 
+/// Succeeds if the node in `datadir` is ready and has had all old blocks at least once.
+[[nodiscard]] Result<void, std::string> check_health(const std::string& datadir);
+
 }  // namespace otento::apps

@@ -1,5 +1,6 @@
 #include "fleet_client.hpp"
 
+#include "fleet_wait.hpp"
 #include "stop_signal.hpp"
 
 #include <otento/base/printable.hpp>
@@ -24,8 +25,6 @@ using jsonrpc::text_of;
 using jsonrpc::Value;
 
 constexpr uint32_t ANSWER_MS = 40'000;
-constexpr uint32_t LOOK_MS = 100;
-constexpr uint32_t TELL_EVERY = 100;  // Looks.
 
 /// A value as it came.
 void copy(jsonrpc::Writer& out, Value value) {
@@ -44,6 +43,20 @@ void copy(jsonrpc::Writer& out, Value value) {
         out.end_array();
     } else {
         out.raw(value.raw());
+    }
+}
+
+void print_problems(Value status) {
+    for (const Value node : elements_of(status, "nodes")) {
+        if (const std::string_view reason = text_of(node, "reason"); !reason.empty()) {
+            fmt::print("  {:<9} {}\n", printable(text_of(node, "name")), printable(reason));
+        }
+    }
+    if (const std::string upgrade = describe_upgrade(status); !upgrade.empty()) {
+        fmt::print("  upgrade   {}\n", printable(upgrade));
+    }
+    for (const Value warning : elements_of(status, "warnings")) {
+        fmt::print("  warning   {}\n", printable(warning.text()));
     }
 }
 
@@ -83,29 +96,13 @@ void print_table(Value status) {
     if (const std::string_view waits = text_of(status, "waits"); !waits.empty()) {
         fmt::print("  waits     {}\n", printable(waits));
     }
-}
-
-/// Names of those who do not serve yet.
-std::string missing_in(Value status) {
-    const bool balanced = !text_of(status, "balancer").empty();
-    std::string out;
-    for (const Value node : elements_of(status, "nodes")) {
-        const bool serves = text_of(node, "state") == "in sync" &&
-                            (!balanced || text_of(node, "target") == "serving");
-        if (!serves) {
-            out += fmt::format("{}{}", out.empty() ? "" : ", ", text_of(node, "name"));
-        }
-    }
-    if (text_of(status, "walletAnswers") == "false") {
-        out += out.empty() ? "the wallet" : ", the wallet";
-    }
-    return out;
+    print_problems(status);
 }
 
 }  // namespace
 
 Result<HostAnswer, std::string> ask_host(const FleetOptions& options, std::string_view method,
-                                         std::string_view argument) {
+                                         std::string_view argument, std::string_view option) {
     const std::string socket = machine::socket_of(options.folder);
     std::error_code error;
     if (!std::filesystem::exists(socket, error)) {
@@ -122,6 +119,9 @@ Result<HostAnswer, std::string> ask_host(const FleetOptions& options, std::strin
     call.key("params").begin_array();
     if (!argument.empty()) {
         call.string(argument);
+    }
+    if (!option.empty()) {
+        call.string(option);
     }
     call.end_array().end_object();
     auto answer = (*transport)->exchange(call.view());
@@ -140,31 +140,6 @@ Result<HostAnswer, std::string> ask_host(const FleetOptions& options, std::strin
         return Err(std::string("the fleet's answer has no result"));
     }
     return HostAnswer{*std::move(document)};
-}
-
-Result<void, std::string> wait_for_fleet(const FleetOptions& options, uint32_t within_s,
-                                         const std::function<bool(Value status)>& done,
-                                         const std::function<std::string()>& hopeless) {
-    std::string missing = "the fleet's host";
-    for (uint32_t look = 1; look <= within_s * (1'000 / LOOK_MS); ++look) {
-        if (const auto answer = ask_host(options, "fleet_status")) {
-            missing = missing_in(answer->result());
-            if (missing.empty() && (!done || done(answer->result()))) {
-                return {};
-            }
-        }
-        if (std::string why = hopeless ? hopeless() : std::string(); !why.empty()) {
-            return Err(std::move(why));
-        }
-        if (look % TELL_EVERY == 0 && !missing.empty()) {
-            fmt::print(stderr, "waits for {}\n", printable(missing));
-        }
-        if (!pause_ms(LOOK_MS)) {
-            return Err(std::string("interrupted; the fleet goes on with it"));
-        }
-    }
-    return Err(fmt::format("{} does not serve after {} s: see {}/fleet.log",
-                           missing.empty() ? "the fleet" : missing, within_s, options.folder));
 }
 
 void print_json(Value value) {

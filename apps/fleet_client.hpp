@@ -5,8 +5,6 @@
 
 #include <otento/jsonrpc/json.hpp>
 
-#include <functional>
-
 namespace otento::apps {
 
 /// An answer of the host; its text holds the result.
@@ -16,15 +14,8 @@ struct HostAnswer {
 };
 [[nodiscard]] Result<HostAnswer, std::string> ask_host(const FleetOptions& options,
                                                        std::string_view method,
-                                                       std::string_view argument = {});
-
-/// Returns when every node serves, and `done` holds for the status; tells now and then who does
-/// not.
-/// @param hopeless  Why there is no use in waiting; empty: there is.
-[[nodiscard]] Result<void, std::string> wait_for_fleet(
-    const FleetOptions& options, uint32_t within_s,
-    const std::function<bool(jsonrpc::Value status)>& done,
-    const std::function<std::string()>& hopeless = {});
+                                                       std::string_view argument = {},
+                                                       std::string_view option = {});
 
 void print_json(jsonrpc::Value value);
 /// A table for people, or JSON.

@@ -2,12 +2,15 @@
 
 #include "cloud_commands.hpp"
 #include "fleet_client.hpp"
+#include "fleet_wait.hpp"
 
 #include <otento/base/printable.hpp>
 #include <otento/base/utc_time.hpp>
 #include <otento/jsonrpc/answer.hpp>
 #include <otento/machine/fleet_file.hpp>
+#include <otento/machine/orphans.hpp>
 #include <otento/machine/process.hpp>
+#include <otento/machine/upgrade.hpp>
 
 #include <fmt/core.h>
 
@@ -90,12 +93,45 @@ Done give_order(const FleetOptions& options, const FleetOrder& order) {
 
 Done upgrade_stopped(const FleetOptions& options, machine::Fleet fleet, const std::string& binary) {
     TRY_VOID(machine::check_program(binary));
-    fleet.binary = binary;
+    machine::adopt_orphans(options.folder, fleet);
+    const bool stopped = std::ranges::none_of(fleet.nodes, machine::runs, &machine::Node::process);
+    machine::resume_unrecorded_upgrade(fleet, stopped);
+    machine::begin_upgrade(fleet, binary, options.upgrade_timeout_s, stopped);
+    if (options.wait) {
+        fmt::print(stderr,
+                   "notice: --wait has no effect, because the upgrade begins with the next "
+                   "'otento-fleet up'\n");
+    }
     TRY_VOID(machine::write_fleet(options.folder, fleet));
     options.json
         ? fmt::print("true\n")
         : fmt::print("the fleet is stopped; its next start is with {}\n", printable(binary));
     return {};
+}
+
+bool all_run(Value status, const std::string& binary) {
+    return std::ranges::all_of(elements_of(status, "nodes"),
+                               [&](Value node) { return text_of(node, "binary") == binary; });
+}
+
+/// Returns when the upgrade to `binary` is complete. If it fails, waits for the rollback first.
+Done wait_for_upgrade(const FleetOptions& options, const std::string& binary, size_t nodes) {
+    // Each node may restart twice, once for the upgrade and once for the rollback.
+    const auto within_s =
+        static_cast<uint32_t>(ORDER_WITHIN_S + 2 * nodes * options.upgrade_timeout_s);
+    std::string error;
+    TRY_VOID(wait_for_fleet(options, within_s, [&](Value status) {
+        const std::string_view state = upgrade_field(status, "state");
+        if (state == "running" || state == "rollingBack") {
+            return false;
+        }
+        if (!state.empty() && !all_run(status, binary)) {
+            error = state == "rolledBack" ? describe_upgrade(status)
+                                          : "another upgrade has replaced this one";
+        }
+        return !error.empty() || all_run(status, binary);
+    }));
+    return error.empty() ? show_status(options) : Err(std::move(error));
 }
 
 Done upgrade(const FleetOptions& options) {
@@ -106,14 +142,21 @@ Done upgrade(const FleetOptions& options) {
             return upgrade_stopped(options, *std::move(fleet), binary);
         }
     }
-    TRY(const HostAnswer answer, ask_host(options, "fleet_upgrade", binary));
+    TRY(const HostAnswer before, ask_host(options, "fleet_status"));
+    if (all_run(before.result(), binary)) {
+        fmt::print(
+            stderr,
+            "notice: all nodes already run {}, so none restarts; give a new program another path\n",
+            printable(binary));
+    } else if (!before.result().find("upgrade")) {
+        fmt::print(stderr,
+                   "notice: the fleet's host is of an earlier release, which ignores --timeout and "
+                   "does not roll back; restart it to change that\n");
+    }
+    TRY(const HostAnswer answer,
+        ask_host(options, "fleet_upgrade", binary, std::to_string(options.upgrade_timeout_s)));
     if (options.wait) {
-        TRY_VOID(wait_for_fleet(options, ORDER_WITHIN_S, [&](Value status) {
-            return std::ranges::all_of(elements_of(status, "nodes"), [&](Value node) {
-                return text_of(node, "binary") == binary;
-            });
-        }));
-        return show_status(options);
+        return wait_for_upgrade(options, binary, elements_of(before.result(), "nodes").size());
     }
     options.json ? print_json(answer.result())
                  : fmt::print("one node after the other gets {}\n", printable(binary));
@@ -151,6 +194,8 @@ Result<void, std::string> run_fleet_command(std::string_view name, const FleetOp
            : name == "upgrade" ? upgrade(options)
            : name == "events"  ? show_events(options)
            : name == "balance" ? run_balancer(options)
+           : name == "token"   ? print_operator_token(options)
+           : name == "health"  ? check_health(options.arguments.at(0))
            : name == "lambda"  ? run_lambda()
            : name == "task"    ? run_task(options.arguments)
                                : show_status(options);

@@ -4,6 +4,7 @@
 #include <otento/base/result.hpp>
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -26,7 +27,10 @@ struct FleetOptions {
     bool watch = false;  ///< Goes on to show the status.
     bool print = false;  ///< The balancer's settings, instead of running it.
     uint32_t block_time_ms = 50;
-    std::vector<std::string> arguments{};  ///< A node's name, or flags for nodes.
+    std::vector<std::string> arguments{};   ///< A node's name, or flags for nodes.
+    std::string operator_token = "remote";  ///< Who needs the token to change the cluster.
+    uint32_t upgrade_timeout_s = 60;
+    std::set<std::string_view> given{};  ///< Names of the flags on the command line.
 };
 
 /// The program that nodes run.
@@ -35,6 +39,8 @@ struct FleetOptions {
 [[nodiscard]] Result<void, std::string> fleet_up(const FleetOptions& options);
 [[nodiscard]] Result<void, std::string> fleet_down(const FleetOptions& options);
 [[nodiscard]] Result<void, std::string> fleet_host(const FleetOptions& options);
+/// Prints an operator token that is valid for one minute.
+[[nodiscard]] Result<void, std::string> print_operator_token(const FleetOptions& options);
 /// In front of the nodes that its arguments name, until a signal comes.
 [[nodiscard]] Result<void, std::string> run_balancer(const FleetOptions& options);
 

@@ -23,7 +23,14 @@ std::string home_folder() {
 int run(std::span<const std::string> words) {
     FleetOptions options;
     options.folder = home_folder();
-    const std::vector<cli::Flag> flags = fleet_flags(options);
+    std::vector<cli::Flag> flags = fleet_flags(options);
+    for (cli::Flag& flag : flags) {
+        flag.value.store = [&options, name = flag.names[0],
+                            store = flag.value.store](std::string_view text) {
+            options.given.insert(name);
+            return store(text);
+        };
+    }
     cli::Arguments arguments;
     const auto parsed = cli::parse(fleet_program(), flags, words, arguments);
     const cli::Command& command =

@@ -9,7 +9,7 @@ using enum cli::ValueKind;
 
 constexpr cli::Command COMMANDS[] = {
     {"", "COMMAND", "", "Keeps a ledger of several nodes running, with a balancer in front."},
-    {"up", "", "[-- NODE-FLAGS…]",
+    {"up", "", "[-- [NODE-FLAGS…]]",
      "Start the fleet, made anew where there is none, and return when every node serves"},
     {"down", "", "", "Stop it; its data stays, and 'up' goes on with it"},
     {"status", "", "", "Say who runs, who is in sync, and whom clients are sent to"},
@@ -20,15 +20,19 @@ constexpr cli::Command COMMANDS[] = {
      "Start a new node, and let the old one and its folder go once that serves"},
     {"restart", "", "NODE", "End a node and start it again"},
     {"upgrade", "--binary FILE", "",
-     "Give all nodes another program, one by one, the leader last; it stops where one does not "
-     "come back"},
+     "Give all nodes another program, one by one, the leader last; if a node fails with it, all "
+     "return to the old one"},
+    {"token", "", "",
+     "Print an operator token, valid for one minute, for calls that change the cluster"},
     {"events", "", "", "Tell what was done, and why"},
     {"balance", "", "HOST:PORT…",
      "Run HAProxy in front of nodes on other machines: clients reach those in sync"},
     {"lambda", "", "",
      "Answer as a Lambda function: each event takes one step of keeping a fleet on AWS in step"},
-    {"task", "", "[-- NODE-FLAGS…]",
+    {"task", "", "[-- [NODE-FLAGS…]]",
      "Run one node as a task of ECS, and tell the fleet how it is: a container's entry point"},
+    {"health", "", "DATADIR",
+     "Exit with 0 if the node is ready and has fetched all old blocks: a container's health check"},
     {"host", "", "",
      "Keep the fleet in step in the foreground, for a service manager; 'up' starts one"},
 };
@@ -71,6 +75,23 @@ std::vector<cli::Flag> fleet_flags(FleetOptions& options) {
          .help = "An organisation that administers the ledger, by the first of the accounts: who "
                  "may do what is decided there",
          .commands = {"up"}},
+        {.names = {"operator-token"},
+         .value = {word, options.operator_token,
+                   [](const std::string& who) {
+                       return who == "browsers" || who == "remote" || who == "all";
+                   },
+                   "must be browsers, remote or all"},
+         .help =
+             "Who needs the operator's token to change the cluster: browsers; remote (also "
+             "programs, on an address that is not on loopback); all (every client of the balancer)",
+         .commands = {"up"}},
+        {.names = {"timeout"},
+         .value = {seconds, options.upgrade_timeout_s,
+                   [](uint32_t s) { return s >= 1 && s <= 86'400; },
+                   "must be from 1 second to 24 hours"},
+         .help = "How long a node may be unready with the new program before the upgrade is rolled "
+                 "back",
+         .commands = {"upgrade"}},
         {.names = {"print"},
          .value = {toggle, options.print},
          .help = "Prints the settings for a HAProxy of yours instead",

@@ -1,15 +1,20 @@
 // otento-fleet up, down and host: a machine's fleet is made, kept and ended.
 #include "fleet_client.hpp"
+#include "fleet_settings.hpp"
+#include "fleet_wait.hpp"
 #include "stop_signal.hpp"
 
 #include <otento/base/hex.hpp>
+#include <otento/base/printable.hpp>
 #include <otento/base/random.hpp>
 #include <otento/jsonrpc/answer.hpp>
 #include <otento/machine/former_cluster.hpp>
 #include <otento/machine/host.hpp>
 #include <otento/machine/node_line.hpp>
+#include <otento/machine/orphans.hpp>
+#include <otento/machine/upgrade.hpp>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <unistd.h>
 
@@ -32,12 +37,13 @@ std::string balancer_of(const FleetOptions& options) {
     if (options.balancer == "none") {
         return {};
     }
-    return options.any_ports ? fmt::format("127.0.0.1:{}", machine::free_port(0))
-                             : options.balancer;
+    return options.any_ports && !options.given.contains("balancer")
+               ? fmt::format("127.0.0.1:{}", machine::free_port(0))
+               : options.balancer;
 }
 
 std::string page_of(const FleetOptions& options) {
-    return options.any_ports && options.page != "none"
+    return options.any_ports && !options.given.contains("page")
                ? fmt::format("127.0.0.1:{}", machine::free_port(0))
                : options.page;
 }
@@ -69,7 +75,9 @@ Result<Fleet, std::string> make_fleet(const FleetOptions& options) {
                 .token = new_token(),
                 .block_time_ms = options.block_time_ms,
                 .any_ports = options.any_ports,
-                .flags = options.arguments};
+                .flags = options.arguments,
+                .operator_token = options.operator_token};
+    apply_settings(options, fleet);
     TRY(fleet.binary, node_program(options));
     TRY_VOID(check_balancer(fleet));
     std::error_code error;
@@ -88,6 +96,7 @@ Result<Fleet, std::string> make_fleet(const FleetOptions& options) {
 Result<std::optional<Fleet>, std::string> find_fleet(const FleetOptions& options) {
     TRY(auto fleet, machine::read_fleet(options.folder));
     if (fleet) {
+        machine::adopt_orphans(options.folder, *fleet);
         return fleet;
     }
     TRY(fleet, machine::read_former_cluster(options.folder));
@@ -95,10 +104,16 @@ Result<std::optional<Fleet>, std::string> find_fleet(const FleetOptions& options
         fleet->balancer = balancer_of(options);
         fleet->drain_s = options.drain_s;
         fleet->token = new_token();
+        fleet->operator_token = options.operator_token;
         TRY(fleet->binary, node_program(options));
         TRY_VOID(check_balancer(*fleet));
     }
     return fleet;
+}
+
+bool has_processes(const Fleet& fleet) {
+    return machine::runs(fleet.haproxy) ||
+           std::ranges::any_of(fleet.nodes, machine::runs, &machine::Node::process);
 }
 
 /// Also where the host was killed and the nodes go on without it.
@@ -112,10 +127,7 @@ Result<std::optional<HostAnswer>, std::string> stop_all(const FleetOptions& opti
         return std::optional(*std::move(answer));
     }
     TRY(auto fleet, find_fleet(options));
-    const bool runs = fleet && std::ranges::any_of(fleet->nodes, [](const machine::Node& node) {
-                          return machine::runs(node.process);
-                      });
-    if (!runs) {
+    if (!fleet || !has_processes(*fleet)) {
         return Err(answer.error());
     }
     TRY_VOID(machine::Host(options.folder, *std::move(fleet)).end());
@@ -137,29 +149,54 @@ void remove_files(const std::string& folder) {
     fs::remove_all(folder + "/wallet", error);
     for (const char* name :
          {"accounts.json", "cluster.json", "fleet.json", "fleet.log", "fleet.sock", "genesis.json",
-          "haproxy.cfg", "haproxy.log", "haproxy.sock", "join.token", "nodes.txt"}) {
+          "haproxy.cfg", "haproxy.log", "haproxy.sock", "join.token", "jwtsecret", "nodes.txt"}) {
         fs::remove(folder + "/" + name, error);
     }
 }
 
 /// Another fleet, for instance, with the same ports.
 Done check_ports(const Fleet& fleet) {
-    if (fleet.any_ports) {
-        return {};  // It takes others.
-    }
-    const auto taken = [](const std::string& address, const machine::Process& ours) {
-        return address.find(':') != std::string::npos && !machine::runs(ours) &&
-               machine::answers_at(address);
+    const auto taken = [&](const std::string& address, bool fixed, const machine::Process& ours) {
+        return (fixed || !fleet.any_ports) && address.find(':') != std::string::npos &&
+               !machine::runs(ours) && machine::answers_at(address);
     };
-    const std::string address = taken(fleet.balancer, fleet.haproxy)        ? fleet.balancer
-                                : taken(fleet.page, {})                     ? fleet.page
-                                : taken(fleet.wallet, fleet.wallet_process) ? fleet.wallet
-                                                                            : "";
+    const std::string address = taken(fleet.balancer, fleet.fixed_balancer, fleet.haproxy)
+                                    ? fleet.balancer
+                                : taken(fleet.page, fleet.fixed_page, {})          ? fleet.page
+                                : taken(fleet.wallet, false, fleet.wallet_process) ? fleet.wallet
+                                                                                   : "";
     return address.empty()
                ? Done{}
                : Err(fmt::format("somebody else listens on {}, another fleet perhaps: end it, or "
-                                 "begin this one with --any-ports",
+                                 "begin this one with --any-ports and without that address",
                                  address));
+}
+
+/// Stores the command line's settings in an existing fleet, unless its processes are running.
+Done update_fleet(const FleetOptions& options, Fleet& fleet) {
+    const bool hosted = ask_host(options, "fleet_status").has_value();
+    Fleet updated = fleet;
+    const std::vector<std::string> changed = apply_settings(options, updated);
+    if (!hosted && (changed.empty() || !has_processes(fleet))) {
+        fleet = std::move(updated);
+    } else if (!changed.empty()) {
+        fmt::print(stderr,
+                   "notice: the fleet in {} is running, so it ignores {}; run 'otento-fleet down', "
+                   "then this command again\n",
+                   options.folder, fmt::join(changed, ", "));
+    }
+    if (hosted) {
+        return {};
+    }
+    if (options.wallet && fleet.wallet.empty()) {
+        fleet.wallet = wallet_of(options);
+    }
+    if (fleet.page.empty()) {
+        fleet.page = page_of(options);  // It was made before there were pages.
+    }
+    TRY_VOID(check_balancer(fleet));
+    TRY_VOID(check_ports(fleet));
+    return machine::write_fleet(options.folder, fleet);
 }
 
 /// Returns the process that keeps the fleet, if it had to be started.
@@ -176,6 +213,8 @@ Result<machine::Process, std::string> start_host(const FleetOptions& options) {
 
 Done fleet_up(const FleetOptions& options) {
     TRY(auto fleet, find_fleet(options));
+    const size_t new_nodes = options.nodes == 0 ? NODES : options.nodes;
+    TRY_VOID(check_settings(options, fleet && !options.fresh ? fleet->nodes.size() : new_nodes));
     if (fleet && options.fresh) {
         static_cast<void>(stop_all(options).has_value());  // Or it was not running.
         remove_files(options.folder);
@@ -196,18 +235,8 @@ Done fleet_up(const FleetOptions& options) {
         TRY(fleet, make_fleet(options));
         TRY_VOID(check_ports(*fleet));
         TRY_VOID(machine::write_fleet(options.folder, *fleet));
-    } else if (!ask_host(options, "fleet_status")) {
-        if (!options.arguments.empty()) {
-            fleet->flags = options.arguments;
-        }
-        if (options.wallet && fleet->wallet.empty()) {
-            fleet->wallet = wallet_of(options);
-        }
-        if (fleet->page.empty()) {
-            fleet->page = page_of(options);  // It was made before there were pages.
-        }
-        TRY_VOID(check_ports(*fleet));
-        TRY_VOID(machine::write_fleet(options.folder, *fleet));
+    } else {
+        TRY_VOID(update_fleet(options, *fleet));
     }
     if (options.wallet && fleet->wallet.empty()) {
         return Err(std::string(
@@ -226,12 +255,18 @@ Done fleet_up(const FleetOptions& options) {
             "notice: the fleet in {} keeps its program; 'upgrade --binary FILE' changes that\n",
             options.folder);
     }
+    for (const std::string& notice : ineffective_settings(options, *fleet)) {
+        fmt::print(stderr, "notice: {}\n", printable(notice));
+    }
     TRY(const machine::Process host, start_host(options));
-    TRY_VOID(wait_for_fleet(options, UP_WITHIN_S, {}, [&] {
+    // A pending upgrade may use up its timeout before the nodes return to the old program.
+    const uint32_t within_s =
+        UP_WITHIN_S + (machine::upgrade_active(*fleet) ? fleet->upgrade.timeout_s : 0);
+    TRY_VOID(wait_for_fleet(options, within_s, {}, [&] {
         return host.pid == 0 || machine::runs(host)
                    ? std::string()
-                   : fmt::format("the fleet's host has ended: see the end of {}/fleet.log",
-                                 options.folder);
+                   : fmt::format("the fleet's host has ended; {}/fleet.log ends with: {}",
+                                 options.folder, machine::last_line(options.folder + "/fleet.log"));
     }));
     return show_status(options);
 }

@@ -177,9 +177,9 @@ Resources:
             - { Name: OTENTO_ARCHIVE, Value: !Sub "s3://${Archive}/ledger" }
             - !If [Restores, { Name: OTENTO_RESTORE, Value: !Ref RestoreBlock }, !Ref AWS::NoValue]
           Secrets: [{ Name: OTENTO_JOIN_TOKEN, ValueFrom: !Ref Token }]
-          # In sync, and a member. A new one has 15 minutes for that.
+          # In sync, and a member. A new one must also have all old blocks, and has 15 minutes for that.
           HealthCheck:
-            Command: [CMD, otento, status, /var/lib/otento/data]
+            Command: [CMD, otento-fleet, health, /var/lib/otento/data]
             Interval: 60
             Retries: 10
             StartPeriod: 300

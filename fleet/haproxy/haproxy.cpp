@@ -21,6 +21,10 @@ constexpr std::string_view CHECKS = "check inter 200ms fall 5 rise 1";
 /// Instead of HAProxy's pages, which no client of JSON-RPC can read.
 constexpr std::string_view NO_ANSWER =
     R"('{"jsonrpc":"2.0","id":null,"error":{"code":-32000,"message":"no node of the ledger answers at the moment: try again"}}')";
+/// The node decides which methods need the token, because only it parses the request body.
+constexpr std::string_view TOKEN_RULE =
+    "    # Nodes require the operator's token for calls that change the cluster.\n"
+    "    http-request set-header Otento-Require-Token true\n";
 
 class Socket {
   public:
@@ -70,7 +74,7 @@ std::string program() {
 }
 
 std::string configuration(std::string_view listen, std::string_view socket,
-                          const std::vector<std::string>& targets) {
+                          const std::vector<std::string>& targets, bool require_token) {
     std::string out = "# Written by otento-fleet.\n";
     if (!socket.empty()) {
         out += fmt::format("global\n    stats socket {} mode 600 level admin\n", socket);
@@ -96,13 +100,14 @@ frontend clients
     bind {listen}
     # Whichever node answers includes what was committed before.
     http-request set-header Otento-Fresh true unless {{ req.hdr(Upgrade) -m found }}
-    default_backend nodes
+{token_rule}    default_backend nodes
 backend nodes
     balance leastconn
     option httpchk GET /readyz
     http-check expect status 200
 )",
-        fmt::arg("listen", listen), fmt::arg("no_answer", NO_ANSWER));
+        fmt::arg("listen", listen), fmt::arg("no_answer", NO_ANSWER),
+        fmt::arg("token_rule", require_token ? TOKEN_RULE : ""));
     for (const std::string& target : targets) {
         // A name that is not known yet, or leads elsewhere later, is asked for again.
         out += fmt::format("    server {0} {0} {1} resolvers system init-addr last,libc,none\n",

@@ -15,8 +15,11 @@ namespace otento::haproxy {
 /// @param listen   HOST:PORT for clients.
 /// @param socket   Of the Runtime API; only its owner may open it. Empty: it has none.
 /// @param targets  HOST:PORT of nodes that are there from the beginning.
+/// @param require_token  Marks all requests, so that nodes require the operator's token to change
+/// the cluster.
 [[nodiscard]] std::string configuration(std::string_view listen, std::string_view socket,
-                                        const std::vector<std::string>& targets = {});
+                                        const std::vector<std::string>& targets = {},
+                                        bool require_token = false);
 
 /// Debian has it where only root looks.
 [[nodiscard]] std::string program();

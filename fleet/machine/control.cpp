@@ -36,6 +36,9 @@ void take(Inbox<Order>& orders, std::string message, net::MessageRespond respond
     if (request.params && request.params->size() != 0) {
         order.argument = std::string((*request.params->begin()).text());
     }
+    if (request.params && request.params->size() > 1) {
+        order.option = std::string((*++request.params->begin()).text());
+    }
     order.answer = [id, respond](Result<std::string, std::string> answer) {
         if (!answer) {
             respond(refusal(id, answer.error()));

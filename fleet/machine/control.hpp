@@ -16,6 +16,7 @@ struct Order {
     std::string method{};
     std::string argument{};                                          ///< The first parameter.
     std::function<void(Result<std::string, std::string>)> answer{};  ///< JSON, or what is wrong.
+    std::string option{};                                            ///< The second parameter.
 };
 
 class Control {

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
@@ -18,6 +19,9 @@ using jsonrpc::number_of;
 using jsonrpc::text_of;
 using jsonrpc::Value;
 using jsonrpc::Writer;
+
+constexpr std::array<std::string_view, 5> UPGRADE_STATES{"none", "running", "done", "rollingBack",
+                                                         "rolledBack"};
 
 std::string file_of(const std::string& folder) {
     return folder + "/fleet.json";
@@ -43,6 +47,23 @@ void write_node(Writer& out, const Node& node) {
     out.key("failedStarts").number(uint64_t{node.failed_starts});
     out.key("leaves").boolean(node.leaves);
     out.key("successor").string(node.successor);
+    out.key("retired").boolean(node.retired);
+    out.key("switching").boolean(node.switching);
+    out.key("guarded").boolean(node.guarded);
+    out.key("wsPort").number(uint64_t{node.ws_port});
+    out.key("authPort").number(uint64_t{node.auth_port});
+    out.key("logOffset").number(node.log_offset);
+    out.end_object();
+}
+
+void write_upgrade(Writer& out, const Upgrade& upgrade) {
+    out.begin_object();
+    out.key("state").string(to_string(upgrade.state));
+    out.key("from").string(upgrade.from);
+    out.key("to").string(upgrade.to);
+    out.key("error").string(upgrade.error);
+    out.key("timeoutSeconds").number(uint64_t{upgrade.timeout_s});
+    out.key("exits").number(uint64_t{upgrade.exits});
     out.end_object();
 }
 
@@ -67,10 +88,32 @@ Node node_of(Value value) {
             .started_ms = number_of<uint64_t>(value, "startedMs"),
             .failed_starts = number_of<uint32_t>(value, "failedStarts"),
             .leaves = text_of(value, "leaves") == "true",
-            .successor = string_of(value, "successor")};
+            .successor = string_of(value, "successor"),
+            .retired = text_of(value, "retired") == "true",
+            .switching = text_of(value, "switching") == "true",
+            .guarded = text_of(value, "guarded") == "true",
+            .ws_port = number_of<uint16_t>(value, "wsPort"),
+            .auth_port = number_of<uint16_t>(value, "authPort"),
+            .log_offset = number_of<uint64_t>(value, "logOffset")};
+}
+
+Upgrade upgrade_of(Value value) {
+    const auto* const state = std::ranges::find(UPGRADE_STATES, text_of(value, "state"));
+    return {.state = state == UPGRADE_STATES.end()
+                         ? Upgrade::State::none
+                         : static_cast<Upgrade::State>(state - UPGRADE_STATES.begin()),
+            .from = string_of(value, "from"),
+            .to = string_of(value, "to"),
+            .error = string_of(value, "error"),
+            .timeout_s = number_of<uint32_t>(value, "timeoutSeconds"),
+            .exits = number_of<uint32_t>(value, "exits")};
 }
 
 }  // namespace
+
+std::string_view to_string(Upgrade::State state) {
+    return UPGRADE_STATES.at(static_cast<size_t>(state));
+}
 
 Node* Fleet::find(std::string_view name) {
     const auto found = std::ranges::find(nodes, name, &Node::name);
@@ -97,6 +140,11 @@ std::string to_json(const Fleet& fleet) {
     out.key("token").string(fleet.token);
     out.key("blockTimeMs").number(uint64_t{fleet.block_time_ms});
     out.key("anyPorts").boolean(fleet.any_ports);
+    out.key("fixedBalancer").boolean(fleet.fixed_balancer);
+    out.key("fixedPage").boolean(fleet.fixed_page);
+    out.key("operatorToken").string(fleet.operator_token);
+    out.key("upgrade");
+    write_upgrade(out, fleet.upgrade);
     out.key("flags").begin_array();
     for (const std::string& flag : fleet.flags) {
         out.string(flag);
@@ -133,7 +181,15 @@ Result<Fleet, std::string> from_json(std::string text) {
               .token = string_of(root, "token"),
               .block_time_ms = number_of<uint32_t>(root, "blockTimeMs"),
               .any_ports = text_of(root, "anyPorts") == "true",
-              .flags = {}};
+              .flags = {},
+              .fixed_balancer = text_of(root, "fixedBalancer") == "true",
+              .fixed_page = text_of(root, "fixedPage") == "true"};
+    if (root.find("operatorToken")) {
+        out.operator_token = string_of(root, "operatorToken");
+    }
+    if (const auto upgrade = root.find("upgrade")) {
+        out.upgrade = upgrade_of(*upgrade);
+    }
     if (const auto flags = root.find("flags")) {
         for (const Value flag : *flags) {
             out.flags.emplace_back(flag.text());
@@ -163,14 +219,16 @@ Result<std::optional<Fleet>, std::string> read_fleet(const std::string& folder) 
 }
 
 Result<void, std::string> write_fleet(const std::string& folder, const Fleet& fleet) {
-    const std::string path = file_of(folder);
+    return replace_file(file_of(folder), to_json(fleet) + '\n');
+}
+
+Result<void, std::string> replace_file(const std::string& path, std::string_view content) {
     const std::string fresh = path + ".new";
-    // It holds the token by which nodes join.
     std::ofstream file(fresh, std::ios::trunc);
     std::error_code error;
     std::filesystem::permissions(
         fresh, std::filesystem::perms::owner_read | std::filesystem::perms::owner_write, error);
-    file << to_json(fleet) << '\n';
+    file << content;
     file.close();
     if (file) {
         std::filesystem::rename(fresh, path, error);

@@ -16,7 +16,16 @@ Fleet example() {
                        .binary = "/opt/otento \"1\"",
                        .process = {.pid = 12, .begun = 345},
                        .started_ms = 1'700'000'000'000},
-                      {.name = "node4", .failed_starts = 2, .leaves = true, .successor = "node5"}},
+                      {.name = "node4",
+                       .failed_starts = 2,
+                       .leaves = true,
+                       .successor = "node5",
+                       .retired = true,
+                       .switching = true,
+                       .guarded = true,
+                       .ws_port = 8546,
+                       .auth_port = 8551,
+                       .log_offset = 77}},
             .made = 5,
             .binary = "/opt/otento",
             .balancer = "127.0.0.1:8500",
@@ -26,7 +35,16 @@ Fleet example() {
             .drain_s = 5,
             .haproxy = {.pid = 13, .begun = 346},
             .token = "secret",
-            .flags = {"--txpool.globalslots", "5000"}};
+            .flags = {"--txpool.globalslots", "5000"},
+            .fixed_balancer = true,
+            .fixed_page = true,
+            .operator_token = "remote",
+            .upgrade = {.state = Upgrade::State::rolling_back,
+                        .from = "a",
+                        .to = "b",
+                        .error = "c",
+                        .timeout_s = 9,
+                        .exits = 1}};
 }
 
 TEST(FleetFile, comes_back_as_it_was) {

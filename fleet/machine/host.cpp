@@ -4,19 +4,23 @@
 #include <otento/base/logger.hpp>
 #include <otento/base/overloaded.hpp>
 #include <otento/jsonrpc/writer.hpp>
+#include <otento/machine/client_access.hpp>
 #include <otento/machine/node_line.hpp>
 #include <otento/machine/page_server.hpp>
+#include <otento/machine/upgrade.hpp>
 
 #include <fmt/format.h>
 
 #include <unistd.h>
 
 #include <algorithm>
+#include <charconv>
 #include <chrono>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
 #include <thread>
+#include <utility>
 
 namespace otento::machine {
 namespace {
@@ -30,6 +34,7 @@ constexpr size_t HISTORY_MAX = 2'000;
 constexpr uint64_t SOON_MS = 100;
 constexpr uint64_t IDLE_MS = 1'000;
 constexpr uint64_t WALLET_PAUSE_MS = 2'000;
+constexpr uint64_t BALANCER_PAUSE_MS = 1'000;
 constexpr uint64_t END_WITHIN_MS = 20'000;
 
 uint64_t unix_ms() {
@@ -68,7 +73,8 @@ Host::Host(std::string folder, Fleet fleet)
 
 Result<void, std::string> Host::run(bool (*stop_wanted)()) {
     TRY(const auto control, Control::open(folder_, orders_));
-    if (fleet_.any_ports) {
+    resume();
+    if (fleet_.any_ports && !fleet_.fixed_page) {
         fleet_.page = keep_free_port(fleet_.page);
     }
     std::unique_ptr<PageServer> page;
@@ -85,10 +91,15 @@ Result<void, std::string> Host::run(bool (*stop_wanted)()) {
         for (Order& order : orders_.wait_until(until)) {
             order.answer(obey(order));
         }
-        reap();
+        if (down_) {
+            break;
+        }
+        collect_exits();
         end_overdue();
         look();
-        pause_ms = down_ ? 0 : act();
+        supervise_upgrade();
+        log_warnings();
+        pause_ms = act();
     }
     return save();
 }
@@ -102,7 +113,8 @@ void Host::look() {
     seen_ = {.now_ms = unix_ms()};
     std::vector<std::string> urls;
     for (const Node& node : fleet_.nodes) {
-        if (runs(node.process)) {
+        // A node starts again only after its exit was collected, which may change its program.
+        if (runs(node.process) || children_.contains(node.name)) {
             seen_.running.push_back(node.name);
             urls.push_back("http://" + address_of(node));
         }
@@ -112,17 +124,27 @@ void Host::look() {
         seen_.members = std::move(view->members);
         seen_.leader = view->leader;
         seen_.heads = std::move(view->heads);
+        seen_.ordered_by_etcd = view->ordered_by_etcd;
     }
     if (!fleet_.balancer.empty()) {
         if (auto targets = haproxy_.targets()) {
             seen_.balancer = *std::move(targets);
+            failures_.erase(BALANCER);
         }
+    }
+    if (failures_.contains(WALLET) && runs(fleet_.wallet_process) && answers_at(fleet_.wallet)) {
+        failures_.erase(WALLET);
     }
     for (Node& node : fleet_.nodes) {
         const reconcile::Member* member = member_of(node, seen_);
         if (member != nullptr && member->serves) {
             node.failed_starts = 0;
+            failures_.erase(node.name);
             ready_ms_.try_emplace(node.name, seen_.now_ms - node.started_ms);
+        }
+        const auto response = roster_.responses().find("http://" + address_of(node));
+        if (response != roster_.responses().end() && response->second && response->second->ready) {
+            seen_.missing_blocks[node.name] = response->second->missing_blocks;
         }
     }
     remember_states();
@@ -159,7 +181,12 @@ std::string_view Host::state_of(const Node& node) const {
 
 uint64_t Host::act() {
     if (!fleet_.balancer.empty() && !runs(fleet_.haproxy)) {
+        if (children_.contains(BALANCER) || seen_.now_ms < balancer_next_ms_) {
+            return SOON_MS;
+        }
+        balancer_next_ms_ = seen_.now_ms + BALANCER_PAUSE_MS;
         if (const auto started = start_balancer(); !started) {
+            record_start_error(BALANCER, started.error());
             waits_ = started.error();
             return IDLE_MS;
         }
@@ -169,6 +196,7 @@ uint64_t Host::act() {
         seen_.now_ms >= wallet_next_ms_) {
         wallet_next_ms_ = seen_.now_ms + WALLET_PAUSE_MS;
         if (const auto started = start_wallet(); !started) {
+            record_start_error(WALLET, started.error());
             tell("the wallet does not start: " + started.error());  // Nodes do not wait for it.
         }
     }
@@ -200,8 +228,17 @@ Result<void, std::string> Host::carry_out(const Deed& deed) {
     return std::visit(
         Overloaded{
             [this](const reconcile::Step& step) { return carry_out(step); },
-            [this](const StartNode& node) { return start(node.name); },
-            [this](const StopNode& node) -> Result<void, std::string> {
+            [this](const StartNode& node) {
+                auto started = start(node.name);
+                if (!started) {
+                    record_start_error(node.name, started.error());
+                }
+                return started;
+            },
+            [this](const StopNode& node) { return retire(node.name); },
+            [this](const SwitchProgram& node) -> Result<void, std::string> {
+                fleet_.find(node.name)->switching = true;
+                TRY_VOID(save());
                 stop(node.name);
                 return {};
             },
@@ -214,8 +251,7 @@ Result<void, std::string> Host::carry_out(const Deed& deed) {
             [this](const RemoveMember& member) -> Result<void, std::string> {
                 TRY_VOID(roster_.remove(member.raft_id));
                 tell(fmt::format("{} was taken out of the ledger", member.name));
-                stop(member.name);  // Or it would join again.
-                return {};
+                return retire(member.name);
             },
             [this](const ForgetNode& gone) -> Result<void, std::string> {
                 const Node* node = fleet_.find(gone.name);
@@ -226,6 +262,7 @@ Result<void, std::string> Host::carry_out(const Deed& deed) {
                 tell(fmt::format("{} has gone{}", gone.name,
                                  node->successor.empty() ? "; its folder stays" : ""));
                 stopping_ms_.erase(gone.name);
+                failures_.erase(gone.name);
                 std::erase_if(fleet_.nodes, [&](const Node& one) { return one.name == gone.name; });
                 TRY_VOID(write_names(folder_, fleet_));
                 return save();
@@ -255,18 +292,25 @@ Result<void, std::string> Host::start(const std::string& name) {
     Node* node = fleet_.find(name);
     stopping_ms_.erase(name);
     ready_ms_.erase(name);
+    unready_since_ms_.erase(name);
+    node->binary = program_for_start(fleet_, *node);
+    node->switching = false;
     node->started_ms = unix_ms();
     ++node->failed_starts;
-    const std::string before = last_line(fmt::format("{}/{}/otento.log", folder_, name));
     if (fleet_.any_ports && !keep_free_ports(fleet_, *node)) {
         tell(fmt::format("{} gets other ports, as somebody has taken its own", name));
         TRY_VOID(write_names(folder_, fleet_));
     }
-    node->binary = fleet_.binary;
+    assign_listener_ports(fleet_, *node);
+    node->guarded = enforces_operator_token(node->binary);
+    LogRange log = log_from_now(log_of(folder_, *node));
+    node->log_offset = log.offset;
+    TRY_VOID(save());  // If this host is killed now, the next one adopts the process.
     TRY(node->process, start_node(folder_, fleet_, *node));
-    tell(node->failed_starts == 1 ? fmt::format("{} starts", name)
-                                  : fmt::format("{} starts again, attempt {}; it had said: {}",
-                                                name, node->failed_starts, before));
+    children_.add(node->process, name, std::move(log));
+    tell(node->failed_starts == 1
+             ? fmt::format("{} starts", name)
+             : fmt::format("{} starts again, attempt {}", name, node->failed_starts));
     return save();
 }
 
@@ -275,6 +319,24 @@ void Host::stop(const std::string& name) {
         send_signal(fleet_.find(name)->process, SIGTERM);
         tell(fmt::format("{} is told to end", name));
     }
+}
+
+Result<void, std::string> Host::retire(const std::string& name) {
+    if (!std::exchange(fleet_.find(name)->retired, true)) {
+        TRY_VOID(save());
+    }
+    stop(name);
+    return {};
+}
+
+Result<Process, std::string> Host::start_service(const std::string& name,
+                                                 const std::vector<std::string>& words,
+                                                 const std::string& log) {
+    TRY_VOID(save());
+    LogRange range = log_from_now(log);
+    TRY(const Process process, machine::start(words, log));
+    children_.add(process, name, std::move(range));
+    return process;
 }
 
 void Host::end_overdue() {
@@ -287,15 +349,16 @@ void Host::end_overdue() {
 }
 
 Result<void, std::string> Host::start_balancer() {
-    if (fleet_.any_ports) {
+    if (fleet_.any_ports && !fleet_.fixed_balancer) {
         fleet_.balancer = keep_free_port(fleet_.balancer);
     }
     const std::string path = folder_ + "/haproxy.cfg";
     std::ofstream file(path, std::ios::trunc);
-    file << haproxy::configuration(fleet_.balancer, balancer_socket(folder_));
+    file << haproxy::configuration(fleet_.balancer, balancer_socket(folder_), {},
+                                   balancer_requires_token(fleet_));
     file.close();
     TRY(fleet_.haproxy,
-        machine::start({haproxy::program(), "-db", "-f", path}, folder_ + "/haproxy.log"));
+        start_service(BALANCER, {haproxy::program(), "-db", "-f", path}, folder_ + "/haproxy.log"));
     tell(fmt::format("the balancer starts at {}", fleet_.balancer));
     return save();
 }
@@ -308,7 +371,8 @@ Result<void, std::string> Host::start_wallet() {
     for (const Node& node : fleet_.nodes) {
         nodes += (nodes.empty() ? "http://" : ",http://") + address_of(node);
     }
-    const std::string program = (fs::path(fleet_.binary).parent_path() / "otento-wallet").string();
+    const std::string program =
+        (fs::path(stable_program(fleet_)).parent_path() / "otento-wallet").string();
     const std::string folder = folder_ + "/wallet";
     std::vector<std::string> words{program, "init", "--demo", "--dir", folder, "--nodes", nodes};
     std::error_code error;
@@ -321,7 +385,7 @@ Result<void, std::string> Host::start_wallet() {
         words.back() = "http://" + fleet_.balancer;  // Nodes come and go.
     }
     words.insert(words.end(), {"--listen", fleet_.wallet});
-    TRY(fleet_.wallet_process, machine::start(words, folder + "/wallet.log"));
+    TRY(fleet_.wallet_process, start_service(WALLET, words, folder + "/wallet.log"));
     tell(fmt::format("the wallet starts at {}", fleet_.wallet));
     return save();
 }
@@ -349,7 +413,7 @@ Host::Answer Host::obey(const Order& order) {
         return add({}, order.argument);
     }
     if (order.method == "fleet_upgrade") {
-        return upgrade(order.argument);
+        return upgrade(order.argument, order.option);
     }
     if (order.method == "fleet_down") {
         stop_all();
@@ -362,6 +426,8 @@ Host::Answer Host::restart(const std::string& name) {
     if (fleet_.find(name) == nullptr) {
         return Err(fmt::format("there is no node {}", name));
     }
+    fleet_.find(name)->failed_starts = 0;  // It starts without a backoff.
+    failures_.erase(name);
     stop(name);
     return std::string("true");
 }
@@ -381,6 +447,7 @@ Host::Answer Host::add(const std::string& wanted, const std::string& replaced) {
     if (fleet_.find(wanted) != nullptr || fs::exists(folder_ + "/" + wanted + "/geth", error)) {
         return Err(fmt::format("there is, or was, a node {}", wanted));
     }
+    TRY_VOID(check_node_flags(fleet_.flags, fleet_.nodes.size() + 1));
     Node fresh = make_node(fleet_, wanted);
     std::string name = fresh.name;
     if (former != nullptr) {
@@ -402,16 +469,28 @@ Host::Answer Host::let_go(const std::string& name) {
         return Err(fmt::format("{} is the last node: 'otento-fleet down' stops it", name));
     }
     node->leaves = true;
+    node->successor.clear();  // A drained node keeps its folder.
     TRY_VOID(save());
     return std::string("true");
 }
 
-Host::Answer Host::upgrade(const std::string& binary) {
+Host::Answer Host::upgrade(const std::string& binary, const std::string& timeout) {
     if (::access(binary.c_str(), X_OK) != 0) {
         return Err(fmt::format("{} is no program", binary));
     }
     TRY_VOID(check_program(binary));
-    fleet_.binary = binary;
+    uint32_t timeout_s = Upgrade::DEFAULT_TIMEOUT_S;
+    std::from_chars(timeout.data(), timeout.data() + timeout.size(), timeout_s);
+    begin_upgrade(fleet_, binary, timeout_s, false);
+    for (Node& node : fleet_.nodes) {
+        // A node that keeps exiting would block the upgrade that may repair it.
+        const auto failure = failures_.find(node.name);
+        if (failure != failures_.end() && failure->second.exits > 1 && node.binary != binary) {
+            node.switching = true;
+            node.failed_starts = 0;
+            failures_.erase(failure);
+        }
+    }
     TRY_VOID(save());
     return std::string("true");
 }
@@ -428,6 +507,7 @@ std::string Host::status() const {
         out.key("walletAnswers").boolean(runs(fleet_.wallet_process) && answers_at(fleet_.wallet));
     }
     out.key("waits").string(waits_);
+    describe_health(out);
     out.key("nodes").begin_array();
     for (const Node& node : fleet_.nodes) {
         describe(node, out);
@@ -459,7 +539,11 @@ void Host::describe(const Node& node, Writer& out) const {
     number("block", answers ? std::optional(head->second) : std::nullopt);
     number("lag", answers ? std::optional(newest->second - head->second) : std::nullopt);
     out.key("rpc").string("http://" + address);
-    out.key("ws").string("ws://" + address);
+    out.key("ws").string(
+        fmt::format("ws://127.0.0.1:{}", node.ws_port == 0 ? node.http_port : node.ws_port));
+    number("authrpcPort",
+           node.auth_port == 0 ? std::nullopt : std::optional<uint64_t>(node.auth_port));
+    out.key("reason").string(reason_of(node));
     // Not 0, which whoever sends signals would take for its own group.
     number("pid", up ? std::optional(static_cast<uint64_t>(node.process.pid)) : std::nullopt);
     out.key("datadir").string(folder_ + "/" + node.name);

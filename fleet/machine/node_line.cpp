@@ -1,6 +1,7 @@
 #include <otento/machine/node_line.hpp>
 
 #include <otento/base/random.hpp>
+#include <otento/machine/client_access.hpp>
 
 #include <fmt/format.h>
 
@@ -33,13 +34,8 @@ std::string token_file(const std::string& folder) {
 
 /// For nodes, and for nobody else who looks at this machine's processes.
 Result<void, std::string> write_token(const std::string& folder, const Fleet& fleet) {
-    const std::string path = token_file(folder);
-    std::ofstream file(path, std::ios::trunc);
-    std::error_code error;
-    fs::permissions(path, fs::perms::owner_read | fs::perms::owner_write, error);
-    file << fleet.token << '\n';
-    file.close();
-    return file && !error ? Result<void, std::string>{} : Err(path + " cannot be written");
+    // A node that started a moment ago may be reading it. With an empty token it would never join.
+    return replace_file(token_file(folder), fleet.token + '\n');
 }
 
 std::string read_all(const std::string& path) {
@@ -66,6 +62,18 @@ Result<void, std::string> check_ledger(const std::string& folder, const Fleet& f
     return {};
 }
 
+/// The node that had it may have been killed a moment ago: its sockets outlive it a little, and the
+/// ledger knows it by that port.
+void wait_until_free(uint16_t port) {
+    constexpr int TRIES = 100;
+    constexpr std::chrono::milliseconds PAUSE{20};
+    for (int i = 0; i < TRIES && port != 0 && !is_free(port); ++i) {
+        std::this_thread::sleep_for(PAUSE);
+    }
+}
+
+}  // namespace
+
 bool is_free(uint16_t port) {
     const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     const int on = 1;
@@ -80,17 +88,23 @@ bool is_free(uint16_t port) {
     return bound;
 }
 
-/// The node that had it may have been killed a moment ago: its sockets outlive it a little, and the
-/// ledger knows it by that port.
-void wait_until_free(uint16_t port) {
-    constexpr int TRIES = 100;
-    constexpr std::chrono::milliseconds PAUSE{20};
-    for (int i = 0; i < TRIES && port != 0 && !is_free(port); ++i) {
-        std::this_thread::sleep_for(PAUSE);
+std::vector<uint16_t> ports_of(const Fleet& fleet, std::string_view except) {
+    std::vector<uint16_t> out;
+    for (const Node& node : fleet.nodes) {
+        out.insert(out.end(), {node.ws_port, node.auth_port});
+        if (node.name != except) {
+            out.insert(out.end(), {node.p2p_port, node.raft_port, node.http_port});
+        }
     }
+    for (const std::string& address : {fleet.balancer, fleet.page, fleet.wallet}) {
+        out.push_back(static_cast<uint16_t>(std::atoi(address.c_str() + (address.rfind(':') + 1))));
+    }
+    return out;
 }
 
-}  // namespace
+std::string log_of(const std::string& folder, const Node& node) {
+    return fmt::format("{}/{}/otento.log", folder, node.name);
+}
 
 bool answers_at(const std::string& address) {
     const size_t colon = address.rfind(':');
@@ -117,12 +131,7 @@ uint16_t free_port(uint16_t wanted, const std::vector<uint16_t>& taken) {
 }
 
 bool keep_free_ports(const Fleet& fleet, Node& node) {
-    std::vector<uint16_t> taken;  // Also by nodes that do not run now.
-    for (const Node& other : fleet.nodes) {
-        if (other.name != node.name) {
-            taken.insert(taken.end(), {other.p2p_port, other.raft_port, other.http_port});
-        }
-    }
+    std::vector<uint16_t> taken = ports_of(fleet, node.name);  // Also by nodes that do not run now.
     bool kept = true;
     for (uint16_t* const port : {&node.p2p_port, &node.raft_port, &node.http_port}) {
         wait_until_free(*port);
@@ -173,13 +182,11 @@ Result<void, std::string> make_ledger(const std::string& folder, const std::stri
 }
 
 Result<void, std::string> write_names(const std::string& folder, const Fleet& fleet) {
-    std::ofstream file(names_file(folder), std::ios::trunc);
+    std::string names;
     for (const Node& node : fleet.nodes) {
-        file << "127.0.0.1:" << node.p2p_port << '\n';
+        names += fmt::format("127.0.0.1:{}\n", node.p2p_port);
     }
-    file.close();
-    return file ? Result<void, std::string>{}
-                : Err(fmt::format("{} cannot be written", names_file(folder)));
+    return replace_file(names_file(folder), names);
 }
 
 Result<Process, std::string> start_node(const std::string& folder, const Fleet& fleet,
@@ -190,9 +197,9 @@ Result<Process, std::string> start_node(const std::string& folder, const Fleet& 
     std::error_code error;
     if (!fs::exists(datadir + "/geth/chaindata", error)) {
         fs::create_directories(datadir, error);
-        TRY_VOID(run({fleet.binary, "--datadir", datadir, "init", folder + "/genesis.json"}));
+        TRY_VOID(run({node.binary, "--datadir", datadir, "init", folder + "/genesis.json"}));
     }
-    std::vector<std::string> words{fleet.binary,
+    std::vector<std::string> words{node.binary,
                                    "--datadir",
                                    datadir,
                                    "--networkid",
@@ -222,8 +229,11 @@ Result<Process, std::string> start_node(const std::string& folder, const Fleet& 
                                    "eth,net,web3,raft,otento,txpool,quorumPermission",
                                    "--http.corsdomain",
                                    "*"};
-    words.insert(words.end(), fleet.flags.begin(), fleet.flags.end());
-    return start(words, datadir + "/otento.log");
+    TRY(const NodeFlags access, access_flags(folder, fleet, node));
+    for (const NodeFlags& flags : {access, fleet.flags, listener_flags(node)}) {
+        words.insert(words.end(), flags.begin(), flags.end());
+    }
+    return start(words, log_of(folder, node));
 }
 
 }  // namespace otento::machine

@@ -34,6 +34,14 @@ namespace otento::machine {
 /// below those that connections are given.
 [[nodiscard]] uint16_t free_port(uint16_t wanted, const std::vector<uint16_t>& taken = {});
 
+/// Returns true if a program can listen on this port of the loopback interface.
+[[nodiscard]] bool is_free(uint16_t port);
+/// Returns all ports that the fleet has assigned, without the p2p, Raft and HTTP ports of `except`.
+[[nodiscard]] std::vector<uint16_t> ports_of(const Fleet& fleet, std::string_view except = {});
+
+/// Returns the path of the node's log file.
+[[nodiscard]] std::string log_of(const std::string& folder, const Node& node);
+
 /// Whether anybody listens at HOST:PORT, an address of this machine.
 [[nodiscard]] bool answers_at(const std::string& address);
 

@@ -8,6 +8,8 @@
 #include <unistd.h>
 
 #include <chrono>
+#include <filesystem>
+#include <fstream>
 #include <thread>
 
 namespace otento::machine {
@@ -38,6 +40,18 @@ TEST(NodeLine, a_node_that_was_killed_gets_its_ports_back_once_they_are_let_go) 
     });
     EXPECT_TRUE(keep_free_ports(fleet, node));
     EXPECT_EQ(node.p2p_port, before);
+}
+
+TEST(NodeLine, starting_a_node_does_not_overwrite_the_token_that_another_is_reading) {
+    char name[] = "/tmp/otento-node-line-XXXXXX";
+    const std::string folder = mkdtemp(name);
+    ASSERT_TRUE(start_node(folder, {.token = "first"}, {.name = "node4", .binary = "true"}));
+    std::ifstream reader(folder + "/join.token");
+    ASSERT_TRUE(start_node(folder, {.token = "second"}, {.name = "node5", .binary = "true"}));
+    std::string token;
+    reader >> token;
+    EXPECT_EQ(token, "first");
+    std::filesystem::remove_all(folder);
 }
 
 }  // namespace

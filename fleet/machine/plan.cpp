@@ -42,16 +42,28 @@ bool may_start(const Node& node, const Seen& seen) {
            seen.now_ms >= node.started_ms + (FIRST_PAUSE_MS << doublings);
 }
 
-/// True once nobody needs it any more: clients reach its successor, or anybody who stays.
-bool may_go(const Fleet& fleet, const Node& node, const Seen& seen) {
-    if (!node.leaves || !runs_now(node, seen)) {
-        return node.leaves;
+uint64_t missing_blocks_of(const Node& node, const Seen& seen) {
+    const auto found = seen.missing_blocks.find(node.name);
+    return found == seen.missing_blocks.end() ? 0 : found->second;
+}
+
+/// Returns why `heir` cannot take over from `node` yet, or an empty string if it can.
+std::string takeover_obstacle(const Node& node, const Node& heir, const Seen& seen) {
+    if (!is_reached(heir, seen)) {
+        return fmt::format("stays until {} serves", heir.name);
     }
-    const auto next = std::ranges::find(fleet.nodes, node.successor, &Node::name);
-    return next != fleet.nodes.end() ? is_reached(*next, seen)
-                                     : std::ranges::any_of(fleet.nodes, [&](const Node& other) {
-                                           return !other.leaves && is_reached(other, seen);
-                                       });
+    // Nodes fetch blocks from newest to oldest. If no node has them all, nobody can reach zero.
+    uint64_t unavailable = missing_blocks_of(node, seen);
+    for (const auto& [name, count] : seen.missing_blocks) {
+        unavailable = std::min(unavailable, count);
+    }
+    return missing_blocks_of(heir, seen) <= unavailable
+               ? std::string()
+               : fmt::format("stays until {} has fetched all old blocks", heir.name);
+}
+
+bool may_go(const Fleet& fleet, const Node& node, const Seen& seen) {
+    return node.leaves && reason_to_stay(fleet, node, seen).empty();
 }
 
 /// The node that is to run another program, when its turn has come: one at a time, while all
@@ -62,7 +74,7 @@ const Node* next_upgrade(const Fleet& fleet, const Seen& seen) {
         return nullptr;  // A voter is missing until another one has its place.
     }
     for (const Node& node : fleet.nodes) {
-        if (!serves(node, seen)) {
+        if (!serves(node, seen) || node.switching) {
             return nullptr;
         }
         if (node.binary == fleet.binary) {
@@ -100,7 +112,7 @@ std::optional<Deed> let_go(const Fleet& fleet, const Node& node, const Seen& see
     }
     const reconcile::Member* member = listed(node, seen);
     const bool up = runs_now(node, seen);
-    if (member == nullptr) {
+    if (member == nullptr || seen.ordered_by_etcd) {
         return up ? Deed(StopNode{node.name}) : Deed(ForgetNode{node.name});
     }
     if (up && !member->voter) {
@@ -144,6 +156,24 @@ const reconcile::Member* member_of(const Node& node, const Seen& seen) {
     return found;
 }
 
+std::string reason_to_stay(const Fleet& fleet, const Node& node, const Seen& seen) {
+    // A drained node keeps its folder, so nothing is lost if it has stopped already.
+    if (node.retired || (node.successor.empty() && !runs_now(node, seen))) {
+        return {};
+    }
+    const auto successor = std::ranges::find(fleet.nodes, node.successor, &Node::name);
+    if (successor != fleet.nodes.end()) {
+        return takeover_obstacle(node, *successor, seen);
+    }
+    std::string reason = "stays because no other node remains";
+    for (const Node& other : fleet.nodes) {
+        if (!other.leaves && !reason.empty()) {
+            reason = takeover_obstacle(node, other, seen);
+        }
+    }
+    return reason;
+}
+
 Deed next_deed(const Fleet& fleet, const Seen& looked) {
     Seen seen = looked;
     if (!seen.members) {
@@ -167,15 +197,22 @@ Deed next_deed(const Fleet& fleet, const Seen& looked) {
                 return *std::move(deed);
             }
         } else if (&node == upgrade && !is_asked(node, seen)) {
-            return StopNode{node.name};
+            return SwitchProgram{node.name};
         }
-        world.tasks->push_back({.id = node.name,
-                                .place = place_of(node),
-                                .address = address_of(node),
-                                .started_ms = node.started_ms,
-                                .leaves = goes || &node == upgrade || !runs_now(node, seen)});
+        world.tasks->push_back(
+            {.id = node.name,
+             .place = place_of(node),
+             .address = address_of(node),
+             .started_ms = node.started_ms,
+             .leaves = goes || &node == upgrade || node.switching || !runs_now(node, seen)});
     }
-    return reconcile::next_step(world);
+    reconcile::Step step = reconcile::next_step(world);
+    for (const Node& node : fleet.nodes) {
+        if (std::holds_alternative<reconcile::Done>(step.action) && node.leaves) {
+            step = {reconcile::Wait{}, node.name + " " + reason_to_stay(fleet, node, seen)};
+        }
+    }
+    return step;
 }
 
 }  // namespace otento::machine

@@ -16,6 +16,9 @@ struct Seen {
     uint64_t leader = 0;
     std::map<uint64_t, uint64_t> heads{};  ///< Newest blocks by raft ID.
     uint64_t now_ms = 0;                   ///< Unix time.
+    bool ordered_by_etcd = false;
+    /// Number of old blocks that each ready node has not fetched yet, by name.
+    std::map<std::string, uint64_t> missing_blocks{};
 };
 
 struct StartNode {
@@ -26,6 +29,11 @@ struct StartNode {
 struct StopNode {
     std::string name{};
     friend bool operator==(const StopNode&, const StopNode&) = default;
+};
+/// Stops a node and starts it with Fleet::binary.
+struct SwitchProgram {
+    std::string name{};
+    friend bool operator==(const SwitchProgram&, const SwitchProgram&) = default;
 };
 /// Tells the ledger that a living voter is to go: another one votes first.
 struct LeaveLedger {
@@ -44,10 +52,13 @@ struct ForgetNode {
     std::string name{};
     friend bool operator==(const ForgetNode&, const ForgetNode&) = default;
 };
-using Deed =
-    std::variant<reconcile::Step, StartNode, StopNode, LeaveLedger, RemoveMember, ForgetNode>;
+using Deed = std::variant<reconcile::Step, StartNode, StopNode, SwitchProgram, LeaveLedger,
+                          RemoveMember, ForgetNode>;
 
 [[nodiscard]] Deed next_deed(const Fleet& fleet, const Seen& seen);
+
+/// Returns why a leaving node must stay for now, or an empty string if it may go.
+[[nodiscard]] std::string reason_to_stay(const Fleet& fleet, const Node& node, const Seen& seen);
 
 /// Where clients reach a node, and where other nodes do.
 [[nodiscard]] std::string address_of(const Node& node);

@@ -129,7 +129,7 @@ TEST_F(Plan, exchanges_programs_one_by_one_the_leader_last) {
     members().pop_back();
     EXPECT_EQ(step(), reconcile::Action(reconcile::RemoveTarget{"127.0.0.1:8002"}));
     targets().erase(targets().begin() + 1);
-    EXPECT_EQ(next(), Deed(StopNode{"node2"}));
+    EXPECT_EQ(next(), Deed(SwitchProgram{"node2"}));
     // It does not come back: the others keep what they have.
     members()[1].serves = false;
     EXPECT_TRUE(std::holds_alternative<reconcile::Wait>(step()));
@@ -147,6 +147,48 @@ TEST_F(Plan, takes_nobody_out_while_nobody_says_who_is_a_member) {
     seen_.members.reset();
     targets().erase(targets().begin());
     EXPECT_TRUE(std::holds_alternative<reconcile::Wait>(step()));
+}
+
+TEST_F(Plan, keeps_a_node_until_its_successor_has_all_old_blocks) {
+    fleet_.nodes[0].leaves = true;
+    fleet_.nodes[0].successor = "node4";
+    add(4);
+    seen_.missing_blocks = {{"node1", 0}, {"node2", 0}, {"node3", 0}, {"node4", 500}};
+    EXPECT_EQ(next(),
+              Deed(Step{reconcile::Wait{}, "node1 stays until node4 has fetched all old blocks"}));
+    seen_.missing_blocks["node4"] = 0;
+    EXPECT_EQ(step(), reconcile::Action(reconcile::RemoveTarget{"127.0.0.1:8001"}));
+    seen_.missing_blocks = {{"node1", 7}, {"node2", 7}, {"node3", 9}, {"node4", 7}};
+    EXPECT_EQ(step(), reconcile::Action(reconcile::RemoveTarget{"127.0.0.1:8001"}))
+        << "no node has the oldest seven";
+}
+
+TEST_F(Plan, does_not_drain_the_only_node_with_all_old_blocks) {
+    fleet_.nodes[0].leaves = true;
+    seen_.missing_blocks = {{"node1", 0}, {"node2", 3}, {"node3", 5}};
+    EXPECT_TRUE(std::holds_alternative<reconcile::Wait>(step()));
+    seen_.missing_blocks["node2"] = 0;
+    EXPECT_EQ(step(), reconcile::Action(reconcile::RemoveTarget{"127.0.0.1:8001"}));
+}
+
+TEST_F(Plan, restarts_a_replaced_node_that_exits_before_its_successor_is_complete) {
+    fleet_.nodes[0].leaves = true;
+    fleet_.nodes[0].successor = "node4";
+    add(4);
+    seen_.missing_blocks = {{"node4", 500}};
+    seen_.running.erase(seen_.running.begin());
+    EXPECT_EQ(next(), Deed(StartNode{"node1"}));
+    fleet_.nodes[0].retired = true;
+    EXPECT_EQ(step(), reconcile::Action(reconcile::RemoveTarget{"127.0.0.1:8001"}));
+}
+
+TEST_F(Plan, changes_no_membership_when_etcd_orders_the_blocks) {
+    seen_.ordered_by_etcd = true;
+    fleet_.nodes[0].leaves = true;
+    targets().erase(targets().begin());
+    EXPECT_EQ(next(), Deed(StopNode{"node1"}));
+    seen_.running.erase(seen_.running.begin());
+    EXPECT_EQ(next(), Deed(ForgetNode{"node1"}));
 }
 
 }  // namespace

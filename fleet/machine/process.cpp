@@ -9,16 +9,20 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <chrono>
 #include <csignal>
 #include <cstring>
 #include <fstream>
 #include <iterator>
 #include <sstream>
+#include <thread>
 
 extern "C" char** environ;
 
 namespace otento::machine {
 namespace {
+
+constexpr std::chrono::seconds QUERY_TIMEOUT{10};
 
 /// When the process began; empty if it has ended, also if nobody has been told of that yet.
 std::optional<uint64_t> begin_of(int32_t pid) {
@@ -74,6 +78,47 @@ Result<int32_t, std::string> spawn(const std::vector<std::string>& words, const 
     return pid;
 }
 
+/// Returns the child's status, or nothing if it had to be killed at the deadline.
+std::optional<int> wait_for_exit(int32_t pid, std::chrono::steady_clock::time_point deadline) {
+    int status = 0;
+    while (waitpid(pid, &status, WNOHANG) == 0) {
+        if (std::chrono::steady_clock::now() >= deadline) {
+            ::kill(-pid, SIGKILL);  // It leads its own process group.
+            waitpid(pid, nullptr, 0);
+            return std::nullopt;
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(2));
+    }
+    return status;
+}
+
+/// Returns the program's output. If it fails, the error is the last line that it printed.
+Result<std::string, std::string> run_until(const std::vector<std::string>& words,
+                                           std::chrono::steady_clock::time_point deadline) {
+    char log[] = "/tmp/otento-fleet-XXXXXX";
+    const int file = mkstemp(log);
+    if (file < 0) {
+        return Err(fmt::format("/tmp cannot be written to: {}", std::strerror(errno)));
+    }
+    ::close(file);
+    const auto pid = spawn(words, log, O_TRUNC);
+    const std::optional<int> status = pid ? wait_for_exit(*pid, deadline) : std::nullopt;
+    const std::string last = last_line(log);
+    std::stringstream output;
+    output << std::ifstream(log).rdbuf();
+    ::unlink(log);
+    if (!pid) {
+        return Err(pid.error());
+    }
+    if (!status) {
+        return Err(words[0] + " did not exit in time");
+    }
+    if (*status != 0) {
+        return Err(last.empty() ? words[0] + " " + describe_exit(*status) : last);
+    }
+    return output.str();
+}
+
 }  // namespace
 
 Process process_now(int32_t pid) {
@@ -107,29 +152,25 @@ std::optional<int> exit_code(const Process& process, bool wait) {
 }
 
 Result<void, std::string> run(const std::vector<std::string>& words) {
-    char log[] = "/tmp/otento-fleet-XXXXXX";
-    const int file = mkstemp(log);
-    if (file < 0) {
-        return Err(fmt::format("/tmp cannot be written to: {}", std::strerror(errno)));
-    }
-    ::close(file);
-    const auto pid = spawn(words, log, O_TRUNC);
-    int status = 0;
-    while (pid && waitpid(*pid, &status, 0) < 0 && errno == EINTR) {
-    }
-    const std::string last = last_line(log);
-    ::unlink(log);
-    if (!pid) {
-        return Err(pid.error());
-    }
-    if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) {
-        return Err(last.empty() ? words[0] + " failed" : last);
-    }
+    TRY_VOID(run_until(words, std::chrono::steady_clock::time_point::max()));
     return {};
 }
 
+Result<std::string, std::string> output_of(const std::vector<std::string>& words) {
+    return run_until(words, std::chrono::steady_clock::now() + QUERY_TIMEOUT);
+}
+
+std::string describe_exit(int status) {
+    if (!WIFSIGNALED(status)) {
+        return fmt::format("exited with code {}", WEXITSTATUS(status));
+    }
+    const char* const name = sigabbrev_np(WTERMSIG(status));
+    return fmt::format("was killed by signal {} (SIG{})", WTERMSIG(status),
+                       name == nullptr ? "RT" : name);
+}
+
 Result<void, std::string> check_program(const std::string& path) {
-    if (const auto ran = run({path, "--version"}); !ran) {
+    if (const auto ran = output_of({path, "--version"}); !ran) {
         return Err(fmt::format("'{} --version' fails, so no node gets that program: {}", path,
                                ran.error()));
     }

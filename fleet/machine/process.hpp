@@ -30,6 +30,10 @@ struct Process {
 [[nodiscard]] std::optional<int> exit_code(const Process& process, bool wait = false);
 /// Runs a program to its end; the error is the last line that it printed.
 [[nodiscard]] Result<void, std::string> run(const std::vector<std::string>& words);
+/// Runs a program that should exit at once, and returns its output. Kills it after ten seconds.
+[[nodiscard]] Result<std::string, std::string> output_of(const std::vector<std::string>& words);
+/// Returns a status of waitpid() in words, such as "exited with code 70".
+[[nodiscard]] std::string describe_exit(int status);
 /// Refuses a program that cannot even say its version.
 [[nodiscard]] Result<void, std::string> check_program(const std::string& path);
 

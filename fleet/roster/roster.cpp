@@ -36,6 +36,29 @@ Result<std::string, std::string> exchange(const std::string& endpoint, const std
 bool is_set(Value object, std::string_view key) {
     return text_of(object, key) == "true";
 }
+
+reconcile::Member read_member(Value listed) {
+    return {.raft_id = number_of<uint64_t>(listed, "raftId"),
+            .key = std::string(text_of(listed, "nodeId")),
+            .place = {.host = std::string(text_of(listed, "hostname")),
+                      .port = number_of<uint16_t>(listed, "p2pPort")}};
+}
+
+/// Reads the members of a cluster that etcd orders, where any member may lead.
+View read_etcd_view(Value members, uint64_t own_id) {
+    View out{.ordered_by_etcd = true};
+    for (const Value listed : jsonrpc::elements_of(members, "members")) {
+        reconcile::Member& member = out.members.emplace_back(read_member(listed));
+        member.voter = true;
+        if (text_of(listed, "role") == "minter") {
+            out.leader = member.raft_id;
+        }
+    }
+    const bool is_member =
+        std::ranges::find(out.members, own_id, &reconcile::Member::raft_id) != out.members.end();
+    return is_member && out.leader != 0 ? out : View{};
+}
+
 }  // namespace
 
 Result<Word, std::string> read_word(std::string answer) {
@@ -46,11 +69,16 @@ Result<Word, std::string> read_word(std::string answer) {
     TRY(const Value status, result_of(document->root(), "3"));
     Word out{.raft_id = number_of<uint64_t>(status, "raftId"),
              .ready = is_set(status, "ready"),
-             .head = number_of<uint64_t>(status, "number")};
+             .head = number_of<uint64_t>(status, "number"),
+             .reason = std::string(text_of(status, "reason")),
+             .missing_blocks = number_of<uint64_t>(status, "missingBlocks")};
     const auto members = result_of(document->root(), "1");
     const auto pilot = result_of(document->root(), "2");
+    if (members && !pilot && out.ready) {  // Only under etcd does a ready member lack an autopilot.
+        out.view = read_etcd_view(*members, out.raft_id);
+    }
     if (!members || !pilot) {
-        return out;  // It is no member.
+        return out;
     }
     out.view.leader = number_of<uint64_t>(*pilot, "decides");
     const auto listed = members->find("members");
@@ -59,10 +87,7 @@ Result<Word, std::string> read_word(std::string answer) {
         return out;
     }
     for (const Value place : *listed) {
-        reconcile::Member member{.raft_id = number_of<uint64_t>(place, "raftId"),
-                                 .key = std::string(text_of(place, "nodeId")),
-                                 .place = {.host = std::string(text_of(place, "hostname")),
-                                           .port = number_of<uint16_t>(place, "p2pPort")}};
+        reconcile::Member member = read_member(place);
         for (const Value record : *records) {
             if (number_of<uint64_t>(record, "raftId") == member.raft_id) {
                 member.voter = is_set(record, "voter");
@@ -84,8 +109,10 @@ Result<View, std::string> Roster::look() {
     std::vector<uint64_t> ready;
     std::map<uint64_t, uint64_t> heads;
     View out;
+    responses_.clear();
     for (const std::string& url : urls_) {
         auto word = ask_node(url, bearer_);
+        responses_.emplace(url, word);
         if (!word) {
             why = word.error();
             continue;

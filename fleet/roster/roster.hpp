@@ -15,6 +15,8 @@ struct View {
     std::vector<reconcile::Member> members{};
     uint64_t leader = 0;                   ///< Raft ID.
     std::map<uint64_t, uint64_t> heads{};  ///< By raft ID, of those who answered.
+    /// etcd orders the blocks. A node is then a member while it runs, and nobody has to remove it.
+    bool ordered_by_etcd = false;
 };
 
 /// What one node says, in one batch.
@@ -23,6 +25,8 @@ struct Word {
     bool ready = false;    ///< Has what is committed, and wants to be asked.
     uint64_t head = 0;     ///< Number of its newest block.
     View view{};           ///< Without members if it does not know who leads: they may be old.
+    std::string reason{};  ///< Why the node is ready or not, as /readyz reports it.
+    uint64_t missing_blocks = 0;  ///< Old blocks that the node has not fetched yet.
 };
 [[nodiscard]] Result<Word, std::string> read_word(std::string answer);
 /// @param endpoint  URL or local socket.
@@ -39,6 +43,10 @@ class Roster {
 
     /// Asks all of them. A member serves if it says so itself.
     [[nodiscard]] Result<View, std::string> look();
+    /// Returns each node's response to the last look(), or the error of the request, by URL.
+    [[nodiscard]] const std::map<std::string, Result<Word, std::string>>& responses() const {
+        return responses_;
+    }
     /// A member's task has ended for good.
     [[nodiscard]] Result<void, std::string> report_gone(uint64_t raft_id);
     /// A living member is to go once another one votes: only itself may say so.
@@ -52,6 +60,7 @@ class Roster {
 
     std::vector<std::string> urls_;
     std::string bearer_;
+    std::map<std::string, Result<Word, std::string>> responses_;
 };
 
 }  // namespace otento::roster

@@ -33,7 +33,9 @@ TEST(Roster, does_not_take_the_word_of_a_node_without_leader) {
     const auto word = read_word(answer(R"("result":{"decides":null,"members":[]})"));
     ASSERT_TRUE(word);
     EXPECT_TRUE(word->view.members.empty());
-    const auto outside = read_word(answer(R"("error":{"code":-32000,"message":"is no member"})"));
+    std::string removed = answer(R"("error":{"code":-32000,"message":"is no member"})");
+    removed.replace(removed.rfind('7'), 1, "9");  // Its own ID is not among the members.
+    const auto outside = read_word(removed);
     ASSERT_TRUE(outside);
     EXPECT_TRUE(outside->view.members.empty());
 }
@@ -48,6 +50,14 @@ TEST(Roster, says_what_kept_a_node_from_answering) {
     nobody.set_nodes({"http://127.0.0.1:1"});
     EXPECT_NE(nobody.look().error().find("127.0.0.1:1"), std::string::npos);
     EXPECT_NE(nobody.report_gone(1).error().find("127.0.0.1:1"), std::string::npos);
+}
+
+TEST(Roster, reads_the_members_of_a_cluster_that_etcd_orders) {
+    const auto word = read_word(answer(R"("error":{"code":-32000,"message":"no autopilot"})"));
+    ASSERT_TRUE(word);
+    EXPECT_TRUE(word->view.ordered_by_etcd);
+    EXPECT_EQ(word->view.leader, 1u);
+    EXPECT_EQ(word->view.members.size(), 2u);
 }
 
 }  // namespace

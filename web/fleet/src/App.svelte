@@ -25,6 +25,7 @@
             {#if status.balancer}<p>Clients reach them at <a href="{status.balancer}/">{status.balancer}</a></p>{/if}
         </section>
         {#if status.waits}<div class="notice"><p role="status">Waits: {status.waits}</p></div>{/if}
+        {#if status.upgrade.error}<div class="notice"><p role="status">The upgrade to {status.upgrade.to} failed: {status.upgrade.error}</p></div>{/if}
         <section class="panel members">
             <h2>Nodes</h2>
             <table>

@@ -6,7 +6,8 @@ export interface Node {
 export interface Change { atMs: number; node: string; state: string }
 export interface Told { atMs: number; text: string }
 interface Answer {
-    nowMs: number; sinceMs: number; status: { balancer: string | null; waits: string; nodes: Node[] }; events: Told[]; history: Change[];
+    nowMs: number; sinceMs: number; status: { balancer: string | null; waits: string; upgrade: { to: string; error: string }; nodes: Node[] };
+    events: Told[]; history: Change[];
 }
 
 const EVERY_MS = 1000;
