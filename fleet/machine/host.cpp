@@ -248,6 +248,11 @@ Result<void, std::string> Host::carry_out(const Deed& deed) {
                 tell(fmt::format("{} leaves the ledger when another one votes", member.name));
                 return {};
             },
+            [this](const PromoteMember& member) -> Result<void, std::string> {
+                TRY_VOID(roster_.promote(member.raft_id));
+                tell(fmt::format("{} becomes a voter", member.name));
+                return {};
+            },
             [this](const RemoveMember& member) -> Result<void, std::string> {
                 TRY_VOID(roster_.remove(member.raft_id));
                 tell(fmt::format("{} was taken out of the ledger", member.name));

@@ -128,6 +128,11 @@ std::optional<Deed> let_go(const Fleet& fleet, const Node& node, const Seen& see
     if (std::ranges::count(fleet.nodes, false, &Node::leaves) >= VOTERS_MIN) {
         return LeaveLedger{node.name, member->raft_id};
     }
+    for (const Node& other : fleet.nodes) {  // The autopilot does not promote a second voter.
+        if (!other.leaves && serves(other, seen) && !member_of(other, seen)->voter) {
+            return PromoteMember{other.name, member_of(other, seen)->raft_id};
+        }
+    }
     return stay_and_vote(fleet, seen)
                ? std::optional<Deed>(RemoveMember{node.name, member->raft_id})
                : std::nullopt;

@@ -41,6 +41,12 @@ struct LeaveLedger {
     uint64_t raft_id = 0;
     friend bool operator==(const LeaveLedger&, const LeaveLedger&) = default;
 };
+/// Makes a learner a voter, so that a voter can leave a cluster of fewer than three nodes.
+struct PromoteMember {
+    std::string name{};
+    uint64_t raft_id = 0;
+    friend bool operator==(const PromoteMember&, const PromoteMember&) = default;
+};
 /// Takes a voter out though fewer are left than the ledger wants to have.
 struct RemoveMember {
     std::string name{};
@@ -53,7 +59,7 @@ struct ForgetNode {
     friend bool operator==(const ForgetNode&, const ForgetNode&) = default;
 };
 using Deed = std::variant<reconcile::Step, StartNode, StopNode, SwitchProgram, LeaveLedger,
-                          RemoveMember, ForgetNode>;
+                          PromoteMember, RemoveMember, ForgetNode>;
 
 [[nodiscard]] Deed next_deed(const Fleet& fleet, const Seen& seen);
 

@@ -71,7 +71,7 @@ TEST_F(Plan, lets_a_node_go_in_order) {
     targets().erase(targets().begin());
     EXPECT_EQ(next(), Deed(RemoveMember{"node1", 1})) << "two stay";
     members()[2].voter = false;
-    EXPECT_TRUE(std::holds_alternative<reconcile::Wait>(step())) << "but not before both vote";
+    EXPECT_EQ(next(), Deed(PromoteMember{"node3", 3})) << "but not before both vote";
     add(4);
     EXPECT_EQ(next(), Deed(LeaveLedger{"node1", 1})) << "three stay: the ledger chooses";
     members()[0].gone = true;

@@ -169,6 +169,10 @@ Result<void, std::string> Roster::leave(const std::string& url, uint64_t raft_id
     return call({url}, "otento_reportGone", raft_id);
 }
 
+Result<void, std::string> Roster::promote(uint64_t raft_id) {
+    return call(urls_, "raft_promoteToPeer", raft_id);
+}
+
 Result<void, std::string> Roster::remove(uint64_t raft_id) {
     return call(urls_, "raft_removePeer", raft_id);
 }

@@ -51,6 +51,8 @@ class Roster {
     [[nodiscard]] Result<void, std::string> report_gone(uint64_t raft_id);
     /// A living member is to go once another one votes: only itself may say so.
     [[nodiscard]] Result<void, std::string> leave(const std::string& url, uint64_t raft_id);
+    /// Makes a learner a voter.
+    [[nodiscard]] Result<void, std::string> promote(uint64_t raft_id);
     /// Takes a member out that may still run.
     [[nodiscard]] Result<void, std::string> remove(uint64_t raft_id);
 
