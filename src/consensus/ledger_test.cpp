@@ -124,11 +124,12 @@ class TestNode {
 
     /// The ledger again, on the same chain, as after a restart; it does not know the old one's
     /// founders.
-    void restart(Executor& executor, ManualClock& clock) {
+    void restart(Executor& executor, ManualClock& clock, std::vector<Hash> skipped = {}) {
         ledger.reset();
-        ledger =
-            std::make_unique<Ledger>(LedgerOptions{.raft_id = id_, .node_secret_key = key_of(id_)},
-                                     Ledger::Parts{*chain, *pool, orderer, executor, clock});
+        ledger = std::make_unique<Ledger>(LedgerOptions{.raft_id = id_,
+                                                        .node_secret_key = key_of(id_),
+                                                        .skipped_blocks = std::move(skipped)},
+                                          Ledger::Parts{*chain, *pool, orderer, executor, clock});
     }
     void lead(uint64_t term) { follow(term, id_); }
     void follow(uint64_t term, uint64_t leader) {
@@ -365,15 +366,15 @@ TEST_F(LedgerTest, transactions_of_a_lost_proposal_are_proposed_again) {
     EXPECT_EQ(received(b), uint256{1});
 }
 
-TEST_F(LedgerTest, a_block_committed_in_another_term_than_it_was_sealed_in_is_a_noop_everywhere) {
+TEST_F(LedgerTest, a_block_committed_in_another_term_than_it_was_sealed_in_halts_every_node) {
     start();
     submit(a, transfer(100, 0));
     a.follow(2, 2);
     commit(a.orderer.proposed[0], 2);
     for (TestNode* node : {&a, &b}) {
         EXPECT_EQ(node->chain->head_number(), 0u);
-        EXPECT_EQ(node->ledger->status().noop_blocks, 1u);
-        EXPECT_EQ(node->chain->applied_index(), index);
+        EXPECT_EQ(node->ledger->status().state, LedgerState::halted);
+        EXPECT_EQ(node->chain->applied_index(), index - 1);
     }
 }
 
@@ -418,17 +419,50 @@ TEST_F(LedgerTest, entries_that_come_back_to_a_damaged_log_are_compared_with_the
               LedgerState::halted);
 }
 
-TEST_F(LedgerTest, garbage_and_forgeries_in_the_log_are_noops) {
+TEST_F(LedgerTest, garbage_and_forgeries_halt_the_node_until_the_cluster_has_skipped_them) {
     start();
+    submit(a, transfer(100, 0));
+    const Payload valid = a.orderer.proposed[0];
+    auto forged = types::decode_block(*valid);
+    ASSERT_TRUE(forged);
+    seal_header(forged->header, {.raft_id = 1, .term = 1, .timestamp_ns = clock.wall_ns},
+                key_of(9));
     commit(std::make_shared<const Bytes>(Bytes{1, 2, 3}), 1);
+    EXPECT_EQ(b.ledger->status().state, LedgerState::halted);
+    EXPECT_EQ(b.chain->applied_index(), 1u);
+    commit(std::make_shared<const Bytes>(types::encode_block(*forged)), 1);
+    EXPECT_EQ(b.ledger->status().state, LedgerState::halted);
+    EXPECT_EQ(b.chain->head_number(), 0u);
+    commit(valid, 1);
+    EXPECT_EQ(b.ledger->status().state, LedgerState::running);
+    EXPECT_EQ(b.ledger->status().noop_blocks, 2u);
+    EXPECT_EQ(b.chain->head_number(), 1u);
+}
+
+TEST_F(LedgerTest, an_operator_can_skip_a_block_that_no_node_can_execute) {
+    start();
     submit(a, transfer(100, 0));
     auto block = types::decode_block(*a.orderer.proposed[0]);
     ASSERT_TRUE(block);
-    seal_header(block->header, {.raft_id = 1, .term = 1, .timestamp_ns = clock.wall_ns}, key_of(9));
-    commit(std::make_shared<const Bytes>(types::encode_block(*block)), 1);
-    EXPECT_EQ(b.ledger->status().noop_blocks, 2u);
-    EXPECT_EQ(b.chain->head_number(), 0u);
-    EXPECT_NE(b.ledger->status().state, LedgerState::halted);
+    block->header.state_root[0] ^= 1;
+    seal_header(block->header, {.raft_id = 1, .term = 1, .timestamp_ns = clock.wall_ns}, key_of(1));
+    const Hash hash = types::header_hash(block->header);
+    const Payload invalid = std::make_shared<const Bytes>(types::encode_block(*block));
+    commit(invalid, 1);
+    EXPECT_NE(b.ledger->status().reason.find("--skipblock " + to_hex0x(hash)), std::string::npos);
+
+    b.restart(executor, clock, {hash});
+    b.ledger->on_committed(
+        {Committed{.index = index, .term = 1, .is_block = true, .payload = invalid}});
+    b.lead(2);
+    commit(nullptr, 2);
+    submit(b, transfer(100, 0));
+    ASSERT_EQ(b.orderer.proposed.size(), 1u);
+    commit(b.orderer.proposed[0], 2);
+    for (TestNode* node : {&a, &b}) {
+        EXPECT_EQ(node->chain->head_number(), 1u) << "also the node without the flag continues";
+        EXPECT_EQ(node->ledger->status().state, LedgerState::running);
+    }
 }
 
 TEST_F(LedgerTest, a_member_that_lies_about_the_state_halts_the_others_without_stopping_them) {

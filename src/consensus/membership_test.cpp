@@ -3,6 +3,9 @@
 
 #include <otento/autopilot/settings.hpp>
 
+#include <otento/consensus/cluster_settings.hpp>
+#include <otento/consensus/pilot.hpp>
+
 #include <gtest/gtest.h>
 
 #include <tuple>
@@ -218,6 +221,30 @@ TEST(Membership, the_last_member_with_old_blocks_stays_until_others_have_them) {
     EXPECT_NE(refusal(plan(about(MemberAction::remove, 1), status, from)), "not refused");
     from.complete = {2, 3};
     EXPECT_TRUE(std::holds_alternative<Change>(plan(about(MemberAction::remove, 2), status, from)));
+}
+
+TEST(Membership, only_a_removal_by_an_operator_is_recorded_as_an_eviction) {
+    const auto evicted = [](const MemberRequest& request) {
+        const MemberPlan planned = plan(request, cluster(3), {.self = 1});
+        return decode_cluster_settings(std::get<Change>(planned).configuration.settings)
+            .evicted_ids;
+    };
+    MemberRequest request = about(MemberAction::remove, 3);
+    EXPECT_EQ(evicted(request), std::vector<uint64_t>{3});
+    request.force = true;
+    EXPECT_TRUE(evicted(request).empty());
+}
+
+TEST(Membership, the_autopilot_keeps_the_last_member_with_old_blocks) {
+    ordering::Status status = cluster(4);
+    MemberAddress leaving = *decode_member(status.configuration.members[3].address);
+    leaving.gone = true;
+    status.configuration.members[3].address = encode_member(leaving);
+    Pilot pilot(std::nullopt, 1'000);
+    pilot.look(status, {}, NOW);
+    EXPECT_NE(refusal(pilot.next_plan(status, {4}, NOW)).find("the only one with all blocks"),
+              std::string::npos);
+    EXPECT_TRUE(std::holds_alternative<Change>(pilot.next_plan(status, {2, 4}, NOW)));
 }
 
 TEST(Membership, removing_again_is_fine_and_removing_nobody_is_not) {

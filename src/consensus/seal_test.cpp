@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 namespace otento::consensus {
 namespace {
 
@@ -35,6 +37,20 @@ TEST(Seal, any_changed_header_field_changes_the_signer) {
     header.gas_used += 1;
     const auto verified = verify_seal(header);
     EXPECT_TRUE(!verified || verified->signer != *crypto::public_key(KEY));
+}
+
+TEST(Seal, the_mirrored_signature_with_a_high_s_is_invalid) {
+    types::Header header = sealed();
+    const auto encoded = header.extra_data.end() - 65;
+    auto signature = *crypto::decode_signature(
+        crypto::EncodedSignature::from(BytesView(encoded, header.extra_data.end())));
+    signature.s = crypto::SECP256K1_N - signature.s;
+    signature.y_parity = !signature.y_parity;
+    std::ranges::copy(crypto::encode_signature(signature).bytes, encoded);
+    ASSERT_TRUE(read_seal(header));
+    const auto verified = verify_seal(header);
+    ASSERT_FALSE(verified);
+    EXPECT_EQ(verified.error(), SealError::bad_signature);
 }
 
 TEST(Seal, timestamp_must_be_the_second_of_the_seal) {

@@ -65,8 +65,8 @@ Result<void, std::string> Node::Parts::watch_cluster() {
         archive_watch = std::make_unique<ArchiveWatch>(
             archived_generation, [this](const ArchivedGeneration& archived) {
                 const raft::Configuration own = raft->status()->configuration;
-                // A node without members is still catching up and does not know its generation.
-                if (!own.members.empty() && archived.generation > own.epoch &&
+                // A new member knows its generation only when its log has reached its own entry.
+                if (own.find(raft_id) != nullptr && archived.generation > own.epoch &&
                     std::ranges::find(archived.members, to_hex(public_key)) ==
                         archived.members.end()) {
                     end_epoch(archived.generation);

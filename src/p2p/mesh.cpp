@@ -131,6 +131,8 @@ void Mesh::set_members(const std::vector<Endpoint>& members) {
         if (!added && peer.endpoint == endpoint) {
             continue;
         }
+        // More alternative addresses are no reason to close a connection that works.
+        const bool moved = place_to_dial(peer.endpoint, 0) != place_to_dial(endpoint, 0);
         peer.endpoint = endpoint;
         for (const Lane lane : LANES) {
             Line& line = peer.lines[static_cast<size_t>(lane)];
@@ -141,9 +143,9 @@ void Mesh::set_members(const std::vector<Endpoint>& members) {
                     }
                 });
             }
-            if (line.outgoing != nullptr) {
+            if (line.outgoing != nullptr && moved) {
                 line.outgoing->close("address of the peer has changed");
-            } else {
+            } else if (line.outgoing == nullptr) {
                 line.dial_start_ms = 0;
                 line.attempts = 0;
                 dial_at_once(peer, lane);

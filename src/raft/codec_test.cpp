@@ -290,6 +290,21 @@ TEST(Hostile, messages_that_no_correct_peer_sends_are_refused) {
         << "a second leader of the term";
 }
 
+TEST(Hostile, a_follower_rejects_a_configuration_change_that_no_leader_may_propose) {
+    const auto is_forbidden = [](NodeId self, std::vector<Entry> entries) {
+        Solo solo(self, THREE);
+        const auto outcome = solo.receive(2, solo.append_entries(1, 0, 0, std::move(entries)));
+        EXPECT_TRUE(outcome || outcome.error() == StepError::bad_change);
+        return !outcome;
+    };
+    Configuration alone = without(without(THREE, 1), 3);
+    EXPECT_TRUE(is_forbidden(1, {change(1, 1, alone)}));
+    EXPECT_FALSE(is_forbidden(1, {change(1, 1, without(THREE, 3)), change(2, 1, alone)}));
+    alone.epoch = 1;
+    EXPECT_TRUE(is_forbidden(1, {change(1, 1, alone)})) << "a later epoch is no excuse";
+    EXPECT_FALSE(is_forbidden(4, {change(1, 1, alone)})) << "it joined after a recovery";
+}
+
 TEST(Hostile, replies_that_claim_the_impossible_are_refused_by_a_leader) {
     Solo solo(1, THREE);
     solo.lead({2});

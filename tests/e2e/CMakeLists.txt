@@ -40,6 +40,10 @@ otento_e2e(wallet-page ${CMAKE_SOURCE_DIR}/tests/browser/wallet.mjs)
 otento_e2e(log-in ${CMAKE_SOURCE_DIR}/tests/browser/log-in.mjs)
 set_tests_properties(e2e.wallet e2e.wallet-aws e2e.wallet-postgres e2e.wallet-together e2e.wallet-page e2e.log-in PROPERTIES REQUIRED_FILES "$<TARGET_FILE:otento-fleet>;$<TARGET_FILE:otento-wallet>")
 otento_e2e(fleet-mistakes ${CMAKE_CURRENT_SOURCE_DIR}/fleet-mistakes.mjs)
+foreach(name access etcd flags replace upgrade)
+  otento_e2e(fleet-${name} ${CMAKE_CURRENT_SOURCE_DIR}/fleet-${name}.mjs)
+  set_tests_properties(e2e.fleet-${name} PROPERTIES REQUIRED_FILES $<TARGET_FILE:otento-fleet>)
+endforeach()
 otento_e2e(up ${CMAKE_CURRENT_SOURCE_DIR}/up.mjs)
 otento_e2e(up-draft ${CMAKE_CURRENT_SOURCE_DIR}/up-draft.mjs)
 set_tests_properties(e2e.up-draft PROPERTIES COST 200 TIMEOUT 1800)  # It compiles.
@@ -51,6 +55,9 @@ otento_e2e(order ${CMAKE_CURRENT_SOURCE_DIR}/order.mjs)
 otento_e2e(order-same ${CMAKE_CURRENT_SOURCE_DIR}/order-same.mjs)
 otento_e2e(order-archive ${CMAKE_CURRENT_SOURCE_DIR}/order-archive.mjs)
 otento_e2e(archive ${CMAKE_CURRENT_SOURCE_DIR}/archive.mjs)
+otento_e2e(archive-damage ${CMAKE_CURRENT_SOURCE_DIR}/archive-damage.mjs)
+otento_e2e(one-chain ${CMAKE_CURRENT_SOURCE_DIR}/one-chain.mjs)
+otento_e2e(returning-members ${CMAKE_CURRENT_SOURCE_DIR}/returning-members.mjs)
 otento_e2e(blockhash ${CMAKE_CURRENT_SOURCE_DIR}/blockhash.mjs)
 otento_e2e(kill-loop ${CMAKE_CURRENT_SOURCE_DIR}/kill-loop.mjs --cycles 6)
 otento_e2e(log-damage ${CMAKE_CURRENT_SOURCE_DIR}/log-damage.mjs)
@@ -85,8 +92,6 @@ set_tests_properties(e2e.aws e2e.chain-damage e2e.libraries-imported PROPERTIES 
 set_tests_properties(e2e.archive e2e.blockhash e2e.libraries e2e.order e2e.page e2e.up PROPERTIES COST 50)
 
 # The first level of scripts/test (docs/contributing.md#tests).
-foreach(name
-    first-light clients clients-imported bad-input websocket founding join membership replacement recover order archive  # Ledger.
-    fleet wallet migrate)
+foreach(name first-light clients-imported bad-input returning-members one-chain recover archive-damage fleet wallet migrate)
   set_property(TEST e2e.${name} APPEND PROPERTY LABELS quick)
 endforeach()
