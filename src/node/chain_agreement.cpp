@@ -10,8 +10,8 @@ namespace otento::node {
 namespace {
 
 /// Returns how a member's chain contradicts this node's, or an empty text.
-std::string find_contradiction(uint64_t raft_id, const p2p::News& news,
-                               const chain::ChainView& view) {
+std::string find_contradiction(uint64_t raft_id, const p2p::News& news, const OwnChain& own) {
+    const chain::ChainView& view = *own.view;
     if (news.blocks == 0 || news.head.is_zero()) {
         return {};
     }
@@ -23,7 +23,7 @@ std::string find_contradiction(uint64_t raft_id, const p2p::News& news,
                    : std::string();
     }
     // A member that is merely ahead has also applied more of the log.
-    return news.applied_index != 0 && news.applied_index <= view.applied_index()
+    return news.applied_index != 0 && news.applied_index <= own.applied_index
                ? fmt::format("this node has skipped block {}, which member {} has applied",
                              view.head_number() + 1, raft_id)
                : std::string();
@@ -37,7 +37,7 @@ void ChainAgreement::receive(uint64_t raft_id, const p2p::News& news, uint64_t n
 
 /// A follower compares itself with its leader. A leader, or a node that knows none, is in the wrong
 /// if most of the voters that it hears contradict it. A halted member is no witness.
-std::string ChainAgreement::compare_history(const chain::ChainView& view,
+std::string ChainAgreement::compare_history(const OwnChain& ours,
                                             const ordering::Status& own) const {
     const bool hears_leader = reports_.contains(own.leadership.leader);
     size_t witnesses = 0;
@@ -48,7 +48,7 @@ std::string ChainAgreement::compare_history(const chain::ChainView& view,
             continue;
         }
         ++witnesses;
-        if (std::string text = find_contradiction(raft_id, report.news, view); !text.empty()) {
+        if (std::string text = find_contradiction(raft_id, report.news, ours); !text.empty()) {
             contradictions.push_back(std::move(text));
         }
     }
@@ -62,16 +62,15 @@ std::string ChainAgreement::compare_history(const chain::ChainView& view,
         contradictions.front());
 }
 
-void ChainAgreement::compare(const chain::ChainView& view, const Hash& rules,
-                             const ordering::Status& own, uint64_t now_ms) {
+void ChainAgreement::compare(const OwnChain& ours, const ordering::Status& own, uint64_t now_ms) {
     std::erase_if(reports_, [now_ms](const auto& entry) {
         return now_ms > entry.second.received_ms + STATUS_LIFETIME_MS;
     });
-    Disagreement found{.history = compare_history(view, own)};
+    Disagreement found{.history = compare_history(ours, own)};
     std::vector<uint64_t> differing;
     std::map<Hash, size_t> votes;
     for (const auto& [raft_id, report] : reports_) {
-        if (!report.news.rules.is_zero() && report.news.rules != rules) {
+        if (!report.news.rules.is_zero() && report.news.rules != ours.rules) {
             differing.push_back(raft_id);
             votes[report.news.rules] += own.configuration.is_voter(raft_id) ? 1 : 0;
         }

@@ -25,6 +25,14 @@ struct Disagreement {
     friend bool operator==(const Disagreement&, const Disagreement&) = default;
 };
 
+/// This node's side of the comparison.
+struct OwnChain {
+    /// Includes entries without a block, which the view's index does not. Read it before the view.
+    uint64_t applied_index = 0;
+    std::shared_ptr<const chain::ChainView> view;
+    Hash rules;
+};
+
 /// The network thread owns it. Any thread may call current().
 class ChainAgreement {
   public:
@@ -34,8 +42,7 @@ class ChainAgreement {
     /// Records the latest status of a member.
     void receive(uint64_t raft_id, const p2p::News& news, uint64_t now_ms);
     /// Compares the recorded statuses with this node's chain, and logs what has changed.
-    void compare(const chain::ChainView& view, const Hash& rules, const ordering::Status& own,
-                 uint64_t now_ms);
+    void compare(const OwnChain& ours, const ordering::Status& own, uint64_t now_ms);
 
     [[nodiscard]] Disagreement current() const;
 
@@ -44,7 +51,7 @@ class ChainAgreement {
         p2p::News news;
         uint64_t received_ms = 0;
     };
-    [[nodiscard]] std::string compare_history(const chain::ChainView& view,
+    [[nodiscard]] std::string compare_history(const OwnChain& ours,
                                               const ordering::Status& own) const;
 
     std::map<uint64_t, Report> reports_;

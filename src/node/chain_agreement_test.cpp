@@ -12,7 +12,6 @@ namespace {
 class ChainAgreementTest : public ::testing::Test {
   protected:
     ChainAgreementTest() {
-        EXPECT_TRUE(chain_->commit_noop(5));
         own.self = 1;
         own.leadership.leader = 2;
         own.configuration.members = {{.id = 1, .voter = true, .address = {}},
@@ -26,7 +25,8 @@ class ChainAgreementTest : public ::testing::Test {
         ChainAgreement agreement;
         agreement.receive(2, second, 0);
         agreement.receive(3, third, 0);
-        agreement.compare(*chain_->view(), rules, own, delay_ms);
+        agreement.compare({.applied_index = 5, .view = chain_->view(), .rules = rules}, own,
+                          delay_ms);
         return agreement.current();
     }
 

@@ -24,9 +24,14 @@ constexpr uint64_t FIRST_CHECK_TIMEOUT_NS = 5 * NS_PER_SECOND;
 
 }  // namespace
 
+OwnChain Node::Parts::own_chain() const {
+    return {
+        .applied_index = ledger->status()->applied_index, .view = chain->view(), .rules = rules};
+}
+
 p2p::News Node::Parts::own_status() {
     const auto view = chain->view();
-    agreement.compare(*view, rules, *raft->status(), clock.monotonic_ns() / NS_PER_MS);
+    agreement.compare(own_chain(), *raft->status(), clock.monotonic_ns() / NS_PER_MS);
     return {.missing_blocks = chain::missing_blocks(*view),
             .awaited_block = confirmations.awaited(view->head_number()),
             .blocks = view->head_number() + 1,
@@ -41,7 +46,7 @@ void Node::Parts::receive_status(uint64_t from, const p2p::News& news) {
     const auto status = raft->status();
     agreement.receive(from, news, now_ms);
     if (status->configuration.is_voter(from)) {  // Learners cannot change the verdict.
-        agreement.compare(*chain->view(), rules, *status, now_ms);
+        agreement.compare(own_chain(), *status, now_ms);
     }
 }
 

@@ -162,6 +162,7 @@ struct Node::Parts {
     [[nodiscard]] std::string progress() const;
     [[nodiscard]] p2p::NetworkOptions own_network() const;
     void wait_to_return();
+    [[nodiscard]] OwnChain own_chain() const;
     [[nodiscard]] p2p::News own_status();
     void receive_status(uint64_t from, const p2p::News& news);
     [[nodiscard]] Result<void, std::string> watch_cluster();

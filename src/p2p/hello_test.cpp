@@ -71,7 +71,9 @@ TEST(News, comes_back_and_less_is_none) {
                     .missing_blocks = 300,
                     .understands = 1,
                     .awaited_block = 8,
-                    .blocks = 9};
+                    .blocks = 9,
+                    .applied_index = 10,
+                    .halted = true};
     const Bytes encoded = encode_news(news);
     EXPECT_EQ(decode_news(encoded), news);
     for (size_t size = 0; size < encoded.size(); ++size) {
@@ -85,7 +87,7 @@ TEST(News, of_other_releases_are_understood) {
     const News second{.unix_ms = 5, .missing_blocks = 6, .understands = 1};
     EXPECT_EQ(decode_news(Bytes{0xc3, 5, 6, 1}), second);
     Bytes later = encode_news(second);
-    ++later[0];  // The length of the list.
+    ++later[1];  // The length of the list, which has more than 55 bytes.
     later.push_back(7);
     EXPECT_EQ(decode_news(later), second) << "what a later one adds is skipped";
 }
