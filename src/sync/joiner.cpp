@@ -46,12 +46,16 @@ void Joiner::stop() {
     }
 }
 
-void Joiner::report(std::string text) {
+void Joiner::log(const std::string& text) {
     const auto now = std::chrono::steady_clock::now();
     std::erase_if(logged_, [now](const auto& entry) { return entry.second + SAY_AGAIN < now; });
     if (logged_.try_emplace(text, now).second) {
         logger::info("join", "{}", text);
     }
+}
+
+void Joiner::report(std::string text) {
+    log(text);
     progress_.set(std::make_shared<const std::string>(std::move(text)));
 }
 
@@ -100,6 +104,7 @@ Joiner::Step Joiner::ask(const JoinTarget& target) {
     if (!answer) {
         std::string failure = fmt::format("{} ({})", to_string(target), answer.error());
         if (std::ranges::find(failures_, failure) == failures_.end()) {
+            log("joining: cannot ask " + failure);
             failures_.push_back(std::move(failure));
         }
         return Step::again;

@@ -105,6 +105,8 @@ class Joiner {
                                                            Joined& joined, uint64_t commit_index);
     void notice_epoch(const p2p::Conversation& member, uint64_t epoch);
     void hand_on_accepted(p2p::Conversation& member);
+    /// Logs the text unless it was logged recently.
+    void log(const std::string& text);
     void report(std::string text);
 
     const JoinOptions options_;
