@@ -1,5 +1,5 @@
 // Ports of the nodes, each for one test alone: tests run side by side, and while a node is restarted nobody listens on its own.
-import { closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readdirSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,19 +14,27 @@ const reservations = join(tmpdir(), `otento-test-ports-${process.getuid?.()}`);
  */
 const anyPort = () => 12_000 + Math.floor(Math.random() * 4_000);
 
-/** @param {number} port */
+/**
+ * Reserves the port by creating a file in the folder of the current period. A reservation also holds during the next period.
+ * Files are removed only when nobody reads them any more, so two processes cannot both take over an expired reservation.
+ * @param {number} port
+ */
 function reserve(port) {
-    const file = join(reservations, String(port));
-    mkdirSync(reservations, { recursive: true });
-    try {
-        if (Date.now() - statSync(file).mtimeMs > KEPT_MS) rmSync(file, { force: true });
-    } catch { /* Nobody has it. */ }
-    try {
-        closeSync(openSync(file, 'wx'));
-        return true;
-    } catch {
-        return false;
+    const period = Math.floor(Date.now() / KEPT_MS);
+    /** @param {number} offset */
+    const folder = (offset) => join(reservations, String(period + offset));
+    if (mkdirSync(folder(0), { recursive: true })) {
+        for (const name of readdirSync(reservations).filter((old) => Number(old) < period - 2)) {
+            rmSync(join(reservations, name), { recursive: true, force: true });
+        }
     }
+    try {
+        closeSync(openSync(join(folder(0), String(port)), 'wx'));
+    } catch (error) {
+        if (/** @type {NodeJS.ErrnoException} */ (error).code === 'EEXIST') return false;
+        throw error;
+    }
+    return [-1, 1].every((offset) => !existsSync(join(folder(offset), String(port))));
 }
 
 /**
