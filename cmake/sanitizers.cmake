@@ -3,6 +3,8 @@ add_library(otento_options INTERFACE)
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   target_compile_options(otento_options INTERFACE -march=x86-64-v2)
 endif()
+# Boost and GoogleTest record __FILE__. With the checkout's path in it, clones could not share objects through ccache.
+target_compile_options(otento_options INTERFACE -fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=)
 # Seconds that a test may take: instrumented code is ten times slower.
 function(otento_timeout out seconds)
   if(OTENTO_SANITIZE)
