@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { freePorts, run, takeAway } from '../e2e/lib.mjs';
-import { logIn } from '../e2e/wallet/wallet.mjs';
+import { logInAs } from '../e2e/wallet/wallet.mjs';
 
 /** Replaces the recorded ports with free ones. Each node's member list names them too, as docs/operations.md requires. */
 async function moveToFreePorts(folder, binaries) {
@@ -54,7 +54,7 @@ export class FleetRelease {
 
     /** Logs in to the wallet as the user with this ID. */
     user(id) {
-        return logIn(this.fleet.wallet, { id });
+        return logInAs(this.fleet.wallet, { id });
     }
 
     async stop() {

@@ -55,7 +55,7 @@ class Person {
 }
 
 /// Logs in to a demo wallet as `user` and returns the session.
-export async function logIn(url, user) {
+export async function logInAs(url, user) {
     const response = await fetch(`${url}/api/login`, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ person: user.id }) });
     const person = new Person(url, user, response.headers.get('set-cookie').split(';')[0]);
     person.csrf = (await person.get('/api/me')).csrf;
@@ -163,7 +163,7 @@ export class Wallet {
 
     /// Somebody who has logged in.
     person(name) {
-        return logIn(this.url, this.start.people.find((one) => one.name.startsWith(name)));
+        return logInAs(this.url, this.start.people.find((one) => one.name.startsWith(name)));
     }
 
     async end(failed) {
