@@ -157,6 +157,27 @@ TEST_F(BackfillTest, hashes_that_do_not_lead_to_the_head_are_noticed) {
     EXPECT_EQ(proven.error().detail, "header of block 299");
 }
 
+TEST_F(BackfillTest, rejects_a_head_header_that_does_not_match_its_stored_hash) {
+    {
+        const auto store = database::KeyValueStore::open(
+            {.path = folder.path("taker"), .column_families = BlockStore::chain_columns()});
+        ASSERT_TRUE(store);
+        auto block = **giver->view()->block(HEIGHT);
+        auto changed = *block.block;
+        changed.header.extra_data.push_back(1);
+        block.block = std::make_shared<const Block>(changed);
+        auto batch = (*store)->batch();
+        BlockStore(**store, BlockStore::first_column(), {})
+            .stage_block(batch, block, types::encode_block(changed));
+        ASSERT_TRUE((*store)->commit(batch));
+    }
+    const auto opened = Chain::open(options());
+    ASSERT_TRUE(opened) << opened.error().detail;
+    const auto proven = (*opened)->prove_state();
+    ASSERT_FALSE(proven);
+    EXPECT_EQ(proven.error().detail, "header of block 300");
+}
+
 TEST_F(BackfillTest, what_is_not_proven_is_not_taken) {
     Backfill missing = open();
     const std::vector<StoredBlock> whole = next(missing, 3);

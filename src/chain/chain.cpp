@@ -353,6 +353,10 @@ Result<void, ChainFailure> Chain::Impl::remember_document(const ChainOptions& op
 /// What BLOCKHASH will say.
 Result<void, ChainFailure> Chain::Impl::prove_hashes() const {
     uint64_t number = head->block->header.number;
+    // The members confirm only the head's hash. This check ties the state root to that hash.
+    if (types::header_hash(head->block->header) != head->hash) {
+        return failure(ChainError::corrupt, fmt::format("header of block {}", number));
+    }
     Hash expected = head->block->header.parent_hash;
     for (size_t known = recent_hashes_.size(); known > 1; --known) {
         const auto header = source->blocks.header(--number);
