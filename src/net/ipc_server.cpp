@@ -262,6 +262,8 @@ class IpcServerImpl final : public IpcServer {
         if (!thread_.joinable()) {
             return;
         }
+        // Once the acceptor is closed, another process may put its own socket at this path.
+        unlink(core_->options.path.c_str());
         asio::post(core_->io, [this] {
             core_->finishing = true;
             error_code ec;
@@ -286,7 +288,6 @@ class IpcServerImpl final : public IpcServer {
         }
         error_code ec;
         core_->acceptor.close(ec);
-        unlink(core_->options.path.c_str());
         // Closes a connection that was accepted and not served yet. An answer that is owed keeps
         // the queue alive, and its client would wait for ever.
         core_->finishing = true;

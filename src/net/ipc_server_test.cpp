@@ -203,5 +203,31 @@ TEST_F(IpcServerTest, stop_finishes_answers_in_flight_and_removes_the_socket) {
     held("after the end");  // Ignored.
 }
 
+TEST_F(IpcServerTest, stop_keeps_the_socket_of_a_server_that_started_meanwhile) {
+    MessageRespond held;
+    std::atomic<bool> asked = false;
+    const auto first = serve(
+        {}, [&](const std::shared_ptr<MessagePeer>&, const std::string&, MessageRespond respond) {
+            held = std::move(respond);
+            asked = true;
+        });
+    TcpClient client(path_);
+    client.send("[]");
+    while (!asked) {
+        std::this_thread::yield();
+    }
+    std::thread stopping([&] { first->stop(60'000); });
+    IpcOptions options;
+    options.path = path_;
+    auto second = IpcServer::start(options, echo);
+    while (!second && second.error() == IpcError::in_use) {
+        second = IpcServer::start(options, echo);
+    }
+    held("late");
+    stopping.join();
+    ASSERT_TRUE(second.has_value()) << to_string(second.error());
+    EXPECT_TRUE(TcpClient(path_).connected());
+}
+
 }  // namespace
 }  // namespace otento::net
