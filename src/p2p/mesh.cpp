@@ -131,8 +131,10 @@ void Mesh::set_members(const std::vector<Endpoint>& members) {
         if (!added && peer.endpoint == endpoint) {
             continue;
         }
-        // More alternative addresses are no reason to close a connection that works.
-        const bool moved = place_to_dial(peer.endpoint, 0) != place_to_dial(endpoint, 0);
+        // A working connection stays open if only the alternative addresses have changed, or if it
+        // already goes to the member's new address.
+        const PeerAddress address = place_to_dial(endpoint, 0);
+        const bool moved = place_to_dial(peer.endpoint, 0) != address;
         peer.endpoint = endpoint;
         for (const Lane lane : LANES) {
             Line& line = peer.lines[static_cast<size_t>(lane)];
@@ -143,7 +145,7 @@ void Mesh::set_members(const std::vector<Endpoint>& members) {
                     }
                 });
             }
-            if (line.outgoing != nullptr && moved) {
+            if (line.outgoing != nullptr && moved && line.dialed != address) {
                 line.outgoing->close("address of the peer has changed");
             } else if (line.outgoing == nullptr) {
                 line.dial_start_ms = 0;
@@ -189,6 +191,7 @@ void Mesh::dial(Peer& peer, Lane lane) {
     net::Session& session =
         net::dial(loop_, identity_, {place.host, number}, session_options_, port_events(port));
     line.dialing = &session;
+    line.dialed = place;
     line.dial_start_ms = net::monotonic_ms();
     sessions_[session.id()] = {.session = &session,
                                .port = port,

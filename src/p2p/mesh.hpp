@@ -69,6 +69,7 @@ class Mesh {
         net::Session* outgoing = nullptr;  // Dialed by us, both hellos accepted.
         net::Session* incoming = nullptr;  // Dialed by the peer, its hello accepted.
         net::Session* dialing = nullptr;   // On its way to `outgoing`.
+        PeerAddress dialed;                // The address of `dialing` or `outgoing`.
         uint64_t dial_start_ms = 0;
         size_t attempts = 0;  // That have failed in a row; the place to dial follows from it.
         Backoff backoff;

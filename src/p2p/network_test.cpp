@@ -49,9 +49,14 @@ class Recorder final : public NetworkEvents {
     void on_peer(uint64_t raft_id, bool connected) override {
         const std::lock_guard lock(mutex_);
         connected_[raft_id] = connected;
+        disconnections_ += connected ? 0 : 1;
         changed_.notify_all();
     }
 
+    size_t disconnections() {
+        const std::lock_guard lock(mutex_);
+        return disconnections_;
+    }
     bool wait_peer(uint64_t raft_id, bool connected) {
         std::unique_lock lock(mutex_);
         return changed_.wait_for(lock, PATIENCE, [&] {
@@ -76,6 +81,7 @@ class Recorder final : public NetworkEvents {
     std::condition_variable changed_;
     std::vector<Received> received_;
     std::map<uint64_t, bool> connected_;
+    size_t disconnections_ = 0;
 };
 
 struct Node {
@@ -346,6 +352,24 @@ TEST_F(NetworkTest, a_member_that_is_not_where_the_log_says_is_found_where_a_lis
     node(2).network->set_members({nowhere, node(2).endpoint});
     wait_mesh();
     check_traffic(node(1), node(2));
+}
+
+TEST_F(NetworkTest, a_connection_stays_open_when_its_address_becomes_the_recorded_one) {
+    start(3);
+    Endpoint outdated = node(2).endpoint;
+    outdated.p2p_port = outdated.raft_port = 1;
+    outdated.others = {{"127.0.0.1", node(2).endpoint.p2p_port, node(2).endpoint.raft_port}};
+    Endpoint nowhere = node(1).endpoint;
+    nowhere.p2p_port = nowhere.raft_port = 0;
+    node(2).network->set_members({nowhere, node(2).endpoint});
+    node(3).network->set_members({nowhere, node(3).endpoint});
+    node(1).network->set_members({node(1).endpoint, outdated});
+    ASSERT_TRUE(node(1).events.wait_peer(2, true));
+
+    node(1).network->set_members(members());
+    ASSERT_TRUE(node(1).events.wait_peer(3, true)) << "node 1 has applied the new list";
+    check_traffic(node(1), node(2));
+    EXPECT_EQ(node(1).events.disconnections(), 0u);
 }
 
 TEST_F(NetworkTest, one_key_in_two_processes_serves_the_first_as_long_as_it_runs) {
