@@ -9,6 +9,7 @@
 #include <otento/config/static_nodes.hpp>
 #include <otento/keystore/settings.hpp>
 #include <otento/node/node_parts.hpp>
+#include <otento/node/open_files.hpp>
 #include <otento/node/unlock.hpp>
 #include <otento/sync/member_directory.hpp>
 #include <otento/sync/state_fetch.hpp>
@@ -285,10 +286,12 @@ Result<void, std::string> Node::Parts::listen_p2p() {
 // --- Start and stop
 // ----------------------------------------------------------------------------------------
 
-Result<std::unique_ptr<Node>, std::string> Node::start(const config::NodeOptions& options,
-                                                       std::function<void()> wake,
-                                                       ArchiveHead archive_head,
-                                                       ReadArchivedGeneration archived_generation) {
+Result<std::unique_ptr<Node>, std::string> Node::start(
+    const config::NodeOptions& options, std::function<void()> wake, ArchiveHead archive_head,
+    ReadArchivedGeneration archived_generation) try {
+    if (std::string problem = open_files_problem(); !problem.empty()) {
+        return Err(std::move(problem));
+    }
     auto parts = std::make_unique<Parts>(options, std::move(wake));
     parts->archive_head = std::move(archive_head);
     parts->archived_generation = std::move(archived_generation);
@@ -308,6 +311,9 @@ Result<std::unique_ptr<Node>, std::string> Node::start(const config::NodeOptions
     TRY_VOID(node->parts_->listen_rpc());
     TRY_VOID(node->parts_->listen_ipc());
     return node;
+} catch (const std::runtime_error& error) {
+    // Asio and std::thread throw when the system has no file descriptor or thread left.
+    return Err(fmt::format("the node cannot start: {}", error.what()));
 }
 
 Node::Node(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}

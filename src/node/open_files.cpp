@@ -2,6 +2,8 @@
 
 #include <otento/base/logger.hpp>
 
+#include <fmt/core.h>
+
 #include <sys/resource.h>
 #include <algorithm>
 
@@ -28,6 +30,17 @@ void raise_open_files_limit() {
             "at a time. Raise the hard limit (ulimit -Hn, LimitNOFILE)",
             files, OPEN_FILES_WANTED, connections_max(OPEN_FILES_WANTED / 2));
     }
+}
+
+std::string open_files_problem() {
+    constexpr uint64_t OPEN_FILES_MIN = 64;  // An idle node with all its listeners uses about 45.
+    const uint64_t files = limit();
+    return files >= OPEN_FILES_MIN
+               ? std::string()
+               : fmt::format(
+                     "this process may open only {} files, and a node needs at least {}. "
+                     "Raise the limit to {} (ulimit -n, LimitNOFILE or prlimit)",
+                     files, OPEN_FILES_MIN, OPEN_FILES_WANTED);
 }
 
 size_t connections_max(size_t wanted) {

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 
 namespace otento::node {
 
@@ -13,6 +14,9 @@ constexpr uint64_t OPEN_FILES_WANTED = 2048;
 /// Raises the limit to what the system permits, and says so in the log where that is too little.
 /// Before anything else is opened.
 void raise_open_files_limit();
+
+/// Returns why the limit is too low for a node to start, or an empty string.
+[[nodiscard]] std::string open_files_problem();
 
 /// HTTP connections that the limit has room for, at most `wanted`.
 [[nodiscard]] size_t connections_max(size_t wanted);
