@@ -41,6 +41,9 @@ class LedgerLog::Transaction {
     Transaction& still(const std::string& key, std::string_view create_revision) {
         return compare(key, "CREATE", "create_revision", create_revision);
     }
+    Transaction& equals(const std::string& key, std::string_view value) {
+        return compare(key, "VALUE", "value", to_base64(bytes_of(value)));
+    }
     Transaction& put(const std::string& key, BytesView value, std::string_view lease = {}) {
         jsonrpc::Writer out;
         out.begin_object().key("request_put").begin_object();
@@ -271,6 +274,11 @@ Result<bool, Failure> LedgerLog::append(std::span<const raft::Entry> entries,
     ASSERT(!entries.empty());
     Transaction all;
     all.still(key_of("bell/leader"), as.revision);
+    if (const Index parent = entries.front().index - 1; parent != 0) {
+        all.equals(key_of("bell/head"), std::to_string(parent));
+    } else {
+        all.absent(key_of("bell/head"));
+    }
     for (const raft::Entry& entry : entries) {
         const std::string key = key_of("log/" + text_of_index(entry.index));
         TRY(const Bytes value, store(entry));

@@ -10,8 +10,8 @@
 //   alive/ID          who runs, where, and up to where it has applied; held by a lease
 //   move/ID           while members of a Raft cluster come here: what their logs have
 //
-// An entry is written in one transaction that compares that its index is free, and that the writer
-// still leads. So there is one log, whatever clocks and networks do.
+// An entry is written in one transaction that compares that the log ends just before it, and that
+// the writer still leads. So there is one log without gaps, whatever clocks and networks do.
 #pragma once
 
 #include <otento/etcd/client.hpp>
@@ -53,7 +53,8 @@ class LedgerLog {
     [[nodiscard]] Result<Index, Failure> last();
     /// 0: there is no entry.
     [[nodiscard]] Result<Index, Failure> first();
-    /// False: an index is taken, or somebody else leads; nothing was written.
+    /// Returns false and writes nothing if the log does not end just before the first entry, or if
+    /// another node leads.
     [[nodiscard]] Result<bool, Failure> append(std::span<const raft::Entry> entries,
                                                const Leadership& as);
     /// Entries before `index` go.

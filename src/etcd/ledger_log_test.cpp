@@ -112,6 +112,18 @@ TEST_F(LedgerLogTest, lets_nobody_write_but_who_leads) {
     EXPECT_EQ((*entries)[1].term, 2u);
 }
 
+TEST_F(LedgerLogTest, appends_only_at_the_end_of_the_log) {
+    LedgerLog own(order, stopping);
+    const Leadership leadership = lead(own);
+    EXPECT_FALSE(*own.append(std::vector{block(5, 1, {5})}, leadership)) << "the log is empty";
+    EXPECT_TRUE(*own.append(std::vector{block(1, 1, {1}), block(2, 1, {2})}, leadership));
+    EXPECT_FALSE(*own.append(std::vector{block(4, 1, {4})}, leadership)) << "entry 3 is missing";
+    ASSERT_TRUE(own.cut(3));
+    EXPECT_FALSE(*own.append(std::vector{block(1, 1, {9})}, leadership)) << "entry 1 was cut";
+    EXPECT_TRUE(*own.append(std::vector{block(3, 1, {3})}, leadership));
+    EXPECT_EQ(*own.last(), 3u);
+}
+
 TEST_F(LedgerLogTest, takes_entries_larger_than_a_value) {
     LedgerLog own(order, stopping);
     const Leadership leadership = lead(own);

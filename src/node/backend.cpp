@@ -332,7 +332,7 @@ rpc::Readiness NodeBackend::readiness() const {
     }
     const auto status = parts_.orderer.status();
     if (!status->failed.empty()) {
-        return not_ready("raft log: " + status->failed);
+        return not_ready(status->trouble.empty() ? "raft log: " + status->failed : status->trouble);
     }
     if (parts_.orderer.held_up_ms() > HELD_UP_MAX_MS) {
         return not_ready(

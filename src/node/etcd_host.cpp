@@ -30,8 +30,21 @@ constexpr size_t READ_MOST = 32;
 constexpr ordering::Index UNAPPLIED_MAX = 1'000;
 constexpr size_t WRITE_MOST = 50;  // A transaction of etcd's takes 128 steps.
 constexpr size_t WRITE_BYTES_MAX = size_t{1} << 20;
+constexpr std::string_view NOT_APPROVED =
+    "the ledger's permissions do not approve this node, so it neither leads nor accepts "
+    "transactions. An administrator can approve it with quorumPermission_addNode or "
+    "quorumPermission_updateNodeStatus";
 
 }  // namespace
+
+std::string describe_lost_entries(ordering::Index last, ordering::Index applied) {
+    return fmt::format(
+        "the log in etcd ends at entry {}, but a node has already applied entry {}. etcd was "
+        "emptied or restored from a backup, or this key holds the log of an earlier period. Stop "
+        "all nodes, start them once without --order, and then start them with --order and an "
+        "unused key",
+        last, applied);
+}
 
 EtcdHost::EtcdHost(EtcdHostOptions options, EtcdHooks hooks, Clock& clock)
     : options_(std::move(options)),
@@ -203,18 +216,24 @@ void EtcdHost::watch() {
 void EtcdHost::run() {
     bool open = true;
     while (open) {
-        uint64_t next = std::min(look_at_ms_, health_at_ms_);
+        const bool is_halted = !expelled_.empty() || fetching_;
+        uint64_t next = is_halted ? now_ms() + LOOK_AGAIN_MS : std::min(look_at_ms_, health_at_ms_);
         for (const CatchUp& read : reads_) {
             next = std::min(next, read.deadline_ms);
         }
-        std::vector<Message> messages = inbox_.wait_until(
-            bell_.entry ? std::chrono::steady_clock::time_point() : time_point_of_ms(next));
+        std::vector<Message> messages =
+            inbox_.wait_until(bell_.entry && !is_halted ? std::chrono::steady_clock::time_point()
+                                                        : time_point_of_ms(next));
         open = !inbox_.closed() || !messages.empty();
         for (Message& message : messages) {
             handle(message);
         }
         if (!stopping_ && expelled_.empty() && !fetching_) {
             turn();
+        } else {
+            for (CatchUp& read : std::exchange(reads_, {})) {
+                read.done(false);
+            }
         }
         publish();
     }
@@ -283,6 +302,9 @@ void EtcdHost::turn() {
     if (now >= look_at_ms_) {
         look_at_ms_ = now + LOOK_AGAIN_MS;
         bell_ = {.entry = true, .leader = true};
+        if (!verify_log_end(heard_) && !expelled_.empty()) {
+            return;
+        }
     }
     if (won_ && (lease().id != won_by_ || now >= lease().until_ms)) {
         logger::warn("order", "this node leads no longer: etcd has not answered in time");
@@ -297,6 +319,9 @@ void EtcdHost::turn() {
     }
     if (!won_ && std::exchange(bell_.leader, false)) {
         look_for_leader();
+    }
+    if (!expelled_.empty()) {
+        return;
     }
     if (won_ && !leads()) {
         begin_term();
@@ -352,6 +377,26 @@ bool EtcdHost::read_log() {
     }
     deliver(*found);
     bell_.entry = true;
+    return false;
+}
+
+bool EtcdHost::verify_log_end(const std::vector<etcd::Living>& living) {
+    ordering::Index newest = delivered_;
+    for (const etcd::Living& one : living) {
+        newest = std::max(newest, one.applied);
+    }
+    // Reads are linearizable, so an intact log has every entry that was applied before this one.
+    const auto last = log_.last();
+    if (!last) {
+        note(last.error());
+        return false;
+    }
+    if (*last >= newest) {
+        return true;
+    }
+    expelled_ = trouble_ = describe_lost_entries(*last, newest);
+    logger::error("order", "this node has halted: {}", expelled_);
+    lose_leadership();
     return false;
 }
 
@@ -487,6 +532,13 @@ void EtcdHost::lose_leadership() {
     tell_leadership({.role = raft::Role::follower, .term = leadership_.term, .leader = 0});
 }
 
+void EtcdHost::resign() {
+    if (won_) {
+        static_cast<void>(log_.resign(*won_));
+        lose_leadership();
+    }
+}
+
 void EtcdHost::look_for_leader() {
     const auto found = log_.leader();
     if (!found) {
@@ -511,9 +563,18 @@ void EtcdHost::campaign() {
     const Lease held = lease();
     const bool somebody_else = living_.members.size() > 1;
     const uint64_t now = now_ms();
-    if (held.id.empty() || now >= held.until_ms ||
+    if (excluded_ || held.id.empty() || now >= held.until_ms ||
         (somebody_else && (!fitness_.fit() || now < abstain_until_ms_))) {
         look_at_ms_ = std::min(look_at_ms_, now + RETRY_MS);
+        return;
+    }
+    // After a restore of etcd, only the other nodes may have the entries that it has lost.
+    const auto living = log_.living();
+    if (!living) {
+        note(living.error());
+        return;
+    }
+    if (!verify_log_end(*living)) {
         return;
     }
     ++campaigns_;
@@ -607,6 +668,15 @@ void EtcdHost::check_health() {
         return;
     }
     health_at_ms_ = now + HEALTH_EVERY_MS;
+    const bool excluded = hooks_.excluded && hooks_.excluded(living_);
+    if (std::exchange(excluded_, excluded) != excluded) {
+        if (excluded) {
+            logger::warn("order", "{}", NOT_APPROVED);
+            resign();
+        } else {
+            logger::info("order", "the ledger's permissions no longer exclude this node");
+        }
+    }
     if (!fitness_.look(hooks_.symptoms(living_), now)) {
         return;
     }
@@ -615,9 +685,8 @@ void EtcdHost::check_health() {
         return;
     }
     logger::warn("order", "this node leaves leading to the others: {}", fitness_.text());
-    if (won_ && living_.members.size() > 1) {
-        static_cast<void>(log_.resign(*won_));
-        lose_leadership();
+    if (living_.members.size() > 1) {
+        resign();
     }
 }
 
@@ -716,6 +785,9 @@ void EtcdHost::publish() {
     out->log_full = full_;
     out->failed = expelled_;
     out->trouble = trouble_.empty() ? std::string() : "etcd: " + trouble_;
+    if (excluded_ && expelled_.empty()) {
+        out->failed = out->trouble = NOT_APPROVED;
+    }
     out->unfit = fitness_.word();
     out->unfit_text = fitness_.text();
     status_.set(std::move(out));

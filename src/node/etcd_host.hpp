@@ -35,12 +35,17 @@ struct EtcdHooks {
     std::function<void()> fetch_state;
     /// What speaks against our leading. Ten times a second at most.
     std::function<Symptoms(const raft::Configuration& members)> symptoms;
+    /// Returns whether the ledger's node permissions exclude this node. May be null.
+    std::function<bool(const raft::Configuration& members)> excluded;
     std::function<uint64_t()> head;  ///< Newest block that the state has.
     /// Finds out the archive's, later; empty: nobody knows. Null: there is no archive.
     std::function<void(std::function<void(std::optional<uint64_t>)> done)> ask_archive;
     /// Of the newest term, and of whoever takes part: for a way back to Raft.
     std::function<void(ordering::Term term, const raft::Configuration& everybody)> remember;
 };
+
+/// Returns the error for a log in etcd that ends at `last` although a node has applied `applied`.
+[[nodiscard]] std::string describe_lost_entries(ordering::Index last, ordering::Index applied);
 
 class EtcdHost final : public OrdererHost {
   public:
@@ -118,6 +123,10 @@ class EtcdHost final : public OrdererHost {
 
     /// True if all of it was read.
     [[nodiscard]] bool read_log();
+    /// Halts this node if the log ends before an entry that a running node has applied. Returns
+    /// true only if etcd has confirmed that it does not.
+    [[nodiscard]] bool verify_log_end(const std::vector<etcd::Living>& living);
+    void resign();
     void deliver(const std::vector<raft::Entry>& entries);
     void look_for_leader();
     void campaign();
@@ -188,6 +197,7 @@ class EtcdHost final : public OrdererHost {
     bool full_ = false;
     bool fetching_ = false;
     std::string expelled_;
+    bool excluded_ = false;  ///< By the ledger's node permissions. The node still applies blocks.
     uint64_t campaigns_ = 0;
     uint64_t changes_ = 0;
     Fitness fitness_;

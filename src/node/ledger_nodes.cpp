@@ -71,6 +71,11 @@ bool LedgerNodes::approves(const p2p::NodeKey& node_key) const {
     return find(node_key).value_or(false);
 }
 
+bool LedgerNodes::excludes(const p2p::NodeKey& node_key, const raft::Configuration& members) const {
+    const std::optional<bool> approved = find(node_key);
+    return approved ? !*approved : is_enforced(members);
+}
+
 std::vector<uint64_t> LedgerNodes::unwelcome(const raft::Configuration& members) const {
     std::vector<uint64_t> out;
     for (const raft::Member& member : members.members) {

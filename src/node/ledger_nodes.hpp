@@ -28,6 +28,9 @@ class LedgerNodes {
                                               const raft::Configuration& members) const;
     /// It is approved by name: that lets it join, too.
     [[nodiscard]] bool approves(const p2p::NodeKey& node_key) const;
+    /// Returns whether the node is listed but not approved, or is missing from an enforced list.
+    [[nodiscard]] bool excludes(const p2p::NodeKey& node_key,
+                                const raft::Configuration& members) const;
     /// Raft ids of members that are not approved any more, and of whom the cluster does not know
     /// yet that they go.
     [[nodiscard]] std::vector<uint64_t> unwelcome(const raft::Configuration& members) const;

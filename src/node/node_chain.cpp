@@ -187,10 +187,13 @@ void Node::Parts::watch_chain() {
 /// those that do not answer. When they go is for the autopilot to say.
 void Node::Parts::follow_permissions() {
     constexpr uint64_t PAUSE_MS = 2'000;
-    if (!ledger || !raft || !options.order.empty() || !chain->config().permissions) {
+    if (!ledger || !raft || !chain->config().permissions) {
         return;
     }
     ledger_nodes.refresh(*chain->view());
+    if (!options.order.empty()) {
+        return;  // etcd ordering removes no member. An excluded node withdraws by itself.
+    }
     const auto status = raft->status();
     const uint64_t now_ms = clock.monotonic_ns() / NS_PER_MS;
     for (const uint64_t id : ledger_nodes.unwelcome(status->configuration)) {

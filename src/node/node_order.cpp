@@ -143,6 +143,11 @@ Result<bool, std::string> Node::Parts::take_place_in_etcd() {
                         "{}: name another key, or start with that ledger's genesis",
                         order.prefix, to_hex0x(*whose), to_hex0x(chain->genesis_hash())));
     }
+    // Read before enter(): every node that joins later appears in an entry after this index.
+    TRY(everybody_until, ask_patiently([&] { return log.last(); }));
+    if (everybody_until < chain->applied_index()) {
+        return Err("--order: " + describe_lost_entries(everybody_until, chain->applied_index()));
+    }
     const auto join = [&](const raft::Configuration& known) {
         if (consensus::find_member(known, public_key)) {
             return known;
@@ -153,8 +158,6 @@ Result<bool, std::string> Node::Parts::take_place_in_etcd() {
             {.id = id, .voter = true, .address = consensus::encode_member(own_member(id, order))});
         return out;
     };
-    // Before it: whoever comes after that is in an entry that is read.
-    TRY(everybody_until, ask_patiently([&] { return log.last(); }));
     TRY(everybody, ask_patiently([&] { return log.enter(join); }));
     raft_id = consensus::find_member(everybody, public_key)->raft_id;
     place.raft_id = raft_id;
@@ -259,6 +262,9 @@ Result<std::unique_ptr<OrdererHost>, std::string> Node::Parts::open_etcd() {
     EtcdHooks hooks;
     hooks.fetch_state = raft_hooks().fetch_state;
     hooks.symptoms = [this](const raft::Configuration& members) { return symptoms(members); };
+    hooks.excluded = [this](const raft::Configuration& members) {
+        return ledger_nodes.excludes(public_key, members);
+    };
     hooks.remember = [this](ordering::Term term, const raft::Configuration& all) {
         const Bytes record = encode_base({.index = 0, .term = term, .configuration = all});
         if (const auto kept = storage::write_durably(datadir.ordered_elsewhere(), record); !kept) {
