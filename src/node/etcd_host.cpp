@@ -183,7 +183,11 @@ void EtcdHost::keep_lease() {
             if (told != self && log.report(self, id)) {
                 told = self;
             }
-            if (auto all = log.living(); all && *all != known) {
+            auto all = log.living();
+            if (all && std::ranges::find(*all, self) == all->end()) {
+                told.reset();  // A restore of etcd has brought back an older report.
+            }
+            if (all && *all != known) {
                 known = *all;
                 inbox_.push_always(Living{.all = *std::move(all)});
             }

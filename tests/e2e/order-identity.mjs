@@ -43,6 +43,15 @@ async function restartEtcd(etcd, change) {
     await until('etcd responds', async () => (await etcd.ask(0, '/v3/kv/range', { key: 'eA==' })).header);
 }
 
+/** Returns whether a running node has reported an applied index beyond the end of the log. */
+async function hasReportBeyondLog(etcd) {
+    const base64 = (text) => Buffer.from(text).toString('base64');
+    const read = async (key, end) => (await etcd.ask(0, '/v3/kv/range', { key: base64(key), range_end: base64(end) }))
+        .kvs.map(({ value }) => Buffer.from(value, 'base64'));
+    const [last] = await read('/ledger/bell/head', '');
+    return (await read('/ledger/alive/', '/ledger/alive0')).some((report) => report.readBigUInt64BE() > BigInt(last.toString()));
+}
+
 /** Follows the repair that the error names, and checks that the ledger continues after the block of `receipt`. */
 async function repair({ scenario, etcd, nodes }, receipt) {
     await stopAll(nodes);
@@ -75,6 +84,7 @@ describe('etcd ordering', { concurrency: 2 }, () => {
             cpSync(`${data}.backup`, data, { recursive: true });
         });
         for (const node of [a, b]) await waitUntilUnready(node, LOST_ENTRIES);
+        await until('a halted node has reported its index to etcd', () => hasReportBeyondLog(etcd));
         scenario.start(late, '--order', etcd.order('ledger'));
         await waitUntilUnready(late, LOST_ENTRIES);
         await repair(cluster, receipt);
