@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 
-/** @typedef {{ name: string, outcome: 'passed' | 'failed' | 'skipped', output: string }} TestResult */
+/** @typedef {{ name: string, sanitized: boolean, outcome: 'passed' | 'failed' | 'skipped', output: string }} TestResult */
 
 /** @type {Record<string, string>} */
 const ENTITIES = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
@@ -17,7 +17,8 @@ const ENTITIES = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
 function readReport(file) {
     const cases = readFileSync(file, 'utf8').matchAll(/<testcase name="([^"]*)"[^>]* status="(\w+)"(.*?)<\/testcase>/gs);
     return [...cases].map(([, name, status, body]) => ({
-        name: `${name} (${basename(file, '.xml')})`,
+        name,
+        sanitized: basename(file) === 'sanitizers.xml',
         outcome: status === 'run' ? 'passed' : body.includes('<skipped message="SKIP_') ? 'skipped' : 'failed',
         output: (/<system-out>(.*)<\/system-out>/s.exec(body)?.[1] ?? '').replace(/&(\w+);/g, (all, key) => ENTITIES[key] ?? all),
     }));
@@ -35,7 +36,8 @@ const results = process.argv.slice(2).flatMap(readReport);
 const [passed, failed, skipped] = ['passed', 'failed', 'skipped']
     .map((outcome) => results.filter((result) => result.outcome === outcome));
 console.log();
-for (const { name, output } of skipped) console.log(`SKIPPED ${name}: ${skipReason(output)}`);
-for (const { name } of failed) console.log(`FAILED ${name}`);
+for (const { name, sanitized, output } of skipped) console.log(`SKIPPED ${name}${sanitized ? ' (with sanitizers)' : ''}: ${skipReason(output)}`);
+if (skipped.length > 0) console.log('Tests that lack an archive or a vector file need OTENTO_VECTORS: see docs/test-vectors.md.');
+for (const { name, sanitized } of failed) console.log(`FAILED ${name}: run it again with scripts/test${sanitized ? ' asan-ubsan' : ''} -- -R '^${name}$'`);
 console.log(`${passed.length} passed, ${failed.length} failed, ${skipped.length} skipped`);
 process.exitCode = failed.length > 0 || results.length === 0 ? 1 : 0;
