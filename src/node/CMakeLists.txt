@@ -4,7 +4,7 @@ otento_module(node
   EXCEPTIONS
   SOURCES agreed_clock.cpp announcer.cpp answer_time.cpp archive_watch.cpp backend.cpp block_time_guard.cpp chain_agreement.cpp chain_health.cpp
     chain_rules.cpp commit_waits.cpp datadir.cpp devnet.cpp
-    disk_trouble.cpp doubts.cpp entrance.cpp etcd_host.cpp fitness.cpp frame_router.cpp head_report.cpp http_modules.cpp ledger_host.cpp ledger_nodes.cpp log_index_host.cpp
+    disk_trouble.cpp doubts.cpp entrance.cpp etcd_host.cpp etcd_host_log_end.cpp fitness.cpp frame_router.cpp head_report.cpp http_modules.cpp ledger_host.cpp ledger_nodes.cpp log_index_host.cpp
     member_watch.cpp
     compaction_policy.cpp metrics.cpp node.cpp node_chain.cpp node_health.cpp node_identity.cpp node_join.cpp node_order.cpp node_rpc.cpp open_files.cpp operator_access.cpp
     permissions.cpp raft_host.cpp relay_host.cpp task_threads.cpp thread_pool.cpp unlock.cpp

@@ -37,15 +37,6 @@ constexpr std::string_view NOT_APPROVED =
 
 }  // namespace
 
-std::string describe_lost_entries(ordering::Index last, ordering::Index applied) {
-    return fmt::format(
-        "the log in etcd ends at entry {}, but a node has already applied entry {}. etcd was "
-        "emptied or restored from a backup, or this key holds the log of an earlier period. Stop "
-        "all nodes, start them once without --order, and then start them with --order and an "
-        "unused key",
-        last, applied);
-}
-
 EtcdHost::EtcdHost(EtcdHostOptions options, EtcdHooks hooks, Clock& clock)
     : options_(std::move(options)),
       hooks_(std::move(hooks)),
@@ -381,26 +372,6 @@ bool EtcdHost::read_log() {
     }
     deliver(*found);
     bell_.entry = true;
-    return false;
-}
-
-bool EtcdHost::verify_log_end(const std::vector<etcd::Living>& living) {
-    ordering::Index newest = delivered_;
-    for (const etcd::Living& one : living) {
-        newest = std::max(newest, one.applied);
-    }
-    // Reads are linearizable, so an intact log has every entry that was applied before this one.
-    const auto last = log_.last();
-    if (!last) {
-        note(last.error());
-        return false;
-    }
-    if (*last >= newest) {
-        return true;
-    }
-    expelled_ = trouble_ = describe_lost_entries(*last, newest);
-    logger::error("order", "this node has halted: {}", expelled_);
-    lose_leadership();
     return false;
 }
 
