@@ -1,7 +1,7 @@
 // A member that returns after the cluster has changed finds it again, and a removed one stays out.
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { Scenario, TOKEN_FLAGS, joinFlags, raftId, readiness, waitUntilUnready } from './scenario.mjs';
+import { Scenario, TOKEN_FLAGS, joinFlags, raftId, readiness, waitUntilCaughtUp, waitUntilUnready } from './scenario.mjs';
 
 describe('returning members', { concurrency: 3 }, () => {
     test('a member follows a leader that was added while it was down', async (t) => {
@@ -11,7 +11,7 @@ describe('returning members', { concurrency: 3 }, () => {
         const added = await scenario.addVoter(a);
         await scenario.makeLeader(added);
         scenario.start(b);
-        await b.waitUntilReady();
+        await waitUntilCaughtUp(b, added);
         await scenario.commit(b, a, added);
     });
 
@@ -28,7 +28,7 @@ describe('returning members', { concurrency: 3 }, () => {
         await waitUntilUnready(c, /restart this node with --join/);
         await c.stop();
         scenario.start(c, ...joinFlags(successors));
-        await c.waitUntilReady();
+        await waitUntilCaughtUp(c, successors[1]);
         await successors[0].stop();
         await c.waitUntilReady();
         await scenario.commit(c, successors[1]);

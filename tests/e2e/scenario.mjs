@@ -28,6 +28,16 @@ export function waitUntilUnready(node, pattern) {
 /** Returns the node's Raft ID. */
 export const raftId = async (node) => (await node.call('otento_status')).raftId;
 
+/**
+ * Waits until a returning node has learned of `member`, which joined meanwhile, and is ready. Before that, the node can report
+ * ready for a moment and then restart to fetch the state.
+ */
+export async function waitUntilCaughtUp(node, member) {
+    const id = await raftId(member);
+    await node.waitFor('the node knows the new member', async () => (await node.call('raft_cluster')).some((one) => one.raftId === id));
+    await node.waitUntilReady();
+}
+
 export class Scenario extends Workspace {
     /** Starts a node with the flags that every node of these tests has. */
     start(node, ...flags) {
