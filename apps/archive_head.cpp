@@ -25,7 +25,7 @@ std::vector<std::string> archive_head_command(const config::NodeOptions& options
 Result<std::string, std::string> last_line_of_tool(const std::vector<std::string>& words) {
     const Said said = ask_beside("otento-tools", words);
     const std::string line = said.text.substr(0, said.text.find_last_not_of('\n') + 1);
-    const std::string last = line.substr(line.rfind('\n') + 1);
+    std::string last = line.substr(line.rfind('\n') + 1);
     if (said.code != 0) {
         return Err(last.substr(last.starts_with("error: ") ? 7 : 0));
     }
