@@ -332,7 +332,7 @@ rpc::Readiness NodeBackend::readiness() const {
     }
     const auto status = parts_.orderer.status();
     if (!status->failed.empty()) {
-        return not_ready(status->trouble.empty() ? "raft log: " + status->failed : status->trouble);
+        return not_ready(status->failed);
     }
     if (parts_.orderer.held_up_ms() > HELD_UP_MAX_MS) {
         return not_ready(
@@ -363,7 +363,10 @@ rpc::Readiness NodeBackend::readiness() const {
             "is lost for good, stop this node and run otento recover");
     }
     const uint64_t applied = ledger->applied_index;
-    if (status->leader_commit_index == 0 || applied + READY_LAG_MAX < status->leader_commit_index) {
+    // After a start, even a small gap counts: the leader may not have those entries any more, and
+    // the node then restarts to fetch the state.
+    if (status->leader_commit_index == 0 || applied < status->catch_up_index ||
+        applied + READY_LAG_MAX < status->leader_commit_index) {
         return not_ready(
             fmt::format("catching up: entry {} of {}", applied, status->leader_commit_index));
     }

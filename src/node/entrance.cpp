@@ -46,7 +46,7 @@ txpool::Outcome Entrance::look_at_door(std::string outside) const {
     // What takes part in nothing is no second disk either, and two such nodes are no cluster.
     const auto status = parts_.orderer.status();
     if (!status->failed.empty()) {
-        return closed(status->trouble.empty() ? "raft log: " + status->failed : status->trouble);
+        return closed(status->failed);
     }
     if (confirms_nothing(*status)) {
         return closed(describe_doubt(*status));

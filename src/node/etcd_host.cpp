@@ -211,19 +211,18 @@ void EtcdHost::watch() {
 void EtcdHost::run() {
     bool open = true;
     while (open) {
-        const bool is_halted = !expelled_.empty() || fetching_;
-        uint64_t next = is_halted ? now_ms() + LOOK_AGAIN_MS : std::min(look_at_ms_, health_at_ms_);
+        uint64_t next = halted() ? now_ms() + LOOK_AGAIN_MS : std::min(look_at_ms_, health_at_ms_);
         for (const CatchUp& read : reads_) {
             next = std::min(next, read.deadline_ms);
         }
         std::vector<Message> messages =
-            inbox_.wait_until(bell_.entry && !is_halted ? std::chrono::steady_clock::time_point()
-                                                        : time_point_of_ms(next));
+            inbox_.wait_until(bell_.entry && !halted() ? std::chrono::steady_clock::time_point()
+                                                       : time_point_of_ms(next));
         open = !inbox_.closed() || !messages.empty();
         for (Message& message : messages) {
             handle(message);
         }
-        if (!stopping_ && expelled_.empty() && !fetching_) {
+        if (!stopping_ && !halted()) {
             turn();
         } else {
             for (CatchUp& read : std::exchange(reads_, {})) {
@@ -275,9 +274,8 @@ void EtcdHost::handle(Message& message) {
             },
             [this](const HandOver&) {
                 if (won_) {
-                    static_cast<void>(log_.resign(*won_));
+                    resign();
                     abstain_until_ms_ = now_ms() + ABSTAIN_MS;
-                    lose_leadership();
                 }
             },
             [this](const Archived& archived) {
@@ -297,7 +295,7 @@ void EtcdHost::turn() {
     if (now >= look_at_ms_) {
         look_at_ms_ = now + LOOK_AGAIN_MS;
         bell_ = {.entry = true, .leader = true};
-        if (!verify_log_end(heard_) && !expelled_.empty()) {
+        if (check_log_end(heard_) == LogEnd::lost) {
             return;
         }
     }
@@ -549,7 +547,7 @@ void EtcdHost::campaign() {
         note(living.error());
         return;
     }
-    if (!verify_log_end(*living)) {
+    if (check_log_end(*living) != LogEnd::intact) {
         return;
     }
     ++campaigns_;
@@ -750,6 +748,7 @@ void EtcdHost::publish() {
     out->commit_index = delivered_;
     out->commit_term = delivered_term_;
     out->leader_commit_index = std::max(head_, delivered_);
+    out->catch_up_index = options_.everybody_until;
     out->last_index = delivered_;
     out->last_term = delivered_term_;
     out->persisted_index = delivered_;
@@ -758,11 +757,8 @@ void EtcdHost::publish() {
     out->configuration = living_;
     out->commits_alone = leads();
     out->log_full = full_;
-    out->failed = expelled_;
+    out->failed = excluded_ && expelled_.empty() ? NOT_APPROVED : expelled_;
     out->trouble = trouble_.empty() ? std::string() : "etcd: " + trouble_;
-    if (excluded_ && expelled_.empty()) {
-        out->failed = out->trouble = NOT_APPROVED;
-    }
     out->unfit = fitness_.word();
     out->unfit_text = fitness_.text();
     status_.set(std::move(out));

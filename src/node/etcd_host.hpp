@@ -123,9 +123,11 @@ class EtcdHost final : public OrdererHost {
 
     /// True if all of it was read.
     [[nodiscard]] bool read_log();
-    /// Halts this node if the log ends before an entry that a running node has applied. Returns
-    /// true only if etcd has confirmed that it does not.
-    [[nodiscard]] bool verify_log_end(const std::vector<etcd::Living>& living);
+    enum class LogEnd : uint8_t { intact, lost, unknown };
+    /// Reads where the log ends. Halts this node and returns `lost` if that is before an entry that
+    /// a running node has applied. Returns `unknown` if etcd does not respond.
+    [[nodiscard]] LogEnd check_log_end(const std::vector<etcd::Living>& living);
+    [[nodiscard]] bool halted() const noexcept { return !expelled_.empty() || fetching_; }
     void resign();
     void deliver(const std::vector<raft::Entry>& entries);
     void look_for_leader();

@@ -18,7 +18,7 @@ std::string describe_lost_entries(ordering::Index last, ordering::Index applied)
         last, applied);
 }
 
-bool EtcdHost::verify_log_end(const std::vector<etcd::Living>& living) {
+EtcdHost::LogEnd EtcdHost::check_log_end(const std::vector<etcd::Living>& living) {
     ordering::Index newest = delivered_;
     for (const etcd::Living& one : living) {
         newest = std::max(newest, one.applied);
@@ -27,15 +27,16 @@ bool EtcdHost::verify_log_end(const std::vector<etcd::Living>& living) {
     const auto last = log_.last();
     if (!last) {
         note(last.error());
-        return false;
+        return LogEnd::unknown;
     }
     if (*last >= newest) {
-        return true;
+        head_ = std::max(head_, *last);
+        return LogEnd::intact;
     }
-    expelled_ = trouble_ = describe_lost_entries(*last, newest);
+    expelled_ = describe_lost_entries(*last, newest);
     logger::error("order", "this node has halted: {}", expelled_);
     lose_leadership();
-    return false;
+    return LogEnd::lost;
 }
 
 }  // namespace otento::node

@@ -17,8 +17,8 @@ namespace {
 
 constexpr std::string_view SUPERSEDED =
     "the ledger was recovered or restored without this node's log (otento recover or otento "
-    "restore), so this node no longer serves its own copy and joins anew. Start it with --join "
-    "HOST:PORT of a current member, and add it with raft_addPeer or a join token";
+    "restore), so this node no longer serves its own copy and must join again. Start it with "
+    "--join HOST:PORT of a current member, and add it with raft_addPeer or a join token";
 /// A node does not report ready before its first checks have ended, or this much time has passed.
 constexpr uint64_t FIRST_CHECK_TIMEOUT_NS = 5 * NS_PER_SECOND;
 

@@ -199,6 +199,9 @@ bool RaftHost::overslept(uint64_t now_ms) {
 
 std::shared_ptr<const ordering::Status> RaftHost::make_status() const {
     auto out = std::make_shared<ordering::Status>(replica_->status());
+    if (!out->failed.empty()) {
+        out->failed = "raft log: " + out->failed;
+    }
     out->unfit = fitness_.word();
     out->unfit_text = fitness_.text();
     return out;

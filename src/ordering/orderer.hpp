@@ -54,6 +54,8 @@ struct Status {
     Term commit_term = 0;  ///< Of the entry at commit_index.
     Index leader_commit_index =
         0;  ///< Highest commit index heard from a leader; our own when we lead.
+    /// The first commit index that this node learned from the cluster after its start.
+    Index catch_up_index = 0;
     Index last_index = 0;
     Term last_term = 0;  ///< Of the entry at last_index.
     Index persisted_index = 0;

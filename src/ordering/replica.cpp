@@ -105,6 +105,9 @@ void Replica::receive(NodeId from, raft::Message message) {
     auto taken = step(raft::Receive{std::move(message)});
     if (taken) {
         leader_commit_index_ = std::max(leader_commit_index_, leader_commit);
+        if (catch_up_index_ == 0) {
+            catch_up_index_ = leader_commit;
+        }
     } else if (taken.error() == raft::StepError::other_history) {
         curable_ = false;
         fail(fmt::format(
@@ -466,6 +469,7 @@ Status Replica::status() const {
     out.leader_commit_index = leadership_.role == Role::leader
                                   ? raft_.commit_index()
                                   : std::max(leader_commit_index_, raft_.commit_index());
+    out.catch_up_index = catch_up_index_;
     out.last_index = raft_.last_index();
     out.last_term = raft_.term_at(out.last_index);
     out.persisted_index = raft_.persisted_index();

@@ -199,6 +199,7 @@ class Replica {
 
     // For Status.
     Index leader_commit_index_ = 0;
+    Index catch_up_index_ = 0;
     Leadership leadership_;
     uint64_t elections_ = 0;
     uint64_t leader_changes_ = 0;
