@@ -1,9 +1,9 @@
 // Faults on real nodes: lists the scenarios, plays one, or plays many and sums them up.
-import { spawn, spawnSync } from 'node:child_process';
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { CANNOT_RUN, deleteData, endRuns, obstacle, runIsolated } from './isolation.mjs';
 import { scenarios } from './scenarios.mjs';
 
 /** @typedef {import('./play.mjs').Run} Run */
@@ -11,14 +11,11 @@ import { scenarios } from './scenarios.mjs';
 
 const HERE = dirname(fileURLToPath(import.meta.url));
 const ROOT = resolve(HERE, '../..');
-const CANNOT_RUN = 77;  // What ctest counts as skipped.
-/** Processes, networks and disks of a run are its own, and end with it. */
-const NAMESPACES = ['unshare', '--net', '--mount', '--propagation', 'private', '--pid', '--fork', '--kill-child', '--mount-proc'];
-const TOOLS = ['unshare', 'nsenter', 'ip', 'nft', 'mount', 'cc', 'faketime'];
 
 const USAGE = `usage: scripts/faults                        lists the scenarios
        scripts/faults SCENARIO... [options]  plays them
        scripts/faults --all [options]        plays all but soak and soak-fast, which take long
+       scripts/faults explore [options]      runs random operator actions; see its --help
   --seed N        the same number, the same choices (default 1)
   --seeds A-B     every scenario once for each of these
   --jobs N        so many runs at the same time (default 1)
@@ -52,46 +49,19 @@ function readArguments(words) {
     return { runs, jobs, help: values.help };
 }
 
-/** What keeps this machine from running any scenario; empty if nothing does. */
-function obstacle() {
-    const missing = TOOLS.filter((tool) => spawnSync('sh', ['-c', `command -v ${tool}`]).status !== 0);
-    if (missing.length > 0) return `${missing.join(', ')} not installed; scripts/setup does that`;
-    const { status, stderr } = spawnSync(NAMESPACES[0], [...NAMESPACES.slice(1), 'ip', 'link', 'set', 'lo', 'up']);
-    return status === 0 ? '' : `it may not make network namespaces; run as root, outside of containers (${String(stderr).trim()})`;
-}
-
-const children = new Set();
-
 /**
  * @param {Run} run
  * @param {boolean} aloud  What it says goes to the terminal, else into its folder.
  * @returns {Promise<Result>}
  */
 async function play(run, aloud) {
-    rmSync(run.folder, { recursive: true, force: true });
-    mkdirSync(run.folder, { recursive: true });
-    const output = aloud ? 'inherit' : openSync(join(run.folder, 'output.log'), 'w');
-    const child = spawn(NAMESPACES[0], [...NAMESPACES.slice(1), process.execPath, join(HERE, 'play.mjs'), JSON.stringify(run)],
-        { stdio: ['pipe', output, output] });
-    if (typeof output === 'number') closeSync(output);
-    children.add(child);
-    await new Promise((done) => { child.on('exit', done); });
-    children.delete(child);
-
-    const path = join(run.folder, 'result.json');
+    const reported = await runIsolated(join(HERE, 'play.mjs'), run, aloud);
     /** @type {Result} */
-    const result = existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : { scenario: run.scenario, seed: run.seed,
+    const result = reported ?? { scenario: run.scenario, seed: run.seed,
         broken: 'the run itself', findings: [`it ended without a result; see ${run.folder}`], acknowledged: 0, blocks: 0,
         longestGapMs: 0, seconds: 0, refusals: {} };
-    if (!result.broken) keepWords(run.folder);
+    if (!result.broken) deleteData(run.folder);
     return result;
-}
-
-/** Of a run that was right nobody needs the data. @param {string} folder */
-function keepWords(folder) {
-    for (const name of readdirSync(folder)) {
-        if (!/\.(log|json)$/.test(name)) rmSync(join(folder, name), { recursive: true });
-    }
 }
 
 /** @param {string[][]} rows */
@@ -121,7 +91,7 @@ async function playAll(runs, jobs) {
     for (const signal of ['SIGINT', 'SIGTERM']) {
         process.on(signal, () => {
             open.length = 0;
-            for (const child of children) child.stdin.end();  // Which ends its nodes, and itself.
+            endRuns();
         });
     }
     await Promise.all(Array.from({ length: jobs }, worker));

@@ -6,7 +6,9 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { run } from './shell.mjs';
 
-const CLIENTS = '10.77.0.254/24';
+/** The ID of the machine on which the clients run. */
+export const CLIENT_HOST = 254;
+const CLIENTS = `10.77.0.${CLIENT_HOST}/24`;
 const CARRIER = join(dirname(fileURLToPath(import.meta.url)), 'slow.c');
 
 /** @param {number} id */
@@ -33,6 +35,14 @@ export class Network {
         run(['ip', 'address', 'add', CLIENTS, 'dev', 'bridge']);
         run(['ip', 'link', 'set', 'bridge', 'up']);
         for (const id of ids) this.#plug(id);
+    }
+
+    /** Adds a machine to the network and returns its ID. */
+    add() {
+        const id = this.#ids.length + 1;
+        this.#ids.push(id);
+        this.#plug(id);
+        return id;
     }
 
     /** @param {number} id */

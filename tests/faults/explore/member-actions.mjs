@@ -1,0 +1,147 @@
+// Actions that change who is a member and who may be one.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../wait.mjs';
+import { INITIAL_SIZE, Violation } from './cluster.mjs';
+import { CONVERGENCE_SECONDS } from './operator.mjs';
+
+const MEMBERS_MAX = 5;
+const JOIN_SECONDS = 10;
+/** How long a node that must stay out is given to get in. */
+const INTRUSION_MS = 3000;
+const [DEACTIVATE, ACTIVATE] = [1, 2];
+
+/** @typedef {import('../chance.mjs').Chance} Chance */
+/** @typedef {import('./node.mjs').Node} Node */
+/** @typedef {import('./operator.mjs').Operator} Operator */
+
+/** Adds a node with an empty disk, and makes it the leader in half of the cases. @param {Operator} operator @param {Chance} chance */
+async function addNode(operator, chance) {
+    const { cluster } = operator;
+    await operator.leader();
+    const node = cluster.createNode();
+    await cluster.initialize(node);
+    operator.log(`adding ${node.name}`);
+    await operator.insist(`admitting ${node.name}`, async (leader) => {
+        await operator.approve(leader, node);
+        if (!cluster.etcdKey) await operator.change(leader, 'raft_addPeer', node.enode);
+        cluster.members.push(node);
+    });
+    cluster.startWithCurrentContacts(node);
+    const votes = async () => {
+        const entry = await operator.findEntry(node, node);
+        return (await node.readiness()).ready && entry?.role !== 'learner' ? entry : null;
+    };
+    const entry = await until(votes, JOIN_SECONDS);
+    if (!entry) await operator.converge();
+    else if (chance.below(2) === 0 && !cluster.etcdKey) {
+        const transferred = await until(() => operator.change(node, 'otento_transferLeadership', entry.raftId).then(() => true), 1);
+        if (transferred) operator.log(`${node.name} leads`);
+    }
+}
+
+/** Removes a member and checks that it stays out, although it may have the join token. @param {Operator} operator @param {Node} node */
+async function removeNode(operator, node) {
+    const { cluster } = operator;
+    // A node that cannot hand its transactions to the others is as good as a lost disk.
+    await operator.prepareDiskLoss(node);
+    operator.log(`removing ${node.name}`);
+    if (!cluster.etcdKey) {
+        await operator.insist(`removing ${node.name}`, async (leader) => {
+            const entry = await operator.findEntry(leader, node);
+            if (entry) await operator.change(leader, 'raft_removePeer', entry.raftId);
+        });
+    }
+    cluster.members = cluster.members.filter((member) => member !== node);
+    if (!cluster.etcdKey && node.responsive) {
+        await sleep(INTRUSION_MS);
+        const leader = await operator.currentLeader();
+        const entry = leader && await operator.findEntry(leader, node).catch(() => null);
+        if (entry) throw new Violation(`${node.name} was removed, but is a member again with Raft ID ${entry.raftId}`);
+    }
+    await node.stop('SIGTERM');
+}
+
+/** Checks that a node whose key is not permitted gets no blocks, even as a learner. @param {Operator} operator */
+async function addUnlistedLearner(operator) {
+    const { cluster } = operator;
+    const node = cluster.createNode();
+    await cluster.initialize(node);
+    operator.log(`starting ${node.name}, which is not permitted`);
+    if (!cluster.etcdKey) await operator.insist('raft_addLearner', (leader) => operator.change(leader, 'raft_addLearner', node.enode));
+    cluster.startWithCurrentContacts(node);
+    const admitted = await until(async () => (await node.readiness()).ready, INTRUSION_MS / 1000);
+    if (admitted) throw new Violation(`${node.name} is ready although the permissions do not list it`);
+    await node.stop('SIGKILL');
+    if (cluster.etcdKey) return;
+    await operator.insist('removing the learner', async (leader) => {
+        const entry = await operator.findEntry(leader, node);
+        if (entry) await operator.change(leader, 'raft_removePeer', entry.raftId);
+    });
+}
+
+/**
+ * Deactivates a member on the ledger, checks that it stops being ready, and activates it again.
+ * @param {Operator} operator
+ * @param {Node} node
+ */
+async function deactivate(operator, node) {
+    const { cluster } = operator;
+    await operator.converge();
+    const other = cluster.members.find((member) => member !== node) ?? node;
+    await operator.approve(other, node);
+    const listed = /** @type {{ url: string }[]} */ (await other.rpc.ask('quorumPermission_nodeList'));
+    const url = listed.find((entry) => entry.url.includes(node.publicKey))?.url;
+    operator.log(`deactivating ${node.name}`);
+    await operator.administer(other, 'updateNodeStatus', url, DEACTIVATE);
+    if (!await until(async () => !(await node.readiness()).ready, CONVERGENCE_SECONDS)) {
+        throw new Violation(`${node.name} is ready although it is deactivated`);
+    }
+    await operator.insist(`activating ${node.name}`, (leader) => operator.administer(leader, 'updateNodeStatus', url, ACTIVATE));
+    await operator.converge();
+}
+
+/** @type {Record<string, import('./actions.mjs').Action>} */
+export const memberActions = {
+    add: {
+        about: `adds a node, up to ${MEMBERS_MAX}, and may make it the leader`,
+        weight: 3,
+        async run(operator, chance) {
+            if (operator.cluster.members.length < MEMBERS_MAX) await addNode(operator, chance);
+        },
+    },
+    remove: {
+        about: `removes a node, down to ${INITIAL_SIZE}`,
+        weight: 1,
+        async run(operator, chance) {
+            const { members } = operator.cluster;
+            if (members.length > INITIAL_SIZE) await removeNode(operator, chance.pick(members));
+        },
+    },
+    replace: {
+        about: 'adds a node and removes an older one',
+        weight: 3,
+        async run(operator, chance) {
+            const old = chance.pick(operator.cluster.members);
+            await addNode(operator, chance);
+            await removeNode(operator, old);
+        },
+    },
+    permissions: {
+        about: 'in a permissioned cluster, excludes a member or starts a node that is not permitted',
+        weight: 3,
+        async run(operator, chance) {
+            const { cluster } = operator;
+            const node = chance.pick(cluster.members);
+            if (cluster.permissionsInFile) {
+                operator.log(`taking ${node.name} out of permissioned-nodes.json until the next start of a node`);
+                cluster.writeNodeLists(cluster.members.filter((member) => member !== node));
+            } else if (cluster.permissionsOnLedger && chance.below(2) === 0) {
+                await addUnlistedLearner(operator);
+            } else if (cluster.permissionsOnLedger) {
+                // A deactivated voter keeps its vote until the cluster can do without it.
+                if (cluster.members.length === INITIAL_SIZE) await addNode(operator, chance);
+                await deactivate(operator, node);
+            }
+        },
+    },
+};

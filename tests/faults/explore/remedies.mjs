@@ -1,0 +1,99 @@
+// The commands that /readyz and start errors name, carried out as an operator would who reads them.
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** @typedef {import('./operator.mjs').Operator} Operator */
+/** @typedef {import('./node.mjs').Node} Node */
+
+/**
+ * @typedef {object} Remedy
+ * @property {string} name
+ * @property {RegExp} message  The part of the node's message that names the remedy.
+ * @property {(operator: Operator, node: Node, message: string) => Promise<boolean>} apply  Returns false if it has done nothing.
+ */
+
+/**
+ * Runs a request on the leader, and returns whether there is one and the request succeeded.
+ * @param {Operator} operator
+ * @param {(leader: Node) => Promise<unknown>} request
+ */
+async function tryOnLeader(operator, request) {
+    const leader = await operator.currentLeader();
+    return leader !== null && request(leader).then(() => true, () => false);
+}
+
+/**
+ * Restarts the node with the current members in `--join`, unless it already names them.
+ * @param {Operator} operator
+ * @param {Node} node
+ */
+async function updateContacts({ cluster }, node) {
+    if (cluster.etcdKey || cluster.members.every((member) => node.contacts.includes(member.p2pAddress))) return false;
+    await node.stop('SIGTERM');
+    cluster.startWithCurrentContacts(node);
+    return true;
+}
+
+/** @type {Remedy[]} */
+const remedies = [
+    {
+        name: 'return to Raft, then use a new etcd key',
+        message: /start (them|all nodes) once without --order/,
+        async apply(operator) {
+            const { cluster } = operator;
+            await cluster.stopAll('SIGTERM');
+            cluster.etcdKey = '';
+            for (const node of cluster.members) cluster.startWithCurrentContacts(node);
+            await operator.converge();
+            await cluster.stopAll('SIGTERM');
+            await cluster.useNewEtcdKey();
+            for (const node of cluster.members) cluster.start(node);
+            return true;
+        },
+    },
+    {
+        name: '--members.gone',
+        message: /--members\.gone \d/,
+        async apply(operator, node, message) {
+            const { cluster } = operator;
+            const gone = /--members\.gone ([\d,]+)/.exec(message)?.[1] ?? '';
+            const statuses = await Promise.all(cluster.members.map((member) => member.rpc.ask('otento_status').catch(() => null)));
+            if (statuses.some((status) => !status || gone.split(',').includes(`${status.raftId}`))) return updateContacts(operator, node);
+            await cluster.stopAll('SIGTERM');
+            for (const member of cluster.members) cluster.start(member, ['--members.gone', gone]);
+            return true;
+        },
+    },
+    {
+        name: 'raft_removePeer, then join again',
+        message: /run raft_removePeer\(\d+\), move the raft log away/,
+        async apply(operator, node) {
+            const removed = await tryOnLeader(operator, async (leader) => {
+                const entry = await operator.findEntry(leader, node);
+                if (entry) await operator.change(leader, 'raft_removePeer', entry.raftId);
+            });
+            if (!removed) return false;
+            await node.stop('SIGTERM');
+            rmSync(join(node.datadir, 'raft-wal'), { recursive: true, force: true });
+            operator.cluster.startWithCurrentContacts(node);
+            return true;
+        },
+    },
+    {
+        name: 'quorumPermission_addNode',
+        message: /quorumPermission_addNode/,
+        apply: (operator, node) => tryOnLeader(operator, (leader) => operator.approve(leader, node)),
+    },
+    {
+        name: 'raft_addPeer',
+        message: /raft_addPeer/,
+        apply: async (operator, node) => await updateContacts(operator, node) || tryOnLeader(operator, async (leader) => {
+            await operator.approve(leader, node);
+            await operator.change(leader, 'raft_addPeer', node.enode);
+        }),
+    },
+    { name: '--join with a current member', message: /--join/, apply: updateContacts },
+];
+
+/** Returns the remedy that a message names, if any. @param {string} message */
+export const findRemedy = (message) => remedies.find((remedy) => remedy.message.test(message));
