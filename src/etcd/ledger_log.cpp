@@ -141,12 +141,29 @@ Result<std::optional<Hash>, Failure> LedgerLog::genesis() {
     return hash ? Result<std::optional<Hash>, Failure>(hash) : Err(malformed(found->key));
 }
 
-Result<void, Failure> LedgerLog::found(const Hash& genesis) {
+Result<void, Failure> LedgerLog::found(const Hash& genesis, const StartBlock& start) {
     const std::string text = std::string(FORMAT) + to_hex(genesis);
+    const std::string start_text = std::to_string(start.number) + " " + to_hex(start.hash);
     Transaction all;
-    all.absent(key_of("ledger")).put(key_of("ledger"), bytes_of(text));
+    all.absent(key_of("ledger"))
+        .put(key_of("ledger"), bytes_of(text))
+        .put(key_of("start"), bytes_of(start_text));
     TRY_VOID(run(std::move(all)));
     return {};
+}
+
+Result<std::optional<StartBlock>, Failure> LedgerLog::start_block() {
+    TRY(const auto found, get("start"));
+    if (!found) {
+        return std::optional<StartBlock>();
+    }
+    const std::string_view text = as_text(found->value);
+    const size_t space = text.find(' ');
+    const auto hash = fixed_from_hex<32>(text.substr(space + 1));
+    if (space == std::string_view::npos || !hash) {
+        return Err(malformed(found->key));
+    }
+    return std::optional(StartBlock{.number = number_in(text.substr(0, space)), .hash = *hash});
 }
 
 Result<raft::Configuration, Failure> LedgerLog::enter(

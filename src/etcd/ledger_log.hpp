@@ -1,6 +1,7 @@
 // A ledger's log in etcd. Below its prefix:
 //
 //   ledger            "1 GENESIS-HASH": format, and whose it is
+//   start             "NUMBER HASH" of the block that the log's first block builds on
 //   members           everybody who ever took part, as raft::encode_configuration()
 //   term              of the newest leader
 //   bell/leader       "ID TERM", held by a lease
@@ -28,6 +29,13 @@ struct Leadership {
     std::string revision{};  ///< Of the leader's key when it was made.
 };
 
+/// The head block of the node that created the log.
+struct StartBlock {
+    uint64_t number = 0;
+    Hash hash{};
+    friend bool operator==(const StartBlock&, const StartBlock&) = default;
+};
+
 /// One thread.
 class LedgerLog {
   public:
@@ -39,7 +47,9 @@ class LedgerLog {
     /// Of the ledger that lies here; empty: none does.
     [[nodiscard]] Result<std::optional<Hash>, Failure> genesis();
     /// Begins one, if nobody was faster.
-    [[nodiscard]] Result<void, Failure> found(const Hash& genesis);
+    [[nodiscard]] Result<void, Failure> found(const Hash& genesis, const StartBlock& start);
+    /// Returns nothing for a log that came from Raft or that release ec390ea created.
+    [[nodiscard]] Result<std::optional<StartBlock>, Failure> start_block();
     /// Who takes part, with whatever `join` makes of it if that is something else.
     [[nodiscard]] Result<raft::Configuration, Failure> enter(
         const std::function<raft::Configuration(const raft::Configuration&)>& join);

@@ -52,8 +52,11 @@ class LedgerLogTest : public ::testing::Test {
 TEST_F(LedgerLogTest, belongs_to_the_first_ledger) {
     LedgerLog own(order, stopping);
     EXPECT_EQ(*own.genesis(), std::nullopt);
-    ASSERT_TRUE(own.found(Hash{{1}}));
-    ASSERT_TRUE(own.found(Hash{{2}}));
+    EXPECT_EQ(*own.start_block(), std::nullopt);
+    const StartBlock start{.number = 341, .hash = Hash{{3}}};
+    ASSERT_TRUE(own.found(Hash{{1}}, start));
+    ASSERT_TRUE(own.found(Hash{{2}}, {}));
+    EXPECT_EQ(*own.start_block(), start);
     EXPECT_EQ(*own.genesis(), Hash{{1}});
 }
 

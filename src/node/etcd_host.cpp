@@ -687,7 +687,7 @@ void EtcdHost::count_living() {
             found.try_emplace(member.id, member.address);
         }
     }
-    raft::Configuration living;
+    raft::Configuration living{.epoch = everybody_.epoch};
     for (auto& [id, address] : found) {
         living.members.push_back({.id = id, .voter = true, .address = std::move(address)});
     }

@@ -2,6 +2,7 @@
 #include <otento/node/etcd_host.hpp>
 #include <otento/node/node_parts.hpp>
 #include <otento/storage/durable_file.hpp>
+#include <otento/sync/generation.hpp>
 
 #include <otento/base/hex.hpp>
 #include <otento/base/logger.hpp>
@@ -115,6 +116,28 @@ Result<etcd::Order, std::string> order_of(const config::NodeOptions& options) {
     return out;
 }
 
+/// Returns the block that the log builds on, or nothing if neither a record nor a block shows it.
+Result<std::optional<etcd::StartBlock>, std::string> find_start_block(etcd::LedgerLog& log) {
+    TRY(const auto recorded, ask_patiently([&] { return log.start_block(); }));
+    for (etcd::Index from = 1; !recorded;) {
+        TRY(const auto entries, ask_patiently([&] { return log.read(from, READ_AT_ONCE); }));
+        if (entries.empty()) {
+            break;
+        }
+        for (const raft::Entry& entry : entries) {
+            if (entry.type != raft::EntryType::normal || entry.payload == nullptr) {
+                continue;
+            }
+            if (const auto block = types::decode_block(*entry.payload)) {
+                return std::optional(etcd::StartBlock{.number = block->header.number - 1,
+                                                      .hash = block->header.parent_hash});
+            }
+        }
+        from = entries.back().index + 1;
+    }
+    return recorded;
+}
+
 }  // namespace
 
 consensus::MemberAddress Node::Parts::own_member(uint64_t id, const etcd::Order& order) const {
@@ -148,11 +171,16 @@ Result<bool, std::string> Node::Parts::take_place_in_etcd() {
     if (everybody_until < chain->applied_index()) {
         return Err("--order: " + describe_lost_entries(everybody_until, chain->applied_index()));
     }
+    // Checked before enter(), so that a rejected node does not become a member.
+    TRY(const etcd::Index first, ask_patiently([&] { return log.first(); }));
+    TRY(const bool continues, log_continues_chain(log, first));
+    TRY(const uint64_t generation, sync::read_restored_generation(datadir));
     const auto join = [&](const raft::Configuration& known) {
-        if (consensus::find_member(known, public_key)) {
-            return known;
-        }
         raft::Configuration out = known;
+        out.epoch = std::max(known.epoch, generation);
+        if (consensus::find_member(known, public_key)) {
+            return out;
+        }
         const uint64_t id = consensus::highest_id(known) + 1;
         out.members.push_back(
             {.id = id, .voter = true, .address = consensus::encode_member(own_member(id, order))});
@@ -165,11 +193,7 @@ Result<bool, std::string> Node::Parts::take_place_in_etcd() {
     std::error_code ignored;
     std::filesystem::remove(datadir.joined(), ignored);
     std::filesystem::remove(datadir.raft_base(), ignored);
-    TRY(const etcd::Index first, ask_patiently([&] { return log.first(); }));
-    if (chain->applied_index() == 0 && chain->head_number() != 0) {
-        TRY_VOID(find_head_in_log(log, first));
-    }
-    if (chain->applied_index() + 1 < first) {
+    if (!continues) {
         TRY_VOID(storage::write_durably(datadir.fetch_wanted(), {}));
     }
     if (!std::filesystem::exists(datadir.fetch_wanted(), ignored)) {
@@ -187,9 +211,35 @@ Result<bool, std::string> Node::Parts::take_place_in_etcd() {
     return false;
 }
 
-/// A chain that comes from an archive knows its blocks and no entries. The log goes on behind the
-/// entry of its newest one.
-Result<void, std::string> Node::Parts::find_head_in_log(etcd::LedgerLog& log, etcd::Index first) {
+/// Returns whether the log, which begins at entry `first`, has everything after this node's head.
+/// If not, the node must fetch the state. Fails if the head is not a block of the log's chain.
+Result<bool, std::string> Node::Parts::log_continues_chain(etcd::LedgerLog& log,
+                                                           etcd::Index first) {
+    const uint64_t head = chain->head_number();
+    bool found = chain->applied_index() != 0;
+    if (!found && head != 0) {
+        TRY(found, find_head_in_log(log, first));
+    }
+    if (found || first > 1) {
+        return chain->applied_index() + 1 >= first;
+    }
+    TRY(const auto start, find_start_block(log));
+    if (!start || start->hash == chain->head()->hash) {
+        return true;
+    }
+    if (head < start->number) {
+        return false;
+    }
+    return Err(fmt::format(
+        "--order: the ledger in etcd began at block {} and does not have this node's block {}. If "
+        "this node's chain is the right one, import or restore it on all nodes and name an unused "
+        "key. Otherwise start this node with an empty data directory",
+        start->number, head));
+}
+
+/// Looks for the head of an imported or restored chain in the log, and returns whether it is
+/// there. If so, the node continues after that entry.
+Result<bool, std::string> Node::Parts::find_head_in_log(etcd::LedgerLog& log, etcd::Index first) {
     const auto head = chain->head();
     const uint64_t number = chain->head_number();
     const auto entry_before = [&](const raft::Entry& entry) -> std::optional<etcd::Index> {
@@ -211,7 +261,7 @@ Result<void, std::string> Node::Parts::find_head_in_log(etcd::LedgerLog& log, et
     for (etcd::Index from = first;;) {
         TRY(const auto entries, ask_patiently([&] { return log.read(from, READ_AT_ONCE); }));
         if (entries.empty()) {
-            return {};
+            return false;
         }
         for (const raft::Entry& entry : entries) {
             const auto applied = entry_before(entry);
@@ -223,7 +273,7 @@ Result<void, std::string> Node::Parts::find_head_in_log(etcd::LedgerLog& log, et
             if (*applied != 0 && !chain->commit_noop(*applied)) {
                 return Err(datadir.chain() + " cannot be written");
             }
-            return {};
+            return true;
         }
         from = entries.back().index + 1;
     }
@@ -312,7 +362,10 @@ Result<void, std::string> Node::Parts::begin_in_etcd(etcd::LedgerLog& log) {
         if (!objection.empty()) {
             return Err("no new ledger is begun: " + objection);
         }
-        return ask_patiently([&] { return log.found(chain->genesis_hash()); });
+        return ask_patiently([&] {
+            return log.found(chain->genesis_hash(),
+                             {.number = chain->head_number(), .hash = chain->head()->hash});
+        });
     }
     const ordering::LogFacts& own = **facts;
     if (own.loss) {

@@ -191,7 +191,9 @@ struct Node::Parts {
     [[nodiscard]] Result<std::unique_ptr<OrdererHost>, std::string> open_raft();
     [[nodiscard]] Result<std::unique_ptr<OrdererHost>, std::string> open_etcd();
     [[nodiscard]] Result<bool, std::string> take_place_in_etcd();
-    [[nodiscard]] Result<void, std::string> find_head_in_log(etcd::LedgerLog& log,
+    [[nodiscard]] Result<bool, std::string> log_continues_chain(etcd::LedgerLog& log,
+                                                                etcd::Index first);
+    [[nodiscard]] Result<bool, std::string> find_head_in_log(etcd::LedgerLog& log,
                                                              etcd::Index first);
     [[nodiscard]] std::vector<sync::JoinTarget> living_by_etcd() const;
     [[nodiscard]] Result<void, std::string> begin_in_etcd(etcd::LedgerLog& log);

@@ -93,9 +93,28 @@ bool Replica::drops(const raft::Message& message) const {
            std::holds_alternative<raft::StateNeeded>(message.body);
 }
 
+/// After a move from etcd, each member removes the members that are gone from its own first
+/// configuration. A member that still waits for one of them must not help to elect a leader,
+/// because it would then follow that leader with a different configuration.
+bool Replica::withholds_vote(const raft::Message& message) const {
+    const auto* request = std::get_if<raft::RequestVote>(&message.body);
+    if (request == nullptr || request->pre_vote) {
+        return false;
+    }
+    return std::ranges::any_of(raft_.configuration().members, [this](const raft::Member& member) {
+        return member.id != options_.raft.id && !heard_from_.contains(member.id);
+    });
+}
+
 void Replica::receive(NodeId from, raft::Message message) {
     if (message.from != from || message.to != options_.raft.id || drops(message)) {
         return;
+    }
+    if (options_.moved && options_.fetched && raft_.last_index() == options_.fetched->index) {
+        heard_from_.insert(from);
+        if (withholds_vote(message)) {
+            return;
+        }
     }
     Index leader_commit = 0;
     if (const auto* append = std::get_if<raft::AppendEntries>(&message.body);

@@ -12,6 +12,7 @@
 
 #include <deque>
 #include <optional>
+#include <set>
 #include <string>
 
 namespace otento::ordering {
@@ -167,6 +168,7 @@ class Replica {
     void send(raft::Message message);
     [[nodiscard]] bool fill(raft::AppendEntries& message);
     [[nodiscard]] bool drops(const raft::Message& message) const;
+    [[nodiscard]] bool withholds_vote(const raft::Message& message) const;
     void report_durable();
     [[nodiscard]] Doubt doubt() const noexcept;
     void check_trust();
@@ -189,6 +191,7 @@ class Replica {
 
     bool sync_running_ = false;
     NodeId forbidden_change_from_ = 0;  ///< Sender of the last forbidden change that was logged.
+    std::set<NodeId> heard_from_;  ///< Senders of messages, until the first entry after a move.
     bool curable_ = true;
     uint64_t outpaced_since_ms_ = 0;
     Index delivered_ = 0;

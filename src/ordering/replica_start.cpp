@@ -155,6 +155,18 @@ Result<Replica::Parts, StartError> Replica::load(storage::Disk& disk, ReplicaOpt
     if (!configuration) {
         return Err(damaged("the recorded configuration cannot be read"));
     }
+    // Until the first entry after a move from etcd, a later start may leave out more members.
+    if (options.moved && options.fetched && options.fetched->index == log->last_index() &&
+        options.fetched->configuration.members.size() < configuration->members.size()) {
+        configuration = options.fetched->configuration;
+        auto written =
+            hard_state->write_base({.index = base.index,
+                                    .term = base.term,
+                                    .configuration = raft::encode_configuration(*configuration)});
+        if (!written) {
+            return Err(disk_error(std::move(written).error()));
+        }
+    }
 
     raft::DurableState durable;
     durable.configuration = std::move(configuration).value();

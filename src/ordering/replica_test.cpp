@@ -548,6 +548,48 @@ TEST_F(ReplicaTest, a_new_node_gets_the_state_and_then_the_log) {
     EXPECT_EQ(node.replica->raft().configuration().members.size(), 4U) << "remembered";
 }
 
+TEST_F(ReplicaTest, a_returning_replica_knows_how_far_it_must_catch_up) {
+    start_three();
+    const NodeId first = leader();
+    const NodeId away = first % 3 + 1;
+    down_.insert(away);
+    ASSERT_TRUE(propose(first, "missed"));
+    run(100);
+    const Index missed = nodes_[first].applied;
+    start(away);
+    EXPECT_EQ(nodes_[away].replica->status().catch_up_index, 0U);
+    down_.clear();
+    run(100);
+    ASSERT_TRUE(propose(first, "later"));
+    run(100);
+    EXPECT_EQ(nodes_[away].replica->status().catch_up_index, missed);
+}
+
+TEST_F(ReplicaTest, after_a_move_from_etcd_all_members_must_leave_out_those_that_are_gone) {
+    const auto start_moved = [this](NodeId id, const raft::Configuration& members) {
+        nodes_[id].applied = 100;
+        nodes_[id].fetched = SnapshotMeta{.index = 100, .term = 5, .configuration = members};
+        ReplicaOptions moved = options(id);
+        moved.bootstrap = members;
+        moved.moved = true;
+        ASSERT_TRUE(start(id, moved));
+    };
+    for (const NodeId id : {1U, 2U, 3U}) {
+        start_moved(id, voters({1, 2, 3, 4, 5, 6, 7}));
+    }
+    for (const NodeId id : {1U, 2U, 3U}) {
+        run(2000);
+        ASSERT_EQ(leader(), 0U) << "member " << id << " still counts seven members";
+        start_moved(id, voters({1, 2, 3}));
+    }
+    run(2000);
+    ASSERT_NE(leader(), 0U);
+    for (const NodeId id : {1U, 2U, 3U}) {
+        start_moved(id, voters({1, 2, 3, 4, 5, 6, 7}));
+        EXPECT_EQ(nodes_[id].replica->status().configuration, voters({1, 2, 3}));
+    }
+}
+
 TEST_F(ReplicaTest, a_state_fetched_just_before_a_crash_is_found_at_the_start) {
     start(1);
     run(500);

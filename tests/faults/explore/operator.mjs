@@ -180,7 +180,7 @@ export class Operator {
     async #finishRepairs() {
         const leader = await this.currentLeader();
         if (!leader) return 'no node leads';
-        if (!this.cluster.etcdKey) await this.#reportLostMembers(leader);
+        if (!this.cluster.etcdKey) await this.reportLostMembers(leader);
         for (const node of this.cluster.members) {
             const { missingBlocks } = await node.rpc.ask('otento_status');
             if (missingBlocks > 0) return `${node.name} lacks ${missingBlocks} old blocks`;
@@ -189,7 +189,7 @@ export class Operator {
     }
 
     /** Tells the autopilot which members will never return, as the manual says for a lost disk. @param {Node} leader */
-    async #reportLostMembers(leader) {
+    async reportLostMembers(leader) {
         const { stableSeconds, members } = await leader.rpc.ask('otento_autopilot');
         if (stableSeconds !== 1) await this.change(leader, 'otento_setAutopilot', { stableSeconds: 1 });
         for (const { raftId, nodeId } of /** @type {ClusterEntry[]} */ (await leader.rpc.ask('raft_cluster'))) {

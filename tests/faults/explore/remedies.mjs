@@ -1,6 +1,9 @@
 // The commands that /readyz and start errors name, carried out as an operator would who reads them.
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+const RESTART_INTERVAL_MS = 1500;
 
 /** @typedef {import('./operator.mjs').Operator} Operator */
 /** @typedef {import('./node.mjs').Node} Node */
@@ -19,7 +22,13 @@ import { join } from 'node:path';
  */
 async function tryOnLeader(operator, request) {
     const leader = await operator.currentLeader();
-    return leader !== null && request(leader).then(() => true, () => false);
+    try {
+        if (leader) await request(leader);
+        return leader !== null;
+    } catch (error) {
+        operator.log(`${leader?.name} rejects the remedy: ${/** @type {Error} */ (error).message}`);
+        return false;
+    }
 }
 
 /**
@@ -59,8 +68,11 @@ const remedies = [
             const gone = /--members\.gone ([\d,]+)/.exec(message)?.[1] ?? '';
             const statuses = await Promise.all(cluster.members.map((member) => member.rpc.ask('otento_status').catch(() => null)));
             if (statuses.some((status) => !status || gone.split(',').includes(`${status.raftId}`))) return updateContacts(operator, node);
-            await cluster.stopAll('SIGTERM');
-            for (const member of cluster.members) cluster.start(member, ['--members.gone', gone]);
+            for (const member of cluster.members) {
+                await member.stop('SIGTERM');
+                cluster.start(member, ['--members.gone', gone]);
+                await sleep(RESTART_INTERVAL_MS);
+            }
             return true;
         },
     },
@@ -88,6 +100,7 @@ const remedies = [
         name: 'raft_addPeer',
         message: /raft_addPeer/,
         apply: async (operator, node) => await updateContacts(operator, node) || tryOnLeader(operator, async (leader) => {
+            await operator.reportLostMembers(leader);
             await operator.approve(leader, node);
             await operator.change(leader, 'raft_addPeer', node.enode);
         }),
