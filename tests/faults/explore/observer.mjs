@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hex } from '../rpc.mjs';
 
-const INTERVAL_MS = 200;
+const INTERVAL_MS = 400;
 const TIMEOUT_MS = 2000;
 /** How long a node may be ready without a block that another node has served. */
 const BEHIND_MAX_MS = 15_000;

@@ -5,7 +5,7 @@ import { keccak_256 } from '@noble/hashes/sha3.js';
 import { Refused } from '../rpc.mjs';
 import { sign } from '../transfer.mjs';
 
-const INTERVAL_MS = 150;
+const INTERVAL_MS = 200;
 const TIMEOUT_MS = 1500;
 
 /** @typedef {{ secret: Buffer, address: string }} Account */
@@ -52,13 +52,15 @@ export class Traffic {
      */
     async #send({ secret, address }, firstNonce, firstNode) {
         let nonce = firstNonce;
+        const next = () => sign(secret, { nonce, to: ADMINISTRATOR.address, value: 0, gas: 21_000 });
+        let { raw, hash } = next();
         for (let attempt = firstNode; this.#running; attempt++) {
             const running = this.#nodes.filter((node) => node.running);
             const node = running[attempt % running.length];
-            const { raw, hash } = sign(secret, { nonce, to: ADMINISTRATOR.address, value: 0, gas: 21_000 });
             if (node && await this.#submit(node, raw)) {
                 this.acknowledged.set(hash, `nonce ${nonce} of ${address}, acknowledged by ${node.name}`);
                 nonce++;
+                ({ raw, hash } = next());
             }
             await sleep(INTERVAL_MS);
         }
