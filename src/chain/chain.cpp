@@ -7,6 +7,7 @@
 #include <otento/chain/stored_view.hpp>
 #include <otento/evm/code_cache.hpp>
 #include <otento/execution/block_roots.hpp>
+#include <otento/permission/admission.hpp>
 #include <otento/state/genesis_state.hpp>
 #include <otento/state/prove.hpp>
 #include <otento/types/encoded_block.hpp>
@@ -437,7 +438,8 @@ Result<PendingPtr, BlockFault> Chain::Impl::build(const PendingPtr& parent,
         if (bytes + size > request.limits.bytes && !taken.empty()) {
             break;
         }
-        const bool permitted = !may || may->may(candidate->tx, candidate->sender, *view);
+        const bool permitted =
+            !may || permission::may_submit(candidate->tx, candidate->sender, *may, *view);
         const auto result = permitted ? executor.add(candidate->tx, candidate->sender)
                                       : Result<execution::TxResult, execution::TxError>(
                                             Err(execution::TxError::not_permitted));

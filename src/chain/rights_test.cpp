@@ -27,12 +27,12 @@ class ChainRights : public ::testing::Test {
                                     {uint256::from(to), std::string("ACME"), std::string("PAYS")}),
             2'000'000);
     }
-    types::RecoveredPtr make_role(uint64_t nonce) const {
+    types::RecoveredPtr make_role(uint64_t nonce, uint64_t access = 1) const {
         return testing::message(
             key(1), nonce, office_.rules->facade,
-            permission::encode_call(
-                "addNewRole(string,string,uint256,bool,bool)",
-                {std::string("PAYS"), std::string("ACME"), uint256{1}, uint256{0}, uint256{0}}),
+            permission::encode_call("addNewRole(string,string,uint256,bool,bool)",
+                                    {std::string("PAYS"), std::string("ACME"), uint256{access},
+                                     uint256{0}, uint256{0}}),
             2'000'000);
     }
 
@@ -61,6 +61,33 @@ TEST_F(ChainRights, a_block_with_a_forbidden_transaction_is_refused) {
     ASSERT_TRUE(built && *built);
     EXPECT_EQ((*built)->executed()->tx_hashes.size(), 1u);
     EXPECT_EQ(source.refusals, std::vector{TxError::not_permitted});
+}
+
+TEST_F(ChainRights, ether_in_a_call_is_left_out_of_new_blocks_but_valid_in_existing_ones) {
+    constexpr uint64_t CALLS_ONLY = 4;
+    const PendingPtr setup =
+        testing::build(*chain_, nullptr, {make_role(0, CALLS_ONLY), grant(1, key(2).address)}, 10);
+    const auto plain_call = testing::message(key(2), 0, key(3).address, {1});
+    types::Transaction tx = plain_call->tx;
+    tx.value = 1;
+    const auto paying_call = testing::signed_candidate(tx, key(2));
+
+    testing::ListSource source({paying_call, plain_call});
+    BuildRequest request;
+    request.header.timestamp = 11;
+    request.source = &source;
+    const auto built = chain_->build(setup, request);
+    ASSERT_TRUE(built && *built);
+    EXPECT_EQ((*built)->executed()->tx_hashes, std::vector{plain_call->hash});
+    EXPECT_EQ(source.refusals, std::vector{TxError::not_permitted});
+
+    // A leader that runs an older release includes the transaction.
+    const PendingPtr old_block = testing::build(
+        *unlimited_, testing::replay(*unlimited_, nullptr, setup), {paying_call}, 11);
+    ASSERT_TRUE(old_block);
+    const auto decoded = decode_and_recover(old_block->encoded(), chain_->config());
+    ASSERT_TRUE(decoded);
+    EXPECT_TRUE(chain_->verify(setup, *decoded));
 }
 
 TEST_F(ChainRights, the_state_of_the_block_before_decides) {

@@ -1,5 +1,5 @@
-// Whether an account may send a transaction, by the state of the block before: the one rule that
-// admission, building and checking of blocks ask.
+// Whether an account may send a transaction, by the state of the block before. This rule decides
+// whether a block is valid; admission.hpp has the stricter rule for new transactions.
 #pragma once
 
 #include <otento/permission/registry.hpp>

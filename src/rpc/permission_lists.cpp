@@ -2,6 +2,7 @@
 // GoQuorum's shapes (docs/reference/permission-contracts.md#rpc-methods); otento_permissions: all
 // at once, with what waits for approval.
 #include <otento/base/hex.hpp>
+#include <otento/permission/admission.hpp>
 #include <otento/permission/words.hpp>
 #include <otento/rpc/errors.hpp>
 #include <otento/rpc/fill.hpp>
@@ -167,12 +168,13 @@ Answer transaction_allowed(Context& context, const Params& params, Writer& out) 
     TRY_VOID(permission_rules(context));
     types::Transaction tx;
     tx.to = call.to;
+    tx.value = call.value.value_or(uint256{});
     tx.data = call.input ? *std::move(call.input) : std::move(call.data).value_or(Bytes{});
     if (call.authorization_list) {
         tx.authorization_list = *std::move(call.authorization_list);
     }
     TRY(const uint8_t acts, next_acts(*context.view, call.from.value_or(Address{})));
-    out.boolean((acts & static_cast<uint8_t>(permission::act_of(tx))) != 0);
+    out.boolean(permission::may_submit(tx, acts));
     return {};
 }
 

@@ -1,6 +1,7 @@
 // otento_whyPending: why a transaction is not in a block yet, for people (`reason`) and programs
 // (`cause` and the members that go with it).
 #include <otento/execution/validate.hpp>
+#include <otento/permission/admission.hpp>
 #include <otento/rpc/errors.hpp>
 #include <otento/rpc/permissions.hpp>
 
@@ -53,7 +54,7 @@ Result<Offer, Error> offer_to(const chain::ChainView& view, const Address& sende
 /// @param what  The subject of the sentence.
 std::optional<Writer> find_obstacle(const types::Transaction& tx, const Offer& offer,
                                     const std::string& what) {
-    if ((offer.acts & static_cast<uint8_t>(permission::act_of(tx))) == 0) {
+    if (!permission::may_submit(tx, offer.acts)) {
         return begin("permission", fmt::format("{} is not allowed any more: its sender lacks the "
                                                "permission on this ledger.",
                                                what));

@@ -2,6 +2,7 @@
 
 #include <otento/base/logger.hpp>
 #include <otento/execution/execute_transaction.hpp>
+#include <otento/permission/admission.hpp>
 #include <otento/txpool/account_queue.hpp>
 #include <otento/txpool/recover.hpp>
 
@@ -23,6 +24,11 @@ constexpr uint64_t JOURNAL_SLACK_BYTES =
 /// One that `allowed` is false for is refused.
 [[nodiscard]] Result<void, Refusal> allow_if(bool allowed, PoolError otherwise) {
     return allowed ? Result<void, Refusal>{} : Err(otherwise);
+}
+
+/// Returns whether the ledger's permissions, if it has any, allow the transaction.
+[[nodiscard]] bool is_permitted(const RecoveredTransaction& tx, const PoolHead& head) {
+    return !head.rights || permission::may_submit(tx.tx, tx.sender, *head.rights, *head.state);
 }
 
 }  // namespace
@@ -84,7 +90,7 @@ Result<void, Refusal> TxPool::check(const RecoveredTransaction& fresh,
         return Err(head_.state->failed() ? Refusal(Closed{.why = Closed::Why::unreadable})
                                          : Refusal(what));
     };
-    if (head_.rights && !head_.rights->may(tx, fresh.sender, *head_.state)) {
+    if (!is_permitted(fresh, head_)) {
         return lacks(TxError::not_permitted);
     }
     const auto cost = execution::cost_max(tx, head_.rules);
@@ -466,9 +472,14 @@ void TxPool::expire(uint64_t now_ms) {
     std::vector<std::pair<Address, uint64_t>> old;
     for (const auto& [address, account] : accounts_) {
         for (const auto& [nonce, entry] : account.txs) {
-            const bool waits = nonce >= account.executable_end || account.stalled;
-            if ((waits || entry.origin != Origin::client) && !entry.proposed &&
-                now_ms - std::min(now_ms, entry.arrived_ms) > limits_.lifetime_ms) {
+            if (entry.proposed ||
+                now_ms - std::min(now_ms, entry.arrived_ms) <= limits_.lifetime_ms) {
+                continue;
+            }
+            // Only the leader stalls an account, so a follower checks the permission itself.
+            const bool waits = nonce >= account.executable_end || account.stalled ||
+                               (!is_permitted(*entry.tx, head_) && !head_.state->failed());
+            if (waits || entry.origin != Origin::client) {
                 old.emplace_back(address, nonce);
             }
         }

@@ -77,7 +77,7 @@ class TxPool {
     /// overtaken.
     void on_committed(std::span<const Hash> hashes, const state::StateDiff& diff, PoolHead head);
 
-    /// Drops transactions over their lifetime: not executable ones, and all that came from peers.
+    /// Drops transactions over their lifetime if they are unexecutable, forbidden or from peers.
     void expire(uint64_t now_ms);
 
     // Looking.
