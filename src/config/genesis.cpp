@@ -118,7 +118,9 @@ class Reader {
             return Err(root.error(
                 fmt::format("genesis has no chain configuration: \"config\" is missing{}",
                             unknown_objects_.size() == 1
-                                ? fmt::format("; did you mean \"{}\"?", unknown_objects_.front())
+                                ? fmt::format("; found the unknown key \"{}\" instead. If that is "
+                                              "the chain configuration, rename it to \"config\"",
+                                              unknown_objects_.front())
                                 : "")));
         }
         return config_.finish(*config);

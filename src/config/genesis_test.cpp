@@ -295,7 +295,8 @@ TEST(Genesis, a_chain_has_a_configuration_and_an_id) {
     EXPECT_EQ(genesis_error(R"({"gasLimit": "0x1", "difficulty": "0x0", "alloc": {}})"),
               "genesis has no chain configuration: \"config\" is missing");
     EXPECT_EQ(genesis_error(R"({"confg": {"chainId": 5}, "gasLimit": "0x1", "alloc": {}})"),
-              "genesis has no chain configuration: \"config\" is missing; did you mean \"confg\"?");
+              "genesis has no chain configuration: \"config\" is missing; found the unknown key "
+              "\"confg\" instead. If that is the chain configuration, rename it to \"config\"");
     EXPECT_EQ(genesis_error(R"({"config": null, "gasLimit": "0x1", "alloc": {}})"),
               "genesis has no chain configuration: \"config\" is missing");
     EXPECT_TRUE(genesis_error(R"({"config": {"isQuorum": true}, "gasLimit": "0x1", "alloc": {}})")

@@ -48,7 +48,7 @@ describe('genesis files', CONCURRENT, () => {
     const withoutConfig = { gasLimit: '0x2faf0800', difficulty: '0x0', alloc: {} };
     for (const [description, fields, pattern] of [
         ['without "config"', {}, /"config" is missing/],
-        ['with a misspelled "config" key', { confg: OTENTO_GENESIS.config }, /"config" is missing/],
+        ['with a misspelled "config" key', { confg: OTENTO_GENESIS.config }, /unknown key "confg".*rename it to "config"/],
         ['for GoQuorum without a chain ID', { config: { homesteadBlock: 0, isQuorum: true } }, /chainId is missing/],
     ]) {
         test(`init rejects a genesis ${description}`, async (t) => {
