@@ -1,8 +1,12 @@
 #include <otento/aws/s3.hpp>
 
+#include <otento/base/base64.hpp>
+
 #include <fmt/core.h>
+#include <openssl/evp.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 
 namespace otento::aws {
@@ -15,6 +19,19 @@ std::string amazon_endpoint(const std::string& region) {
     return fmt::format("https://s3.{}.amazonaws.com{}", region,
                        region.starts_with("cn-") ? ".cn" : "");
 }
+
+/// Sets the body of an upload and its Content-MD5 header. S3's PutObject requires a checksum in a
+/// bucket with Object Lock retention, and the signature's x-amz-content-sha256 does not count.
+/// The header is omitted if OpenSSL offers no MD5, as in FIPS mode; other buckets do not need it.
+void set_upload_body(Request& request, BytesView content) {
+    request.body = content;
+    std::array<uint8_t, 16> md5{};
+    if (EVP_Digest(content.data(), content.size(), md5.data(), nullptr, EVP_md5(), nullptr) == 1) {
+        request.headers.emplace_back("content-md5", to_base64(md5));
+    }
+}
+
+constexpr std::string_view IF_NONE_MATCH = "if-none-match";
 
 constexpr long OK = 200;
 constexpr long NOT_FOUND = 404;
@@ -69,7 +86,8 @@ std::optional<Verdict> S3::judge(const Request& request, const Answer& answer) c
     // Some web server's 404 must not pass for "there is no such object".
     const bool absent = answer.status == NOT_FOUND &&
                         (request.method == "HEAD" || code == "NoSuchKey");  // HEAD has no body.
-    const bool conditional = !request.headers.empty();
+    const bool conditional = std::ranges::any_of(
+        request.headers, [](const auto& header) { return header.first == IF_NONE_MATCH; });
     if (absent || (conditional &&
                    (answer.status == PRECONDITION_FAILED || answer.status == NOT_IMPLEMENTED))) {
         return std::nullopt;
@@ -140,7 +158,7 @@ Result<std::optional<uint64_t>, S3Failure> S3::head(const std::string& key) {
 
 Result<void, S3Failure> S3::put(const std::string& key, BytesView content) {
     Request request = request_for("PUT", key);
-    request.body = content;
+    set_upload_body(request, content);
     TRY_VOID(exchange(request, SMALL_BYTES_MAX));
     return {};
 }
@@ -148,8 +166,8 @@ Result<void, S3Failure> S3::put(const std::string& key, BytesView content) {
 Result<bool, S3Failure> S3::create(const std::string& key, BytesView content) {
     if (conditions_known_) {
         Request request = request_for("PUT", key);
-        request.body = content;
-        request.headers.emplace_back("if-none-match", "*");
+        request.headers.emplace_back(IF_NONE_MATCH, "*");
+        set_upload_body(request, content);
         TRY(const auto answer, exchange(request, SMALL_BYTES_MAX));
         if (answer.status != NOT_IMPLEMENTED) {
             return answer.status != PRECONDITION_FAILED;

@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 namespace otento::aws {
 namespace {
 
@@ -103,6 +105,30 @@ TEST_F(S3Test, creates_an_object_once) {
     http.answer(200, "");
     EXPECT_TRUE(*s3.create("a", {}));
     EXPECT_EQ(http.sent.back().substr(0, 4), "PUT ");
+}
+
+TEST_F(S3Test, sends_a_checksum_with_every_upload) {
+    const auto checksum = [this] {
+        const Pairs& headers = http.requests.back().headers;
+        const auto found = std::ranges::find(headers, "content-md5", &Pairs::value_type::first);
+        return found == headers.end() ? "none" : found->second;
+    };
+    // The digests of "abc" and "" from RFC 1321, A.5, in base64.
+    S3 s3 = open();
+    http.answer(200, "");
+    ASSERT_TRUE(s3.put("a", bytes_of("abc")).has_value());
+    EXPECT_EQ(checksum(), "kAFQmDzST7DWlj99KOF/cg==");
+    http.answer(200, "");
+    ASSERT_TRUE(s3.create("a", {}).has_value());
+    EXPECT_EQ(checksum(), "1B2M2Y8AsgTpgAmY7PhCfg==");
+}
+
+TEST_F(S3Test, reports_a_rejected_upload_without_a_condition_as_an_error) {
+    options.tries = 1;
+    for (const long status : {412, 501}) {
+        http.answer(status, error("Rejected"));
+        EXPECT_FALSE(open().put("a", bytes_of("abc")).has_value()) << status;
+    }
 }
 
 TEST_F(S3Test, lists_page_after_page) {

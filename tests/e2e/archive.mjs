@@ -66,7 +66,7 @@ await withCluster(options, async (cluster) => {
     };
 
     // Somebody else's object store, which checks signatures.
-    const store = objectStore({ directory: work('s3'), configureBuckets: [{ name: BUCKET }] });
+    const store = objectStore({ objectLock: true, directory: work('s3'), configureBuckets: [{ name: BUCKET }] });
     const { port } = await store.run();
     let requests = 0;
     store.httpServer.on('request', () => { requests++; });
