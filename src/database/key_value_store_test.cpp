@@ -476,7 +476,7 @@ TEST_F(FullDiskDeathTest, serves_reads_and_keeps_all_until_opened_anew) {
         },
         "");
     if (code == NOT_PERMITTED) {
-        GTEST_SKIP() << "a small disk needs the right to mount one";
+        GTEST_SKIP() << "this test needs root privileges to mount a small file system";
     }
 }
 
