@@ -1,6 +1,7 @@
 // A member that returns after the cluster has changed finds it again, and a removed one stays out.
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
+import { OTENTO_GENESIS, assertSuccess } from '../cases/helpers.mjs';
 import { Scenario, TOKEN_FLAGS, joinFlags, raftId, readiness, waitUntilCaughtUp, waitUntilUnready } from './scenario.mjs';
 
 describe('returning members', { concurrency: 3 }, () => {
@@ -42,6 +43,24 @@ describe('returning members', { concurrency: 3 }, () => {
         for (const node of nodes) await scenario.move(node);
         await scenario.bootstrap({ nodes });
         assert.equal((await scenario.commit(...nodes)).blockNumber, '0x2');
+    });
+
+    test('after recover, a lost member rejoins at a new address although another node has its old one', async (t) => {
+        const scenario = new Scenario(t);
+        const [survivor, lost, other] = await scenario.bootstrap({ flags: TOKEN_FLAGS });
+        await scenario.commit(survivor, lost, other);
+        await Promise.all([survivor, lost, other].map((node) => node.stop('SIGKILL')));
+        assertSuccess(await scenario.otento('--datadir', survivor.datadir, 'recover', '--yes', `${OTENTO_GENESIS.config.chainId}`));
+        scenario.start(survivor, ...TOKEN_FLAGS);
+        await survivor.waitUntilReady();
+
+        const successor = Object.assign(await scenario.createNode(), { p2pPort: lost.p2pPort, raftPort: lost.raftPort });
+        scenario.start(successor, ...joinFlags([survivor]), ...TOKEN_FLAGS);
+        await successor.waitUntilReady();
+        await scenario.move(lost);
+        scenario.start(lost, ...joinFlags([survivor]), ...TOKEN_FLAGS);
+        await waitUntilCaughtUp(lost, successor);
+        await scenario.commit(lost, survivor, successor);
     });
 
     test('a node that kept its key but lost its disk rejoins with its token under a new ID', async (t) => {
