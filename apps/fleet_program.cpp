@@ -72,8 +72,8 @@ std::vector<cli::Flag> fleet_flags(FleetOptions& options) {
          .commands = {"up"}},
         {.names = {"permissioned"},
          .value = {text, options.organisation},
-         .help = "An organisation that administers the ledger, by the first of the accounts: who "
-                 "may do what is decided there",
+         .help = "Enables on-chain permissions for this organisation. The first three accounts "
+                 "are its network administrators",
          .commands = {"up"}},
         {.names = {"operator-token"},
          .value = {word, options.operator_token,

@@ -7,7 +7,7 @@
 namespace otento::machine {
 
 /// The genesis file, funded accounts and their keys, in `folder`.
-/// @param organisation  Its administrator, the first account, says who may do what; empty: nobody.
+/// @param organisation  Administers permissions through the first three accounts; empty: none.
 [[nodiscard]] Result<void, std::string> make_ledger(const std::string& folder,
                                                     const std::string& binary,
                                                     const std::string& organisation);

@@ -9,5 +9,5 @@ add_custom_command(OUTPUT ${artifact}
 
 otento_module(charter DEPS execution permission
   LIBS fmt::fmt
-  SOURCES charter.cpp ${artifact}
+  SOURCES administrators.cpp charter.cpp ${artifact}
   TESTS charter_test.cpp)

@@ -77,8 +77,10 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
         "Addresses of accounts that begin with a billion ether");
     add({"genesis", "devnet"}, {"organisation"},
         {text, tool.organisation, names_an_organisation, "must be letters, digits, - and _"},
-        "Organisation that administers the network: who may do what is then decided on the ledger, "
-        "first by the first account");
+        "Enables on-chain permissions, with this organisation as the network's administrator");
+    add({"genesis"}, {"admin"}, each(words, tool.administrators),
+        "Addresses of the network administrators for --organisation. Name at least three to "
+        "survive the loss of a key (default: the first address of --fund)");
     add({"import"}, {"rules"}, {word, tool.rules},
         "Rules of the blocks: auto, q1818, q19plus or mixed:BLOCK");
     add({"import"}, {"code-size"}, {words, tool.code_sizes},

@@ -49,6 +49,8 @@ struct ToolOptions {
     uint64_t chain_id = 1337;
     std::vector<std::string> funded;  ///< Addresses.
     std::string organisation;         ///< Whose administrator says who may do what; also of devnet.
+    /// Addresses of the network administrators; empty: the first funded account.
+    std::vector<std::string> administrators;
 
     // import
     std::string rules = "auto";

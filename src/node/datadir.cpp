@@ -1,6 +1,7 @@
 #include <otento/node/datadir.hpp>
 
 #include <otento/base/logger.hpp>
+#include <otento/charter/administrators.hpp>
 #include <otento/charter/charter.hpp>
 #include <otento/config/genesis.hpp>
 #include <otento/config/genesis_outline.hpp>
@@ -118,6 +119,9 @@ Result<types::Genesis, std::string> load_whole_genesis(const std::string& path, 
     }
     if (const auto valid = config::validate_genesis(*genesis, kept); !valid) {
         return Err(fmt::format("{}: {}", path, valid.error().message));
+    }
+    if (!kept) {
+        charter::warn_of_few_administrators(genesis->config);
     }
     TRY_VOID(charter::write_contracts(*genesis));
     return *std::move(genesis);

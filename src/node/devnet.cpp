@@ -1,11 +1,13 @@
 #include <otento/node/devnet.hpp>
 
 #include <otento/base/hex.hpp>
+#include <otento/charter/administrators.hpp>
 #include <otento/config/static_nodes.hpp>
 #include <otento/crypto/secp256k1.hpp>
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
@@ -41,19 +43,23 @@ Result<void, std::string> write_file(const fs::path& path, const std::string& co
 }  // namespace
 
 std::string sample_genesis(uint64_t chain_id, std::span<const Address> accounts,
-                           std::string_view organisation) {
+                           std::string_view organisation, std::span<const Address> administrators) {
     std::string alloc;
     for (const Address& account : accounts) {
         alloc += fmt::format("{}    \"{}\": {{ \"balance\": \"{}\" }}", alloc.empty() ? "" : ",\n",
                              to_hex0x(account), ACCOUNT_BALANCE);
+    }
+    std::string addresses;
+    for (const Address& account : administrators) {
+        addresses += fmt::format("{}\"{}\"", addresses.empty() ? "" : ", ", to_hex0x(account));
     }
     const std::string permissions =
         organisation.empty()
             ? ""
             : fmt::format(
                   ",\n    \"permissions\": {{ \"nwAdminOrg\": \"{}\", \"accounts\": "
-                  "[\"{}\"] }}",
-                  organisation, to_hex0x(accounts.front()));
+                  "[{}] }}",
+                  organisation, addresses);
     return fmt::format(
         "{{\n"
         "  \"config\": {{ \"chainId\": {}, \"otento\": {{ \"freeGas\": true{} }} }},\n"
@@ -92,8 +98,11 @@ Result<void, std::string> write_devnet(const DevnetOptions& options) {
     }
     accounts_json = "[\n" + accounts_json + "\n]\n";
 
-    TRY_VOID(write_file(root / "genesis.json",
-                        sample_genesis(options.chain_id, accounts, options.organisation)));
+    const auto administrators =
+        std::span(accounts).first(std::min(accounts.size(), charter::ADMINISTRATORS_RECOMMENDED));
+    TRY_VOID(write_file(
+        root / "genesis.json",
+        sample_genesis(options.chain_id, accounts, options.organisation, administrators)));
     TRY_VOID(write_file(root / "accounts.json", accounts_json, true));
     for (size_t i = 0; i < node_keys.size(); ++i) {
         const fs::path datadir = root / fmt::format("node{}", i + 1);

@@ -14,17 +14,18 @@
 namespace otento::node {
 
 /// A genesis document of Otento's own rules, gas for free, each of `accounts` with a billion ether.
-/// @param organisation  Its administrator, the first of them, says on the ledger who may do what.
-///                      Empty: everybody may do everything.
+/// @param organisation    Administers the ledger's permissions. Empty: the ledger has none.
+/// @param administrators  The organisation's network administrators; at least one if it is named.
 [[nodiscard]] std::string sample_genesis(uint64_t chain_id, std::span<const Address> accounts,
-                                         std::string_view organisation = {});
+                                         std::string_view organisation,
+                                         std::span<const Address> administrators);
 
 struct DevnetOptions {
     std::string directory;
     std::vector<config::MemberPlace> nodes;
     uint64_t chain_id = 1337;
     unsigned accounts = 20;
-    std::string organisation{};  ///< See sample_genesis().
+    std::string organisation{};  ///< If set, the first three accounts administer it.
 };
 
 /// Creates DIR/node<i>/{geth/nodekey, static-nodes.json}, DIR/genesis.json (rule set otento) and

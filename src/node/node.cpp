@@ -4,6 +4,7 @@
 #include <otento/base/logger.hpp>
 #include <otento/base/printable.hpp>
 #include <otento/base/random.hpp>
+#include <otento/charter/administrators.hpp>
 #include <otento/charter/charter.hpp>
 #include <otento/config/genesis.hpp>
 #include <otento/config/static_nodes.hpp>
@@ -425,6 +426,9 @@ Result<std::string, std::string> init_datadir(const config::NodeOptions& options
         if (!problem.empty()) {
             return Err(problem);
         }
+    }
+    if (chain->head_number() == 0) {  // Later blocks may have added administrators.
+        charter::warn_of_few_administrators(genesis->config);
     }
     TRY_VOID(keep_document(datadir, document));
     return to_hex0x(chain->genesis_hash());
