@@ -5,7 +5,7 @@ otento_module(sync
     joiner.cpp log_reach.cpp member_directory.cpp member_discovery.cpp place.cpp requests.cpp service_records.cpp state_fetch.cpp state_renewal.cpp
     state_server.cpp
   TESTS known_logs_test.cpp block_fetch_test.cpp damaged_chain_test.cpp founding_test.cpp hand_on_test.cpp join_names_test.cpp join_test.cpp
-    log_reach_test.cpp member_directory_test.cpp member_discovery_test.cpp place_test.cpp service_records_test.cpp state_transfer_test.cpp
+    log_reach_test.cpp member_directory_test.cpp member_discovery_test.cpp place_test.cpp service_records_test.cpp state_fetch_test.cpp state_transfer_test.cpp
   TEST_SOURCES ../chain/testing/fixture.cpp ../storage/testing/sim_disk.cpp)
 
 # The founding again with deliberate faults, which its simulation must notice.

@@ -2,6 +2,7 @@
 
 #include <otento/base/hex.hpp>
 #include <otento/base/logger.hpp>
+#include <otento/chain/block_store.hpp>
 #include <otento/consensus/seal.hpp>
 #include <otento/storage/crc32c.hpp>
 #include <otento/storage/durable_file.hpp>
@@ -159,12 +160,21 @@ class Fetch {
 
 std::string seal_problem(const chain::Chain& chain, const consensus::MemberKeys& members) {
     const types::Header& head = chain.head()->block->header;
-    if (head.number == 0 || chain.config().rule_set == types::RuleSet::classic) {
+    if (head.number == 0 || chain.config().rule_set_at(head.number) == types::RuleSet::classic) {
         return {};
     }
     const auto verified = consensus::verify_seal(head);
     if (!verified) {
         return std::string(to_string(verified.error()));
+    }
+    // A restored or imported block has log index 0. Its signer belonged to an earlier cluster.
+    const auto log_index =
+        chain::BlockStore(chain.store(), chain::BlockStore::first_column(), {}).head_index();
+    if (!log_index) {
+        return log_index.error();
+    }
+    if (*log_index == 0) {
+        return {};
     }
     const auto key = members.find(verified->seal.raft_id);
     return key != members.end() && key->second == verified->signer

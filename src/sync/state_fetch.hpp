@@ -34,10 +34,12 @@ struct ProvenState {
     Hash block_hash;
 };
 
-/// Opens the files as a chain: the genesis is ours, and the newest block is sealed by a member.
+/// Opens the files as a chain with our genesis block. A head block under Otento's rules must have a
+/// valid seal, and a member must have signed it unless the block was restored or imported.
 [[nodiscard]] Result<std::unique_ptr<chain::Chain>, std::string> open_fetched(
     const chain::ChainOptions& options, const consensus::MemberKeys& members);
-/// Accounts, slots and code make the state root of the newest block. Blocks may come in meanwhile.
+/// Checks the state, the body and the receipts against the head block's header. Older blocks may be
+/// added meanwhile.
 [[nodiscard]] Result<ProvenState, std::string> prove_state(chain::Chain& chain);
 
 /// Marks the folder as whole and proven; adopt_state() takes it at the next start.
