@@ -67,7 +67,52 @@ namespace {
     return expected;
 }
 
+/// Checks the index entries that lead to a verified block and to its transactions.
+[[nodiscard]] Result<void, std::string> verify_indexes(const BlockStore& blocks,
+                                                       const ExecutedBlock& block) {
+    const uint64_t number = block.block->header.number;
+    TRY(const auto indexed, blocks.number_of(block.hash));
+    if (indexed != number) {
+        return Err(std::string("the index does not list its hash under its number"));
+    }
+    for (size_t i = 0; i < block.tx_hashes.size(); ++i) {
+        TRY(const auto location, blocks.find_transaction(block.tx_hashes[i]));
+        if (!location || location->number != number || location->index != i) {
+            return Err(fmt::format("the index does not list transaction {} at its position", i));
+        }
+    }
+    return {};
+}
+
 }  // namespace
+
+Result<void, std::string> verify_stored_block(const ViewSource& source, uint64_t number,
+                                              const Hash& hash) {
+    TRY(auto encoded, source.blocks.stored_block(number));
+    TRY(const auto stored, source.blocks.block(number));
+    TRY(const auto header, source.blocks.header(number));
+    if (!encoded || !stored || !header) {
+        return Err(std::string("it is not in the database"));
+    }
+    auto decoded =
+        decode_and_recover(std::make_shared<const Bytes>(std::move(encoded->block)), source.config);
+    if (!decoded) {
+        return Err(decoded.error().detail);
+    }
+    // The store has two copies of the header: one in the body's record and one in its own.
+    if (decoded->hash != hash || types::header_hash(*header) != hash) {
+        return Err(std::string("its header does not match its hash"));
+    }
+    TRY(const ExecutedBlock proven, prove(*std::move(decoded), encoded->receipts));
+    // No root covers the following fields. They are derived from the body and the receipts.
+    if (stored->senders != proven.senders) {
+        return Err(std::string("its stored senders are not the signers of its transactions"));
+    }
+    if (stored->receipts != proven.receipts) {
+        return Err(std::string("a receipt has the wrong gas used or contract address"));
+    }
+    return verify_indexes(source.blocks, proven);
+}
 
 Result<Backfill, std::string> Backfill::of(std::shared_ptr<ViewSource> source) {
     const uint64_t begin = source->blocks_begin;

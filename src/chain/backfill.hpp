@@ -58,6 +58,11 @@ class Backfill {
     Hash expected_;  ///< Of the wanted block.
 };
 
+/// Checks everything that the store holds for one block against `hash`: the header, the body, the
+/// receipts, the senders and the index entries. The error names the first part that differs.
+[[nodiscard]] Result<void, std::string> verify_stored_block(const ViewSource& source,
+                                                            uint64_t number, const Hash& hash);
+
 /// The chain's store without its blocks, at the absent path `directory`: what a node that joins
 /// needs to go on from the head. From any thread.
 [[nodiscard]] Result<void, std::string> checkpoint_state(const database::KeyValueStore& store,

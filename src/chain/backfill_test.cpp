@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include <functional>
 #include <set>
 
 namespace otento::chain {
@@ -176,6 +177,91 @@ TEST_F(BackfillTest, rejects_a_head_header_that_does_not_match_its_stored_hash) 
     const auto proven = (*opened)->prove_state();
     ASSERT_FALSE(proven);
     EXPECT_EQ(proven.error().detail, "header of block 300");
+}
+
+/// Edits the head block of a fetched state while its header and hash stay the same.
+class EditedHeadTest : public BackfillTest {
+  protected:
+    using Edit = std::function<void(const BlockStore&, database::WriteBatch&)>;
+
+    /// Returns why the state is rejected after the edit, or an empty string if it is accepted.
+    [[nodiscard]] std::string rejection_after(const Edit& edit) const {
+        {
+            const auto store = database::KeyValueStore::open(
+                {.path = folder.path("taker"), .column_families = BlockStore::chain_columns()});
+            const BlockStore blocks(**store, BlockStore::first_column(), {});
+            auto batch = (*store)->batch();
+            blocks.stage_block(batch, *giver->head(), types::encode_block(*giver->head()->block));
+            edit(blocks, batch);
+            EXPECT_TRUE((*store)->commit(batch));
+        }
+        const auto opened = Chain::open(options());
+        if (!opened) {
+            return "does not open: " + opened.error().detail;
+        }
+        const auto proven = (*opened)->prove_state();
+        return proven ? std::string() : proven.error().detail;
+    }
+    void expect_rejected(std::string_view reason,
+                         const std::function<void(Block&, ExecutedBlock&)>& change) const {
+        const std::string rejection =
+            rejection_after([&](const BlockStore& blocks, database::WriteBatch& batch) {
+                ExecutedBlock head = *giver->head();
+                Block body = *head.block;
+                change(body, head);
+                blocks.stage_block(batch, head, types::encode_block(body));
+            });
+        EXPECT_TRUE(rejection.starts_with("block 300: ") && rejection.contains(reason))
+            << "expected '" << reason << "', got '" << rejection << "'";
+    }
+};
+
+TEST_F(EditedHeadTest, rejects_a_body_that_does_not_match_the_header) {
+    expect_rejected("transactions root", [](Block& body, ExecutedBlock&) {
+        body.transactions[0] = transfer(key(2), HEIGHT - 2, key(4).address, 1)->tx;
+    });
+    expect_rejected("transactions root", [](Block& body, ExecutedBlock& head) {
+        body.transactions.clear();
+        head.senders.clear();
+        head.receipts.clear();
+    });
+    expect_rejected("ommers hash",
+                    [](Block& body, ExecutedBlock&) { body.ommers = {body.header}; });
+    expect_rejected("withdrawals",
+                    [](Block& body, ExecutedBlock&) { body.withdrawals->emplace_back(); });
+    EXPECT_EQ(rejection_after([](const BlockStore&, database::WriteBatch&) {}), "");
+}
+
+TEST_F(EditedHeadTest, rejects_receipts_that_do_not_match_the_header) {
+    expect_rejected("its receipts",
+                    [](Block&, ExecutedBlock& head) { head.receipts[0].success = false; });
+    expect_rejected("its receipts",
+                    [](Block&, ExecutedBlock& head) { head.receipts[1].logs.clear(); });
+}
+
+TEST_F(EditedHeadTest, rejects_wrong_fields_that_no_root_covers) {
+    expect_rejected("senders",
+                    [](Block&, ExecutedBlock& head) { head.senders[0] = key(9).address; });
+    expect_rejected("gas used", [](Block&, ExecutedBlock& head) { ++head.receipts[0].gas_used; });
+    expect_rejected("contract address", [](Block&, ExecutedBlock& head) {
+        head.receipts[0].contract_address = key(9).address;
+    });
+    expect_rejected("transaction 0 at its position", [](Block&, ExecutedBlock& head) {
+        std::swap(head.tx_hashes[0], head.tx_hashes[1]);
+    });
+}
+
+TEST_F(EditedHeadTest, rejects_a_header_record_that_differs_from_the_block) {
+    const auto edit = [this](const BlockStore&, database::WriteBatch& batch) {
+        Header header = giver->head()->block->header;
+        ++header.gas_limit;
+        Bytes number;
+        append_be(number, HEIGHT);
+        Bytes record = to_bytes(giver->head()->hash);
+        append(record, types::encode_header(header));
+        batch.put(BlockStore::block_columns().front(), number, record);
+    };
+    EXPECT_EQ(rejection_after(edit), "block 300: its header does not match its hash");
 }
 
 TEST_F(BackfillTest, what_is_not_proven_is_not_taken) {

@@ -771,6 +771,12 @@ void Chain::flush_ahead() {
 }
 Result<void, ChainFailure> Chain::prove_state() {
     TRY_VOID(impl_->prove_hashes());
+    TRY_VOID(write_gathered());
+    if (const auto verified = verify_stored_block(*impl_->source, head_number(), head()->hash);
+        !verified) {
+        return failure(ChainError::corrupt,
+                       fmt::format("block {}: {}", head_number(), verified.error()));
+    }
     TRY_VOID(flush());
     // No root covers history and indexes: they must at least be what the other node wrote.
     if (const auto whole = impl_->source->kv->verify(); !whole) {
