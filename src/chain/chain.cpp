@@ -4,6 +4,7 @@
 #include <otento/chain/chain.hpp>
 #include <otento/chain/genesis_block.hpp>
 #include <otento/chain/log_indexer.hpp>
+#include <otento/chain/read_failure.hpp>
 #include <otento/chain/stored_view.hpp>
 #include <otento/evm/code_cache.hpp>
 #include <otento/execution/block_roots.hpp>
@@ -208,12 +209,9 @@ Result<void, ChainFailure> Chain::Impl::open(const ChainOptions& options) {
         return failure(opened.error());
     }
     state = *std::move(opened);
-    const auto stored_genesis = source->blocks.genesis();
-    if (!stored_genesis) {
-        return failure(ChainError::corrupt, stored_genesis.error());
-    }
-    if (*stored_genesis) {
-        TRY_VOID(load(options, **stored_genesis));
+    TRY(const auto stored_genesis, checked_read(*source, source->blocks.genesis()));
+    if (stored_genesis) {
+        TRY_VOID(load(options, *stored_genesis));
     } else if (options.create) {
         TRY(const GenesisPtr genesis, whole_genesis(options));
         TRY_VOID(write_genesis(*genesis, options));
@@ -290,42 +288,39 @@ Result<void, ChainFailure> Chain::Impl::load(const ChainOptions& options,
     first = begin.block;
     TRY_VOID(complete_blocks(begin));
     TRY_VOID(remember_document(options));
-    const auto head_record = source->blocks.head();
-    const auto applied = source->blocks.applied_index();
-    const auto carried = source->blocks.head_index();
-    if (!head_record || !applied || !carried || !*head_record) {
+    TRY(const auto head_record, checked_read(*source, source->blocks.head()));
+    TRY(const auto applied, checked_read(*source, source->blocks.applied_index()));
+    TRY(const auto carried, checked_read(*source, source->blocks.head_index()));
+    if (!head_record) {
         return failure(ChainError::corrupt, "head record");
     }
-    const uint64_t number = (*head_record)->number;
-    auto block = source->blocks.block(number);
-    if (!block || !*block || (*block)->hash != (*head_record)->hash) {
+    const uint64_t number = head_record->number;
+    TRY(auto block, checked_read(*source, source->blocks.block(number)));
+    if (!block || block->hash != head_record->hash) {
         return failure(ChainError::corrupt, fmt::format("head block {}", number));
     }
-    if (state->number() != number || state->state_root() != (*block)->block->header.state_root) {
+    if (state->number() != number || state->state_root() != block->block->header.state_root) {
         return failure(ChainError::corrupt,
                        fmt::format("state is at block {}, chain at {}", state->number(), number));
     }
     for (uint64_t n = number - std::min(number, BLOCK_HASH_WINDOW); n < number; ++n) {
-        const auto hash = source->blocks.hash_of(n);
-        if (!hash || !*hash) {
+        TRY(const auto hash, checked_read(*source, source->blocks.hash_of(n)));
+        if (!hash) {
             return failure(ChainError::corrupt, fmt::format("hash of block {}", n));
         }
-        recent_hashes_.push_back(**hash);
+        recent_hashes_.push_back(*hash);
     }
-    advance(std::make_shared<const ExecutedBlock>(**std::move(block)), carried->value_or(0));
-    applied_index = applied->value_or(0);
+    advance(std::make_shared<const ExecutedBlock>(*std::move(block)), carried.value_or(0));
+    applied_index = applied.value_or(0);
     return {};
 }
 
 /// A fetched state comes without blocks; the first one needs no fetching.
 Result<void, ChainFailure> Chain::Impl::complete_blocks(const ExecutedBlock& genesis) {
-    const auto begin = source->blocks.blocks_begin();
-    const auto present = source->blocks.stored_block(0);
-    if (!begin || !present) {
-        return failure(ChainError::corrupt, begin ? present.error() : begin.error());
-    }
-    source->blocks_begin = begin->value_or(0);
-    if (*present) {
+    TRY(const auto begin, checked_read(*source, source->blocks.blocks_begin()));
+    TRY(const auto present, checked_read(*source, source->blocks.stored_block(0)));
+    source->blocks_begin = begin.value_or(0);
+    if (present) {
         return {};
     }
     auto batch = source->kv->batch();
@@ -751,7 +746,7 @@ Result<void, ChainFailure> Chain::commit_noop(uint64_t log_index, BytesView memb
 Result<Bytes, ChainFailure> Chain::members() const {
     auto members = impl_->source->blocks.members();
     if (!members) {
-        return failure(ChainError::corrupt, members.error());
+        return read_failure(*impl_->source, members.error());
     }
     return std::move(*members).value_or(Bytes{});
 }

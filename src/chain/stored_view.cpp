@@ -39,7 +39,9 @@ database::StoreResult<std::shared_ptr<ViewSource>> ViewSource::open(const ChainO
         // Not asked there; a store of an earlier release has none, and cannot be given one.
         store.column_families.resize(BlockStore::log_index_column());
     }
-    store.on_damage = [tell = options.on_damage](const database::Damage& damage) {
+    const auto reported = std::make_shared<std::atomic<bool>>(false);
+    store.on_damage = [tell = options.on_damage, reported](const database::Damage& damage) {
+        *reported = true;
         if (tell) {
             tell({.block = BlockStore::block_of(damage), .text = damage.text});
         } else {
@@ -52,8 +54,10 @@ database::StoreResult<std::shared_ptr<ViewSource>> ViewSource::open(const ChainO
                                  fmt::format("{}: the file CURRENT is missing", options.path)});
     }
     TRY(auto kv, database::KeyValueStore::open(store));
-    return std::make_shared<ViewSource>(std::move(kv), options.config(), options.recent_blocks,
-                                        options.recent_bytes);
+    auto source = std::make_shared<ViewSource>(std::move(kv), options.config(),
+                                               options.recent_blocks, options.recent_bytes);
+    source->damage_reported = reported;
+    return source;
 }
 
 ViewSource::ViewSource(std::unique_ptr<database::KeyValueStore> kv_in, types::ChainConfig config_in,

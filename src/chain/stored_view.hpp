@@ -25,6 +25,9 @@ struct ViewSource {
     types::ChainConfig config;
     RecentBlocks recent;
     std::atomic<uint64_t> blocks_begin = 0;  ///< See ChainView; falls while others read.
+    /// Set once the store has reported damage. Without it, a failed read is an error of the system,
+    /// such as a lack of file descriptors.
+    std::shared_ptr<const std::atomic<bool>> damage_reported;
 };
 
 /// Records above the head are hidden: the store may have moved on while somebody reads an older

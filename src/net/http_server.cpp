@@ -51,6 +51,9 @@ class Worker {
           messages_(std::move(messages)),
           all_(std::move(all)),
           io_(1) {
+        // Asio opens an io_context's file descriptors at its first use, and throws if none is left.
+        // That must fail the start: inside the accept handler it would end accepting for good.
+        const asio::steady_timer first_use(io_);
         context_.options = &options_;
         context_.handler = &handler_;
         context_.on_closed = [this](uint64_t id) { forget(id); };

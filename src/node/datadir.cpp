@@ -37,7 +37,7 @@ bool written_by_goquorum(const std::string& chain) {
             return false;
         }
     }
-    return true;
+    return !error;  // A folder that cannot be listed is reported when the database is opened.
 }
 
 std::string mismatch(std::string_view name, const std::optional<uint64_t>& have,
