@@ -27,7 +27,7 @@ endif()
 
 otento_program(otento-tools DEPS node archiver conformance benchmarks migrate
   SOURCES tools_main.cpp commands.cpp allocator.cpp archive_command.cpp archive_place.cpp audit_command.cpp bench_command.cpp crash_report.cpp
-    cutover_command.cpp export_command.cpp follow_command.cpp follow_options.cpp import_command.cpp import_progress.cpp restore_command.cpp
+    cutover_command.cpp export_command.cpp follow_command.cpp follow_options.cpp import_command.cpp import_progress.cpp restore_command.cpp restore_rules.cpp
     archive_head_command.cpp recover_archive.cpp recover_command.cpp
     statetest_command.cpp stop_signal.cpp bench_block_command.cpp bench_block_file.cpp bench_block_load.cpp bench_block_run.cpp
   LIBS simdjson::simdjson ${allocator})

@@ -1,6 +1,7 @@
 // otento restore: a data directory from an archive.
 #include "archive_place.hpp"
 #include "import_progress.hpp"
+#include "restore_rules.hpp"
 #include "stop_signal.hpp"
 
 #include <otento/archive/damage.hpp>
@@ -65,30 +66,16 @@ Result<void, std::string> check_datadir(const config::NodeOptions& options, cons
     return {};
 }
 
-/// Returns the archive's genesis document, checked against the manifest and the mark.
-archive::PlaceResult<std::string> read_archived_genesis(archive::Place& place,
-                                                        const archive::Catalog& catalog) {
-    TRY(const Bytes text, archive::read_genesis_file(place, catalog));
-    auto document = archiver::read_genesis_document(as_text(text), archive::GENESIS_FILE);
-    if (!document) {
-        return Err(archive::damage(place, document.error()));
-    }
-    if (document->mark != catalog.mark) {
-        return Err(archive::damage(
-            place, fmt::format("{} does not match the genesis block and chain ID in {}",
-                               archive::GENESIS_FILE, archive::MARK_FILE)));
-    }
-    return std::move(document->text);
-}
-
 /// The chain of the data directory, begun with the archive's genesis document if there is none.
 Result<node::OpenedChain, std::string> open_restored_chain(const config::NodeOptions& options,
                                                            archive::Place& place,
                                                            const archive::Catalog& catalog) {
     const Datadir datadir{.root = options.datadir};
     TRY_VOID(check_datadir(options, datadir, catalog.mark));
-    if (!exists(datadir.genesis())) {
-        const auto text = read_archived_genesis(place, catalog);
+    if (exists(datadir.genesis())) {
+        TRY_VOID(check_initialized_rules(datadir, place, catalog));
+    } else {
+        const auto text = genesis_for_restore(place, catalog);
         if (!text && text.error().damaged) {
             return Err(fmt::format(
                 "{}; or run 'otento init --datadir {} GENESIS.json' with a copy of the genesis "
@@ -156,7 +143,11 @@ int restore_blocks(const config::CommandLine& line, archive::Place& place, archi
     const auto report = archiver::restore(place, std::move(catalog), chain, pool, clock, options);
     const auto flushed = chain.flush();
     std::string error;
-    if (!report || report->stopped) {
+    if (!report && report.error().block_rejected) {
+        error = fmt::format(
+            "{}; {} has block {}. The ledger may have a fork that this genesis document lacks: {}",
+            report.error().message, datadir, chain.head_number(), INIT_BEFORE_RESTORE);
+    } else if (!report || report->stopped) {
         error = fmt::format("{}{} has block {}; the same command goes on from there",
                             report ? "stopped: " : report.error().message + "; ", datadir,
                             chain.head_number());

@@ -2,15 +2,8 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
-import { OTENTO_GENESIS, assertRejected, assertSuccess } from '../cases/helpers.mjs';
-import { Scenario, TOKEN_FLAGS, joinFlags, readiness, waitUntilUnready } from './scenario.mjs';
-
-/** Returns a genesis document with all forks up to Shanghai, and with Cancun from `cancunTime` if that is given. */
-function genesisWith(cancunTime) {
-    const forks = 'homestead eip150 eip155 eip158 byzantium constantinople petersburg istanbul berlin london'.split(' ');
-    const config = { ...OTENTO_GENESIS.config, ...Object.fromEntries(forks.map((fork) => [`${fork}Block`, 0])) };
-    return { ...OTENTO_GENESIS, config: { ...config, terminalTotalDifficulty: 0, shanghaiTime: 0, cancunTime } };
-}
+import { assertRejected, assertSuccess } from '../cases/helpers.mjs';
+import { Scenario, TOKEN_FLAGS, genesisWithCancun, joinFlags, readiness, waitUntilUnready } from './scenario.mjs';
 
 /** Archives a cluster's blocks, kills its nodes, and continues the ledger on three restored nodes. */
 async function restoreElsewhere(scenario) {
@@ -26,7 +19,7 @@ async function restoreElsewhere(scenario) {
 describe('one chain', { concurrency: 3 }, () => {
     test('a node without the scheduled fork halts at it, and continues with the corrected genesis file', async (t) => {
         const scenario = new Scenario(t);
-        const [a, b, forgotten] = await scenario.bootstrap({ genesis: genesisWith() });
+        const [a, b, forgotten] = await scenario.bootstrap({ genesis: genesisWithCancun() });
         const { blockHash } = await scenario.commit(a, b, forgotten);
         await scenario.archive(a);
 
@@ -34,7 +27,7 @@ describe('one chain', { concurrency: 3 }, () => {
         const forkTime = Number((await a.call('eth_getBlockByHash', blockHash, false)).timestamp) + 1;
         const reconfigure = async (node) => {
             await node.stop();
-            assertSuccess(await scenario.init(node.datadir, genesisWith(forkTime)));
+            assertSuccess(await scenario.init(node.datadir, genesisWithCancun(forkTime)));
             scenario.start(node);
             await node.waitUntilReady();
         };
@@ -54,8 +47,8 @@ describe('one chain', { concurrency: 3 }, () => {
 
         await scenario.archive(a);
         await a.stop();
-        assertRejected(await scenario.init(a.datadir, genesisWith()), /mismatching Cancun fork timestamp/);
-        const [restored] = await scenario.restoreCluster(genesisWith(forkTime));
+        assertRejected(await scenario.init(a.datadir, genesisWithCancun()), /mismatching Cancun fork timestamp/);
+        const [restored] = await scenario.restoreCluster(genesisWithCancun(forkTime));
         assert.equal((await restored.waitForReceipt(last.transactionHash)).blockHash, last.blockHash);
     });
 

@@ -10,6 +10,13 @@ export const TOKEN_FLAGS = ['--join-token', 'secret', '--accept-join-token', 'se
 
 const sender = new Wallet(`0x${'42'.repeat(32)}`);
 
+/** Returns a genesis document with all forks up to Shanghai, and with Cancun from `cancunTime` if that is given. */
+export function genesisWithCancun(cancunTime) {
+    const forks = 'homestead eip150 eip155 eip158 byzantium constantinople petersburg istanbul berlin london'.split(' ');
+    const config = { ...OTENTO_GENESIS.config, ...Object.fromEntries(forks.map((fork) => [`${fork}Block`, 0])) };
+    return { ...OTENTO_GENESIS, config: { ...config, terminalTotalDifficulty: 0, shanghaiTime: 0, cancunTime } };
+}
+
 /** Returns the flags that name these nodes as the ones to contact. */
 export const joinFlags = (nodes) => nodes.flatMap((node) => ['--join', `127.0.0.1:${node.p2pPort}`]);
 

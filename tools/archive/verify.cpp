@@ -1,6 +1,7 @@
 #include <otento/archive/verify.hpp>
 
 #include <otento/archive/damage.hpp>
+#include <otento/archive/rules_file.hpp>
 #include <otento/archive/run_reader.hpp>
 #include <otento/base/hex.hpp>
 
@@ -17,6 +18,7 @@ PlaceResult<VerifyReport> verify(Place& place,
     Catalog& catalog = *found;
     TRY_VOID(check_manifest(place, catalog));
     TRY_VOID(read_genesis_file(place, catalog));
+    TRY_VOID(read_rules_file(place));
     TRY_VOID(check_file_list(place, catalog));
     VerifyReport out{.mark = catalog.mark, .head = 0, .hash = {}, .bytes = 0, .files = 0};
     RunReader reader(place, catalog, 0);

@@ -165,6 +165,12 @@ const Status& Archiver::step() {
     if (standing_by_) {
         return stand_by();
     }
+    if (std::exchange(rules_due_, false) && !update_rules()) {
+        const bool last_copy =
+            status_.state == State::unreachable && writer_->waiting_blocks() != 0;
+        rules_due_ = true;
+        return last_copy ? flush() : status_;
+    }
     const uint64_t next = next_number();
     const bool more = next <= status_.source_head;
     if (writer_->waiting_blocks() != 0 && flush_in_ms() == 0) {

@@ -46,7 +46,7 @@ struct Status {
 
 struct ArchiverOptions {
     bool once = false;         ///< To the head, and then end.
-    std::string genesis = {};  ///< Text of the genesis document, for a new archive; empty: asked.
+    std::string genesis = {};  ///< Text of the genesis document, if the sources serve none.
     /// Waits; false ends whatever waits.
     std::function<bool(uint32_t ms)> pause = {};
     std::function<bool()> stop = {};  ///< True: end soon.
@@ -87,6 +87,13 @@ class Archiver {
     /// Discards the unwritten blocks if the manifest has a higher generation than their source.
     [[nodiscard]] bool check_generation_before_write();
     const Status& reject_generation(uint64_t generation);
+
+    // The next two are in archiver_rules.cpp. They set the status when they return false.
+
+    /// Records the source's chain rules if they may have changed since the last call.
+    [[nodiscard]] bool update_rules();
+    /// Writes the rules of a genesis document to rules.json unless the file already has them.
+    [[nodiscard]] bool record_rules(std::string_view text, const std::string& name);
 
     const Status& open();
     /// The genesis document, for an archive that does not exist yet.
@@ -129,6 +136,10 @@ class Archiver {
     bool generation_due_ = true;  ///< The next step requests the source's generation.
     std::optional<uint64_t> source_generation_;   ///< Empty if the source reports none.
     std::optional<uint64_t> waiting_generation_;  ///< Of the source of the unwritten blocks.
+    bool rules_due_ = false;    ///< The next step compares source_rules_ with checked_rules_.
+    std::string source_rules_;  ///< Digest that the source reports; empty if it reports none.
+    std::optional<std::string> checked_rules_;  ///< source_rules_ at the last update of rules.json.
+    uint64_t rules_checked_ns_ = 0;
     size_t batch_blocks_ = 1;
     size_t batch_blocks_max_;
     size_t suspicions_ = 0;  ///< Wrong blocks in a row.

@@ -26,12 +26,15 @@ const Status& Archiver::reject_generation(uint64_t generation) {
 }
 
 bool Archiver::check_generation() {
-    const auto generation = sources_.current().generation();
-    if (!generation) {
-        leave_source(generation.error());
+    const auto identity = sources_.current().identity();
+    if (!identity) {
+        leave_source(identity.error());
         return false;
     }
-    source_generation_ = *generation <= archive::GENERATION_MAX ? *generation : std::nullopt;
+    source_generation_ =
+        identity->generation <= archive::GENERATION_MAX ? identity->generation : std::nullopt;
+    source_rules_ = identity->rules;
+    rules_due_ = true;
     generation_due_ = false;
     if (!source_generation_ || *source_generation_ == writer_->generation()) {
         return true;

@@ -1,3 +1,4 @@
+#include <otento/archive/rules_file.hpp>
 #include <otento/archive/testing/blocks.hpp>
 #include <otento/archive/verify.hpp>
 #include <otento/archiver/archiver.hpp>
@@ -97,6 +98,76 @@ TEST_F(ArchiverTest, copies_to_the_head_and_ends) {
     EXPECT_EQ((*ledger)->head, 300);
     EXPECT_EQ((*ledger)->members.size(), 1);
     EXPECT_EQ(as_text(place.files[archive::GENESIS_FILE]), one.genesis);
+}
+
+class ArchiverRulesTest : public ArchiverTest {
+  protected:
+    static constexpr uint64_t FORK_TIME = 4'000'000'000;
+
+    static void schedule_fork(NodeScript& node) {
+        types::Genesis genesis = chain::testing::genesis();
+        genesis.config.forks.osaka_time = FORK_TIME;
+        node.genesis = config::print_genesis(genesis);
+    }
+    /// Returns the genesis document that a restore would use.
+    std::string restored_genesis() {
+        const auto rules = archive::read_rules_file(place);
+        if (!rules || !*rules) {
+            return "no rules";
+        }
+        const auto document = with_rules(as_text(place.files[archive::GENESIS_FILE]), **rules);
+        return document ? document->text : document.error();
+    }
+};
+
+TEST_F(ArchiverRulesTest, fetches_the_rules_only_when_their_digest_changes) {
+    one.generation = 0;
+    one.rules = "0x01";
+    Archiver archiver = open({&one});
+    run(archiver, 300);
+    EXPECT_EQ(restored_genesis(), one.genesis);
+    one.calls.clear();
+    clock.now_ms += 3'600'000;
+    settle(archiver);
+    EXPECT_EQ(one.calls["otento_genesis"], 0);
+
+    schedule_fork(one);
+    one.rules = "0x02";
+    settle(archiver);
+    EXPECT_EQ(restored_genesis(), one.genesis);
+    EXPECT_EQ(as_text(place.files[archive::GENESIS_FILE]), two.genesis);
+    EXPECT_EQ(problem(), "");
+}
+
+TEST_F(ArchiverRulesTest, polls_a_source_that_reports_no_digest) {
+    Archiver archiver = open({&one});
+    run(archiver, 300);
+    schedule_fork(one);
+    clock.now_ms += 600'000;
+    settle(archiver);
+    EXPECT_EQ(restored_genesis(), one.genesis);
+}
+
+TEST_F(ArchiverRulesTest, ignores_the_rules_of_a_source_that_lacks_the_newest_block) {
+    schedule_fork(one);
+    Archiver current = open({&one}, true);
+    run(current, UINT64_MAX);
+    two.head = 200;
+    Archiver halted = open({&two});
+    settle(halted);
+    EXPECT_EQ(restored_genesis(), one.genesis);
+}
+
+TEST_F(ArchiverRulesTest, verify_reports_damaged_rules_and_the_archiver_rewrites_them) {
+    Archiver first = open({&one}, true);
+    run(first, UINT64_MAX);
+    Bytes& file = place.files[archive::RULES_FILE];
+    file.at(as_text(file).find("1337")) = '2';
+    EXPECT_NE(problem().find("rules.json is damaged"), std::string::npos) << problem();
+    Archiver second = open({&one}, true);
+    run(second, UINT64_MAX);
+    EXPECT_EQ(problem(), "");
+    EXPECT_EQ(restored_genesis(), one.genesis);
 }
 
 TEST_F(ArchiverTest, gathers_new_blocks_and_writes_nothing_without) {

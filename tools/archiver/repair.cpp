@@ -1,6 +1,7 @@
 #include <otento/archiver/repair.hpp>
 
 #include <otento/archive/damage.hpp>
+#include <otento/archive/rules_file.hpp>
 #include <otento/archive/run_reader.hpp>
 #include <otento/archiver/block_fetcher.hpp>
 #include <otento/archiver/genesis_document.hpp>
@@ -54,6 +55,7 @@ class Repair {
         TRY_VOID(repair_named_files());
         TRY_VOID(fill_gaps());
         TRY(const Hash genesis_sha256, repair_genesis_and_mark());
+        TRY_VOID(repair_rules());
         return repair_manifest(genesis_sha256);
     }
 
@@ -313,14 +315,35 @@ class Repair {
         return crypto::sha256(content);
     }
 
+    /// Rewrites a damaged rules.json. A missing one is not damage, because older archives have
+    /// none.
+    PlaceResult<void> repair_rules() {
+        const auto stored = archive::read_rules_file(place_);
+        if (stored) {
+            return {};
+        }
+        if (!stored.error().damaged) {
+            return Err(stored.error());
+        }
+        TRY(const auto document, replacement_genesis());
+        if (!document) {
+            return cannot_repair(
+                place_, fmt::format("{} is damaged and no source serves the genesis document; "
+                                    "name a node's geth/genesis.json with --genesis",
+                                    archive::RULES_FILE));
+        }
+        return write(archive::RULES_FILE, bytes_of(archive::print_rules_file(document->rules)));
+    }
+
     /// Sets the generation and members from the source with the highest generation.
     PlaceResult<void> ask_generation(archive::Manifest& manifest) const {
         for (follow::Source* const source : sources_) {
-            const auto reported = source->generation();
+            const auto reported = source->identity();
             if (!reported) {
                 return cannot_repair(place_, reported.error().text);
             }
-            const uint64_t generation = std::min(reported->value_or(0), archive::GENERATION_MAX);
+            const uint64_t generation =
+                std::min(reported->generation.value_or(0), archive::GENERATION_MAX);
             if (generation > manifest.generation ||
                 (generation == manifest.generation && manifest.members.empty())) {
                 manifest.generation = generation;

@@ -126,7 +126,9 @@ Result<ImportReport, ImportFailure> restore(archive::Place& place, archive::Cata
         ::unlink(options.scratch.c_str());
         out.progress = total.with(imported ? imported->progress : imported.error().progress);
         if (!imported) {
-            return failed(imported.error().message);
+            return Err(ImportFailure{.message = imported.error().message,
+                                     .progress = out.progress,
+                                     .block_rejected = imported.error().block_rejected});
         }
         total.add(imported->progress);
         out.stopped = imported->stopped;

@@ -322,20 +322,25 @@ Result<std::optional<std::vector<FixedBytes<64>>>, SourceFailure> Source::member
     return std::optional(std::move(out));
 }
 
-Result<std::optional<uint64_t>, SourceFailure> Source::generation() {
+Result<SourceIdentity, SourceFailure> Source::identity() {
     const auto document = ask("otento_status", "[]");
     // A proxy or a client role may deny this method and still allow reading blocks.
     if (!document && document.error().error != SourceError::refused) {
         return Err(document.error());
     }
-    const auto field = document && *document
-                           ? (*document)->root().find("result")->find("generation")
-                           : std::nullopt;
-    if (!field) {
-        return std::optional<uint64_t>();
+    SourceIdentity out;
+    if (!document || !*document) {
+        return out;
     }
-    const auto number = jsonrpc::decode_number64(*field, "");
-    return number ? std::optional(*number) : std::nullopt;
+    const Value status = *(*document)->root().find("result");
+    if (const auto field = status.find("generation")) {
+        const auto number = jsonrpc::decode_number64(*field, "");
+        out.generation = number ? std::optional(*number) : std::nullopt;
+    }
+    if (const auto field = status.find("rules")) {
+        out.rules = field->text();
+    }
+    return out;
 }
 
 Result<std::optional<std::string>, SourceFailure> Source::genesis_document() {

@@ -26,6 +26,12 @@ struct SourceFailure {
     uint64_t number = 0;  ///< Of the block, for wrong_block.
 };
 
+/// The fields of otento_status that identify the ledger. Older releases and GoQuorum report none.
+struct SourceIdentity {
+    std::optional<uint64_t> generation = {};
+    std::string rules = {};  ///< Digest of the chain rules; empty if the source reports none.
+};
+
 /// One block, and what the source calls it.
 struct SourceBlock {
     std::shared_ptr<const Bytes> encoded;
@@ -59,8 +65,8 @@ class Source {
     [[nodiscard]] Result<std::optional<uint64_t>, SourceFailure> waiting_transactions();
     /// Public keys of the members of the Raft cluster; empty if it does not tell.
     [[nodiscard]] Result<std::optional<std::vector<FixedBytes<64>>>, SourceFailure> members();
-    /// Returns the ledger's generation from otento_status, or nothing if the source reports none.
-    [[nodiscard]] Result<std::optional<uint64_t>, SourceFailure> generation();
+    /// Returns the ledger's generation and the digest of its rules.
+    [[nodiscard]] Result<SourceIdentity, SourceFailure> identity();
     /// The genesis document; empty if it does not tell.
     [[nodiscard]] Result<std::optional<std::string>, SourceFailure> genesis_document();
 

@@ -163,7 +163,9 @@ class Importer {
         }
         tell(true);
         if (!failure_.empty()) {
-            return Err(ImportFailure{.message = std::move(failure_), .progress = progress_});
+            return Err(ImportFailure{.message = std::move(failure_),
+                                     .progress = progress_,
+                                     .block_rejected = block_rejected_});
         }
         return ImportReport{.progress = progress_, .stopped = stopped_};
     }
@@ -376,10 +378,12 @@ class Importer {
                 return problem;
             }
             if (!block) {
+                block_rejected_ = true;
                 return describe(fault) + advice(fault, header.number);
             }
         }
         if (!block) {
+            block_rejected_ = block.error().error != execution::BlockError::state_unreadable;
             return describe(block.error());
         }
         held_ = Held{.block = *std::move(block), .place = {batch.file, item.number, item.place}};
@@ -456,6 +460,7 @@ class Importer {
     std::shared_ptr<const chain::ChainView> known_;  ///< The chain as it was at the start.
     types::ChainConfig config_;  ///< Likewise: decoding does not depend on what is searched.
     std::string failure_;
+    bool block_rejected_ = false;
     bool stopped_ = false;
 };
 

@@ -56,6 +56,7 @@ struct ImportReport {
 struct ImportFailure {
     std::string message;  ///< One sentence: file, block, reason.
     ImportProgress progress;
+    bool block_rejected = false;  ///< A block is invalid under the chain's rules.
 };
 
 /// Files are read one after another as one chain. Block 0 must be this chain's.

@@ -80,7 +80,8 @@ std::optional<std::string> NodeTransport::result_of(const std::string& method,
         return fmt::format(R"({{"revision":"1","members":{}}})", members);
     }
     if (method == "otento_status" && script_.otento) {
-        return script_.generation ? fmt::format(R"({{"generation":{}}})", *script_.generation)
+        return script_.generation ? fmt::format(R"({{"generation":{},"rules":"{}"}})",
+                                                *script_.generation, script_.rules)
                                   : "{}";
     }
     return std::nullopt;

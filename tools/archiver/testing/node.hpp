@@ -22,6 +22,7 @@ struct NodeScript {
     std::map<uint64_t, Bytes> lies{};      ///< Blocks that it has otherwise.
     std::map<std::string, int> calls{};    ///< How often each method was asked.
     std::optional<uint64_t> generation{};  ///< Empty: otento_status has no such field.
+    std::string rules{};                   ///< Digest; reported only together with a generation.
     char member = 'a';                     ///< The hex digit that fills the key of its only member.
     bool raft = true;                      ///< Serves the raft module.
 };
