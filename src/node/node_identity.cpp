@@ -11,6 +11,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <thread>
 
 namespace otento::node {
 namespace {
@@ -77,6 +78,11 @@ Result<void, std::string> Node::Parts::watch_cluster() {
                     end_epoch(archived.generation);
                 }
             });
+        // Old machines that start together must not elect a leader and accept transactions first.
+        while (!archive_watch->has_checked() &&
+               clock.monotonic_ns() < watch_started_ns + FIRST_CHECK_TIMEOUT_NS) {
+            std::this_thread::sleep_for(std::chrono::milliseconds(2));
+        }
     }
     return {};
 }
@@ -145,8 +151,7 @@ std::optional<rpc::Readiness> Node::Parts::identity_notice() const {
     if (!difference.history.empty()) {
         return rpc::Readiness{.ready = false, .reason = std::move(difference.history)};
     }
-    const bool checking = (discovery && !discovery->has_checked()) ||
-                          (archive_watch && !archive_watch->has_checked());
+    const bool checking = discovery && !discovery->has_checked();
     if (checking && clock.monotonic_ns() < watch_started_ns + FIRST_CHECK_TIMEOUT_NS) {
         return rpc::Readiness{
             .ready = false,

@@ -70,8 +70,12 @@ describe('one chain', { concurrency: 3 }, () => {
         const scenario = new Scenario(t);
         const { old, restored } = await restoreElsewhere(scenario);
         await scenario.archive(restored[0]);
-        for (const node of old) scenario.start(node, '--archive', join(scenario.dir, 'archive'));
+        for (const node of old) {
+            node.log = '';
+            scenario.start(node, '--archive', join(scenario.dir, 'archive'));
+        }
         for (const node of old) await waitUntilUnready(node, /recovered or restored/);
+        for (const node of old) assert.doesNotMatch(node.log, /role (pre_candidate|leader)/);
         await old[0].stop();
         scenario.start(old[0]);
         await waitUntilUnready(old[0], /recovered or restored/);

@@ -5,7 +5,7 @@ import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import { Wallet } from 'ethers';
-import { OTENTO_GENESIS, assertRejected, nodeId } from '../cases/helpers.mjs';
+import { OTENTO_GENESIS, assertRejected, assertSuccess, nodeId } from '../cases/helpers.mjs';
 import { until } from './lib.mjs';
 import { Etcd } from './order/etcd.mjs';
 import { Scenario, waitUntilUnready } from './scenario.mjs';
@@ -100,6 +100,33 @@ describe('etcd ordering', { concurrency: 2 }, () => {
         scenario.start(nodes[0], '--order', etcd.order('ledger'));
         assertRejected(await nodes[0].waitForExit(), LOST_ENTRIES);
         await repair({ scenario, etcd, nodes }, receipt);
+    });
+
+    test('a new node of an idle restored ledger gets its blocks and its generation', async (t) => {
+        const { scenario, etcd, nodes } = await startCluster(t);
+        const receipt = await scenario.commit(...nodes);
+        await scenario.archive(nodes[0]);
+        await stopAll(nodes);
+        const [restored, empty] = [await scenario.createNode(), await scenario.createNode()];
+        assertSuccess(await scenario.otento('restore', '--from', 'archive', '--datadir', restored.datadir));
+        for (const node of [restored, empty]) await startAll(scenario, [node], '--order', etcd.order('restored'));
+        assert.equal((await empty.call('eth_getBlockByNumber', 'latest', false)).hash, receipt.blockHash);
+        const { generation } = await restored.call('otento_status');
+        assert.ok(generation > 0);
+        assert.equal((await empty.call('otento_status')).generation, generation);
+        await scenario.commit(empty, restored);
+        for (const node of [restored, empty]) await scenario.archive(node);
+    });
+
+    test('a restored node does not join a ledger that began without its blocks', async (t) => {
+        const { scenario, etcd, nodes } = await startCluster(t);
+        await scenario.commit(...nodes);
+        await scenario.archive(nodes[0]);
+        const [empty, restored] = [await scenario.createNode(), await scenario.createNode()];
+        await startAll(scenario, [empty], '--order', etcd.order('other'));
+        assertSuccess(await scenario.otento('restore', '--from', 'archive', '--datadir', restored.datadir));
+        scenario.start(restored, '--order', etcd.order('other'));
+        assertRejected(await restored.waitForExit(), /began at block 0 and does not have this node's block 1/);
     });
 
     test('a node that the ledger does not approve neither leads nor accepts transactions', async (t) => {

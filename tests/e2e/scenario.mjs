@@ -35,14 +35,11 @@ export function waitUntilUnready(node, pattern) {
 /** Returns the node's Raft ID. */
 export const raftId = async (node) => (await node.call('otento_status')).raftId;
 
-/**
- * Waits until a returning node has learned of `member`, which joined meanwhile, and is ready. Before that, the node can report
- * ready for a moment and then restart to fetch the state.
- */
+/** Waits until a returning node is ready, and asserts that it then knows `member`, which joined while it was away. */
 export async function waitUntilCaughtUp(node, member) {
     const id = await raftId(member);
-    await node.waitFor('the node knows the new member', async () => (await node.call('raft_cluster')).some((one) => one.raftId === id));
     await node.waitUntilReady();
+    assert.ok((await node.call('raft_cluster')).some((one) => one.raftId === id), `the node is ready but lacks member ${id}:\n${node.log}`);
 }
 
 export class Scenario extends Workspace {

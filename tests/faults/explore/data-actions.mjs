@@ -6,7 +6,7 @@ import { address } from '../network.mjs';
 import { CHAIN_ID, INITIAL_SIZE, Violation } from './cluster.mjs';
 
 /** How long the machines of a replaced cluster run again. */
-const OLD_MACHINES_MS = 6000;
+const OLD_MACHINES_MS = 4000;
 
 /** @typedef {import('../chance.mjs').Chance} Chance */
 /** @typedef {import('./node.mjs').Node} Node */
@@ -58,7 +58,7 @@ async function resume(operator, chance, oldMachines) {
             throw new Violation(`${node.name} of the replaced cluster is ready`);
         }
     }
-    await Promise.all(oldMachines.map((node) => node.stop('SIGTERM')));
+    await Promise.all(oldMachines.map((node) => node.stop('SIGKILL')));
     await operator.converge();
 }
 

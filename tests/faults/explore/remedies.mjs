@@ -80,6 +80,7 @@ const remedies = [
         name: 'raft_removePeer, then join again',
         message: /run raft_removePeer\(\d+\), move the raft log away/,
         async apply(operator, node) {
+            if (operator.cluster.configuration.joinToken) return false;  // The node must rejoin by itself.
             const removed = await tryOnLeader(operator, async (leader) => {
                 const entry = await operator.findEntry(leader, node);
                 if (entry) await operator.change(leader, 'raft_removePeer', entry.raftId);
