@@ -18,3 +18,11 @@ foreach(scenario
   # One at a time takes long: they begin early, beside others.
   set_tests_properties(faults.${scenario} PROPERTIES LABELS faults RESOURCE_LOCK cluster COST 120 SKIP_RETURN_CODE 77 TIMEOUT ${timeout})
 endforeach()
+
+# Random operator actions. These seeds cover Raft and etcd, a restore, and a permissioned and an imported chain.
+foreach(seed 5 7 31)
+  add_test(NAME faults.explore-${seed}
+    COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/explore/main.mjs --seed ${seed} --shorten 0
+      --otento $<TARGET_FILE:otento> --runs ${CMAKE_BINARY_DIR}/faults)
+  set_tests_properties(faults.explore-${seed} PROPERTIES LABELS faults COST 100 SKIP_RETURN_CODE 77 TIMEOUT ${timeout})
+endforeach()

@@ -35,7 +35,7 @@ const HEAVY_GAS = 5_000_000;
 /** @typedef {'taken' | 'refused' | 'absent' | 'silent' | 'overtaken'} Answer */
 
 /** False if nobody listened, so that the question cannot be under way. @param {unknown} error */
-const wasHeard = (error) => !(error instanceof TypeError && /** @type {any} */ (error.cause)?.code === 'ECONNREFUSED');
+const wasHeard = (error) => /** @type {NodeJS.ErrnoException} */ (error).code !== 'ECONNREFUSED';
 
 export class Load {
     /** By hash. @type {Map<string, Sent>} */

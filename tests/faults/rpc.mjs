@@ -1,13 +1,35 @@
 // Questions to one node over HTTP. What a node refuses is told apart from what it never answered.
+import { Agent, request } from 'node:http';
 
 const PORT = 8545;
 const BATCH = 200;
+const agent = new Agent({ keepAlive: true, timeout: 4000 });
 
 /** The node answered, with an error. Anything else that is thrown means that no answer came. */
 export class Refused extends Error {}
 
 /** @typedef {[method: string, params?: unknown[]]} Call */
 /** @typedef {{ id: number, result?: any, error?: { message: string } }} Reply */
+
+/**
+ * Sends a GET request, or a POST request if there is a body. `fetch` needs several times as much CPU, which the nodes would lack.
+ * @param {string} url
+ * @param {number} timeoutMs
+ * @param {string} [body]
+ * @returns {Promise<{ status: number, headers: import('node:http').IncomingHttpHeaders, text: string }>}
+ */
+function send(url, timeoutMs, body) {
+    return new Promise((done, fail) => {
+        const options = body === undefined ? { agent } : { agent, method: 'POST', headers: { 'content-type': 'application/json' } };
+        const sent = request(url, options, (response) => {
+            let text = '';
+            response.setEncoding('utf8').on('data', (chunk) => { text += chunk; }).on('error', fail)
+                .on('end', () => done({ status: response.statusCode ?? 0, headers: response.headers, text }));
+        });
+        const timer = setTimeout(() => sent.destroy(new Error(`no response from ${url} within ${timeoutMs} ms`)), timeoutMs);
+        sent.on('error', fail).on('close', () => clearTimeout(timer)).end(body);
+    });
+}
 
 export class Rpc {
     /** @param {string} host */
@@ -18,8 +40,8 @@ export class Rpc {
      * @param {number} [patience]  Milliseconds.
      */
     async get(path, patience = 3000) {
-        const answer = await fetch(this.base + path, { signal: AbortSignal.timeout(patience) });
-        return { status: answer.status, text: (await answer.text()).trim() };
+        const { status, text } = await send(this.base + path, patience);
+        return { status, text: text.trim() };
     }
 
     /**
@@ -28,13 +50,8 @@ export class Rpc {
      * @returns {Promise<{ role: string | null, body: any }>}
      */
     async #post(body, patience) {
-        const answer = await fetch(this.base, {
-            method: 'POST',
-            headers: { 'content-type': 'application/json' },
-            body: JSON.stringify(body),
-            signal: AbortSignal.timeout(patience),
-        });
-        return { role: answer.headers.get('otento-role'), body: await answer.json() };
+        const { headers, text } = await send(this.base, patience, JSON.stringify(body));
+        return { role: headers['otento-role']?.toString() ?? null, body: JSON.parse(text) };
     }
 
     /**
