@@ -443,7 +443,8 @@ Result<types::ChainConfig, Error> GenesisConfigReader::finish(const JsonInput& c
         const auto otento = config.find("otento");
         return Err((otento ? otento->find("fork") : std::nullopt)
                        .value_or(config)
-                       .error("forks are scheduled by their own keys as well"));
+                       .error("cannot be combined with keys such as osakaTime. Remove it and list "
+                              "every fork; DATADIR/geth/genesis.json has that form"));
     }
     if (have_otento_ && none && !classic) {
         const bool known =

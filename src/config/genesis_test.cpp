@@ -151,7 +151,8 @@ TEST(Genesis, new_chain_may_name_its_newest_fork) {
               "config.otento.fork: \"moon\" is not a fork we know");
     EXPECT_EQ(genesis_error(
                   with_config(R"({"chainId": 7, "berlinBlock": 0, "otento": {"fork": "berlin"}})")),
-              "config.otento.fork: forks are scheduled by their own keys as well");
+              "config.otento.fork: cannot be combined with keys such as osakaTime. Remove it and "
+              "list every fork; DATADIR/geth/genesis.json has that form");
     EXPECT_EQ(genesis_error(with_config(R"({"chainId": 7, "otento": {"feemarkt": true}})")),
               "config.otento.feemarkt: unknown key");
 }

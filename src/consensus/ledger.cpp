@@ -263,7 +263,8 @@ Ledger::Applied Ledger::reject(const ordering::Committed& entry, const Hash& has
     rejected_front_ = true;
     return halt(fmt::format(
         "this node rejects the block in log entry {} ({}). If the other members have applied it, "
-        "restart this node with their genesis file and release. If no member can execute it, "
+        "restart this node with their release and their genesis file (--genesis FILE). If no "
+        "member can execute it, "
         "restart the members with --skipblock {}",
         entry.index, why, to_hex0x(hash)));
 }

@@ -81,9 +81,24 @@ std::string NodeBackend::outside_reason() const {
     return removed;
 }
 
+/// Returns why this node accepts no transactions, or an empty string. A node whose chain is not the
+/// cluster's would check nonces and balances against the wrong state.
+std::string NodeBackend::rejection_reason() const {
+    if (const auto ledger = parts_.ledger.status();
+        ledger->state == consensus::LedgerState::halted) {
+        return "this node has halted, so send the transaction to another node: " + ledger->reason;
+    }
+    if (!parts_.orderer.status()->unfit.empty()) {
+        if (const auto identity = options_.identity_notice(); identity && !identity->ready) {
+            return identity->reason;
+        }
+    }
+    return outside_reason();
+}
+
 void NodeBackend::submit_transaction(Bytes encoded, std::function<void(rpc::SubmitAnswer)> done) {
     parts_.entrance.submit(
-        std::move(encoded), outside_reason(),
+        std::move(encoded), rejection_reason(),
         [done = std::move(done)](const Hash& hash, const txpool::Outcome& outcome) {
             done({.accepted = outcome.has_value(),
                   .hash = hash,
@@ -360,7 +375,8 @@ rpc::Readiness NodeBackend::readiness() const {
         return not_ready(
             "no leader is known; a majority of the members must be up. If they have moved or were "
             "replaced, restart this node with --join HOST:PORT of a current member. If a majority "
-            "is lost for good, stop this node and run otento recover");
+            "is lost for good, stop this node and run otento recover, with --archive if the ledger "
+            "has an archive");
     }
     const uint64_t applied = ledger->applied_index;
     // After a start, even a small gap counts: the leader may not have those entries any more, and

@@ -92,6 +92,7 @@ class NodeBackend final : public rpc::Backend {
 
   private:
     [[nodiscard]] std::string outside_reason() const;
+    [[nodiscard]] std::string rejection_reason() const;
     BackendOptions options_;
     Parts parts_;
     std::atomic<bool> stopping_{false};

@@ -49,7 +49,7 @@ std::string mismatch(std::string_view name, const std::optional<uint64_t>& have,
     const uint64_t first = std::min(have.value_or(UINT64_MAX), want.value_or(UINT64_MAX));
     return fmt::format(
         "mismatching {} in database (have {}, want {}, rewindto {}): blocks under the old rule are "
-        "in the chain; take a new data directory",
+        "in the chain",
         name, text(have), text(want), first == 0 ? 0 : first - 1);
 }
 

@@ -35,7 +35,7 @@ std::string name_flag(const ordering::Status& status) {
 std::string describe_situation(ordering::Doubt doubt) {
     switch (doubt) {
         case ordering::Doubt::log_empty:
-            return "a new ledger begins when all its founders are there";
+            return "the first election needs all members";
         case ordering::Doubt::log_copied:
             return "this data directory is a copy, which may be older than what the node has "
                    "confirmed: the others have to elect a leader, or all members to be there";
@@ -66,8 +66,10 @@ std::string describe_doubt(const ordering::Status& status) {
     if (status.awaited.empty()) {
         return status.doubt == ordering::Doubt::none ? "" : describe_situation(status.doubt);
     }
-    return fmt::format("{}; waiting for {}. Who will never come back is left out with {}",
-                       describe_situation(status.doubt), name_awaited(status), name_flag(status));
+    return fmt::format(
+        "{}; waiting for {}. To leave out members that will never return, restart every node with "
+        "{}",
+        describe_situation(status.doubt), name_awaited(status), name_flag(status));
 }
 
 bool may_be_stranger(const ordering::Status& status) noexcept {

@@ -24,11 +24,10 @@ ordering::Status status(Doubt doubt, std::vector<raft::NodeId> awaited) {
 
 TEST(Doubts, a_founder_names_those_who_are_missing_and_the_way_out) {
     const std::string text = describe_doubt(status(Doubt::log_empty, {2, 3}));
-    EXPECT_EQ(
-        text,
-        "a new ledger begins when all its founders are there; waiting for member 2 "
-        "(10.0.0.2:30303) and member 3 (10.0.0.3:30303). Who will never come back is left out "
-        "with --members.gone 2,3");
+    EXPECT_EQ(text,
+              "the first election needs all members; waiting for member 2 (10.0.0.2:30303) and "
+              "member 3 (10.0.0.3:30303). To leave out members that will never return, restart "
+              "every node with --members.gone 2,3");
 }
 
 TEST(Doubts, a_copy_is_told_from_a_damaged_log) {

@@ -420,11 +420,20 @@ Result<std::string, std::string> init_datadir(const config::NodeOptions& options
     std::error_code error;
     if (std::filesystem::exists(datadir.genesis(), error) && chain->head_number() != 0) {
         const auto stored = config::load_genesis(datadir.genesis());
-        const std::string problem = stored ? rule_change_problem(stored->config, genesis->config,
-                                                                 chain->head()->block->header)
-                                           : stored.error().message;
-        if (!problem.empty()) {
+        if (!stored) {
+            return Err(stored.error().message);
+        }
+        const std::string problem =
+            rule_change_problem(stored->config, genesis->config, chain->head()->block->header);
+        if (stored->config.chain_id != genesis->config.chain_id && !problem.empty()) {
             return Err(problem);
+        }
+        if (!problem.empty()) {
+            return Err(fmt::format(
+                "{}. If this node has missed a fork that the other members have, start it once "
+                "with "
+                "--genesis {} instead. Otherwise keep the old rules, or use a new data directory",
+                problem, genesis_file));
         }
     }
     if (chain->head_number() == 0) {  // Later blocks may have added administrators.

@@ -42,12 +42,13 @@ describe('one chain', { concurrency: 3 }, () => {
         const last = await scenario.commit(a, b);
         await waitUntilUnready(forgotten, /rejects the block.*genesis file/);
         assert.equal(await forgotten.call('eth_blockNumber'), '0x1');
+        await assert.rejects(scenario.commit(forgotten), /this node has halted/);
         await reconfigure(forgotten);
         assert.equal((await forgotten.waitForReceipt(last.transactionHash)).blockHash, last.blockHash);
 
         await scenario.archive(a);
         await a.stop();
-        assertRejected(await scenario.init(a.datadir, genesisWithCancun()), /mismatching Cancun fork timestamp/);
+        assertRejected(await scenario.init(a.datadir, genesisWithCancun()), /mismatching Cancun fork timestamp.*start it once with --genesis/);
         const [restored] = await scenario.restoreCluster(genesisWithCancun(forkTime));
         assert.equal((await restored.waitForReceipt(last.transactionHash)).blockHash, last.blockHash);
     });

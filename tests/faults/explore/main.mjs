@@ -13,10 +13,11 @@ const ROOT = resolve(import.meta.dirname, '../../..');
 
 const USAGE = `usage: scripts/faults explore [options]
 Draws a configuration and eight operator actions from a seed, runs them on real nodes under load, and checks the guarantees.
+It needs root, and a run takes about 30 seconds.
   --seed N         the seed (default 1)
   --seeds A-B      one run for each of these seeds
   --jobs N         runs at the same time (default 1)
-  --steps LIST     runs these steps with the seed's configuration, for example kill:3,add:7
+  --steps LIST     runs these steps with the seed's configuration, such as kill:973,add:7; a number seeds the step's choices
   --shorten N      the most runs that are spent on shortening a failed sequence (default 10)
   --previous PATH  the otento program of the previous release; without it, no run starts on that release
   --otento PATH    the program to test (default build/release/bin/otento)
