@@ -6,7 +6,7 @@ import { CONVERGENCE_SECONDS } from './operator.mjs';
 
 const MEMBERS_MAX = 5;
 const JOIN_SECONDS = 10;
-/** How long a node that must stay out is given to get in. */
+/** How long a removed node is given to get back in. */
 const INTRUSION_MS = 3000;
 const [DEACTIVATE, ACTIVATE] = [1, 2];
 
@@ -61,16 +61,21 @@ async function removeNode(operator, node) {
     await node.stop('SIGTERM');
 }
 
-/** Checks that a node whose key is not permitted gets no blocks, even as a learner. @param {Operator} operator */
+/** Checks that a node whose key is not permitted is rejected, even as a learner. @param {Operator} operator */
 async function addUnlistedLearner(operator) {
     const { cluster } = operator;
+    await operator.converge();
     const node = cluster.createNode();
     await cluster.initialize(node);
     operator.log(`starting ${node.name}, which is not permitted`);
     if (!cluster.etcdKey) await operator.insist('raft_addLearner', (leader) => operator.change(leader, 'raft_addLearner', node.enode));
     cluster.startWithCurrentContacts(node);
-    const admitted = await until(async () => (await node.readiness()).ready, INTRUSION_MS / 1000);
-    if (admitted) throw new Violation(`${node.name} is ready although the permissions do not list it`);
+    const verdict = await until(async () => {
+        const state = await node.readiness();
+        return state.ready || /quorumPermission_addNode/.test(state.reason) ? state : null;
+    }, CONVERGENCE_SECONDS);
+    if (!verdict) throw new Violation(`${node.name} does not report that it is not permitted: ${(await node.readiness()).reason}`);
+    if (verdict.ready) throw new Violation(`${node.name} is ready although the permissions do not list it`);
     await node.stop('SIGKILL');
     if (cluster.etcdKey) return;
     await operator.insist('removing the learner', async (leader) => {
@@ -127,7 +132,7 @@ export const memberActions = {
         },
     },
     permissions: {
-        about: 'in a permissioned cluster, excludes a member or starts a node that is not permitted',
+        about: 'in a permissioned cluster, starts a node that is not permitted, or excludes a member for a while',
         weight: 3,
         async run(operator, chance) {
             const { cluster } = operator;
@@ -135,9 +140,9 @@ export const memberActions = {
             if (cluster.permissionsInFile) {
                 operator.log(`taking ${node.name} out of permissioned-nodes.json until the next start of a node`);
                 cluster.writeNodeLists(cluster.members.filter((member) => member !== node));
-            } else if (cluster.permissionsOnLedger && chance.below(2) === 0) {
-                await addUnlistedLearner(operator);
             } else if (cluster.permissionsOnLedger) {
+                await addUnlistedLearner(operator);
+                if (chance.below(2) === 0) return;
                 // A deactivated voter keeps its vote until the cluster can do without it.
                 if (cluster.members.length === INITIAL_SIZE) await addNode(operator, chance);
                 await deactivate(operator, node);
