@@ -98,8 +98,11 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
     const sent = await payer.stop();
     check(sent.length > 50, `transactions came in all the time: ${sent.length}`);
     for (const node of nodes) {
-        await until(`${node.name} has all that was accepted`, async () =>
-            (await Promise.all(sent.map((hash) => call(node.rpc, 'eth_getTransactionReceipt', [hash])))).every(Boolean), 20);
+        // A slow run sends more transactions than a node accepts connections, so the requests go in batches.
+        for (let from = 0; from < sent.length; from += 100) {
+            await until(`${node.name} has all that was accepted`, async () => (await Promise.all(
+                sent.slice(from, from + 100).map((hash) => call(node.rpc, 'eth_getTransactionReceipt', [hash])))).every(Boolean), 20);
+        }
     }
     say(`all ${sent.length} transactions are there`);
 });
