@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { ROOT, parseOptions } from '../../tests/e2e/lib.mjs';
 
-const options = parseOptions({ other: '', rev: '', pairs: 3, count: 10_000, kills: 5 });
+const options = parseOptions({ other: '', rev: '', pairs: 3, count: 10_000, kills: 5, latencySeconds: 20 });
 /** @type {[string, string, number][]} Name, field, and 1 where more is better. */
 const FIGURES = [
     ['native transfers/s', 'native', 1], ['ERC-20 transfers/s', 'erc20', 1], ['send to receipt p50, ms', 'latencyP50', -1],
@@ -14,7 +14,8 @@ const LOAD = join(ROOT, 'build/release/bin/otento-load');
 /** @type {(otento: string) => Promise<Record<string, number>>} */
 const measure = (otento) => new Promise((done, fail) => {
     const child = execFile(process.execPath, [join(ROOT, 'bench/load/cluster.mjs'), '--otento', otento, '--load', LOAD, '--json', '--idleSeconds', '1',
-        '--count', String(options.count), '--kills', String(options.kills)], (error, stdout) => error ? fail(error) : done(JSON.parse(stdout)));
+        '--count', String(options.count), '--kills', String(options.kills), '--latencySeconds', String(options.latencySeconds)],
+    (error, stdout) => error ? fail(error) : done(JSON.parse(stdout)));
     child.stderr?.pipe(process.stderr);
 });
 /** @type {(values: number[]) => number} */
