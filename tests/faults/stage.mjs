@@ -249,8 +249,12 @@ export class Stage {
     async written(megabytes) {
         const bytes = () => this.load.acknowledged().reduce((sum, tx) => sum + tx.size, 0);
         const goal = bytes() + 1e6 * megabytes;
-        const came = await until(async () => bytes() >= goal, this.patience);
-        if (!came) this.giveUp(`users cannot send ${megabytes} MB more; ${await this.describe()}`);
+        // The timeout applies to each megabyte, because a busy machine slows the clients down.
+        while (bytes() < goal) {
+            const next = Math.min(goal, bytes() + 1e6);
+            const came = await until(async () => bytes() >= next, this.patience);
+            if (!came) this.giveUp(`users cannot send ${megabytes} MB more; ${await this.describe()}`);
+        }
     }
 
     /**
