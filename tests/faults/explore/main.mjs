@@ -70,7 +70,7 @@ async function explore(seed, options) {
     const result = await attempt(steps, folder, options.first === options.last);
     const title = `seed ${seed} (${describeConfiguration(configuration)})`;
     if (!result) {
-        console.log(`${title}: the run ended without a result; see ${folder}`);
+        console.log(`${title}: ${interrupted ? 'interrupted' : 'the run ended without a result'}; see ${folder}`);
         return false;
     }
     if (!result.violation) {

@@ -74,7 +74,7 @@ export async function shorten(steps, fails, attempts) {
     for (let size = steps.length >> 1; size > 0; size >>= 1) {
         for (let from = 0; from < shortest.length && shortest.length > 1 && left > 0; left--) {
             const candidate = shortest.toSpliced(from, size);
-            if (await fails(candidate)) shortest = candidate;
+            if (candidate.length > 0 && await fails(candidate)) shortest = candidate;
             else from += size;
         }
     }
