@@ -14,8 +14,7 @@ std::string describe_lost_entries(ordering::Index last, ordering::Index applied)
         "the log in etcd ends at entry {}, but a node has already applied entry {}. etcd was "
         "emptied or restored from a backup, or this key holds the log of an earlier period. Stop "
         "all nodes, start them once without --order until they are ready, and then start them with "
-        "--order and an "
-        "unused key",
+        "--order and an unused key",
         last, applied);
 }
 

@@ -425,14 +425,14 @@ Result<std::string, std::string> init_datadir(const config::NodeOptions& options
         }
         const std::string problem =
             rule_change_problem(stored->config, genesis->config, chain->head()->block->header);
-        if (stored->config.chain_id != genesis->config.chain_id && !problem.empty()) {
-            return Err(problem);
-        }
         if (!problem.empty()) {
+            if (stored->config.chain_id != genesis->config.chain_id) {
+                return Err(problem);
+            }
             return Err(fmt::format(
                 "{}. If this node has missed a fork that the other members have, start it once "
-                "with "
-                "--genesis {} instead. Otherwise keep the old rules, or use a new data directory",
+                "with --genesis {} instead. Otherwise keep the old rules, or use a new data "
+                "directory",
                 problem, genesis_file));
         }
     }
