@@ -1,4 +1,4 @@
-// Actions that change who is a member and who may be one.
+// Actions that change the membership and the node permissions.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../wait.mjs';
 import { INITIAL_SIZE, Violation } from './cluster.mjs';
@@ -46,10 +46,7 @@ async function removeNode(operator, node) {
     await operator.prepareDiskLoss(node);
     operator.log(`removing ${node.name}`);
     if (!cluster.etcdKey) {
-        await operator.insist(`removing ${node.name}`, async (leader) => {
-            const entry = await operator.findEntry(leader, node);
-            if (entry) await operator.change(leader, 'raft_removePeer', entry.raftId);
-        });
+        await operator.insist(`removing ${node.name}`, (leader) => operator.removeMember(leader, node));
     }
     cluster.members = cluster.members.filter((member) => member !== node);
     if (!cluster.etcdKey && node.responsive) {
@@ -78,10 +75,7 @@ async function addUnlistedLearner(operator) {
     if (verdict.ready) throw new Violation(`${node.name} is ready although the permissions do not list it`);
     await node.stop('SIGKILL');
     if (cluster.etcdKey) return;
-    await operator.insist('removing the learner', async (leader) => {
-        const entry = await operator.findEntry(leader, node);
-        if (entry) await operator.change(leader, 'raft_removePeer', entry.raftId);
-    });
+    await operator.insist('removing the learner', (leader) => operator.removeMember(leader, node));
 }
 
 /**

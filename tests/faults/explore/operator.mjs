@@ -116,6 +116,16 @@ export class Operator {
     }
 
     /**
+     * Removes the node from the leader's member list if it is there.
+     * @param {Node} leader
+     * @param {Node} node
+     */
+    async removeMember(leader, node) {
+        const entry = await this.findEntry(leader, node);
+        if (entry) await this.change(leader, 'raft_removePeer', entry.raftId);
+    }
+
+    /**
      * Waits, if necessary, until the loss of this node's disk is within the guarantees: no other loss is being repaired, and the
      * other nodes have all blocks and a majority of the votes.
      * @param {Node} node

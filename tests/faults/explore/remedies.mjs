@@ -81,10 +81,7 @@ const remedies = [
         message: /run raft_removePeer\(\d+\), move the raft log away/,
         async apply(operator, node) {
             if (operator.cluster.configuration.joinToken) return false;  // The node must rejoin by itself.
-            const removed = await tryOnLeader(operator, async (leader) => {
-                const entry = await operator.findEntry(leader, node);
-                if (entry) await operator.change(leader, 'raft_removePeer', entry.raftId);
-            });
+            const removed = await tryOnLeader(operator, (leader) => operator.removeMember(leader, node));
             if (!removed) return false;
             await node.stop('SIGTERM');
             rmSync(join(node.datadir, 'raft-wal'), { recursive: true, force: true });
