@@ -7,8 +7,8 @@ foreach(file IN LISTS files)
   file(READ ${file} content)
   string(APPEND entries "    {\"<otento>/${name}\", R\"~otento~(${content})~otento~\"},\n")
 endforeach()
-file(WRITE ${OUT} "// Made by cmake/embed.cmake from tools/console/prelude.
-#include <otento/console/prelude.hpp>
+file(WRITE ${OUT} "// Made by cmake/embed.cmake from src/tools/console/prelude.
+#include <tools/console/prelude.hpp>
 
 namespace otento::console {
 namespace {

@@ -3,25 +3,29 @@
 #
 # One folder, one static library otento_<name>, one test program <name>_test, and two guards:
 #  - the private include root holds links to the module's own folder and to those of its DEPS (and theirs)
-#    only, so a forbidden #include <otento/x/...> does not compile;
+#    only, under their real paths below src/, so a forbidden #include <group/module/...> does not compile;
 #  - <name>_link_guard links the whole archive with its DEPS and nothing else, so a forbidden symbol does
 #    not link. A static library alone would hide it.
 # Modules compile with -fno-exceptions unless EXCEPTIONS is given. TEST_DEPS widens the test program only.
 
 function(otento_include_root out_var name)
   set(root ${CMAKE_BINARY_DIR}/include/${name})
-  file(MAKE_DIRECTORY ${root}/otento)
+  set(wanted "")
   foreach(module ${ARGN})
     get_property(folder GLOBAL PROPERTY OTENTO_FOLDER_${module})
-    if(NOT EXISTS ${root}/otento/${module})
-      file(CREATE_LINK ${folder} ${root}/otento/${module} SYMBOLIC)
+    cmake_path(RELATIVE_PATH folder BASE_DIRECTORY ${CMAKE_SOURCE_DIR}/src OUTPUT_VARIABLE path)
+    list(APPEND wanted ${path})
+    if(NOT EXISTS ${root}/${path})
+      cmake_path(GET path PARENT_PATH group)
+      file(MAKE_DIRECTORY ${root}/${group})
+      file(CREATE_LINK ${folder} ${root}/${path} SYMBOLIC)
     endif()
   endforeach()
   # Drop links of dependencies that were removed since the last configure.
-  file(GLOB links RELATIVE ${root}/otento ${root}/otento/*)
+  file(GLOB links RELATIVE ${root} ${root}/*/*)
   foreach(link ${links})
-    if(NOT link IN_LIST ARGN)
-      file(REMOVE ${root}/otento/${link})
+    if(NOT link IN_LIST wanted)
+      file(REMOVE ${root}/${link})
     endif()
   endforeach()
   set(${out_var} ${root} PARENT_SCOPE)

@@ -1,8 +1,8 @@
 // Compiles contracts for the C++ that brings them to a ledger:
 //   compile.mjs              prints the coin's artifact {abi, bytecode}
-//   compile.mjs FILE         writes the coin's as C++ for wallet/coin
+//   compile.mjs FILE         writes the coin's as C++ for src/wallet/coin
 //   compile.mjs --permission prints [{name, abi, code}] of the permission contracts, code as it lies on the chain
-//   compile.mjs --permission FILE writes them as C++ for src/charter
+//   compile.mjs --permission FILE writes them as C++ for src/ledger/charter
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
@@ -60,7 +60,7 @@ const literal = (text) => (text.match(new RegExp(`.{1,${LITERAL_MAX}}`, 'gs')) ?
 function writeCoin(out) {
     const coin = compileCoin();
     writeFileSync(out, `// Made by contracts/compile.mjs.
-#include <otento/coin/artifact.hpp>
+#include <wallet/coin/artifact.hpp>
 
 namespace otento::coin {
 
@@ -86,7 +86,7 @@ ${literal(code)};
     }
 `);
     writeFileSync(out, `// Made by contracts/compile.mjs.
-#include <otento/charter/artifact.hpp>
+#include <ledger/charter/artifact.hpp>
 
 namespace otento::charter {
 

@@ -26,7 +26,7 @@ const text = (string) => `"${Array.from(Buffer.from(string), escaped).join('')}"
 
 const files = await bundle(page);
 const source = `// Made by web/build.mjs.
-#include <otento/net/page.hpp>
+#include <common/net/page.hpp>
 
 namespace otento::${namespace} {
 

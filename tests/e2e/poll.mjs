@@ -1,5 +1,5 @@
 // Asks a node every method it serves, again and again, while something happens to it: an answer, an error or a refused
-// connection are fine, silence is not. The list is read from src/rpc, so that a new method is asked, too.
+// connection are fine, silence is not. The list is read from src/server/rpc, so that a new method is asked, too.
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT, call, sleep } from './lib.mjs';
@@ -19,7 +19,7 @@ const PARAMETERS = [
 ];
 
 export function servedMethods() {
-    const folder = join(ROOT, 'src/rpc');
+    const folder = join(ROOT, 'src/server/rpc');
     const names = readdirSync(folder).filter((name) => name.endsWith('.cpp') && !name.endsWith('_test.cpp'))
         .flatMap((name) => readFileSync(join(folder, name), 'utf8').match(/"(eth|net|web3|raft|otento|txpool|debug|rpc)_[A-Za-z]+"/g) ?? [])
         .map((quoted) => quoted.slice(1, -1));

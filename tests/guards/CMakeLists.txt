@@ -7,7 +7,7 @@ add_test(NAME guards.allowed_include_compiles
 add_test(NAME guards.forbidden_include_does_not_compile
   COMMAND ${compile} ${CMAKE_CURRENT_SOURCE_DIR}/forbidden_include.cpp)
 set_tests_properties(guards.forbidden_include_does_not_compile PROPERTIES
-  PASS_REGULAR_EXPRESSION "otento/trie/mpt.hpp.*(No such file|file not found)")
+  PASS_REGULAR_EXPRESSION "ledger/trie/mpt.hpp.*(No such file|file not found)")
 
 # The same source links with the module that has the symbol and not with one that must not have it.
 set(link ${CMAKE_CXX_COMPILER} -std=c++23 ${CMAKE_CURRENT_SOURCE_DIR}/foreign_symbol.cpp

@@ -1,2 +1,2 @@
 // evm may use crypto.
-#include <otento/crypto/keccak.hpp>
+#include <common/crypto/keccak.hpp>

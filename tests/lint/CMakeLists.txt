@@ -6,7 +6,7 @@ add_test(NAME lint.tree COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/tree
 add_test(NAME lint.references COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/references.mjs ${CMAKE_SOURCE_DIR})
 add_test(NAME lint.types COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/types.mjs)
 add_test(NAME lint.scripts COMMAND ${NODE_PROGRAM} ${tools}/eslint/bin/eslint.js -c tests/lint/eslint.config.mjs
-  bench contracts deploy examples fuzz scripts tests web)
+  contracts deploy examples scripts tests web)
 add_test(NAME lint.aws COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/aws.mjs
   ${CMAKE_SOURCE_DIR}/deploy/aws ${CMAKE_SOURCE_DIR}/build/tools/aws/bin/cfn-lint)
 add_test(NAME lint.page COMMAND sh -c "$0 node_modules/svelte-check/bin/svelte-check --workspace $1 --tsconfig $1/tsconfig.json && $0 sources.mjs"

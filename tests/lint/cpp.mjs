@@ -36,7 +36,7 @@ function units() {
     /** @param {string} command */
     const isNew = (command) => folders.size === 0 || folders.has(/ -o (\S+?)\/CMakeFiles\//.exec(command)?.[1] ?? '');
     return entries.filter(({ file, command }) => isNew(command) && /\.c(pp|xx)$/.test(file) && existsSync(file)
-        && / -o (apps|aws|client|fleet|src|tools|wallet)\/(\S+\/)?otento(?!_precompiled)[\w-]*\.dir\//.test(command)).map(({ file }) => file);
+        && / -o (apps|src)\/(\S+\/)?otento(?!_precompiled)[\w-]*\.dir\//.test(command)).map(({ file }) => file);
 }
 
 /** @returns {string[]} */
@@ -51,7 +51,7 @@ const waiting = what === 'format' ? sources() : units();
 const count = waiting.length;
 if (!count) throw new Error('found no file to look at');
 const command = what === 'format' ? ['clang-format-19', '--dry-run', '-Werror']
-    : ['clang-tidy-19', '--quiet', '-p', build, `--header-filter=^${root}/(apps|aws|client|fleet|src|tools|wallet)/`];
+    : ['clang-tidy-19', '--quiet', '-p', build, `--header-filter=^${root}/(apps|src)/`];
 let failed = false;
 
 async function work() {

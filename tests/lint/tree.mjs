@@ -23,10 +23,10 @@ const isCpp = (file) => /\.(cpp|hpp)$/.test(file);
 /** @type {[RegExp, RegExp, string][]} */
 const BANNED = [
     [/\b(s?rand)\(/, /^$/, 'the C library random generator'],
-    [/system_clock|steady_clock::now/, /^src\/(node|net|p2p|sync)\/|^fleet\/machine\/|^src\/base\/|^tests\/|^bench\/|^apps\/|testing\/|_test\.cpp$/, 'a clock outside node/, sync/ and the network'],
-    [/std::(thread|jthread)\b/, /^src\/(node|net|p2p|sync)\/|^tests\/|^bench\/|^apps\/|_test\.cpp$|^tools\/conformance\//, 'a thread outside node/, sync/ and the network'],
-    [/std::(shared_)?mutex\b/, /^src\/(base|node|net|p2p)\/|^tests\/|_test\.cpp$|testing\//, 'a mutex outside base/, node/ and the network'],
-    [/\bthrow\b(?!.*\/\/)/, /^src\/(net|p2p|jsonrpc|config|rpc|node)\/|^tools\/conformance\/|^apps\/|^tests\/|^bench\/|_test\.cpp$|testing\//, 'an exception in the core'],
+    [/system_clock|steady_clock::now/, /^src\/\w+\/(base|node|runtime|backend|datadir|net|p2p|sync|machine)\/|^tests\/|^apps\/|testing\/|_test\.cpp$/, 'a clock outside node/, sync/ and the network'],
+    [/std::(thread|jthread)\b/, /^src\/\w+\/(node|runtime|net|p2p|sync|conformance)\/|^tests\/|^apps\/|_test\.cpp$/, 'a thread outside node/, sync/ and the network'],
+    [/std::(shared_)?mutex\b/, /^src\/\w+\/(base|node|runtime|net|p2p)\/|^tests\/|_test\.cpp$|testing\//, 'a mutex outside base/, node/ and the network'],
+    [/\bthrow\b(?!.*\/\/)/, /^src\/\w+\/(net|p2p|jsonrpc|config|conformance)\/|^src\/server\/|^apps\/|^tests\/|_test\.cpp$|testing\//, 'an exception in the core'],
 ];
 
 for (const file of files.filter(isCpp)) {
@@ -60,23 +60,22 @@ const allCode = files.filter(isCpp).map(read).join('\n');
  * The module's name, and the path within.
  * @param {string} file
  */
-const module = (file) => file.match(/^(?:src\/|tools\/|fleet\/|wallet\/|(?=(?:client|aws)\/))([a-z0-9]+)\/(.*)$/);
+const module = (file) => file.match(/^src\/\w+\/(\w+)\/(.*)$/);
 for (const file of files.filter((f) => f.endsWith('.hpp'))) {
-    const [, name, path] = module(file) ?? [];
-    if (name && !allCode.includes(`<otento/${name}/${path}>`)) report(file, 1, 'is included by nobody');
+    if (module(file) && !allCode.includes(`<${file.slice('src/'.length)}>`)) report(file, 1, 'is included by nobody');
 }
 
 // The arrow tables: their `| module | may use |` rows against otento_module(... DEPS ...).
 const TABLES = ['docs/ARCHITECTURE.md', 'docs/code-map.md'];
 const wanted = new Map();
-for (const [, name, uses] of TABLES.map((file) => read(file)).join('\n').matchAll(/^\| `([a-z0-9]+)` \|([^|]*)\|/gm)) {
-    wanted.set(name, [...uses.matchAll(/`([a-z0-9]+)`/g)].map((m) => m[1]).sort().join(' '));
+for (const [, name, uses] of TABLES.map((file) => read(file)).join('\n').matchAll(/^\| `([a-z0-9_]+)` \|([^|]*)\|/gm)) {
+    wanted.set(name, [...uses.matchAll(/`([a-z0-9_]+)`/g)].map((m) => m[1]).sort().join(' '));
 }
 for (const file of files.filter((f) => module(f)?.[2] === 'CMakeLists.txt')) {
     const text = read(file).replace(/#.*$/gm, '').replace(/\s+/g, ' ');
-    const match = text.match(/otento_module\(\s*([a-z0-9]+)([^)]*)\)/);
+    const match = text.match(/otento_module\(\s*([a-z0-9_]+)([^)]*)\)/);
     if (!match) continue;
-    const deps = (match[2].match(/\bDEPS ([a-z0-9 ]*)/)?.[1] ?? '').trim().split(' ').filter(Boolean).sort().join(' ');
+    const deps = (match[2].match(/\bDEPS ([a-z0-9_ ]*)/)?.[1] ?? '').trim().split(' ').filter(Boolean).sort().join(' ');
     if (wanted.get(match[1]) !== deps) {
         report(file, 1, `arrows '${deps}' differ from ${TABLES.join(' and ')}: '${wanted.get(match[1]) ?? 'absent'}'`);
     }

@@ -1,12 +1,12 @@
 # The seeded simulator. otento-sim runs the libraries that ship; otento-sim-mutants the same sources with the
-# deliberate faults of src/raft/MUTATIONS.md compiled in, to show that they would be noticed.
+# deliberate faults of src/cluster/raft/MUTATIONS.md compiled in, to show that they would be noticed.
 otento_timeout(timeout 900)
-include(${CMAKE_SOURCE_DIR}/src/raft/sources.cmake)
-list(TRANSFORM RAFT_SOURCES PREPEND ${CMAKE_SOURCE_DIR}/src/raft/)
+include(${CMAKE_SOURCE_DIR}/src/cluster/raft/sources.cmake)
+list(TRANSFORM RAFT_SOURCES PREPEND ${CMAKE_SOURCE_DIR}/src/cluster/raft/)
 set(ORDERING_SOURCES orderer.cpp replica.cpp replica_start.cpp)
-list(TRANSFORM ORDERING_SOURCES PREPEND ${CMAKE_SOURCE_DIR}/src/ordering/)
+list(TRANSFORM ORDERING_SOURCES PREPEND ${CMAKE_SOURCE_DIR}/src/cluster/ordering/)
 set(SIM_SOURCES main.cpp world.cpp network.cpp observe.cpp client.cpp faults.cpp judge.cpp machine.cpp profile.cpp
-  ${CMAKE_SOURCE_DIR}/src/storage/testing/sim_disk.cpp)
+  ${CMAKE_SOURCE_DIR}/src/cluster/storage/testing/sim_disk.cpp)
 
 otento_program(otento-sim DEPS cli ordering SOURCES ${SIM_SOURCES})
 
@@ -39,13 +39,13 @@ set_tests_properties(sim.regressions PROPERTIES
 
 # Every deliberate fault must be noticed. What the driver makes harmless cannot be seen from here:
 #   trust_stale_completion   Replica reports only what its log knows to be durable now.
-# The engine's own tests see it (src/raft/mutation_test.cpp).
+# The engine's own tests see it (src/cluster/raft/mutation_test.cpp).
 set(MUTATIONS_INVISIBLE none trust_stale_completion)
 set(MUTATION_PROFILE_ack_unverified_suffix plain)
 set(MUTATION_PROFILE_vote_while_distrusted damage)
 set(MUTATION_PROFILE_trust_first_leader backups)
-file(STRINGS ${CMAKE_SOURCE_DIR}/src/raft/mutation.hpp mutation_lines REGEX "std::string_view{\"[a-z_]+\"}")
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/raft/mutation.hpp)
+file(STRINGS ${CMAKE_SOURCE_DIR}/src/cluster/raft/mutation.hpp mutation_lines REGEX "std::string_view{\"[a-z_]+\"}")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/cluster/raft/mutation.hpp)
 foreach(line ${mutation_lines})
   string(REGEX REPLACE ".*\"([a-z_]+)\".*" "\\1" mutation ${line})
   if(mutation IN_LIST MUTATIONS_INVISIBLE)

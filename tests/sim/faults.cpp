@@ -1,7 +1,7 @@
 // World: everything that goes wrong, and the end of it.
 #include "world.hpp"
 
-#include <otento/storage/segment_index.hpp>
+#include <cluster/storage/segment_index.hpp>
 
 #include <fmt/core.h>
 

@@ -2,7 +2,7 @@
 // and applied entries, never the engine's inside. The first broken promise is the verdict.
 #pragma once
 
-#include <otento/ordering/orderer.hpp>
+#include <cluster/ordering/orderer.hpp>
 
 #include <map>
 #include <optional>

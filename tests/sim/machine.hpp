@@ -2,7 +2,7 @@
 // ledger's: without syncing, so that a power loss takes it back, but never behind what was flushed.
 #pragma once
 
-#include <otento/ordering/snapshot_meta.hpp>
+#include <cluster/ordering/snapshot_meta.hpp>
 
 #include <deque>
 #include <optional>

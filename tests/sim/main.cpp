@@ -1,9 +1,9 @@
 // otento-sim: runs seeded lives of simulated clusters and says which promise was broken, if any.
 #include "world.hpp"
 
-#include <otento/base/logger.hpp>
-#include <otento/cli/read_arguments.hpp>
-#include <otento/raft/mutation.hpp>
+#include <cluster/raft/mutation.hpp>
+#include <common/base/logger.hpp>
+#include <common/cli/read_arguments.hpp>
 
 #include <fmt/core.h>
 

@@ -1,8 +1,8 @@
 // World: messages on their way.
 #include "world.hpp"
 
-#include <otento/base/overloaded.hpp>
-#include <otento/raft/codec.hpp>
+#include <cluster/raft/codec.hpp>
+#include <common/base/overloaded.hpp>
 
 #include <fmt/core.h>
 

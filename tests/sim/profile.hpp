@@ -1,8 +1,8 @@
 // What one simulated life of a cluster looks like: every knob, drawn from the seed.
 #pragma once
 
-#include <otento/base/random.hpp>
-#include <otento/ordering/replica.hpp>
+#include <cluster/ordering/replica.hpp>
+#include <common/base/random.hpp>
 
 #include <optional>
 #include <span>

@@ -6,7 +6,7 @@
 #include "machine.hpp"
 #include "profile.hpp"
 
-#include <otento/storage/testing/sim_disk.hpp>
+#include <cluster/storage/testing/sim_disk.hpp>
 
 #include <fmt/core.h>
 

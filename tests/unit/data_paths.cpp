@@ -1,6 +1,6 @@
 // This is the only test source that is compiled with the checkout's absolute path, so that clones
 // can share all other objects through the compiler cache.
-#include "../../src/base/testing/data_paths.hpp"
+#include "../../src/common/base/testing/data_paths.hpp"
 
 namespace otento {
 

@@ -1,0 +1,164 @@
+#include <apps/fleet/fleet_client.hpp>
+
+#include <apps/fleet/fleet_wait.hpp>
+#include <apps/shared/stop_signal.hpp>
+
+#include <common/base/printable.hpp>
+#include <common/client/transport.hpp>
+#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/writer.hpp>
+#include <fleet/machine/control.hpp>
+
+#include <fmt/core.h>
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+
+namespace otento::apps {
+namespace {
+
+using jsonrpc::elements_of;
+using jsonrpc::text_of;
+using jsonrpc::Value;
+
+constexpr uint32_t ANSWER_MS = 40'000;
+
+/// A value as it came.
+void copy(jsonrpc::Writer& out, Value value) {
+    if (value.is_object()) {
+        out.begin_object();
+        for (auto member = value.begin(); member != value.end(); ++member) {
+            out.key(member.key());
+            copy(out, *member);
+        }
+        out.end_object();
+    } else if (value.is_array()) {
+        out.begin_array();
+        for (const Value item : value) {
+            copy(out, item);
+        }
+        out.end_array();
+    } else {
+        out.raw(value.raw());
+    }
+}
+
+void print_problems(Value status) {
+    for (const Value node : elements_of(status, "nodes")) {
+        if (const std::string_view reason = text_of(node, "reason"); !reason.empty()) {
+            fmt::print("  {:<9} {}\n", printable(text_of(node, "name")), printable(reason));
+        }
+    }
+    if (const std::string upgrade = describe_upgrade(status); !upgrade.empty()) {
+        fmt::print("  upgrade   {}\n", printable(upgrade));
+    }
+    for (const Value warning : elements_of(status, "warnings")) {
+        fmt::print("  warning   {}\n", printable(warning.text()));
+    }
+}
+
+void print_table(Value status) {
+    constexpr std::array<std::string_view, 8> HEAD{"node", "state",   "role",    "block",
+                                                   "lag",  "clients", "RPC URL", "pid"};
+    constexpr std::array<std::string_view, 8> KEYS{"name", "state",  "role", "block",
+                                                   "lag",  "target", "rpc",  "pid"};
+    std::vector<std::array<std::string, HEAD.size()>> rows(1);
+    std::ranges::copy(HEAD, rows[0].begin());
+    for (const Value node : elements_of(status, "nodes")) {
+        auto& row = rows.emplace_back();
+        for (size_t i = 0; i < KEYS.size(); ++i) {
+            const std::string_view cell = text_of(node, KEYS[i]);
+            row[i] = cell.empty() ? "-" : printable(cell);
+        }
+    }
+    for (const auto& row : rows) {
+        std::string line;
+        for (size_t i = 0; i < row.size(); ++i) {
+            const auto width =
+                std::ranges::max(rows, {}, [i](const auto& one) { return one[i].size(); })[i]
+                    .size();
+            line += fmt::format("  {:<{}} ", row[i], width);
+        }
+        fmt::print("{}\n", line);
+    }
+    if (const std::string_view url = text_of(status, "balancer"); !url.empty()) {
+        fmt::print("\n  clients   {}  (HTTP and WebSocket)\n", url);
+    }
+    if (const std::string_view url = text_of(status, "wallet"); !url.empty()) {
+        fmt::print("  wallet    {}\n", url);
+    }
+    if (const std::string_view url = text_of(status, "page"); !url.empty()) {
+        fmt::print("  page      {}  (this table, in a browser)\n", url);
+    }
+    if (const std::string_view waits = text_of(status, "waits"); !waits.empty()) {
+        fmt::print("  waits     {}\n", printable(waits));
+    }
+    print_problems(status);
+}
+
+}  // namespace
+
+Result<HostAnswer, std::string> ask_host(const FleetOptions& options, std::string_view method,
+                                         std::string_view argument, std::string_view option) {
+    const std::string socket = machine::socket_of(options.folder);
+    std::error_code error;
+    if (!std::filesystem::exists(socket, error)) {
+        return Err(
+            fmt::format("no fleet runs in {}: 'otento-fleet up' starts one", options.folder));
+    }
+    const auto transport = client::open_transport(socket, {.timeout_ms = ANSWER_MS});
+    if (!transport) {
+        return Err(transport.error().detail);
+    }
+    jsonrpc::Writer call;
+    call.begin_object().key("jsonrpc").string("2.0");
+    call.key("id").number(uint64_t{1}).key("method").string(method);
+    call.key("params").begin_array();
+    if (!argument.empty()) {
+        call.string(argument);
+    }
+    if (!option.empty()) {
+        call.string(option);
+    }
+    call.end_array().end_object();
+    auto answer = (*transport)->exchange(call.view());
+    if (!answer) {
+        return Err(fmt::format("the fleet of {} does not answer: 'otento-fleet up' goes on with it",
+                               options.folder));
+    }
+    auto document = jsonrpc::parse(*std::move(answer));
+    if (!document) {
+        return Err(std::string("the fleet's answer is no JSON"));
+    }
+    if (const auto failure = document->root().find("error")) {
+        return Err(std::string(text_of(*failure, "message")));
+    }
+    if (!document->root().find("result")) {
+        return Err(std::string("the fleet's answer has no result"));
+    }
+    return HostAnswer{*std::move(document)};
+}
+
+void print_json(Value value) {
+    jsonrpc::Writer out;
+    copy(out, value);
+    fmt::print("{}\n", out.view());
+}
+
+Result<void, std::string> show_status(const FleetOptions& options) {
+    const bool on_screen = options.watch && !options.json && ::isatty(STDOUT_FILENO) == 1;
+    do {
+        TRY(const HostAnswer answer, ask_host(options, "fleet_status"));
+        if (on_screen) {
+            fmt::print("\x1b[H\x1b[2J");  // ECMA-48: to the corner, and erase what is there.
+        }
+        options.json ? print_json(answer.result()) : print_table(answer.result());
+        std::fflush(stdout);
+    } while (options.watch && pause_ms(1'000));
+    return {};
+}
+
+}  // namespace otento::apps

@@ -1,0 +1,204 @@
+#include <apps/fleet/fleet_commands.hpp>
+
+#include <apps/fleet/cloud_commands.hpp>
+#include <apps/fleet/fleet_client.hpp>
+#include <apps/fleet/fleet_wait.hpp>
+
+#include <common/base/printable.hpp>
+#include <common/base/utc_time.hpp>
+#include <common/jsonrpc/answer.hpp>
+#include <fleet/machine/fleet_file.hpp>
+#include <fleet/machine/orphans.hpp>
+#include <fleet/machine/process.hpp>
+#include <fleet/machine/upgrade.hpp>
+
+#include <fmt/core.h>
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+
+namespace otento::apps {
+namespace {
+
+namespace fs = std::filesystem;
+using jsonrpc::elements_of;
+using jsonrpc::number_of;
+using jsonrpc::text_of;
+using jsonrpc::Value;
+using Done = Result<void, std::string>;
+
+constexpr uint32_t ORDER_WITHIN_S = 600;  // Clients may have a minute at each node that leaves.
+
+Done show_events(const FleetOptions& options) {
+    TRY(const HostAnswer answer, ask_host(options, "fleet_events"));
+    if (options.json) {
+        print_json(answer.result());
+        return {};
+    }
+    for (const Value event : answer.result()) {
+        fmt::print("{}  {}\n", utc_time_text(number_of<uint64_t>(event, "atMs") / 1000),
+                   printable(text_of(event, "text")));
+    }
+    return {};
+}
+
+/// What a subcommand asks of the host.
+struct FleetOrder {
+    std::string_view command;
+    std::string_view method;
+    std::string_view follows;  ///< What happens then, for people.
+    bool about_node = true;    ///< It names one that there is.
+};
+constexpr FleetOrder ORDERS[] = {
+    {"add", "fleet_add", "starts and joins", false},
+    {"drain", "fleet_drain", "leaves"},
+    {"replace", "fleet_replace", "leaves once its successor serves"},
+    {"restart", "fleet_restart", "ends and starts again"},
+};
+
+/// Of a node in the status; 0: it has none, or is not there.
+uint64_t pid_of(Value status, std::string_view name) {
+    for (const Value node : elements_of(status, "nodes")) {
+        if (text_of(node, "name") == name) {
+            return number_of<uint64_t>(node, "pid");
+        }
+    }
+    return 0;
+}
+
+Done give_order(const FleetOptions& options, const FleetOrder& order) {
+    if (options.arguments.size() > 1 || (order.about_node && options.arguments.empty())) {
+        return Err(std::string("name one node: 'otento-fleet status' lists them"));
+    }
+    const std::string node = options.arguments.empty() ? "" : options.arguments[0];
+    TRY(const HostAnswer before, ask_host(options, "fleet_status"));
+    const uint64_t pid = pid_of(before.result(), node);
+    TRY(const HostAnswer answer, ask_host(options, order.method, node));
+    if (options.wait) {
+        TRY_VOID(wait_for_fleet(options, ORDER_WITHIN_S, [&](Value status) {
+            return order.command != "restart" || pid_of(status, node) != pid;
+        }));
+        return show_status(options);
+    }
+    if (options.json) {
+        print_json(answer.result());
+        return {};
+    }
+    fmt::print("{} {}; 'otento-fleet status' tells how far it is\n",
+               printable(node.empty() ? answer.result().text() : node), order.follows);
+    return {};
+}
+
+Done upgrade_stopped(const FleetOptions& options, machine::Fleet fleet, const std::string& binary) {
+    TRY_VOID(machine::check_program(binary));
+    machine::adopt_orphans(options.folder, fleet);
+    const bool stopped = std::ranges::none_of(fleet.nodes, machine::runs, &machine::Node::process);
+    machine::resume_unrecorded_upgrade(fleet, stopped);
+    machine::begin_upgrade(fleet, binary, options.upgrade_timeout_s, stopped);
+    if (options.wait) {
+        fmt::print(stderr,
+                   "notice: --wait has no effect, because the upgrade begins with the next "
+                   "'otento-fleet up'\n");
+    }
+    TRY_VOID(machine::write_fleet(options.folder, fleet));
+    options.json
+        ? fmt::print("true\n")
+        : fmt::print("the fleet is stopped; its next start is with {}\n", printable(binary));
+    return {};
+}
+
+bool all_run(Value status, const std::string& binary) {
+    return std::ranges::all_of(elements_of(status, "nodes"),
+                               [&](Value node) { return text_of(node, "binary") == binary; });
+}
+
+/// Returns when the upgrade to `binary` is complete. If it fails, waits for the rollback first.
+Done wait_for_upgrade(const FleetOptions& options, const std::string& binary, size_t nodes) {
+    // Each node may restart twice, once for the upgrade and once for the rollback.
+    const auto within_s =
+        static_cast<uint32_t>(ORDER_WITHIN_S + 2 * nodes * options.upgrade_timeout_s);
+    std::string error;
+    TRY_VOID(wait_for_fleet(options, within_s, [&](Value status) {
+        const std::string_view state = upgrade_field(status, "state");
+        if (state == "running" || state == "rollingBack") {
+            return false;
+        }
+        if (!state.empty() && !all_run(status, binary)) {
+            error = state == "rolledBack" ? describe_upgrade(status)
+                                          : "another upgrade has replaced this one";
+        }
+        return !error.empty() || all_run(status, binary);
+    }));
+    return error.empty() ? show_status(options) : Err(std::move(error));
+}
+
+Done upgrade(const FleetOptions& options) {
+    TRY(const std::string binary, node_program(options));
+    if (!ask_host(options, "fleet_status")) {
+        TRY(auto fleet, machine::read_fleet(options.folder));
+        if (fleet && !machine::runs(fleet->host)) {
+            return upgrade_stopped(options, *std::move(fleet), binary);
+        }
+    }
+    TRY(const HostAnswer before, ask_host(options, "fleet_status"));
+    if (all_run(before.result(), binary)) {
+        fmt::print(
+            stderr,
+            "notice: all nodes already run {}, so none restarts; give a new program another path\n",
+            printable(binary));
+    } else if (!before.result().find("upgrade")) {
+        fmt::print(stderr,
+                   "notice: the fleet's host is of an earlier release, which ignores --timeout and "
+                   "does not roll back; restart it to change that\n");
+    }
+    TRY(const HostAnswer answer,
+        ask_host(options, "fleet_upgrade", binary, std::to_string(options.upgrade_timeout_s)));
+    if (options.wait) {
+        return wait_for_upgrade(options, binary, elements_of(before.result(), "nodes").size());
+    }
+    options.json ? print_json(answer.result())
+                 : fmt::print("one node after the other gets {}\n", printable(binary));
+    return {};
+}
+
+}  // namespace
+
+Result<std::string, std::string> node_program(const FleetOptions& options) {
+    std::error_code error;
+    const fs::path self = fs::read_symlink("/proc/self/exe", error);
+    const fs::path binary = options.binary.empty() ? self.parent_path() / "otento"
+                                                   : fs::absolute(options.binary, error);
+    if (::access(binary.c_str(), X_OK) != 0) {
+        return Err(
+            fmt::format("there is no program {}: --binary FILE names the node's", binary.string()));
+    }
+    return binary.string();
+}
+
+Result<void, std::string> run_fleet_command(std::string_view name, const FleetOptions& given) {
+    FleetOptions options = given;
+    std::error_code error;
+    options.folder = fs::absolute(given.folder, error).lexically_normal().string();
+    while (options.folder.size() > 1 && options.folder.ends_with('/')) {
+        options.folder.pop_back();
+    }
+    const auto order = std::ranges::find(ORDERS, name, &FleetOrder::command);
+    if (order != std::ranges::end(ORDERS)) {
+        return give_order(options, *order);
+    }
+    return name == "up"        ? fleet_up(options)
+           : name == "down"    ? fleet_down(options)
+           : name == "host"    ? fleet_host(options)
+           : name == "upgrade" ? upgrade(options)
+           : name == "events"  ? show_events(options)
+           : name == "balance" ? run_balancer(options)
+           : name == "token"   ? print_operator_token(options)
+           : name == "health"  ? check_health(options.arguments.at(0))
+           : name == "lambda"  ? run_lambda()
+           : name == "task"    ? run_task(options.arguments)
+                               : show_status(options);
+}
+
+}  // namespace otento::apps

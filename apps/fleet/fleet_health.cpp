@@ -1,0 +1,32 @@
+// otento-fleet health: the health check of a task on ECS, which stops an old task once it passes.
+#include <apps/fleet/cloud_commands.hpp>
+
+#include <fleet/roster/roster.hpp>
+
+#include <fmt/core.h>
+
+#include <filesystem>
+#include <fstream>
+
+namespace otento::apps {
+
+Result<void, std::string> check_health(const std::string& datadir) {
+    TRY(const roster::Word node, roster::ask_node(datadir));
+    if (!node.ready) {
+        return Err("the node is not ready: " + node.reason);
+    }
+    // Only a new node must be complete. One that fetches blocks again later, after damage for
+    // example, still holds data that the cluster needs, so ECS must not replace it.
+    const std::string marker = datadir + "/blocks-complete";
+    std::error_code error;
+    if (node.missing_blocks == 0) {
+        std::ofstream(marker).close();
+    } else if (!std::filesystem::exists(marker, error)) {
+        return Err(fmt::format("the node is new and still has to fetch {} old blocks",
+                               node.missing_blocks));
+    }
+    fmt::print("healthy\n");
+    return {};
+}
+
+}  // namespace otento::apps

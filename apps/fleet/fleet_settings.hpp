@@ -1,0 +1,21 @@
+// Applies the flags of `otento-fleet up` to a fleet, or reports that they have no effect.
+#pragma once
+
+#include <apps/fleet/fleet_commands.hpp>
+
+#include <fleet/machine/fleet_file.hpp>
+
+namespace otento::apps {
+
+/// Rejects addresses and node flags that cannot work in a fleet of `nodes` nodes.
+[[nodiscard]] Result<void, std::string> check_settings(const FleetOptions& options, size_t nodes);
+
+/// Stores the settings that the command line names in `fleet`, and keeps all others.
+/// @return  The flags whose values differ from what `fleet` had.
+std::vector<std::string> apply_settings(const FleetOptions& options, machine::Fleet& fleet);
+
+/// Returns a notice for each flag on the command line that another setting makes ineffective.
+[[nodiscard]] std::vector<std::string> ineffective_settings(const FleetOptions& options,
+                                                            const machine::Fleet& fleet);
+
+}  // namespace otento::apps

@@ -1,0 +1,294 @@
+// otento-fleet up, down and host: a machine's fleet is made, kept and ended.
+#include <apps/fleet/fleet_client.hpp>
+#include <apps/fleet/fleet_settings.hpp>
+#include <apps/fleet/fleet_wait.hpp>
+#include <apps/shared/stop_signal.hpp>
+
+#include <common/base/hex.hpp>
+#include <common/base/printable.hpp>
+#include <common/base/random.hpp>
+#include <common/jsonrpc/answer.hpp>
+#include <fleet/machine/former_cluster.hpp>
+#include <fleet/machine/host.hpp>
+#include <fleet/machine/node_line.hpp>
+#include <fleet/machine/orphans.hpp>
+#include <fleet/machine/upgrade.hpp>
+
+#include <fmt/format.h>
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+
+namespace otento::apps {
+namespace {
+
+namespace fs = std::filesystem;
+using machine::Fleet;
+using Done = Result<void, std::string>;
+
+constexpr uint32_t UP_WITHIN_S = 90;
+constexpr uint16_t WALLET_PORT = 8600;
+constexpr uint32_t NODES = 3;  // If nobody says how many.
+
+std::string balancer_of(const FleetOptions& options) {
+    if (options.balancer == "none") {
+        return {};
+    }
+    return options.any_ports && !options.given.contains("balancer")
+               ? fmt::format("127.0.0.1:{}", machine::free_port(0))
+               : options.balancer;
+}
+
+std::string page_of(const FleetOptions& options) {
+    return options.any_ports && !options.given.contains("page")
+               ? fmt::format("127.0.0.1:{}", machine::free_port(0))
+               : options.page;
+}
+
+std::string wallet_of(const FleetOptions& options) {
+    return fmt::format("127.0.0.1:{}", options.any_ports ? machine::free_port(0) : WALLET_PORT);
+}
+
+std::string new_token() {
+    std::array<uint8_t, 16> token{};
+    secure_random(token);
+    return to_hex(token);
+}
+
+Done check_balancer(const Fleet& fleet) {
+    return fleet.balancer.empty() || ::access("/usr/sbin/haproxy", X_OK) == 0
+               ? Done{}
+               : Err(std::string("HAProxy is missing: 'apt install haproxy', or '--balancer none' "
+                                 "to go without"));
+}
+
+Result<Fleet, std::string> make_fleet(const FleetOptions& options) {
+    const uint32_t nodes = options.nodes == 0 ? NODES : options.nodes;
+    Fleet fleet{.founders = nodes,
+                .balancer = balancer_of(options),
+                .page = page_of(options),
+                .wallet = options.wallet ? wallet_of(options) : "",
+                .drain_s = options.drain_s,
+                .token = new_token(),
+                .block_time_ms = options.block_time_ms,
+                .any_ports = options.any_ports,
+                .flags = options.arguments,
+                .operator_token = options.operator_token};
+    apply_settings(options, fleet);
+    TRY(fleet.binary, node_program(options));
+    TRY_VOID(check_balancer(fleet));
+    std::error_code error;
+    fs::create_directories(options.folder, error);
+    if (error) {
+        return Err(fmt::format("{} cannot be made: {}", options.folder, error.message()));
+    }
+    TRY_VOID(machine::make_ledger(options.folder, fleet.binary, options.organisation));
+    for (uint32_t i = 0; i < nodes; ++i) {
+        fleet.nodes.push_back(machine::make_node(fleet));
+    }
+    return fleet;
+}
+
+/// What there is in the folder, also of an earlier release.
+Result<std::optional<Fleet>, std::string> find_fleet(const FleetOptions& options) {
+    TRY(auto fleet, machine::read_fleet(options.folder));
+    if (fleet) {
+        machine::adopt_orphans(options.folder, *fleet);
+        return fleet;
+    }
+    TRY(fleet, machine::read_former_cluster(options.folder));
+    if (fleet) {
+        fleet->balancer = balancer_of(options);
+        fleet->drain_s = options.drain_s;
+        fleet->token = new_token();
+        fleet->operator_token = options.operator_token;
+        TRY(fleet->binary, node_program(options));
+        TRY_VOID(check_balancer(*fleet));
+    }
+    return fleet;
+}
+
+bool has_processes(const Fleet& fleet) {
+    return machine::runs(fleet.haproxy) ||
+           std::ranges::any_of(fleet.nodes, machine::runs, &machine::Node::process);
+}
+
+/// Also where the host was killed and the nodes go on without it.
+Result<std::optional<HostAnswer>, std::string> stop_all(const FleetOptions& options) {
+    auto answer = ask_host(options, "fleet_down");
+    if (answer) {
+        // It writes its file once more before it ends.
+        TRY(const auto fleet, machine::read_fleet(options.folder));
+        while (fleet && machine::runs(fleet->host) && pause_ms(20)) {
+        }
+        return std::optional(*std::move(answer));
+    }
+    TRY(auto fleet, find_fleet(options));
+    if (!fleet || !has_processes(*fleet)) {
+        return Err(answer.error());
+    }
+    TRY_VOID(machine::Host(options.folder, *std::move(fleet)).end());
+    return std::optional<HostAnswer>{};
+}
+
+/// What a fleet has written, nodes that have left it included, and nothing else that lies there.
+void remove_files(const std::string& folder) {
+    std::error_code error;
+    std::vector<fs::path> nodes;
+    for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
+        if (fs::exists(entry.path() / "otento.log") && fs::exists(entry.path() / "geth")) {
+            nodes.push_back(entry.path());
+        }
+    }
+    for (const fs::path& node : nodes) {
+        fs::remove_all(node, error);
+    }
+    fs::remove_all(folder + "/wallet", error);
+    for (const char* name :
+         {"accounts.json", "cluster.json", "fleet.json", "fleet.log", "fleet.sock", "genesis.json",
+          "haproxy.cfg", "haproxy.log", "haproxy.sock", "join.token", "jwtsecret", "nodes.txt"}) {
+        fs::remove(folder + "/" + name, error);
+    }
+}
+
+/// Another fleet, for instance, with the same ports.
+Done check_ports(const Fleet& fleet) {
+    const auto taken = [&](const std::string& address, bool fixed, const machine::Process& ours) {
+        return (fixed || !fleet.any_ports) && address.find(':') != std::string::npos &&
+               !machine::runs(ours) && machine::answers_at(address);
+    };
+    const std::string address = taken(fleet.balancer, fleet.fixed_balancer, fleet.haproxy)
+                                    ? fleet.balancer
+                                : taken(fleet.page, fleet.fixed_page, {})          ? fleet.page
+                                : taken(fleet.wallet, false, fleet.wallet_process) ? fleet.wallet
+                                                                                   : "";
+    return address.empty()
+               ? Done{}
+               : Err(fmt::format("somebody else listens on {}, another fleet perhaps: end it, or "
+                                 "begin this one with --any-ports and without that address",
+                                 address));
+}
+
+/// Stores the command line's settings in an existing fleet, unless its processes are running.
+Done update_fleet(const FleetOptions& options, Fleet& fleet) {
+    const bool hosted = ask_host(options, "fleet_status").has_value();
+    Fleet updated = fleet;
+    const std::vector<std::string> changed = apply_settings(options, updated);
+    if (!hosted && (changed.empty() || !has_processes(fleet))) {
+        fleet = std::move(updated);
+    } else if (!changed.empty()) {
+        fmt::print(stderr,
+                   "notice: the fleet in {} is running, so it ignores {}; run 'otento-fleet down', "
+                   "then this command again\n",
+                   options.folder, fmt::join(changed, ", "));
+    }
+    if (hosted) {
+        return {};
+    }
+    if (options.wallet && fleet.wallet.empty()) {
+        fleet.wallet = wallet_of(options);
+    }
+    if (fleet.page.empty()) {
+        fleet.page = page_of(options);  // It was made before there were pages.
+    }
+    TRY_VOID(check_balancer(fleet));
+    TRY_VOID(check_ports(fleet));
+    return machine::write_fleet(options.folder, fleet);
+}
+
+/// Returns the process that keeps the fleet, if it had to be started.
+Result<machine::Process, std::string> start_host(const FleetOptions& options) {
+    if (ask_host(options, "fleet_status")) {
+        return machine::Process{};
+    }
+    std::error_code error;
+    const std::string self = fs::read_symlink("/proc/self/exe", error).string();
+    return machine::start({self, "host", "--dir", options.folder}, options.folder + "/fleet.log");
+}
+
+}  // namespace
+
+Done fleet_up(const FleetOptions& options) {
+    TRY(auto fleet, find_fleet(options));
+    const size_t new_nodes = options.nodes == 0 ? NODES : options.nodes;
+    TRY_VOID(check_settings(options, fleet && !options.fresh ? fleet->nodes.size() : new_nodes));
+    if (fleet && options.fresh) {
+        static_cast<void>(stop_all(options).has_value());  // Or it was not running.
+        remove_files(options.folder);
+        fleet.reset();
+    }
+    if (fleet && !options.organisation.empty()) {
+        fmt::print(stderr,
+                   "notice: the ledger in {} keeps the permissions that it began with; --fresh "
+                   "begins anew\n",
+                   options.folder);
+    }
+    if (!fleet) {
+        if (options.wallet && !options.organisation.empty()) {
+            return Err(
+                std::string("--wallet and --permissioned exclude each other: the wallet's "
+                            "accounts belong to no organisation"));
+        }
+        TRY(fleet, make_fleet(options));
+        TRY_VOID(check_ports(*fleet));
+        TRY_VOID(machine::write_fleet(options.folder, *fleet));
+    } else {
+        TRY_VOID(update_fleet(options, *fleet));
+    }
+    if (options.wallet && fleet->wallet.empty()) {
+        return Err(std::string(
+            "this fleet runs without a wallet: 'otento-fleet down', then the same command again"));
+    }
+    if (options.nodes != 0 && options.nodes != fleet->nodes.size()) {
+        fmt::print(stderr,
+                   "notice: the fleet in {} has {} nodes and keeps them; 'add' and 'drain NODE' "
+                   "change that, --fresh begins anew\n",
+                   options.folder, fleet->nodes.size());
+    }
+    if (std::error_code error;
+        !options.binary.empty() && !fs::equivalent(options.binary, fleet->binary, error)) {
+        fmt::print(
+            stderr,
+            "notice: the fleet in {} keeps its program; 'upgrade --binary FILE' changes that\n",
+            options.folder);
+    }
+    for (const std::string& notice : ineffective_settings(options, *fleet)) {
+        fmt::print(stderr, "notice: {}\n", printable(notice));
+    }
+    TRY(const machine::Process host, start_host(options));
+    // A pending upgrade may use up its timeout before the nodes return to the old program.
+    const uint32_t within_s =
+        UP_WITHIN_S + (machine::upgrade_active(*fleet) ? fleet->upgrade.timeout_s : 0);
+    TRY_VOID(wait_for_fleet(options, within_s, {}, [&] {
+        return host.pid == 0 || machine::runs(host)
+                   ? std::string()
+                   : fmt::format("the fleet's host has ended; {}/fleet.log ends with: {}",
+                                 options.folder, machine::last_line(options.folder + "/fleet.log"));
+    }));
+    return show_status(options);
+}
+
+Done fleet_host(const FleetOptions& options) {
+    TRY(auto fleet, machine::read_fleet(options.folder));
+    if (!fleet) {
+        return Err(
+            fmt::format("there is no fleet in {}: 'otento-fleet up' makes one", options.folder));
+    }
+    listen_to_stop_signals();
+    return machine::Host(options.folder, *std::move(fleet)).run(stop_wanted);
+}
+
+Done fleet_down(const FleetOptions& options) {
+    TRY(const auto status, stop_all(options));
+    if (options.json) {
+        status ? print_json(status->result()) : fmt::print("{{}}\n");
+    } else {
+        fmt::print("stopped; 'otento-fleet up' goes on with its data\n");
+    }
+    return {};
+}
+
+}  // namespace otento::apps

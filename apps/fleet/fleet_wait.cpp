@@ -1,0 +1,146 @@
+#include <apps/fleet/fleet_wait.hpp>
+
+#include <apps/fleet/fleet_client.hpp>
+#include <apps/shared/stop_signal.hpp>
+
+#include <common/base/printable.hpp>
+#include <common/jsonrpc/answer.hpp>
+
+#include <fmt/format.h>
+
+#include <chrono>
+#include <map>
+#include <utility>
+
+namespace otento::apps {
+namespace {
+
+using jsonrpc::elements_of;
+using jsonrpc::number_of;
+using jsonrpc::text_of;
+using jsonrpc::Value;
+using ExitCounts = std::map<std::string, uint32_t>;
+
+constexpr uint32_t POLL_MS = 100;
+constexpr uint32_t EXITS_MAX = 3;
+constexpr std::chrono::seconds REPORT_INTERVAL{5};
+constexpr std::chrono::seconds HOST_TIMEOUT{60};
+
+/// Returns why the balancer or the wallet does not work, or `otherwise` if no failure is known.
+std::string service_cause(Value status, std::string_view name, std::string_view otherwise) {
+    for (const Value failure : elements_of(status, "failures")) {
+        if (text_of(failure, "name") == name) {
+            return fmt::format("{} {}", name, text_of(failure, "cause"));
+        }
+    }
+    return std::string(otherwise);
+}
+
+/// Returns a sentence for each part of the fleet that does not serve.
+std::vector<std::string> obstacles_in(Value status) {
+    std::vector<std::string> out{service_cause(status, "the balancer", "")};
+    const bool balanced = !text_of(status, "balancer").empty();
+    for (const Value node : elements_of(status, "nodes")) {
+        const std::string_view name = text_of(node, "name");
+        const std::string_view reason = text_of(node, "reason");
+        if (text_of(node, "state") != "in sync") {
+            out.push_back(fmt::format("{} {}", name, reason.empty() ? "is not in sync" : reason));
+        } else if (balanced && text_of(node, "target") != "serving") {
+            out.push_back(fmt::format("the balancer sends no clients to {}", name));
+        }
+    }
+    if (text_of(status, "walletAnswers") == "false") {
+        out.push_back(service_cause(status, "the wallet", "the wallet does not respond"));
+    }
+    std::erase(out, std::string());
+    return out;
+}
+
+/// Returns an error for a process that keeps exiting. Its last exit must be newer than `before`,
+/// because the user may have removed the cause of earlier ones.
+std::string repeated_exit(Value status, ExitCounts& before, bool first_status) {
+    for (const Value failure : elements_of(status, "failures")) {
+        const std::string name(text_of(failure, "name"));
+        const auto exits = number_of<uint32_t>(failure, "exits");
+        const uint32_t known = std::exchange(before[name], exits);
+        if (!first_status && exits > known && exits >= EXITS_MAX) {
+            return fmt::format(
+                "{} keeps exiting, and the fleet keeps restarting it until 'otento-fleet down': it "
+                "{}",
+                name, text_of(failure, "cause"));
+        }
+    }
+    return {};
+}
+
+/// Puts the state of an unfinished upgrade or rollback in front of `text`.
+std::string with_upgrade(Value status, const std::string& text) {
+    const std::string_view state = upgrade_field(status, "state");
+    if (state != "running" && state != "rollingBack") {
+        return text;
+    }
+    return describe_upgrade(status) + (text.empty() ? "" : "; ") + text;
+}
+
+}  // namespace
+
+std::string_view upgrade_field(Value status, std::string_view key) {
+    const auto upgrade = status.find("upgrade");
+    return upgrade ? text_of(*upgrade, key) : std::string_view();
+}
+
+std::string describe_upgrade(Value status) {
+    const std::string_view state = upgrade_field(status, "state");
+    if (state == "running") {
+        return fmt::format("the upgrade to {} is running", upgrade_field(status, "to"));
+    }
+    if (state != "rollingBack" && state != "rolledBack") {
+        return {};
+    }
+    return fmt::format("the upgrade to {} failed and {} rolled back to {}: {}",
+                       upgrade_field(status, "to"), state == "rolledBack" ? "was" : "is being",
+                       upgrade_field(status, "from"), upgrade_field(status, "error"));
+}
+
+Result<void, std::string> wait_for_fleet(const FleetOptions& options, uint32_t within_s,
+                                         const std::function<bool(Value status)>& done,
+                                         const std::function<std::string()>& fatal) {
+    const auto began = std::chrono::steady_clock::now();
+    auto reported = began;
+    auto responded = began;
+    ExitCounts exits;
+    do {
+        const auto answer = ask_host(options, "fleet_status");
+        const auto now = std::chrono::steady_clock::now();
+        std::string cause = answer ? "" : answer.error();
+        if (answer) {
+            const Value status = answer->result();
+            const std::vector<std::string> obstacles = obstacles_in(status);
+            if (obstacles.empty() && (!done || done(status))) {
+                return {};
+            }
+            if (const std::string error = repeated_exit(status, exits, responded == began);
+                !error.empty()) {
+                return Err(with_upgrade(status, error));
+            }
+            responded = now;
+            cause = with_upgrade(status, obstacles.empty()
+                                             ? std::string(text_of(status, "waits"))
+                                             : fmt::format("{}", fmt::join(obstacles, "; ")));
+        }
+        if (std::string error = fatal ? fatal() : std::string(); !error.empty()) {
+            return Err(std::move(error));
+        }
+        if (now - began > std::chrono::seconds(within_s) || now - responded > HOST_TIMEOUT) {
+            return Err(fmt::format("gave up after {} s (see {}/fleet.log): {}",
+                                   (now - began) / std::chrono::seconds(1), options.folder, cause));
+        }
+        if (now - reported >= REPORT_INTERVAL && !cause.empty()) {
+            reported = now;
+            fmt::print(stderr, "waiting: {}\n", printable(cause));
+        }
+    } while (pause_ms(POLL_MS));
+    return Err(std::string("interrupted; the fleet goes on with it"));
+}
+
+}  // namespace otento::apps

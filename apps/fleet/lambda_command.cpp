@@ -1,0 +1,28 @@
+#include <apps/fleet/cloud_commands.hpp>
+#include <apps/shared/stop_signal.hpp>
+
+#include <fleet/cloud/aws_fleet.hpp>
+#include <fleet/cloud/lambda.hpp>
+
+namespace otento::apps {
+
+Result<void, std::string> run_lambda() {
+    const aws::Environment environment = aws::process_environment();
+    const auto api = environment("AWS_LAMBDA_RUNTIME_API");
+    if (!api) {
+        return Err(std::string(
+            "AWS_LAMBDA_RUNTIME_API is not set: Lambda starts this, see deploy/aws/README.md"));
+    }
+    TRY(const cloud::FleetSettings settings, cloud::read_settings(environment));
+    const SystemClock clock;
+    const auto http = aws::make_http();
+    aws::CredentialSource credentials(environment, clock, *http);
+    cloud::AwsFleet fleet(settings, environment, pause_ms, credentials, *http, clock);
+    constexpr uint32_t FOR_EVER_S = 1U << 30;  // Lambda freezes whoever waits.
+    const auto runtime = aws::make_http({.silence_s = FOR_EVER_S});
+    return Err(cloud::serve_lambda(*api, *runtime, [&](std::string_view) {
+        return Result<std::string, std::string>(cloud::to_json(fleet.step()));
+    }));
+}
+
+}  // namespace otento::apps

@@ -1,0 +1,248 @@
+// otento-fleet task: the entry point of a container in which a node runs.
+#include <apps/fleet/cloud_commands.hpp>
+#include <apps/shared/stop_signal.hpp>
+
+#include <common/aws/s3.hpp>
+#include <common/base/hex.hpp>
+#include <common/base/printable.hpp>
+#include <fleet/cloud/node_task.hpp>
+#include <fleet/cloud/registry.hpp>
+#include <fleet/machine/process.hpp>
+#include <fleet/roster/roster.hpp>
+
+#include <fmt/core.h>
+
+#include <csignal>
+#include <filesystem>
+#include <fstream>
+
+namespace otento::apps {
+namespace {
+
+namespace fs = std::filesystem;
+using Done = Result<void, std::string>;
+
+constexpr uint32_t STATE_EVERY_MS = 1'000;
+constexpr int NAMES_EVERY = 10;  // Looks.
+constexpr int ARCHIVER_EVERY = 15;
+constexpr size_t GENESIS_BYTES_MAX = size_t{1} << 30;
+constexpr int ARCHIVE_ENDS_ELSEWHERE = 3;  // Exit code of `otento restore`.
+
+void tell(std::string_view text) {
+    fmt::print("{}\n", printable(text));
+    std::fflush(stdout);
+}
+
+/// All or nothing; others cannot read it.
+Done write_file(const std::string& path, BytesView content) {
+    const std::string made = path + ".new";
+    std::ofstream file(made, std::ios::binary | std::ios::trunc);
+    std::error_code error;
+    fs::permissions(made, fs::perms::owner_read | fs::perms::owner_write, error);
+    file.write(reinterpret_cast<const char*>(content.data()),
+               static_cast<std::streamsize>(content.size()));
+    file.close();
+    if (file) {
+        fs::rename(made, path, error);
+    }
+    return file && !error ? Done{} : Err(fmt::format("{} cannot be written", path));
+}
+
+class NodeTask {
+  public:
+    NodeTask(cloud::TaskSettings settings, aws::Environment environment)
+        : settings_(std::move(settings)), environment_(std::move(environment)) {}
+
+    Done run(const std::vector<std::string>& flags) {
+        TRY_VOID(learn_identity());
+        std::error_code error;
+        fs::create_directories(settings_.folder, error);
+        TRY_VOID(write_file(settings_.folder + "/operators",
+                            bytes_of(to_hex(cloud::operator_secret(settings_.fleet)))));
+        TRY_VOID(write_file(cloud::token_file(settings_), bytes_of(settings_.fleet.token)));
+        TRY_VOID(fetch_genesis());
+        TRY_VOID(restore());
+        write_names();
+        auto line = cloud::node_line(settings_, identity_, flags);
+        line[0] = node_program();
+        TRY(node_, machine::start_here(line));
+        return keep_company();
+    }
+
+  private:
+    static std::string node_program() {
+        std::error_code error;
+        return (fs::read_symlink("/proc/self/exe", error).parent_path() / "otento").string();
+    }
+    aws::Service service(const aws::ServiceName& name) {
+        return {name,
+                {.region = aws::find_region(environment_).value_or("us-east-1"),
+                 .endpoint = aws::find_endpoint(environment_, name),
+                 .pause = pause_ms},
+                credentials_,
+                *http_,
+                clock_};
+    }
+
+    Done learn_identity() {
+        const auto answer = http_->send({.endpoint = settings_.metadata, .path = "/task"}, {});
+        if (!answer || answer->status != 200) {
+            return Err(fmt::format(
+                "ECS does not say which task this is: {}",
+                answer ? fmt::format("status {}", answer->status) : answer.error().text));
+        }
+        TRY(identity_, cloud::read_identity(std::string(as_text(answer->body))));
+        tell(fmt::format("task {} at {}", identity_.id(), identity_.host));
+        return {};
+    }
+
+    /// Waits for whoever has to upload it.
+    Done fetch_genesis() {
+        constexpr std::string_view SCHEME = "s3://";
+        const std::string& url = settings_.genesis;
+        const size_t slash = url.find('/', SCHEME.size());
+        if (!url.starts_with(SCHEME) || slash == std::string::npos) {
+            return Err(fmt::format("OTENTO_GENESIS must be s3://BUCKET/KEY, not {}", url));
+        }
+        constexpr aws::ServiceName S3_NAME{"s3", "S3", ""};
+        aws::S3 bucket({.bucket = url.substr(SCHEME.size(), slash - SCHEME.size()),
+                        .region = aws::find_region(environment_).value_or("us-east-1"),
+                        .endpoint = aws::find_endpoint(environment_, S3_NAME),
+                        .pause = pause_ms},
+                       credentials_, *http_, clock_);
+        for (int tries = 0;; ++tries) {
+            const auto document = bucket.get(url.substr(slash + 1), GENESIS_BYTES_MAX);
+            if (document && *document) {
+                return write_file(cloud::genesis_file(settings_), **document);
+            }
+            if (tries % 6 == 0) {
+                tell(document ? fmt::format("waits for {}: 'otento genesis' makes one, 'aws s3 cp' "
+                                            "uploads it",
+                                            url)
+                              : document.error().text);
+            }
+            if (!pause_ms(5'000)) {
+                return Err(std::string("stopped before there was a genesis document"));
+            }
+        }
+    }
+
+    /// Begins with the archive's blocks, if the operator has named the last one of them.
+    Done restore() {
+        const std::string data = settings_.folder + "/data";
+        if (settings_.restore.empty() || fs::exists(data + "/raft-wal")) {
+            return {};
+        }
+        TRY(const auto process,
+            machine::start_here({node_program(), "restore", "--from", settings_.archive,
+                                 "--datadir", data, "--if-ends-at", settings_.restore}));
+        const int code = machine::exit_code(process, true).value_or(0);
+        if (code != 0 && code != ARCHIVE_ENDS_ELSEWHERE) {
+            return Err(fmt::format("{} could not be restored", settings_.archive));
+        }
+        return {};
+    }
+
+    void write_names() {
+        const auto entries = registry_.list();
+        std::string names;
+        for (const reconcile::Entry& entry : entries ? *entries : std::vector<reconcile::Entry>{}) {
+            names += fmt::format("{}:{}\n", entry.place.host, entry.place.port);
+        }
+        // A registry that does not answer changes nothing.
+        const auto written = entries ? write_file(cloud::names_file(settings_), bytes_of(names))
+                                     : Done(Err(entries.error().text));
+        if (!written) {
+            tell(written.error());
+        }
+    }
+
+    /// Until the node has ended.
+    Done keep_company() {
+        for (int look = 1; pause_ms(STATE_EVERY_MS); ++look) {
+            if (const auto code = machine::exit_code(node_)) {
+                return Err(fmt::format("the node has ended with code {}: it has said why", *code));
+            }
+            if (look % NAMES_EVERY == 0) {
+                write_names();
+            }
+            tell_changes();
+            if (look % ARCHIVER_EVERY == 0) {
+                keep_archiver();
+            }
+        }
+        tell("told to stop");
+        machine::send_signal(node_, SIGTERM);
+        announce("leaving");
+        const int code = machine::exit_code(node_, true).value_or(0);
+        machine::send_signal(archiver_, SIGTERM);
+        return code == 0 ? Done{} : Err(fmt::format("the node has ended with code {}", code));
+    }
+
+    /// Every node has one; they take turns, and all but one stand by.
+    void keep_archiver() {
+        if (settings_.archive.empty() || told_state_ != "in sync" ||
+            (archiver_.pid != 0 && !machine::exit_code(archiver_))) {
+            return;
+        }
+        const auto started =
+            machine::start_here({node_program(), "archive", "--from", settings_.folder + "/data",
+                                 "--to", settings_.archive});
+        if (started) {
+            archiver_ = *started;
+        } else {
+            tell(started.error());
+        }
+    }
+
+    void tell_changes() {
+        const auto word = roster::ask_node(settings_.folder + "/data");
+        reconcile::Entry now{.task = identity_.id(),
+                             .place = {.host = identity_.host, .port = settings_.fleet.p2p_port}};
+        std::string state = "starting";
+        if (word && word->raft_id != 0) {
+            state = word->ready ? "in sync" : "syncing";
+            now.raft_id = word->raft_id;
+            for (const reconcile::Member& member : word->view.members) {
+                if (member.raft_id == word->raft_id) {
+                    now.key = member.key;
+                    now.voter = member.voter;
+                }
+            }
+        }
+        if (now != told_ || state != told_state_) {
+            told_ = std::move(now);
+            announce(state);
+        }
+    }
+    void announce(const std::string& state) {
+        const auto done = cloud::announce(events_, settings_, identity_, told_, state);
+        tell(done ? "event: " + state : done.error().text);
+        told_state_ = done ? state : "";  // Or it is told again.
+    }
+
+    const cloud::TaskSettings settings_;
+    const aws::Environment environment_;
+    const SystemClock clock_;
+    const std::unique_ptr<aws::Http> http_ = aws::make_http();
+    aws::CredentialSource credentials_{environment_, clock_, *http_};
+    aws::Service cloud_map_ = service(aws::CLOUD_MAP);
+    aws::Service events_ = service(aws::EVENTS);
+    cloud::Registry registry_{{.fleet = settings_.fleet, .pause = pause_ms}, cloud_map_};
+    cloud::TaskIdentity identity_;
+    machine::Process node_;
+    machine::Process archiver_;
+    reconcile::Entry told_;
+    std::string told_state_;
+};
+
+}  // namespace
+
+Result<void, std::string> run_task(const std::vector<std::string>& flags) {
+    listen_to_stop_signals();
+    aws::Environment environment = aws::process_environment();
+    TRY(cloud::TaskSettings settings, cloud::read_task_settings(environment));
+    return NodeTask(std::move(settings), std::move(environment)).run(flags);
+}
+
+}  // namespace otento::apps

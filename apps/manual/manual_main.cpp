@@ -1,0 +1,74 @@
+// otento-manual: writes what a package has besides programs, pages for `man` and completion for
+// shells. The build runs it; it is not installed.
+#include <apps/fleet/fleet_program.hpp>
+#include <apps/wallet/wallet_program.hpp>
+
+#include <common/cli/completion.hpp>
+#include <common/cli/man_page.hpp>
+#include <common/cli/version.hpp>
+#include <ledger/config/flags.hpp>
+
+#include <fmt/core.h>
+
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+
+namespace otento::apps {
+namespace {
+
+int write_manual(const std::filesystem::path& folder) {
+    config::CommandLine line;
+    const auto flags = config::flags_into(line);
+    const cli::Program& program = config::program();
+    const auto page = [&](std::string_view name, std::string_view see_also,
+                          std::string_view command) {
+        return cli::man_page({.name = name, .version = cli::version(), .see_also = see_also},
+                             program, flags, *config::find_subcommand(command));
+    };
+    FleetOptions options;
+    const auto fleet_words = fleet_flags(options);
+    const cli::Program& fleet = fleet_program();
+    WalletOptions coin;
+    cli::Arguments ignored_arguments;
+    const auto wallet_words = wallet_flags(coin, ignored_arguments);
+    const cli::Program& wallet = wallet_program();
+    const auto own_page = [](const cli::Program& of, std::span<const cli::Flag> words) {
+        return cli::man_page({.name = of.name, .version = cli::version(), .see_also = "otento(1)"},
+                             of, words, of.commands[0]);
+    };
+    const std::pair<const char*, std::string> files[] = {
+        {"otento.1", page("otento", "otento-console(1), otento-fleet(1), otento-wallet(1)", "")},
+        {"otento-console.1", page("otento-console", "otento(1)", "attach")},
+        {"otento-fleet.1", own_page(fleet, fleet_words)},
+        {"otento-wallet.1", own_page(wallet, wallet_words)},
+        {"otento-wallet.bash", cli::bash_completion(wallet, wallet_words)},
+        {"_otento-wallet", cli::zsh_completion(wallet, wallet_words)},
+        {"otento-fleet.bash", cli::bash_completion(fleet, fleet_words)},
+        {"_otento-fleet", cli::zsh_completion(fleet, fleet_words)},
+        {"otento.bash", cli::bash_completion(program, flags)},
+        {"_otento", cli::zsh_completion(program, flags)},
+    };
+    std::error_code ignored;  // Writing says it better.
+    std::filesystem::create_directories(folder, ignored);
+    for (const auto& [name, text] : files) {
+        std::ofstream out(folder / name, std::ios::binary);
+        out << text;
+        out.close();
+        if (!out) {
+            fmt::print(stderr, "error: cannot write {}: {}\n", (folder / name).string(),
+                       std::strerror(errno));
+            return 1;
+        }
+    }
+    return 0;
+}
+
+}  // namespace
+}  // namespace otento::apps
+
+int main(int argc, char** argv) {
+    return otento::apps::write_manual(argc > 1 ? argv[1] : ".");
+}

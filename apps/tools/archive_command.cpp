@@ -1,0 +1,270 @@
+// otento archive: copies blocks out of running nodes as they come, or repairs an archive.
+// otento archive verify: checks an archive's files.
+#include <apps/shared/stop_signal.hpp>
+#include <apps/tools/archive_place.hpp>
+
+#include <tools/archive/catalog.hpp>
+#include <tools/archive/verify.hpp>
+
+#include <common/base/clock.hpp>
+#include <common/base/hex.hpp>
+#include <common/base/logger.hpp>
+#include <common/cli/flag_values.hpp>
+#include <common/jsonrpc/writer.hpp>
+#include <ledger/config/genesis.hpp>
+#include <ledger/config/text_file.hpp>
+#include <tools/archiver/archiver.hpp>
+#include <tools/archiver/repair.hpp>
+
+#include <fmt/core.h>
+
+#include <csignal>
+
+namespace otento::apps {
+namespace {
+
+using archiver::State;
+using archiver::Status;
+
+constexpr uint32_t SOURCE_PAUSE_MS = 1'000;
+/// One that is silent for so long had better be left for another.
+constexpr uint32_t SOURCE_TIMEOUT_MS = 20'000;
+
+/// Says where we are: news at once, else now and then, and nothing while the ledger is idle.
+class ArchiveTeller {
+  public:
+    ArchiveTeller(bool json, const Clock& clock) : json_(json), clock_(clock) {}
+
+    void tell(const Status& status) {
+        const uint64_t now_ns = clock_.monotonic_ns();
+        const bool news = status.state != state_ || (status.ahead != 0) != was_ahead_;
+        const bool moved = status.number != number_;
+        const uint64_t every_s = status.state == State::copying ? 2 : 60;
+        if (json_ && (news || moved)) {
+            print(status);
+        }
+        // A trouble may be told in other words each time, for hours.
+        if (news ||
+            ((moved || status.text != text_) && now_ns - told_ns_ >= every_s * NS_PER_SECOND)) {
+            told_ns_ = now_ns;
+            text_ = status.text;
+            log(status);
+        }
+        state_ = status.state;
+        number_ = status.number;
+        was_ahead_ = status.ahead != 0;
+    }
+
+  private:
+    static void log(const Status& status) {
+        if (status.state == State::lie || status.state == State::failed) {
+            return;  // The last line says why.
+        }
+        if (!status.text.empty()) {
+            logger::warn("archive", "{}: {}", to_string(status.state), status.text);
+        } else if (status.number && status.ahead != 0) {
+            logger::warn("archive",
+                         "{}: block {} is archived, but {} is {} blocks behind the archive; if the "
+                         "ledger was restored or recovered to an earlier block, archive it to a "
+                         "new place",
+                         to_string(status.state), *status.number, status.source, status.ahead);
+        } else if (status.number > status.source_head) {  // The source's head is not known yet.
+            logger::info("archive", "{}: block {} is archived", to_string(status.state),
+                         *status.number);
+        } else if (status.number) {
+            logger::info("archive", "{}: block {} is archived, {} behind {}, delay {} ms",
+                         to_string(status.state), *status.number, status.lag(), status.source,
+                         status.delay_ms);
+        }
+    }
+
+    static void print(const Status& status) {
+        jsonrpc::Writer out;
+        out.begin_object();
+        out.key("state").string(to_string(status.state));
+        out.key("number");
+        status.number ? out.number(*status.number) : out.null();
+        out.key("source").string(status.source);
+        out.key("sourceHead").number(status.source_head);
+        out.key("lag").number(status.lag());
+        out.key("ahead").number(status.ahead);
+        out.key("delayMs").number(status.delay_ms);
+        out.key("copied").number(status.copied);
+        out.key("bytesWritten").number(status.bytes_written);
+        if (!status.text.empty()) {
+            out.key("text").string(status.text);
+        }
+        out.end_object();
+        print_json(out.view());
+    }
+
+    const bool json_;
+    const Clock& clock_;
+    State state_ = State::failed;
+    std::string text_;
+    std::optional<uint64_t> number_;
+    bool was_ahead_ = false;
+    uint64_t told_ns_ = 0;
+};
+
+Result<std::vector<std::unique_ptr<follow::Source>>, std::string> open_sources(
+    const std::string& list) {
+    std::vector<std::string> endpoints;
+    static_cast<void>(cli::assign(endpoints, list));
+    std::vector<std::unique_ptr<follow::Source>> out;
+    for (const std::string& endpoint : endpoints) {
+        auto transport = client::open_transport(
+            endpoint, {.timeout_ms = SOURCE_TIMEOUT_MS, .interrupted = stop_wanted});
+        if (!transport) {
+            return Err(transport.error().detail);
+        }
+        out.push_back(std::make_unique<follow::Source>(*std::move(transport)));
+    }
+    return out;
+}
+
+int run_archiver(archiver::Archiver& archiver, ArchiveTeller& teller) {
+    while (!stop_wanted()) {
+        const Status& status = archiver.step();
+        if (stop_wanted()) {
+            break;  // Nor is anybody away because we are.
+        }
+        teller.tell(status);
+        switch (status.state) {
+            case State::copying:
+            case State::following:
+            case State::standby:
+                break;
+            case State::unreachable:
+            case State::stuck:
+                pause_ms(SOURCE_PAUSE_MS);
+                break;
+            case State::done:
+                return 0;
+            case State::lie:
+            case State::failed:
+                return fail(status.text);
+        }
+    }
+    const Status& status = archiver.finish();
+    teller.tell(status);
+    return status.state == State::lie || status.state == State::failed ? fail(status.text) : 0;
+}
+
+int run_repair(archive::Place& place, std::span<const std::unique_ptr<follow::Source>> sources,
+               std::string genesis, bool json) {
+    std::vector<std::string> repaired;
+    const auto note_repair = [&repaired](const std::string& file) {
+        logger::info("archive", "repaired {}", file);
+        repaired.push_back(file);
+    };
+    const auto report = archiver::repair(
+        place, sources,
+        {.genesis = std::move(genesis), .repaired = note_repair, .stop = stop_wanted});
+    logger::flush();
+    if (!report) {
+        return fail(report.error().text);
+    }
+    if (!json) {
+        fmt::print("{} is intact up to block {}; files repaired: {}\n", place.name(), report->head,
+                   repaired.size());
+        return 0;
+    }
+    jsonrpc::Writer out;
+    out.begin_object();
+    out.key("number").number(report->head);
+    out.key("head").data(report->hash);
+    out.key("repaired").begin_array();
+    for (const std::string& file : repaired) {
+        out.string(file);
+    }
+    out.end_array().end_object();
+    print_json(out.view());
+    return 0;
+}
+
+}  // namespace
+
+int run_archive(const config::CommandLine& line) {
+    const config::ToolOptions& tool = line.tool;
+    if (tool.from.empty() || tool.place.empty()) {
+        return misused("--from and --to are needed", line.command);
+    }
+    listen_to_stop_signals();
+    std::string genesis;
+    if (!line.options.genesis.empty()) {
+        auto text = config::read_text_file(line.options.genesis, config::GENESIS_BYTES_MAX);
+        if (!text) {
+            return fail(text.error().message);
+        }
+        genesis = *std::move(text);
+    }
+    const auto place = open_archive(tool);
+    if (!place) {
+        return fail(place.error());
+    }
+    auto sources = open_sources(tool.from);
+    if (!sources) {
+        return fail(sources.error());
+    }
+    if (sources->empty()) {
+        return misused("--from names no node", line.command);
+    }
+    if (tool.repair) {
+        return run_repair(**place, *sources, std::move(genesis), tool.json);
+    }
+    const SystemClock clock;
+    ArchiveTeller teller(tool.json, clock);
+    archiver::Archiver archiver(
+        **place, *std::move(sources), clock,
+        {.once = tool.once, .genesis = std::move(genesis), .pause = pause_ms, .stop = stop_wanted});
+    logger::info("archive", "from {} to {}", tool.from, tool.place);
+    const int code = run_archiver(archiver, teller);
+    logger::flush();
+    return code;
+}
+
+int run_archive_verify(const config::CommandLine& line) {
+    const config::ToolOptions& tool = line.tool;
+    std::signal(SIGPIPE, SIG_IGN);
+    const auto place = open_archive(tool);
+    if (!place) {
+        return fail(place.error());
+    }
+    const SystemClock clock;
+    uint64_t told_ns = clock.monotonic_ns();
+    const auto report = archive::verify(**place, [&](const archive::VerifyProgress& at) {
+        if (clock.monotonic_ns() - told_ns >= 2 * NS_PER_SECOND) {
+            told_ns = clock.monotonic_ns();
+            logger::info("archive", "{} of {} blocks are sound, {} MB", at.next, at.end,
+                         at.bytes >> 20);
+        }
+    });
+    logger::flush();
+    if (!report) {
+        return fail(report.error().text);
+    }
+    if (tool.json) {
+        jsonrpc::Writer out;
+        out.begin_object();
+        out.key("chainId").number(report->mark.chain_id);
+        out.key("genesis").data(report->mark.genesis);
+        out.key("number").number(report->head);
+        out.key("head").data(report->hash);
+        out.key("files").number(report->files);
+        out.key("bytes").number(report->bytes);
+        out.end_object();
+        print_json(out.view());
+    } else if (report->files == 0) {
+        fmt::print("{} is whole, but has no block yet\n", tool.place);
+    } else {
+        fmt::print("{} is whole: blocks 0 to {}, {} bytes in {} files, the newest block is {}\n",
+                   tool.place, report->head, report->bytes, report->files, to_hex0x(report->hash));
+    }
+    fmt::print(tool.json ? stderr : stdout,
+               "Not checked: seals ('otento audit' checks them) and execution ('otento restore' "
+               "executes every block)\n");
+    return 0;
+}
+
+}  // namespace otento::apps

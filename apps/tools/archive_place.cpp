@@ -1,0 +1,15 @@
+#include <apps/tools/archive_place.hpp>
+
+#include <apps/shared/stop_signal.hpp>
+
+namespace otento::apps {
+
+Result<std::unique_ptr<archive::Place>, std::string> open_archive(
+    const config::ToolOptions& tool, std::function<bool()> interrupted) {
+    return archive::open_place(tool.place, {.endpoint = tool.endpoint,
+                                            .region = tool.region,
+                                            .pause = pause_ms,
+                                            .interrupted = std::move(interrupted)});
+}
+
+}  // namespace otento::apps

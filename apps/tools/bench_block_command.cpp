@@ -1,0 +1,147 @@
+// otento bench block: speed and roots of whole blocks.
+#include <apps/shared/commands.hpp>
+#include <apps/tools/bench_block.hpp>
+
+#include <common/base/printable.hpp>
+#include <common/jsonrpc/writer.hpp>
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <iterator>
+
+namespace otento::apps {
+namespace {
+
+constexpr const char* FORK_DEFAULT = "prague";
+
+/// The load that is to be made here; an error says what is missing.
+Result<LoadChoice, std::string> load_choice(const config::BenchOptions& bench) {
+    constexpr std::pair<std::string_view, LoadKind> KINDS[] = {
+        {"native", LoadKind::native}, {"erc20", LoadKind::erc20}, {"mixed", LoadKind::mixed}};
+    const auto* const kind =
+        std::ranges::find(KINDS, bench.kind, &std::pair<std::string_view, LoadKind>::first);
+    if (kind == std::end(KINDS)) {
+        return Err(fmt::format("invalid value \"{}\" for --kind: must be native, erc20 or mixed",
+                               bench.kind));
+    }
+    constexpr uint64_t LIMIT = 1ULL << 32;
+    if (bench.accounts < 2 || bench.accounts > LIMIT || bench.count == 0 ||
+        bench.transactions == 0 || bench.count > LIMIT / bench.transactions) {
+        return Err(fmt::format(
+            "--kind needs --accounts of 2 or more, and --count and --txs of 1 or more, {} at most",
+            LIMIT));
+    }
+    return LoadChoice{.kind = kind->second,
+                      .accounts = bench.accounts,
+                      .blocks = bench.count,
+                      .transactions = bench.transactions,
+                      .seed = bench.seed};
+}
+
+Result<BlockLoad, std::string> load_of(const config::CommandLine& line) {
+    const config::BenchOptions& bench = line.tool.bench;
+    types::ForkSchedule unused;
+    if (!line.tool.fork.empty() && !schedule_forks(unused, line.tool.fork)) {
+        return Err(
+            fmt::format("invalid value \"{}\" for --fork: there is no such fork", line.tool.fork));
+    }
+    if (bench.kind.empty() == bench.blocks.empty()) {
+        return Err(std::string("either --blocks or --kind is needed"));
+    }
+    if (!bench.blocks.empty()) {
+        return read_block_load(bench.blocks);
+    }
+    TRY(const LoadChoice choice, load_choice(bench));
+    return make_block_load(choice);
+}
+
+std::string to_json(const BlockLoad& load, const std::string& fork, const BlockRun& run) {
+    const double count = static_cast<double>(std::max<size_t>(1, run.transactions));
+    const StageTimes& stages = run.stages;
+    const auto each = [count](double us) { return fmt::format("{:.2f}", us / count); };
+    jsonrpc::Writer out;
+    out.begin_object();
+    out.key("name").string(load.name);
+    out.key("fork").string(fork);
+    out.key("accounts").number(uint64_t{load.accounts()});
+    out.key("txs").number(uint64_t{run.transactions});
+    out.key("match").string(run.mismatch.empty() ? "ok" : "MISMATCH " + run.mismatch);
+    out.key("tps").raw(fmt::format("{:.0f}", count / run.wall_us * 1e6));
+    out.key("cpu_us_per_tx").raw(each(run.cpu_us));
+    out.key("wall_us_per_tx").raw(each(run.wall_us));
+    out.key("stages").begin_object();
+    out.key("decode").raw(each(stages.decode));
+    out.key("recover").raw(each(stages.recover));
+    out.key("execute").raw(each(stages.execute));
+    out.key("root").raw(each(stages.root));
+    out.key("receipts").raw(each(stages.receipts));
+    out.key("persist").raw(each(stages.persist));
+    out.end_object().end_object();
+    return out.take();
+}
+
+std::string to_text(const BlockLoad& load, const std::string& fork, const BlockRun& run) {
+    const double count = static_cast<double>(std::max<size_t>(1, run.transactions));
+    const StageTimes& stages = run.stages;
+    return fmt::format(
+        "{} {}: {}; {} accounts, {} transactions, {:.0f}/s; CPU us each: {:.2f} = decode {:.2f} + "
+        "recover {:.2f} + execute {:.2f} + root {:.2f} + receipts {:.2f} + persist {:.2f}",
+        load.name, fork, run.mismatch.empty() ? "ok" : "MISMATCH " + run.mismatch, load.accounts(),
+        run.transactions, count / run.wall_us * 1e6, run.cpu_us / count, stages.decode / count,
+        stages.recover / count, stages.execute / count, stages.root / count,
+        stages.receipts / count, stages.persist / count);
+}
+
+/// The run of median CPU time, or one with a mismatch if there was any.
+Result<BlockRun, std::string> run_often(const BlockLoad& load, const RunChoice& choice,
+                                        uint64_t repeat) {
+    std::vector<BlockRun> runs;
+    for (uint64_t i = 0; i < repeat; ++i) {
+        TRY(BlockRun run, run_blocks(load, choice));
+        if (!run.mismatch.empty()) {
+            return run;
+        }
+        runs.push_back(std::move(run));
+    }
+    std::ranges::sort(runs, {}, &BlockRun::cpu_us);
+    return runs[(runs.size() - 1) / 2];
+}
+
+/// Forks to check: the one asked for, or all that the load has expectations of; the last is timed.
+std::vector<std::string> forks_of(const std::string& wanted, const BlockLoad& load) {
+    if (!wanted.empty()) {
+        return {wanted};
+    }
+    return load.forks.empty() ? std::vector<std::string>{FORK_DEFAULT} : load.forks;
+}
+
+}  // namespace
+
+int run_bench_block(const config::CommandLine& line) {
+    const auto load = load_of(line);
+    if (!load) {
+        return misused(load.error(), line.command);
+    }
+    const config::BenchOptions& bench = line.tool.bench;
+    const std::vector<std::string> forks = forks_of(line.tool.fork, *load);
+    std::string mismatch;
+    BlockRun last;
+    for (const std::string& fork : forks) {
+        const bool timed = fork == forks.back();
+        auto run = run_often(*load, {.fork = fork, .sync = bench.sync}, timed ? bench.repeat : 1);
+        if (!run) {
+            return fail(run.error());
+        }
+        if (!run->mismatch.empty() && mismatch.empty()) {
+            mismatch = timed ? run->mismatch : fork + " " + run->mismatch;
+        }
+        last = *std::move(run);
+    }
+    last.mismatch = mismatch;
+    fmt::print("{}\n",
+               printable_lines((line.tool.json ? to_json : to_text)(*load, forks.back(), last)));
+    return mismatch.empty() ? 0 : 1;
+}
+
+}  // namespace otento::apps

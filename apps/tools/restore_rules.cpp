@@ -1,0 +1,97 @@
+#include <apps/tools/restore_rules.hpp>
+
+#include <common/base/logger.hpp>
+#include <ledger/config/genesis.hpp>
+#include <ledger/config/genesis_outline.hpp>
+#include <server/node/chain_rules.hpp>
+#include <tools/archive/damage.hpp>
+#include <tools/archive/rules_file.hpp>
+#include <tools/archiver/genesis_document.hpp>
+
+#include <fmt/core.h>
+
+namespace otento::apps {
+namespace {
+
+/// Returns whether a genesis document has the rules `config`. What an import finds out about a
+/// GoQuorum chain does not count, because the restore finds it again.
+bool has_rules(std::string_view document, const types::ChainConfig& config) {
+    auto genesis = config::parse_genesis(document, nullptr, archive::GENESIS_FILE);
+    if (!genesis) {
+        return false;
+    }
+    types::ChainConfig& other = genesis->config;
+    if (other.rule_set == types::RuleSet::classic) {
+        other.classic.upgrade_block = config.classic.upgrade_block;
+        other.code_size_max = config.code_size_max;
+        other.code_size_steps = config.code_size_steps;
+    }
+    return node::rules_digest(other) == node::rules_digest(config);
+}
+
+}  // namespace
+
+archive::PlaceResult<std::string> genesis_for_restore(archive::Place& place,
+                                                      const archive::Catalog& catalog) {
+    TRY(const Bytes text, archive::read_genesis_file(place, catalog));
+    TRY(const auto rules, archive::read_rules_file(place));
+    auto document = rules ? archiver::with_rules(as_text(text), *rules)
+                          : archiver::read_genesis_document(as_text(text), archive::GENESIS_FILE);
+    if (!document) {
+        return Err(archive::damage(place, document.error()));
+    }
+    if (document->mark != catalog.mark) {
+        return Err(archive::damage(
+            place, fmt::format("{} does not match the genesis block and chain ID in {}",
+                               archive::GENESIS_FILE, archive::MARK_FILE)));
+    }
+    if (!rules) {
+        logger::warn("restore",
+                     "{} has no {}, so the restore uses the chain rules from the time when the "
+                     "archive was created. If a fork has been scheduled since then, {}",
+                     place.name(), archive::RULES_FILE, INIT_BEFORE_RESTORE);
+    }
+    return std::move(document->text);
+}
+
+Result<void, std::string> check_initialized_rules(const config::Datadir& datadir,
+                                                  archive::Place& place,
+                                                  const archive::Catalog& catalog) {
+    const auto own = config::load_genesis_outline(datadir.genesis(), true);
+    if (!own) {
+        return Err(own.error().message);
+    }
+    const auto recorded = archive::read_rules_file(place);
+    if (!recorded && !recorded.error().damaged) {
+        return Err(recorded.error().text);
+    }
+    if (!recorded || !*recorded) {
+        logger::warn("restore",
+                     "{} has no intact {}, so the restore cannot check that {} has the ledger's "
+                     "current fork schedule",
+                     place.name(), archive::RULES_FILE, datadir.genesis());
+        return {};
+    }
+    if (has_rules(**recorded, own->config)) {
+        return {};
+    }
+    const auto original = archive::read_genesis_file(place, catalog);
+    if (!original && !original.error().damaged) {
+        return Err(original.error().text);
+    }
+    if (original && has_rules(as_text(*original), own->config)) {
+        return Err(fmt::format(
+            "{} has outdated chain rules: the ledger has changed its fork schedule or other rules "
+            "since {} was created. Restore into a new directory without 'otento init' to use the "
+            "current rules",
+            datadir.genesis(), place.name()));
+    }
+    logger::warn("restore",
+                 "the chain rules in {} differ from the newest ones in {}. The restore uses those "
+                 "of the data directory; to use the archive's, restore into a new directory "
+                 "without 'otento init'",
+                 datadir.genesis(), place.name());
+    return {};
+}
+
+}  // namespace otento::apps

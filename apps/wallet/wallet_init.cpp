@@ -1,0 +1,239 @@
+// otento-wallet init: makes the coin on a running ledger.
+#include <apps/shared/stop_signal.hpp>
+#include <apps/wallet/wallet_commands.hpp>
+
+#include <common/base/hex.hpp>
+#include <common/base/printable.hpp>
+#include <ledger/config/text_file.hpp>
+#include <wallet/bank/clerk.hpp>
+#include <wallet/coin/coin.hpp>
+#include <wallet/custody/keys.hpp>
+#include <wallet/custody/master_key.hpp>
+
+#include <fmt/core.h>
+
+#include <filesystem>
+
+namespace otento::apps {
+namespace {
+
+using bank::Outcome;
+using bank::Refusal;
+using Done = Result<void, std::string>;
+
+constexpr uint64_t DEPLOYMENT_GAS = 5'000'000;
+constexpr int DEPLOYED_WITHIN_S = 60;
+// What the database keeps of it: signed bytes, so that those sent again are the same.
+constexpr const char* DEPLOYMENT = "deployment";
+constexpr const char* MASTER_KEY = "master key";
+
+// Invented: they exist in demonstrations only.
+constexpr std::pair<const char*, bank::Role> DEMO_PEOPLE[] = {
+    {"Aoi (office)", bank::Role::admin}, {"Botan (audit)", bank::Role::auditor},
+    {"Chidori", bank::Role::user},       {"Daichi", bank::Role::user},
+    {"Emi", bank::Role::user},           {"Fuyu", bank::Role::user},
+    {"Genki", bank::Role::user},         {"Hikari", bank::Role::user},
+    {"Izumi", bank::Role::user},         {"Juri", bank::Role::user},
+    {"Kaze", bank::Role::user},          {"Lila", bank::Role::user},
+};
+
+template <typename T>
+Result<T, std::string> plain(Outcome<T> outcome) {
+    if (!outcome) {
+        return Err(std::move(outcome.error().text));
+    }
+    if constexpr (std::is_void_v<T>) {
+        return {};
+    } else {
+        return *std::move(outcome);
+    }
+}
+
+class Founder {
+  public:
+    Founder(const WalletOptions& options, sql::Database& database, const Hash& master)
+        : options_(options),
+          database_(database),
+          master_(master),
+          signer_(master, {.office_key = options.office_key}, clock_),
+          ledger_(options.nodes) {}
+
+    Done run() {
+        TRY_VOID(plain(
+            bank::admit(database_, signer_,
+                        {.issuer = bank::OFFICE, .subject = bank::OFFICE, .name = "Office"})));
+        bank::Coin coin{
+            .name = options_.name, .symbol = options_.symbol, .places = options_.places};
+        TRY(coin.chain_id, ledger_.chain_id());
+        TRY(const std::string raw, deployment(coin));
+        const Hash hash =
+            types::transaction_hash(*types::decode_transaction(from_hex(raw).value_or(Bytes{})));
+        TRY(const coin::Receipt receipt, await(raw, hash));
+        if (!receipt.succeeded) {
+            return Err(std::string("the ledger refused the contract"));
+        }
+        coin.contract = receipt.contract;
+        coin.first_block = receipt.block;
+        TRY_VOID(plain(bank::write_coin(database_, coin)));
+        fmt::print("{} ({}) is at {}, on chain {} from block {}\n", printable(coin.name),
+                   printable(coin.symbol), to_hex0x(coin.contract), coin.chain_id,
+                   coin.first_block);
+        return options_.demo ? invent_people(coin) : Done{};
+    }
+
+  private:
+    /// Signed once, and the same after any break.
+    Result<std::string, std::string> deployment(const bank::Coin& coin) {
+        TRY(std::string raw, plain(bank::read_mark(database_, DEPLOYMENT)));
+        if (!raw.empty()) {
+            return raw;
+        }
+        return plain(sql::transact(database_, [&]() -> Outcome<std::string> {
+            // Whoever comes second waits here, and finds what the first one has signed.
+            TRY(const auto rows,
+                database_.run("UPDATE people SET nonce = 1 WHERE id = $1 RETURNING sealed_key",
+                              {std::string(bank::OFFICE)}));
+            TRY(std::string signed_already, bank::read_mark(database_, DEPLOYMENT));
+            if (!signed_already.empty()) {
+                return signed_already;
+            }
+            types::Transaction transaction;
+            transaction.chain_id = coin.chain_id;
+            transaction.gas_limit = DEPLOYMENT_GAS;
+            transaction.data = coin::creation_code(coin.name, coin.symbol, coin.places);
+            const auto made =
+                signer_.sign_anything(bank::OFFICE, rows[0].text(0), std::move(transaction));
+            if (!made) {
+                return Err(Refusal(Refusal::Kind::trouble, made.error()));
+            }
+            std::string signed_bytes = to_hex0x(*made);
+            TRY_VOID(bank::write_mark(database_, DEPLOYMENT, signed_bytes));
+            return signed_bytes;
+        }));
+    }
+
+    Result<coin::Receipt, std::string> await(const std::string& raw, const Hash& hash) {
+        std::string why = "it is in no block yet";
+        for (int tries = 0; tries < DEPLOYED_WITHIN_S * 20; ++tries) {
+            if (tries % 20 == 0) {
+                TRY(const auto refusals, ledger_.send({&raw, 1}));
+                why = refusals[0].empty() ? why : refusals[0];
+            }
+            TRY(const auto receipts, ledger_.receipts({&hash, 1}));
+            if (receipts[0]) {
+                return *receipts[0];
+            }
+            if (!pause_ms(50)) {
+                break;
+            }
+        }
+        return Err(fmt::format("the contract was sent, but {}; the same command goes on", why));
+    }
+
+    Done invent_people(const bank::Coin& coin) {
+        custody::Keys signer(master_,
+                             {.contract = coin.contract,
+                              .chain_id = coin.chain_id,
+                              .office_key = options_.office_key,
+                              .places = coin.places},
+                             clock_);
+        std::vector<std::string> ids;
+        bank::Person admin;
+        for (const auto& [name, role] : DEMO_PEOPLE) {
+            TRY(const bank::Person person,
+                plain(
+                    bank::admit(database_, signer,
+                                {.issuer = "demo", .subject = name, .name = name, .role = role})));
+            ids.push_back(person.id);
+            admin = role == bank::Role::admin ? person : admin;
+        }
+        uint256 each(1'000);
+        for (unsigned i = 0; i < coin.places; ++i) {
+            each = each * uint256(10);
+        }
+        for (const std::string& id : ids) {
+            TRY_VOID(plain(bank::take_wish(database_, signer, coin, admin,
+                                           {.kind = bank::Kind::mint,
+                                            .people = {id},
+                                            .amount = each,
+                                            .once = "first coins of " + id},
+                                           uint256{})));
+        }
+        TRY_VOID(plain(bank::take_wish(
+            database_, signer, coin, admin,
+            {.kind = bank::Kind::grant, .people = ids, .amount = each, .once = "first allowances"},
+            uint256{})));
+        bank::Clerk clerk(database_, ledger_, coin);
+        for (bool waits = true; waits && pause_ms(10);) {
+            TRY(const auto work, plain(clerk.step()));
+            waits = work.waits;
+        }
+        fmt::print("{} invented people have 1000 {} each\n", ids.size(), printable(coin.symbol));
+        return {};
+    }
+
+    const WalletOptions& options_;
+    sql::Database& database_;
+    const Hash master_;
+    const SystemClock clock_;
+    custody::Keys signer_;
+    coin::Ledger ledger_;
+};
+
+/// Made once. Without it no key of the database opens. Sealed by a device it is in the database,
+/// too, for wallets on other machines and on new disks.
+Done prepare_master_key(const WalletOptions& options, sql::Database& database) {
+    const std::string path = master_key_of(options);
+    if (config::file_exists(path)) {
+        return {};
+    }
+    TRY(std::string line, plain(bank::read_mark(database, MASTER_KEY)));
+    if (line.empty()) {
+        if (plain(bank::read_mark(database, DEPLOYMENT)).value_or("") != "") {
+            return Err(
+                fmt::format("{} is missing, and no other one opens this wallet's keys: "
+                            "bring it back",
+                            path));
+        }
+        TRY(line, custody::make_master_key(options.master_guard));
+        if (!options.master_guard.empty()) {
+            TRY(line, plain(bank::keep_mark(database, MASTER_KEY, line)));
+        }
+    }
+    const auto written = config::write_text_file(path, line + "\n", true);
+    return written ? Done{} : Err(std::string(written.error().message));
+}
+
+Done found(const WalletOptions& options, bool again) {
+    std::error_code error;
+    std::filesystem::create_directories(options.folder, error);
+    if (error) {
+        return Err(fmt::format("{} cannot be made: {}", options.folder, error.message()));
+    }
+    listen_to_stop_signals();
+    TRY(const auto database, sql::open_database(database_of(options)));
+    TRY_VOID(plain(bank::prepare_tables(*database)));
+    const auto coin = bank::read_coin(*database);
+    if (coin && !again) {
+        return Err(fmt::format("{} has a coin already: {} at {}", options.folder, coin->name,
+                               to_hex0x(coin->contract)));
+    }
+    TRY_VOID(prepare_master_key(options, *database));
+    if (coin) {
+        return {};
+    }
+    TRY(const Hash master, custody::read_master_key(master_key_of(options)));
+    return Founder(options, *database, master).run();
+}
+
+}  // namespace
+
+Done init_wallet(const WalletOptions& options) {
+    return found(options, false);
+}
+
+Done ensure_wallet(const WalletOptions& options) {
+    return found(options, true);
+}
+
+}  // namespace otento::apps

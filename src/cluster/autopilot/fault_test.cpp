@@ -1,0 +1,29 @@
+// Goal: the simulation of the autopilot can fail. Method: it is built once more with deliberate
+// faults, each of which must lead to a decision that is wrong.
+#include <cluster/autopilot/fault.hpp>
+#include <cluster/autopilot/testing/world.hpp>
+
+#include <gtest/gtest.h>
+
+namespace otento::autopilot {
+namespace {
+
+class AutopilotFaults : public ::testing::TestWithParam<Fault> {};
+
+TEST_P(AutopilotFaults, are_noticed) {
+    selected_fault = GetParam();
+    uint64_t seed = 0;
+    while (seed < 5'000 && testing::World(seed).run(400).empty()) {
+        ++seed;
+    }
+    EXPECT_LT(seed, 5'000u);
+}
+
+INSTANTIATE_TEST_SUITE_P(Each, AutopilotFaults,
+                         ::testing::Values(Fault::quorum_is_not_counted, Fault::silence_is_death,
+                                           Fault::spare_is_not_awaited, Fault::sync_is_not_awaited,
+                                           Fault::living_one_goes_first,
+                                           Fault::return_is_not_noticed));
+
+}  // namespace
+}  // namespace otento::autopilot

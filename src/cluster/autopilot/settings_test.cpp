@@ -1,0 +1,32 @@
+#include <cluster/autopilot/settings.hpp>
+
+#include <gtest/gtest.h>
+
+namespace otento::autopilot {
+namespace {
+
+TEST(AutopilotSettings, come_back_from_the_log_and_their_absence_means_the_defaults) {
+    const Settings chosen{.enabled = false,
+                          .voters_min = 1,
+                          .voters_max = 7,
+                          .stable_ms = 500,
+                          .forget_after_ms = 3'600'000};
+    const Bytes written = encode_settings(chosen);
+    EXPECT_EQ(decode_settings(written).value(), chosen);
+    EXPECT_EQ(decode_settings({}).value(), Settings{});
+    for (size_t size = 1; size < written.size(); ++size) {
+        EXPECT_FALSE(decode_settings(BytesView(written).first(size)));
+    }
+}
+
+TEST(AutopilotSettings, what_makes_no_sense_is_named) {
+    EXPECT_EQ(problem_of({}), "");
+    EXPECT_EQ(problem_of({.voters_min = 0}), "at least one voter has to stay");
+    EXPECT_EQ(problem_of({.voters_min = 5, .voters_max = 3}),
+              "at least 5 voters and at most 3 exclude each other");
+    EXPECT_NE(problem_of({.forget_after_ms = 1'000}).find("60 s is the least"), std::string::npos);
+    EXPECT_EQ(problem_of({.forget_after_ms = 60'000}), "");
+}
+
+}  // namespace
+}  // namespace otento::autopilot

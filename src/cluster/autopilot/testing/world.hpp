@@ -1,0 +1,196 @@
+// A ledger whose members die, leave, fall silent, come back and are replaced, in an order that a
+// seed decides. What the autopilot decides is done at once and judged by what is true.
+#pragma once
+
+#include <cluster/autopilot/autopilot.hpp>
+#include <common/base/random.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string>
+
+namespace otento::autopilot::testing {
+
+class World {
+  public:
+    explicit World(uint64_t seed) : random_(seed) {
+        const size_t voters = 3 + 2 * random_.below(2);
+        while (nodes_.size() < voters) {
+            add(true);
+        }
+    }
+
+    /// What went wrong within `steps`; empty: nothing.
+    [[nodiscard]] std::string run(size_t steps) {
+        for (size_t i = 0; i < steps && problem_.empty(); ++i) {
+            disturb();
+            act();
+        }
+        return problem_;
+    }
+
+    /// Nothing goes wrong any more and the missing are replaced: whether the ledger is whole again.
+    [[nodiscard]] std::string heal() {
+        for (size_t i = 0; i < 400 && problem_.empty() && !whole(); ++i) {
+            for (Node& node : nodes_) {
+                node.silent = false;
+                node.in_sync = true;
+                node.member.gone = node.member.gone || node.dead;
+            }
+            if (std::ranges::count(nodes_, false, &Node::dead) < 8) {
+                add(false);
+            }
+            act();
+        }
+        return !problem_.empty() || whole()
+                   ? problem_
+                   : "not healed: " + pilot_.decide(settings_, now_ms_).why;
+    }
+
+  private:
+    struct Node {
+        Member member;
+        bool dead = false;     ///< For ever, with its disk.
+        bool silent = false;   ///< For a while.
+        bool leaving = false;  ///< Lives until it is out.
+        bool in_sync = true;
+    };
+
+    void add(bool founder) {
+        Node node{.member = {.id = ++last_id_, .voter = founder, .wants_vote = true}};
+        node.member.spare = random_.chance(800);
+        node.in_sync = founder;
+        nodes_.push_back(node);
+    }
+
+    [[nodiscard]] size_t count(auto&& holds) const {
+        return static_cast<size_t>(std::ranges::count_if(nodes_, holds));
+    }
+    static bool lives(const Node& node) { return !node.dead && !node.silent; }
+
+    void disturb() {
+        Node& node = nodes_[random_.below(nodes_.size())];
+        switch (random_.below(12)) {
+            case 0:
+                // The ledger must be able to go on, or there is nothing to decide.
+                if (2 * count([&](const Node& n) {
+                        return n.member.voter && lives(n) && &n != &node;
+                    }) >
+                    count([](const Node& n) { return n.member.voter; })) {
+                    node.dead = true;
+                }
+                break;
+            case 1:
+                node.silent = true;
+                break;
+            case 2:
+            case 3:
+                node.silent = false;
+                break;
+            case 4:  // Somebody says so, who may be wrong.
+                node.member.gone = node.member.gone || node.dead || node.silent;
+                break;
+            case 5:
+                node.leaving = !node.dead;
+                node.member.gone = node.member.gone || node.leaving;
+                break;
+            case 6:
+                if (nodes_.size() < 9) {
+                    add(false);
+                }
+                break;
+            case 7:
+            case 8:
+                node.in_sync = true;
+                break;
+            default:
+                break;
+        }
+    }
+
+    void act() {
+        now_ms_ += 1'000;
+        std::vector<Member> seen;
+        for (const Node& node : nodes_) {
+            Member& member = seen.emplace_back(node.member);
+            member.answers = lives(node);
+            member.in_sync = node.in_sync;
+        }
+        pilot_.look(0, seen, now_ms_);
+        const size_t voters = count([](const Node& n) { return n.member.voter; });
+        if (2 * count([](const Node& n) { return n.member.voter && lives(n); }) <= voters) {
+            return;  // Nobody leads.
+        }
+        const Decision decision = pilot_.decide(settings_, now_ms_);
+        const auto found =
+            std::ranges::find_if(nodes_, [&](const Node& n) { return n.member.id == decision.id; });
+        if (decision.action == Decision::Action::none) {
+            return;
+        }
+        judge(decision, *found, voters);
+        pilot_.done(decision, now_ms_);
+        if (decision.action == Decision::Action::promote) {
+            found->member.voter = true;
+        } else if (decision.action == Decision::Action::keep) {
+            found->member.gone = false;
+        } else {
+            nodes_.erase(found);
+        }
+    }
+
+    void judge(const Decision& decision, const Node& node, size_t voters) {
+        const auto wrong = [&](std::string_view text) {
+            problem_ = fmt::format("{} {} at {} ms: {}", to_string(decision.action), decision.id,
+                                   now_ms_, text);
+        };
+        if (decision.action == Decision::Action::promote) {
+            if (!node.in_sync || !lives(node)) {
+                wrong("it lacks blocks or is away");
+            }
+            return;
+        }
+        if (decision.action == Decision::Action::keep) {
+            if (!lives(node)) {
+                wrong("it is away");
+            }
+            return;
+        }
+        if (!node.member.gone) {
+            wrong("nobody has said that it is gone");
+        } else if (!node.dead && !node.leaving && !node.silent) {
+            wrong("it is back");
+        }
+        if (!node.member.voter) {
+            return;
+        }
+        const size_t answering =
+            count([&](const Node& n) { return n.member.voter && lives(n) && &n != &node; });
+        if (answering < (voters - 1) / 2 + 1) {
+            wrong("the rest cannot decide anything");
+        }
+        const size_t heirs = count([](const Node& n) {
+            return !n.member.voter && n.in_sync && lives(n) && !n.member.gone;
+        });
+        if (voters - 1 < settings_.voters_min && (heirs == 0 || lives(node))) {
+            wrong("too few voters stay");
+        }
+    }
+
+    [[nodiscard]] bool whole() const {
+        const size_t voters = count([](const Node& n) { return n.member.voter; });
+        return voters >= settings_.voters_min &&
+               (voters % 2 == 1 || voters >= settings_.voters_max) &&
+               count([](const Node& n) { return n.dead || n.member.gone; }) == 0;
+    }
+
+    Random random_;
+    Settings settings_{};
+    Autopilot pilot_;
+    std::vector<Node> nodes_;
+    uint64_t last_id_ = 0;
+    uint64_t now_ms_ = 1;
+    std::string problem_;
+};
+
+}  // namespace otento::autopilot::testing

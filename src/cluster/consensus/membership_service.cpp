@@ -1,0 +1,287 @@
+#include <cluster/consensus/membership_service.hpp>
+
+#include <common/base/logger.hpp>
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+namespace otento::consensus {
+namespace {
+
+MemberAnswer refusal(std::string text) {
+    return {.kind = MemberAnswer::refused, .raft_id = 0, .text = std::move(text)};
+}
+
+}  // namespace
+
+void MembershipService::ask(MemberRequest request, Done done, uint64_t now_ms) {
+    const ordering::Status& status = port_.current();
+    request.asker = status.self;
+    if (stopped_) {
+        done(refusal("the node is shutting down"));
+        return;
+    }
+    if (std::string why = refused_at_once(request, status.configuration, status.self);
+        !why.empty()) {
+        done(refusal(std::move(why)));
+        return;
+    }
+    if (asked_.size() >= options_.waiting_max) {
+        done(refusal("too many membership requests are waiting"));
+        return;
+    }
+    asked_[next_ticket_++] = {.request = std::move(request),
+                              .done = std::move(done),
+                              .deadline_ms = now_ms + options_.deadline_ms,
+                              .sent_to = 0,
+                              .sent_term = 0,
+                              .send_at_ms = now_ms};
+    next_deadline_ms_ = now_ms;
+}
+
+void MembershipService::on_request(uint64_t from, BytesView frame, uint64_t now_ms) {
+    auto decoded = decode_request(frame);
+    if (!decoded || stopped_) {
+        return;
+    }
+    decoded->request.asker = from;
+    enqueue(from, decoded->ticket, std::move(decoded->request), now_ms);
+    next_deadline_ms_ = now_ms;
+}
+
+void MembershipService::on_answer(uint64_t from, BytesView frame) {
+    auto decoded = decode_answer(frame);
+    const auto found = decoded ? asked_.find(decoded->ticket) : asked_.end();
+    if (found == asked_.end() || found->second.sent_to != from) {
+        return;
+    }
+    answer(port_.current().self, decoded->ticket, std::move(decoded->answer), from);
+}
+
+void MembershipService::enqueue(uint64_t from, uint64_t ticket, MemberRequest request,
+                                uint64_t now_ms) {
+    for (Queued& known : queue_) {
+        if (known.from == from && known.ticket == ticket) {
+            return;  // Sent again while it waits.
+        }
+    }
+    if (queue_.size() >= options_.waiting_max) {
+        answer(from, ticket, refusal("too many membership requests are waiting"),
+               port_.current().self);
+        return;
+    }
+    queue_.push_back({.from = from,
+                      .ticket = ticket,
+                      .request = std::move(request),
+                      .deadline_ms = now_ms + options_.deadline_ms});
+}
+
+// --- At the node that was asked
+
+void MembershipService::send_asked(const ordering::Status& status, uint64_t now_ms) {
+    const uint64_t leader = status.leadership.leader;
+    std::vector<uint64_t> expired;
+    for (auto& [ticket, asked] : asked_) {
+        if (now_ms >= asked.deadline_ms) {
+            expired.push_back(ticket);
+            continue;
+        }
+        retry_at(asked.deadline_ms);
+        const bool moved = asked.sent_to != 0 &&
+                           (leader != asked.sent_to || status.leadership.term != asked.sent_term);
+        if (leader == 0 || (now_ms < asked.send_at_ms && !moved)) {
+            retry_at(leader == 0 ? now_ms + options_.retry_ms : asked.send_at_ms);
+            continue;
+        }
+        asked.request.repeated = asked.request.repeated || asked.sent_to != 0;
+        asked.sent_to = leader;
+        asked.sent_term = status.leadership.term;
+        asked.send_at_ms = now_ms + options_.resend_ms;
+        retry_at(asked.send_at_ms);
+        if (leader == status.self) {
+            enqueue(leader, ticket, asked.request, now_ms);
+        } else {
+            port_.send_request(leader, encode_request(ticket, asked.request));
+        }
+    }
+    for (const uint64_t ticket : expired) {
+        const bool unsent = asked_.at(ticket).sent_to == 0;
+        answer(status.self, ticket,
+               refusal(unsent ? "no leader is currently elected"
+                              : fmt::format("not committed within {} s: a majority of the members "
+                                            "does not answer. It may still happen; raft_cluster "
+                                            "tells",
+                                            options_.deadline_ms / 1000)),
+               status.self);
+    }
+}
+
+/// To a member, or to our own client.
+void MembershipService::answer(uint64_t to, uint64_t ticket, MemberAnswer answer, uint64_t by) {
+    const uint64_t self = port_.current().self;
+    if (to != self) {
+        port_.send_answer(to, encode_answer(ticket, answer));
+        return;
+    }
+    const auto found = asked_.find(ticket);
+    if (found == asked_.end()) {
+        return;
+    }
+    if (answer.kind == MemberAnswer::elsewhere && !stopped_) {
+        if (by != found->second.sent_to) {
+            return;  // It has been sent on already.
+        }
+        found->second.sent_to = 0;
+        found->second.request.repeated = true;
+        found->second.send_at_ms = 0;
+        next_deadline_ms_ = 0;
+        return;
+    }
+    const Done done = std::move(found->second.done);
+    asked_.erase(found);
+    done(std::move(answer));
+}
+
+// --- At the leader
+
+void MembershipService::answer_front(MemberAnswer reply) {
+    const Queued front = std::move(queue_.front());
+    queue_.pop_front();
+    proposed_.reset();
+    answer(front.from, front.ticket, std::move(reply), port_.current().self);
+}
+
+bool MembershipService::carry_out(Change change, uint64_t now_ms) {
+    const auto taken = port_.change(std::move(change.configuration));
+    if (taken) {
+        proposed_ = {.index = port_.current().configuration_index,
+                     .answer = std::move(change.answer)};
+        return true;
+    }
+    if (taken.error() == raft::StepError::bad_change) {
+        answer_front(refusal("the change is not allowed: one voter at a time, ids used once"));
+        return true;
+    }
+    retry_at(now_ms + options_.retry_ms);
+    return false;
+}
+
+/// False: nothing more can be done now.
+bool MembershipService::serve_front(const ordering::Status& status, uint64_t now_ms) {
+    Queued& front = queue_.front();
+    if (proposed_) {
+        if (status.commit_index < proposed_->index) {
+            return false;  // The commit wakes us.
+        }
+        answer_front(proposed_->answer);
+        return true;
+    }
+    if (now_ms >= front.deadline_ms) {
+        answer_front(refusal("timed out"));
+        return true;
+    }
+    retry_at(front.deadline_ms);
+    // What is answered or decided must be committed, by this leader.
+    if (status.configuration_index > status.commit_index ||
+        status.commit_term != status.leadership.term) {
+        retry_at(now_ms + options_.retry_ms);
+        return false;
+    }
+    if (front.front_since_ms == 0) {
+        front.front_since_ms = now_ms;
+    }
+    // What was said before the request came says nothing about the end of a member, nor does a
+    // moment without a word.
+    const bool of_an_end = ends_a_member(front.request, status.configuration);
+    if (of_an_end && now_ms < front.front_since_ms + options_.patience_ms) {
+        retry_at(front.front_since_ms + options_.patience_ms);
+        return false;
+    }
+    const uint64_t since_ms = of_an_end ? now_ms - options_.patience_ms : front.front_since_ms + 1;
+    MemberPlan planned = plan(
+        front.request, status,
+        {.self = status.self, .alive_since_ms = since_ms, .complete = port_.complete_members()});
+    if (auto* nothing = std::get_if<NothingToDo>(&planned)) {
+        const uint64_t patience_ms = nothing->hope == NothingToDo::none      ? 0
+                                     : nothing->hope == NothingToDo::answers ? options_.patience_ms
+                                     : nothing->hope == NothingToDo::silence ? options_.silence_ms
+                                                                             : options_.news_ms;
+        if (now_ms < front.front_since_ms + patience_ms) {
+            retry_at(now_ms + options_.retry_ms);
+            return false;
+        }
+        answer_front(std::move(nothing->answer));
+        return true;
+    }
+    if (auto* change = std::get_if<Change>(&planned)) {
+        return carry_out(std::move(*change), now_ms);
+    }
+    // Once it has worked we do not lead and answer `elsewhere`.
+    static_cast<void>(port_.transfer(std::get<HandOver>(planned).to).has_value());
+    retry_at(now_ms + options_.retry_ms);
+    return false;
+}
+
+void MembershipService::serve(uint64_t now_ms) {
+    for (;;) {
+        const ordering::Status& status = port_.current();
+        if (!status.leads()) {
+            while (!queue_.empty()) {
+                answer_front({.kind = MemberAnswer::elsewhere, .raft_id = 0, .text = {}});
+            }
+            return;
+        }
+        if (queue_.empty() || !serve_front(status, now_ms)) {
+            return;
+        }
+    }
+}
+
+/// What the members need and nobody has asked for.
+void MembershipService::steer(const ordering::Status& status, uint64_t now_ms) {
+    if (status.configuration_index > status.commit_index ||
+        status.commit_term != status.leadership.term) {
+        return;  // The next look is soon enough.
+    }
+    MemberPlan planned = pilot_.next_plan(status, port_.complete_members(), now_ms);
+    if (const auto* hand_over = std::get_if<HandOver>(&planned)) {
+        static_cast<void>(port_.transfer(hand_over->to).has_value());
+    } else if (auto* change = std::get_if<Change>(&planned)) {
+        if (port_.change(std::move(change->configuration))) {
+            pilot_.done(port_.current(), now_ms);
+        }
+    }
+}
+
+void MembershipService::watch(uint64_t now_ms) {
+    if (now_ms >= pilot_.next_look_ms()) {
+        const ordering::Status& status = port_.current();
+        pilot_.look(status, port_.sightings(), now_ms);
+        if (status.leads() && queue_.empty()) {
+            steer(status, now_ms);
+        }
+        port_.publish(pilot_.report(now_ms));
+    }
+    retry_at(pilot_.next_look_ms());
+}
+
+void MembershipService::run(uint64_t now_ms) {
+    next_deadline_ms_ = UINT64_MAX;
+    send_asked(port_.current(), now_ms);
+    serve(now_ms);
+    watch(now_ms);
+}
+
+void MembershipService::stop() {
+    stopped_ = true;
+    while (!queue_.empty()) {
+        answer_front({.kind = MemberAnswer::elsewhere, .raft_id = 0, .text = {}});
+    }
+    while (!asked_.empty()) {
+        const uint64_t self = port_.current().self;
+        answer(self, asked_.begin()->first, refusal("the node is shutting down"), self);
+    }
+}
+
+}  // namespace otento::consensus

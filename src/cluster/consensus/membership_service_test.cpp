@@ -1,0 +1,281 @@
+// Desks of several nodes joined by hand: frames travel when the test says so.
+#include <cluster/consensus/membership_service.hpp>
+#include <cluster/consensus/testing/member_address.hpp>
+
+#include <gtest/gtest.h>
+
+#include <deque>
+
+namespace otento::consensus {
+namespace {
+
+using testing::address_of;
+
+/// One node: what it proposes is committed when the test calls commit().
+class ServedNode final : public MembershipPort {
+  public:
+    explicit ServedNode(uint64_t self, uint64_t first_ticket = 1)
+        : service({.first_ticket = first_ticket}, *this) {
+        status_.self = self;
+        status_.leadership = {.role = raft::Role::follower, .term = 1, .leader = 1};
+        status_.commit_term = 1;
+        for (uint8_t n = 1; n <= 3; ++n) {
+            status_.configuration.members.push_back(
+                {.id = n, .voter = true, .address = encode_member(address_of(n, n))});
+            status_.progress.push_back({.id = n, .alive_ms = UINT64_MAX});
+        }
+    }
+    void lead(uint64_t term) {
+        status_.leadership = {.role = raft::Role::leader, .term = term, .leader = status_.self};
+        status_.commit_term = term;
+    }
+    void follow(uint64_t leader, uint64_t term) {
+        status_.leadership = {.role = raft::Role::follower, .term = term, .leader = leader};
+    }
+    void commit() { status_.commit_index = status_.configuration_index; }
+
+    [[nodiscard]] const ordering::Status& current() const override { return status_; }
+    [[nodiscard]] std::vector<uint64_t> complete_members() const override { return {1, 2, 3}; }
+    [[nodiscard]] std::vector<Sighting> sightings() const override { return seen; }
+    void publish(std::shared_ptr<const AutopilotReport> report) override {
+        pilot = std::move(report);
+    }
+    [[nodiscard]] Result<void, raft::StepError> change(raft::Configuration next) override {
+        if (refuse) {
+            return Err(*refuse);
+        }
+        ++changes;
+        status_.configuration = std::move(next);
+        ++status_.configuration_index;
+        return {};
+    }
+    [[nodiscard]] Result<void, raft::StepError> transfer(uint64_t to) override {
+        transfers.push_back(to);
+        return {};
+    }
+    void send_request(uint64_t to, Bytes frame) override { requests.emplace_back(to, frame); }
+    void send_answer(uint64_t to, Bytes frame) override { answers.emplace_back(to, frame); }
+
+    void ask(const MemberRequest& request, uint64_t now_ms = 0) {
+        service.ask(request, [this](MemberAnswer got) { heard.push_back(std::move(got)); }, now_ms);
+    }
+
+    ordering::Status status_;
+    std::vector<Sighting> seen;
+    std::shared_ptr<const AutopilotReport> pilot;
+    MembershipService service;
+    std::optional<raft::StepError> refuse;
+    int changes = 0;
+    std::vector<uint64_t> transfers;
+    std::deque<std::pair<uint64_t, Bytes>> requests;
+    std::deque<std::pair<uint64_t, Bytes>> answers;
+    std::vector<MemberAnswer> heard;
+};
+
+void deliver(ServedNode& from, ServedNode& to, uint64_t now_ms) {
+    for (; !from.requests.empty(); from.requests.pop_front()) {
+        to.service.on_request(from.status_.self, from.requests.front().second, now_ms);
+    }
+    for (; !from.answers.empty(); from.answers.pop_front()) {
+        to.service.on_answer(from.status_.self, from.answers.front().second);
+    }
+}
+
+MemberRequest add_learner(uint8_t n) {
+    return {.action = MemberAction::add_learner, .asker = 0, .address = address_of(n, n)};
+}
+
+TEST(MembershipService, answers_after_the_commit_and_not_before) {
+    ServedNode leader(1);
+    leader.lead(1);
+    leader.ask(add_learner(7));
+    leader.service.run(1);
+    EXPECT_EQ(leader.changes, 1);
+    EXPECT_TRUE(leader.heard.empty());
+    leader.commit();
+    leader.service.run(2);
+    ASSERT_EQ(leader.heard.size(), 1u);
+    EXPECT_EQ(leader.heard[0].kind, MemberAnswer::done);
+    EXPECT_EQ(leader.heard[0].raft_id, 4u);
+}
+
+TEST(MembershipService, serves_one_after_the_other_and_gives_no_id_twice) {
+    ServedNode leader(1);
+    leader.lead(1);
+    leader.ask(add_learner(7));
+    leader.ask(add_learner(8));
+    leader.service.run(1);
+    leader.service.run(2);
+    EXPECT_EQ(leader.changes, 1);
+    leader.commit();
+    leader.service.run(3);
+    EXPECT_EQ(leader.changes, 2);
+    leader.commit();
+    leader.service.run(4);
+    ASSERT_EQ(leader.heard.size(), 2u);
+    EXPECT_EQ(leader.heard[0].raft_id, 4u);
+    EXPECT_EQ(leader.heard[1].raft_id, 5u);
+}
+
+TEST(MembershipService, a_restarted_node_gets_no_answer_that_was_meant_for_its_former_process) {
+    ServedNode leader(1);
+    leader.lead(1);
+    ServedNode former(2, 1'000);
+    former.ask(add_learner(7));
+    former.service.run(1);
+    deliver(former, leader, 1);
+    leader.service.run(1);
+    ServedNode restarted(2, 5'000);
+    restarted.ask(add_learner(8));
+    restarted.service.run(2);
+    deliver(restarted, leader, 2);
+    leader.commit();
+    leader.service.run(3);
+    deliver(leader, restarted, 3);
+    EXPECT_TRUE(restarted.heard.empty());
+    leader.commit();
+    leader.service.run(4);
+    deliver(leader, restarted, 4);
+    ASSERT_EQ(restarted.heard.size(), 1u);
+    EXPECT_EQ(restarted.heard[0].raft_id, 5u);
+}
+
+TEST(MembershipService, a_follower_sends_to_the_leader_and_relays_the_answer) {
+    ServedNode leader(1);
+    leader.lead(1);
+    ServedNode follower(2);
+    follower.ask(add_learner(7));
+    follower.service.run(1);
+    deliver(follower, leader, 1);
+    leader.service.run(1);
+    leader.commit();
+    leader.service.run(2);
+    deliver(leader, follower, 2);
+    ASSERT_EQ(follower.heard.size(), 1u);
+    EXPECT_EQ(follower.heard[0].raft_id, 4u);
+}
+
+TEST(MembershipService, asks_the_next_leader_when_one_is_lost) {
+    ServedNode old_leader(1);
+    old_leader.lead(1);
+    ServedNode next(3);
+    ServedNode follower(2);
+    follower.ask(add_learner(7));
+    follower.service.run(1);
+    deliver(follower, old_leader, 1);
+    old_leader.service.run(1);
+    // It was committed, but the leader died before it could say so.
+    next.status_.configuration = old_leader.status_.configuration;
+    next.lead(2);
+    follower.follow(3, 2);
+    follower.service.run(5);
+    deliver(follower, next, 5);
+    next.service.run(5);
+    EXPECT_EQ(next.changes, 0);
+    deliver(next, follower, 6);
+    ASSERT_EQ(follower.heard.size(), 1u);
+    EXPECT_EQ(follower.heard[0].raft_id, 4u) << "the id it was given in the first place";
+}
+
+TEST(MembershipService, a_deposed_leader_sends_its_clients_on) {
+    ServedNode leader(1);
+    leader.lead(1);
+    leader.ask(add_learner(7));
+    leader.service.run(1);
+    leader.follow(3, 2);
+    leader.service.run(2);
+    EXPECT_TRUE(leader.heard.empty());
+    leader.service.run(3);
+    ASSERT_EQ(leader.requests.size(), 1u);
+    EXPECT_EQ(leader.requests[0].first, 3u);
+}
+
+TEST(MembershipService, waits_while_the_engine_takes_no_change) {
+    ServedNode leader(1);
+    leader.lead(1);
+    leader.refuse = raft::StepError::change_in_progress;
+    leader.ask(add_learner(7));
+    leader.service.run(1);
+    EXPECT_TRUE(leader.heard.empty());
+    EXPECT_LT(leader.service.next_deadline_ms(), 100u);
+    leader.refuse.reset();
+    leader.service.run(leader.service.next_deadline_ms());
+    EXPECT_EQ(leader.changes, 1);
+}
+
+TEST(MembershipService, nothing_is_planned_on_a_configuration_that_is_not_committed) {
+    ServedNode leader(1);
+    leader.lead(1);
+    leader.status_.configuration_index = 9;
+    leader.ask(add_learner(7));
+    leader.service.run(1);
+    EXPECT_EQ(leader.changes, 0);
+    leader.commit();
+    leader.service.run(50);
+    EXPECT_EQ(leader.changes, 1);
+}
+
+TEST(MembershipService, every_request_has_an_answer_in_the_end) {
+    ServedNode lonely(2);
+    lonely.follow(0, 1);
+    lonely.ask(add_learner(7), 0);
+    lonely.service.run(1);
+    lonely.service.run(10'000);
+    ASSERT_EQ(lonely.heard.size(), 1u);
+    EXPECT_EQ(lonely.heard[0].text, "no leader is currently elected");
+
+    ServedNode cut_off(1);
+    cut_off.lead(1);
+    cut_off.ask(add_learner(7), 0);
+    cut_off.service.run(1);
+    cut_off.service.run(10'000);
+    ASSERT_EQ(cut_off.heard.size(), 1u);
+    EXPECT_NE(cut_off.heard[0].text.find("not committed within 10 s"), std::string::npos);
+
+    ServedNode stopping(1);
+    stopping.lead(1);
+    stopping.ask(add_learner(7), 0);
+    stopping.service.run(1);
+    stopping.service.stop();
+    ASSERT_EQ(stopping.heard.size(), 1u);
+    stopping.ask(add_learner(8), 0);
+    EXPECT_EQ(stopping.heard.size(), 2u);
+}
+
+TEST(MembershipService, silent_voters_get_time_to_answer) {
+    ServedNode leader(1);
+    leader.lead(1);
+    leader.status_.progress[1].alive_ms = 0;
+    leader.status_.progress[2].alive_ms = 0;
+    leader.ask({.action = MemberAction::remove, .asker = 0, .raft_id = 3, .address = {}}, 1);
+    leader.service.run(1);
+    EXPECT_TRUE(leader.heard.empty());
+    leader.status_.progress[1].alive_ms = 40;
+    leader.service.run(40);
+    EXPECT_EQ(leader.changes, 1);
+}
+
+TEST(MembershipService, a_leader_that_is_to_go_hands_over_and_its_successor_removes_it) {
+    ServedNode leader(1);
+    leader.lead(1);
+    ServedNode next(2);
+    leader.ask({.action = MemberAction::remove, .asker = 0, .raft_id = 1, .address = {}}, 1);
+    leader.service.run(1);
+    EXPECT_EQ(leader.transfers, std::vector<uint64_t>{0});
+    EXPECT_EQ(leader.changes, 0);
+    next.lead(2);
+    leader.follow(2, 2);
+    leader.service.run(5);
+    leader.service.run(6);
+    deliver(leader, next, 6);
+    next.service.run(7);
+    EXPECT_EQ(next.status_.configuration.find(1), nullptr);
+    next.commit();
+    next.service.run(8);
+    deliver(next, leader, 8);
+    ASSERT_EQ(leader.heard.size(), 1u);
+    EXPECT_EQ(leader.heard[0].kind, MemberAnswer::done);
+}
+
+}  // namespace
+}  // namespace otento::consensus

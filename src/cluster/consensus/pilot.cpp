@@ -1,0 +1,121 @@
+#include <cluster/consensus/pilot.hpp>
+
+#include <cluster/consensus/cluster_settings.hpp>
+#include <common/base/logger.hpp>
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+namespace otento::consensus {
+namespace {
+
+using autopilot::Decision;
+
+constexpr uint64_t LOOK_EVERY_MS = 1'000;
+constexpr uint64_t LOOK_SOON_MS = 100;  ///< While somebody waits for a decision.
+constexpr size_t EVENTS_MAX = 50;
+
+/// Words for the log and for whoever asks later.
+std::string describe(const Decision& decision) {
+    const std::string_view did = decision.action == Decision::Action::promote  ? "becomes a voter"
+                                 : decision.action == Decision::Action::remove ? "is forgotten"
+                                                                               : "stays";
+    return fmt::format("member {} {}: it {}", decision.id, did, decision.why);
+}
+
+}  // namespace
+
+void Pilot::look(const ordering::Status& status, const std::vector<Sighting>& sightings,
+                 uint64_t now_ms) {
+    const auto agreed = decode_cluster_settings(status.configuration.settings).autopilot;
+    settings_ = agreed.value_or(autopilot::Settings{});
+    unsettled_ = !agreed && wished_.has_value();
+    const uint64_t since_ms = now_ms > patience_ms_ ? now_ms - patience_ms_ : 0;
+    bool waits = false;
+    std::vector<autopilot::Member> seen;
+    for (const raft::Member& member : status.configuration.members) {
+        const auto address = decode_member(member.address);
+        const auto found = std::ranges::find(sightings, member.id, &Sighting::raft_id);
+        const Sighting says = found == sightings.end() ? Sighting{} : *found;
+        autopilot::Member& one = seen.emplace_back(autopilot::Member{
+            .id = member.id,
+            .voter = member.voter,
+            .wants_vote = address && address->wants_vote,
+            .spare = address && address->spare,
+            .gone = address && address->gone,
+            .answers = says.answers,
+            .in_sync = says.in_sync,
+        });
+        if (member.id == status.self) {
+            one.answers = one.in_sync = true;
+        } else if (status.leads()) {
+            // The log knows at once what the others tell once a second.
+            one.answers = answered_since(status, member.id, since_ms);
+            one.in_sync =
+                has_log(status, member.id) && !says.other_chain && (!one.spare || says.in_sync);
+        }
+        waits = waits || one.gone || (!one.voter && one.wants_vote && !one.spare);
+    }
+    pilot_.look(status.self, seen, now_ms);
+    next_ = pilot_.decide(settings_, now_ms);
+    look_at_ms_ = now_ms + (waits && status.leads() ? LOOK_SOON_MS : LOOK_EVERY_MS);
+}
+
+MemberPlan Pilot::next_plan(const ordering::Status& status, std::vector<uint64_t> complete,
+                            uint64_t now_ms) const {
+    if (unsettled_) {
+        return plan({.action = MemberAction::set_autopilot,
+                     .asker = status.self,
+                     .settings = autopilot::encode_settings(*wished_)},
+                    status, {.self = status.self});
+    }
+    MemberRequest request{.asker = status.self, .raft_id = next_.id};
+    switch (next_.action) {
+        case Decision::Action::none:
+            return NothingToDo{};
+        case Decision::Action::keep:
+            return Change{without_gone_mark(status.configuration, next_.id), {}};
+        case Decision::Action::promote:
+            request.action = MemberAction::promote;
+            break;
+        case Decision::Action::remove:
+            request.action = MemberAction::remove;
+            request.force = true;
+            break;
+    }
+    return plan(request, status,
+                {.self = status.self,
+                 .alive_since_ms = now_ms > patience_ms_ ? now_ms - patience_ms_ : 0,
+                 .complete = std::move(complete)});
+}
+
+void Pilot::done(const ordering::Status& status, uint64_t now_ms) {
+    look_at_ms_ = now_ms + LOOK_SOON_MS;
+    if (unsettled_) {
+        unsettled_ = false;
+        return;
+    }
+    pilot_.done(next_, now_ms);
+    events_.push_back({.at_ms = now_ms, .text = describe(next_)});
+    logger::info("autopilot", "{}; {} voters now", events_.back().text,
+                 status.configuration.voters());
+    if (events_.size() > EVENTS_MAX) {
+        events_.pop_front();
+    }
+    next_ = {};
+}
+
+std::shared_ptr<const AutopilotReport> Pilot::report(uint64_t now_ms) const {
+    auto out = std::make_shared<AutopilotReport>();
+    out->settings = settings_;
+    out->next = next_;
+    for (const auto& [id, record] : pilot_.records()) {
+        out->members.push_back(record);
+    }
+    out->events.assign(events_.begin(), events_.end());
+    out->seen_ms = now_ms;
+    return out;
+}
+
+}  // namespace otento::consensus

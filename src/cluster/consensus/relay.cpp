@@ -1,0 +1,524 @@
+#include <cluster/consensus/relay.hpp>
+
+#include <common/base/clock.hpp>
+#include <common/base/logger.hpp>
+
+#include <algorithm>
+
+namespace otento::consensus {
+namespace {
+
+constexpr uint64_t NS_PER_US = 1'000;
+constexpr unsigned TRIES_BEFORE_JUDGED = 4;
+constexpr size_t HELD_OVERHEAD_BYTES = 352;  // List, index, hint, the pointers between.
+
+size_t memory_of(const EncodedTransaction& tx) noexcept {
+    return tx.encoded->size() + HELD_OVERHEAD_BYTES;
+}
+
+}  // namespace
+
+Relay::Relay(RelayOptions options, RelayPort& port, Clock& clock,
+             const std::vector<EncodedTransaction>& own, std::unique_ptr<txpool::Journal> copies)
+    : options_(options),
+      port_(port),
+      clock_(clock),
+      copies_(std::move(copies)),
+      next_number_(options.first_number) {
+    for (const EncodedTransaction& tx : own) {
+        hold({.tx = tx});
+    }
+    for (EncodedTransaction& copy : copies_->take_loaded()) {
+        if (find(copy.hash) == nullptr && !port_.is_committed(copy.hash)) {
+            // Who gave it is forgotten: nobody gives under our own id.
+            hold({.tx = std::move(copy), .giver = options_.raft_id, .is_safe = true});
+        }
+    }
+    rewrite_copies();
+}
+
+// --- What is held
+// -----------------------------------------------------------------------------------------
+
+Relay::Held* Relay::find(const Hash& hash) {
+    const auto found = held_.find(hash);
+    return found == held_.end() ? nullptr : &found->second;
+}
+
+Relay::Held& Relay::hold(Held held) {
+    held.arrival = ++arrivals_;
+    held.since_ns = clock_.monotonic_ns();
+    copies_bytes_ += held.giver == 0 ? 0 : memory_of(held.tx);
+    const Hash hash = held.tx.hash;
+    return held_.emplace(hash, std::move(held)).first->second;
+}
+
+void Relay::forget(const Hash& hash) {
+    const auto found = held_.find(hash);
+    if (found != held_.end()) {
+        const Held& held = found->second;
+        copies_bytes_ -= held.giver == 0 ? 0 : memory_of(held.tx);
+        held_.erase(found);
+    }
+}
+
+std::vector<Relay::Held*> Relay::by_arrival(const std::function<bool(Held&)>& wanted) {
+    std::vector<Held*> out;
+    for (auto& [hash, held] : held_) {
+        if (wanted(held)) {
+            out.push_back(&held);
+        }
+    }
+    std::ranges::sort(out, {}, &Held::arrival);
+    return out;
+}
+
+bool Relay::needs_copy() {
+    if (!others_) {
+        others_ = port_.others();
+    }
+    return options_.wait_for_copy && !others_->empty();
+}
+
+void Relay::answer_when_safe(Held& held, Answer answer) {
+    if (held.is_safe || !needs_copy()) {
+        tell(answer, {});
+    } else {
+        held.answers.push_back(std::move(answer));
+    }
+}
+
+void Relay::make_safe(Held& held) {
+    held.is_safe = true;
+    for (const Answer& answer : std::exchange(held.answers, {})) {
+        tell(answer, {});
+    }
+}
+
+void Relay::tell(const Answer& answer, const txpool::Outcome& outcome) {
+    if (outcome && answer.again) {
+        answer.done(Err(txpool::PoolError::already_known));
+    } else {
+        answer.done(outcome);
+    }
+}
+
+void Relay::finish(const Hash& hash, const txpool::Outcome& outcome) {
+    if (Held* held = find(hash)) {
+        for (const Answer& answer : std::exchange(held->answers, {})) {
+            tell(answer, outcome);
+        }
+        forget(hash);
+    }
+}
+
+// --- Clients
+// ----------------------------------------------------------------------------------------------
+
+void Relay::accept(const EncodedTransaction& tx, bool again, Done done) {
+    Held* held = find(tx.hash);
+    if (held == nullptr) {
+        held = &hold({.tx = tx});
+        unsent_.push_back(tx.hash);
+    }
+    answer_when_safe(*held, {.done = std::move(done), .again = again});
+}
+
+void Relay::refuse(const Hash& hash, txpool::Refusal refusal, const Done& done) {
+    if (Held* held = find(hash)) {
+        answer_when_safe(*held, {.done = done, .again = true});
+    } else if (port_.is_committed(hash)) {
+        done(Err(txpool::PoolError::already_mined));
+    } else {
+        done(Err(std::move(refusal)));
+    }
+}
+
+std::optional<ordering::NodeId> Relay::keeps_for(const Hash& hash) const {
+    const auto found = held_.find(hash);
+    if (found == held_.end() || found->second.giver == 0) {
+        return std::nullopt;
+    }
+    return found->second.giver == options_.raft_id ? 0 : found->second.giver;
+}
+
+std::vector<EncodedTransaction> Relay::unsettled() {
+    std::vector<EncodedTransaction> out;
+    for (const Held* held : by_arrival([](const Held&) { return true; })) {
+        out.push_back(held->tx);
+    }
+    return out;
+}
+
+void Relay::settle(std::span<const Hash> hashes) {
+    for (const Hash& hash : hashes) {
+        finish(hash, {});
+    }
+}
+
+// --- Other members
+// ----------------------------------------------------------------------------------------
+
+void Relay::on_keep(ordering::NodeId from, BytesView frame) {
+    const auto keep = decode_keep(frame);
+    if (!keep) {
+        return;
+    }
+    bool all = true;
+    for (const EncodedTransaction& tx : keep->transactions) {
+        if (Held* held = find(tx.hash)) {
+            if (held->giver != from) {
+                make_safe(*held);  // Whoever gives it has written it.
+            }
+            continue;
+        }
+        if (tx.encoded->size() > options_.tx_bytes_max ||
+            copies_bytes_ + memory_of(tx) > options_.copies_bytes_max) {
+            all = false;
+            continue;
+        }
+        const bool from_leader = from == leader_;
+        Held& held =
+            hold({.tx = tx,
+                  .giver = from,
+                  .at_leader = from_leader ? from : 0,
+                  .look_ns = clock_.monotonic_ns() +
+                             (from_leader ? options_.silence_ms : options_.resend_ms) * NS_PER_MS});
+        copies_->append(tx);
+        unwritten_.push_back(tx.hash);
+        if (leads()) {
+            stand_in_line(held);
+        }
+    }
+    if (all) {
+        to_confirm_[from].push_back(keep->number);
+    }
+}
+
+/// All that was taken since the last time, in one write; only then the givers hear of it.
+void Relay::write_copies() {
+    if (to_confirm_.empty() && unwritten_.empty()) {
+        return;
+    }
+    const auto written = copies_->flush();
+    if (!written && !told_unwritten_) {
+        logger::warn("relay", "cannot write down what other members have accepted: {}",
+                     written.error().text);
+    }
+    told_unwritten_ = !written;
+    for (const Hash& hash : std::exchange(unwritten_, {})) {
+        Held* held = find(hash);
+        if (held == nullptr) {
+            continue;
+        }
+        if (written) {
+            make_safe(*held);  // Here and at its giver.
+        } else if (held->answers.empty()) {
+            forget(hash);
+        }
+    }
+    for (const auto& [member, numbers] : std::exchange(to_confirm_, {})) {
+        if (written) {
+            port_.send(member, FrameKind::kept,
+                       std::make_shared<const Bytes>(encode_kept(numbers)));
+        }
+    }
+    if (copies_->outgrows(options_.journal_slack_bytes + 2 * copies_bytes_)) {
+        rewrite_copies();
+    }
+}
+
+void Relay::rewrite_copies() {
+    std::vector<EncodedTransaction> live;
+    for (const Held* held : by_arrival([](const Held& each) { return each.giver != 0; })) {
+        live.push_back(held->tx);
+    }
+    if (const auto done = copies_->rewrite(live); !done) {
+        logger::warn("relay", "journal was not rewritten: {}", done.error().text);
+    }
+}
+
+void Relay::on_kept(ordering::NodeId from, BytesView frame) {
+    const auto numbers = decode_kept(frame);
+    if (!numbers) {
+        return;
+    }
+    for (const uint64_t number : *numbers) {
+        const auto found = sent_.find(number);
+        if (found == sent_.end() || found->second.to != from) {
+            continue;
+        }
+        for (const Hash& hash : found->second.hashes) {
+            if (Held* held = find(hash)) {
+                if (from == leader_ || leads()) {
+                    held->at_leader = leader_;
+                    held->look_ns = clock_.monotonic_ns() + options_.silence_ms * NS_PER_MS;
+                }
+                make_safe(*held);
+            }
+        }
+        sent_.erase(found);
+    }
+}
+
+void Relay::on_committed(std::span<const Hash> hashes) {
+    for (const Hash& hash : hashes) {
+        finish(hash, {});
+    }
+}
+
+/// What the old leader had not committed goes to the new one: at once what clients brought here and
+/// what nobody else may have, a little later what somebody else sends, too.
+void Relay::on_leadership(const ordering::Leadership& leadership) {
+    const ordering::NodeId before = std::exchange(leader_, leadership.leader);
+    if (leader_ == before || leader_ == 0) {
+        return;
+    }
+    const ordering::NodeId gone = std::exchange(last_leader_, leader_);
+    const uint64_t now = clock_.monotonic_ns();
+    line_.clear();
+    for (Held* held : by_arrival([](const Held&) { return true; })) {
+        held->tries = 0;
+        held->is_in_line = false;
+        held->at_leader = held->giver == leader_ ? leader_ : 0;
+        const bool at_once = held->giver == 0 || held->giver == gone || leads();
+        const uint64_t wait_ms = held->at_leader != 0 ? options_.silence_ms : options_.resend_ms;
+        held->look_ns = at_once && held->at_leader == 0 ? now : now + wait_ms * NS_PER_MS;
+        if (leads() && held->giver != 0 && !port_.is_in_pool(held->tx.hash)) {
+            stand_in_line(*held);
+        }
+    }
+    next_look_ns_ = now;
+}
+
+// --- Our own pool, while we lead
+// --------------------------------------------------------------------------
+
+void Relay::stand_in_line(Held& held) {
+    held.is_in_line = true;
+    line_.push_back(held.tx.hash);
+}
+
+/// Only as many as the pool takes: each costs the recovery of a signature.
+void Relay::offer_in_line(uint64_t now_ns) {
+    if (line_.empty() || !leads()) {
+        return;
+    }
+    const size_t room = port_.room_in_pool();
+    std::vector<EncodedTransaction> offered;
+    for (; !line_.empty() && offered.size() < room; line_.pop_front()) {
+        Held* held = find(line_.front());
+        if (held != nullptr && held->is_in_line) {
+            held->is_in_line = false;
+            held->look_ns = now_ns + patience_ns(*held);  // Whether it was taken.
+            ++held->tries;
+            offered.push_back(held->tx);
+        }
+    }
+    if (!offered.empty()) {
+        port_.offer(std::move(offered));
+    }
+}
+
+// --- Sending
+// ----------------------------------------------------------------------------------------------
+
+uint64_t Relay::next_frame_ns() const noexcept {
+    const bool is_confirmed = !sent_.contains(sent_number_);
+    const uint64_t pause_us = !is_confirmed ? options_.patience_us
+                              : sent_count_ > 1 && missing_for_frame() != 0
+                                  ? options_.crowd_pause_us
+                                  : 0;
+    return sent_at_ns_ + pause_us * NS_PER_US;
+}
+
+size_t Relay::missing_for_frame() const noexcept {
+    return sent_.contains(sent_number_)
+               ? SIZE_MAX
+               : options_.crowd_size - std::min(options_.crowd_size, unsent_.size());
+}
+
+void Relay::send_fresh(uint64_t now_ns) {
+    if (unsent_.empty() || now_ns < next_frame_ns()) {
+        return;
+    }
+    std::vector<Held*> fresh;
+    for (const Hash& hash : std::exchange(unsent_, {})) {
+        if (Held* held = find(hash)) {
+            fresh.push_back(held);
+        }
+    }
+    sent_at_ns_ = now_ns;
+    sent_number_ = next_number_;
+    sent_count_ = fresh.size();
+    pass_on(fresh, now_ns);
+}
+
+void Relay::look(uint64_t now_ns) {
+    next_look_ns_ = now_ns + options_.look_ms * NS_PER_MS;
+    while (!sent_.empty() &&
+           sent_.begin()->second.at_ns + options_.silence_ms * NS_PER_MS < now_ns) {
+        sent_.erase(sent_.begin());
+    }
+    overdue_ = 0;
+    judged_ = 0;
+    const std::vector<Held*> seen = by_arrival([&](const Held& held) {
+        if (now_ns >= held.since_ns + options_.resend_ms * NS_PER_MS) {
+            overdue_ += held.answers.size();
+        }
+        return held.look_ns <= now_ns;
+    });
+    std::vector<Held*> due;
+    for (Held* held : seen) {
+        if (due.size() < options_.resend_count_max && is_due(*held, now_ns)) {
+            due.push_back(held);
+        }
+    }
+    pass_on(due, now_ns);
+}
+
+/// Whether it is to be sent. Settles it, or finds it a place, where that is not the answer.
+bool Relay::is_due(Held& held, uint64_t now_ns) {
+    if (held.is_in_line) {
+        return false;
+    }
+    const bool own = held.giver == 0;
+    if (port_.is_in_pool(held.tx.hash)) {
+        const bool waits = !held.is_safe && needs_copy();
+        if (leads() && !waits) {
+            held.look_ns = now_ns + options_.silence_ms * NS_PER_MS;
+            return false;  // It will be minted.
+        }
+        return true;
+    }
+    if (port_.is_committed(held.tx.hash)) {
+        finish(held.tx.hash, {});
+        return false;
+    }
+    if (own && held.answers.empty()) {
+        forget(held.tx.hash);  // Replaced in our pool, or too old for it.
+        return false;
+    }
+    // Whoever takes a copy judges it, as a rule.
+    if ((own || held.tries >= TRIES_BEFORE_JUDGED) && !may_still_be_mined(held)) {
+        return false;
+    }
+    if (own) {
+        // Replaced in our pool, but a copy is out: how its nonce is used will tell.
+        held.look_ns = now_ns + patience_ns(held);
+        return false;
+    }
+    if (leads()) {
+        stand_in_line(held);
+        return false;
+    }
+    return true;
+}
+
+/// False also where it is not looked at now. Settles it if the answer is no.
+bool Relay::may_still_be_mined(const Held& held) {
+    if (++judged_ > options_.judge_count_max) {
+        return false;  // The next look goes on.
+    }
+    const bool is_old = held.giver != 0 && held.tx.accepted_ms + options_.copies_lifetime_ms <
+                                               clock_.unix_ns() / NS_PER_MS;
+    if (!is_old && port_.is_possible(held.tx)) {
+        return true;
+    }
+    finish(held.tx.hash, Err(txpool::TxError::nonce_too_low));
+    return false;
+}
+
+/// Longer with each try: who is slow has enough to do.
+uint64_t Relay::patience_ns(const Held& held) const noexcept {
+    return (options_.resend_ms << std::min(held.tries, 2U)) * NS_PER_MS;
+}
+
+void Relay::pass_on(const std::vector<Held*>& due, uint64_t now_ns) {
+    const bool elsewhere = leader_ != 0 && !leads();
+    const Contact at_leader = elsewhere ? port_.contact(leader_) : Contact::none;
+    std::vector<Held*> to_leader;
+    std::vector<Held*> to_partner;
+    bool overdue = false;
+    for (Held* held : due) {
+        if (at_leader != Contact::none) {
+            to_leader.push_back(held);
+        }
+        if (!held->is_safe && needs_copy() && (at_leader != Contact::keeps || held->tries != 0)) {
+            to_partner.push_back(held);
+            overdue = overdue || held->tries != 0;
+        }
+    }
+    send(to_leader, leader_, at_leader, now_ns);
+    if (!to_partner.empty()) {
+        choose_partner(overdue);
+        send(to_partner, partner_, Contact::keeps, now_ns);
+    }
+}
+
+/// The same as long as it answers, so that frames are few and full.
+void Relay::choose_partner(bool another) {
+    const auto serves = [this](ordering::NodeId member) {
+        return member != leader_ && port_.contact(member) == Contact::keeps;
+    };
+    const std::vector<ordering::NodeId>& others = *others_;
+    const auto at = std::ranges::find(others, partner_);
+    if (at != others.end() && !another && serves(partner_)) {
+        return;
+    }
+    const size_t first = at == others.end() ? 0 : static_cast<size_t>(at - others.begin()) + 1;
+    partner_ = 0;
+    for (size_t i = 0; i < others.size() && partner_ == 0; ++i) {
+        const ordering::NodeId next = others[(first + i) % others.size()];
+        partner_ = serves(next) ? next : 0;
+    }
+}
+
+void Relay::send(const std::vector<Held*>& what, ordering::NodeId to, Contact contact,
+                 uint64_t now_ns) {
+    // Only the leader recovers them, and a lone one it should not keep waiting for others.
+    const bool with_hints = what.size() > 1 && to == leader_ && port_.takes_hints(to);
+    for (size_t i = 0; i < what.size() && to != 0;) {
+        std::vector<EncodedTransaction> transactions;
+        Sent sent{.to = to, .at_ns = now_ns, .hashes = {}};
+        for (size_t bytes = 0; i < what.size() && bytes < options_.frame_bytes_max; ++i) {
+            what[i]->look_ns = now_ns + patience_ns(*what[i]);
+            ++what[i]->tries;
+            transactions.push_back(what[i]->tx);
+            if (!with_hints) {
+                transactions.back().hint.reset();
+            }
+            sent.hashes.push_back(transactions.back().hash);
+            bytes += transactions.back().encoded->size();
+        }
+        if (contact == Contact::takes) {
+            port_.send(to, FrameKind::transactions,
+                       std::make_shared<const Bytes>(encode_transactions(transactions)));
+            continue;
+        }
+        port_.send(to, FrameKind::keep,
+                   std::make_shared<const Bytes>(encode_keep(next_number_, transactions)));
+        sent_.emplace(next_number_++, std::move(sent));
+    }
+}
+
+// --- Time
+// -------------------------------------------------------------------------------------------------
+
+void Relay::run() {
+    const uint64_t now = clock_.monotonic_ns();
+    offer_in_line(now);
+    write_copies();
+    send_fresh(now);
+    if (now >= next_look_ns_ && !held_.empty()) {
+        look(now);
+    }
+    others_.reset();
+}
+
+uint64_t Relay::next_deadline_ns() const noexcept {
+    const uint64_t look = held_.empty() ? UINT64_MAX : next_look_ns_;
+    return unsent_.empty() ? look : std::min(look, next_frame_ns());
+}
+
+}  // namespace otento::consensus

@@ -1,0 +1,558 @@
+// After a hash a transaction is safe, after an error it is nowhere: docs/adr/0011. Several relays,
+// driven by hand, with letters between them that a test delivers or loses.
+#include <cluster/consensus/relay.hpp>
+
+#include <cluster/storage/testing/sim_disk.hpp>
+#include <common/base/clock.hpp>
+#include <common/crypto/keccak.hpp>
+
+#include <gtest/gtest.h>
+
+#include <set>
+
+namespace otento::consensus {
+namespace {
+
+using ordering::NodeId;
+using storage::testing::SimDisk;
+
+class CompanyClock final : public Clock {
+  public:
+    uint64_t now_ns = 1'000'000'000;
+    [[nodiscard]] uint64_t monotonic_ns() const noexcept override { return now_ns; }
+    [[nodiscard]] uint64_t unix_ns() const noexcept override { return now_ns; }
+};
+
+struct Mail {
+    NodeId from;
+    NodeId to;
+    FrameKind kind;
+    Bytes frame;
+};
+
+/// What all nodes share: the letters under way, the chain, who is up.
+struct Company {
+    CompanyClock clock;
+    std::vector<NodeId> members{1, 2, 3};
+    std::vector<Mail> mail;
+    std::set<Hash> committed;
+    std::set<Hash> impossible;
+    std::set<NodeId> down;
+    std::set<NodeId> old_release;
+    std::set<NodeId> hint_takers;
+};
+
+EncodedTransaction accepted(uint8_t fill, size_t size = 100) {
+    const Bytes encoded(size, fill);
+    return {.encoded = std::make_shared<const Bytes>(encoded),
+            .hash = crypto::keccak256(encoded),
+            .accepted_ms = 5};
+}
+
+class Member final : public RelayPort {
+  public:
+    Member(NodeId id, Company& company) : id_(id), company_(company), disk(id) {
+        options.raft_id = id;
+        options.first_number = 1000 * id;
+        start();
+    }
+
+    void start(const std::vector<EncodedTransaction>& own = {}) {
+        relay.reset();
+        relay = std::make_unique<Relay>(options, *this, company_.clock, own,
+                                        *txpool::Journal::open(disk, "copies"));
+    }
+    /// A client brings it; the ledger has taken it. Answers are collected in `answers`.
+    void accept(const EncodedTransaction& tx, bool again = false) {
+        pool.insert(tx.hash);
+        relay->accept(tx, again, [this](const txpool::Outcome& outcome) { note(outcome); });
+        relay->run();
+    }
+    void refuse(const EncodedTransaction& tx, txpool::Refusal refusal) {
+        relay->refuse(tx.hash, std::move(refusal),
+                      [this](const txpool::Outcome& outcome) { note(outcome); });
+    }
+    void note(const txpool::Outcome& outcome) {
+        answers.push_back(outcome ? std::string() : to_string(outcome.error()));
+    }
+
+    [[nodiscard]] std::vector<NodeId> others() const override {
+        std::vector<NodeId> out = company_.members;
+        std::erase(out, id_);
+        return out;
+    }
+    [[nodiscard]] Contact contact(NodeId member) const override {
+        return company_.down.contains(member)          ? Contact::none
+               : company_.old_release.contains(member) ? Contact::takes
+                                                       : Contact::keeps;
+    }
+    [[nodiscard]] bool takes_hints(NodeId member) const override {
+        return company_.hint_takers.contains(member);
+    }
+    void send(NodeId to, FrameKind kind, std::shared_ptr<const Bytes> frame) override {
+        company_.mail.push_back({.from = id_, .to = to, .kind = kind, .frame = *frame});
+    }
+    void offer(std::vector<EncodedTransaction> transactions) override {
+        for (const EncodedTransaction& tx : transactions) {
+            offered.push_back(tx.hash);
+            pool.insert(tx.hash);
+        }
+    }
+    [[nodiscard]] bool is_in_pool(const Hash& hash) const override { return pool.contains(hash); }
+    [[nodiscard]] size_t room_in_pool() const override { return room; }
+    [[nodiscard]] bool is_committed(const Hash& hash) const override {
+        return company_.committed.contains(hash);
+    }
+    [[nodiscard]] bool is_possible(const EncodedTransaction& tx) const override {
+        return !company_.impossible.contains(tx.hash);
+    }
+
+  private:
+    NodeId id_;
+    Company& company_;
+
+  public:
+    RelayOptions options;
+    SimDisk disk;
+    std::set<Hash> pool;
+    std::vector<Hash> offered;
+    std::vector<std::string> answers;
+    size_t room = 1000;
+    std::unique_ptr<Relay> relay;
+};
+
+using Answers = std::vector<std::string>;
+
+class RelayTest : public ::testing::Test {
+  protected:
+    Company company;
+    std::map<NodeId, std::unique_ptr<Member>> nodes;
+
+    void SetUp() override {
+        for (const NodeId id : company.members) {
+            nodes[id] = std::make_unique<Member>(id, company);
+        }
+        lead(1);
+    }
+    Member& node(NodeId id) { return *nodes.at(id); }
+    void lead(NodeId leader) {
+        for (auto& [id, member] : nodes) {
+            if (!company.down.contains(id)) {
+                member->relay->on_leadership(
+                    {.role = leader == id ? raft::Role::leader : raft::Role::follower,
+                     .term = ++term,
+                     .leader = leader});
+                member->relay->run();
+            }
+        }
+    }
+    /// Letters arrive until none is under way; those to and from nodes that are down are lost.
+    size_t deliver() {
+        size_t count = 0;
+        while (!company.mail.empty()) {
+            for (const Mail& mail : std::exchange(company.mail, {})) {
+                if (company.down.contains(mail.to) || company.down.contains(mail.from)) {
+                    continue;
+                }
+                ++count;
+                Relay& relay = *node(mail.to).relay;
+                mail.kind == FrameKind::keep   ? relay.on_keep(mail.from, mail.frame)
+                : mail.kind == FrameKind::kept ? relay.on_kept(mail.from, mail.frame)
+                                               : void();
+                relay.run();
+            }
+        }
+        return count;
+    }
+    void pass_ms(uint64_t ms) {
+        for (uint64_t passed = 0; passed < ms; passed += 100) {
+            company.clock.now_ns += std::min<uint64_t>(100, ms - passed) * NS_PER_MS;
+            for (auto& [id, member] : nodes) {
+                if (!company.down.contains(id) &&
+                    member->relay->next_deadline_ns() <= company.clock.now_ns) {
+                    member->relay->run();
+                }
+            }
+        }
+    }
+    void commit(const EncodedTransaction& tx) {
+        company.committed.insert(tx.hash);
+        for (auto& [id, member] : nodes) {
+            member->pool.erase(tx.hash);
+            if (!company.down.contains(id)) {
+                member->relay->on_committed({&tx.hash, 1});
+            }
+        }
+    }
+    /// The machine is gone, and its disk with it.
+    void lose(NodeId id) { company.down.insert(id); }
+    [[nodiscard]] std::vector<NodeId> receivers() const {
+        std::vector<NodeId> out;
+        for (const Mail& mail : company.mail) {
+            out.push_back(mail.to);
+        }
+        return out;
+    }
+
+    uint64_t term = 0;
+};
+
+TEST_F(RelayTest, a_hash_waits_until_another_member_has_the_transaction_written) {
+    for (const NodeId taker : {2U, 1U}) {  // A follower, and the leader.
+        Member& member = node(taker);
+        member.accept(accepted(static_cast<uint8_t>(taker)));
+        EXPECT_EQ(member.answers, Answers{});
+        EXPECT_EQ(receivers(), std::vector<NodeId>{taker == 1 ? 2U : 1U});
+        deliver();
+        EXPECT_EQ(member.answers, Answers{""});
+    }
+    EXPECT_EQ(node(1).offered, std::vector{accepted(2).hash}) << "the leader mints it";
+    EXPECT_TRUE(node(2).offered.empty());
+}
+
+TEST_F(RelayTest, a_commit_is_an_answer_as_well) {
+    node(2).accept(accepted(1));
+    company.mail.clear();
+    commit(accepted(1));
+    EXPECT_EQ(node(2).answers, Answers{""});
+    EXPECT_EQ(node(2).relay->unsettled_count(), 0U);
+}
+
+TEST_F(RelayTest, whoever_asks_again_waits_with_the_first) {
+    node(2).accept(accepted(1));
+    node(2).accept(accepted(1), true);
+    EXPECT_EQ(node(2).answers, Answers{});
+    EXPECT_EQ(company.mail.size(), 1U);
+    deliver();
+    EXPECT_EQ(node(2).answers, (Answers{"", "already known"}));
+    node(2).accept(accepted(1), true);
+    EXPECT_EQ(node(2).answers.size(), 3U) << "it is safe already";
+    node(1).accept(accepted(1), true);
+    EXPECT_EQ(node(1).answers, Answers{"already known"}) << "the leader has it, and its giver";
+}
+
+TEST_F(RelayTest, what_is_here_from_before_is_not_refused) {
+    node(2).refuse(accepted(1), txpool::PoolError::pool_full);
+    EXPECT_EQ(node(2).answers, Answers{"txpool is full"});
+    node(2).accept(accepted(1));
+    node(2).refuse(accepted(1), txpool::PoolError::pool_full);
+    EXPECT_EQ(node(2).answers.size(), 1U);
+    deliver();
+    EXPECT_EQ(node(2).answers, (Answers{"txpool is full", "", "already known"}));
+    commit(accepted(1));
+    node(2).refuse(accepted(1), txpool::TxError::nonce_too_low);
+    EXPECT_EQ(node(2).answers.back(),
+              "nonce too low: the transaction is already known, it is in a block");
+}
+
+TEST_F(RelayTest, a_lost_letter_is_sent_again_and_to_another_member_too) {
+    node(2).accept(accepted(1));
+    company.mail.clear();
+    pass_ms(900);
+    EXPECT_TRUE(company.mail.empty());
+    pass_ms(400);
+    EXPECT_EQ(receivers(), (std::vector<NodeId>{1, 3}));
+    lose(1);
+    deliver();
+    EXPECT_EQ(node(2).answers, Answers{""});
+}
+
+TEST_F(RelayTest, a_member_with_a_full_disk_confirms_nothing) {
+    node(1).accept(accepted(1));
+    node(2).disk.set_free_bytes(0);
+    deliver();
+    EXPECT_EQ(node(1).answers, Answers{});
+    EXPECT_EQ(node(2).relay->unsettled_count(), 0U);
+    pass_ms(1300);
+    EXPECT_EQ(receivers(), std::vector<NodeId>{3});
+    deliver();
+    EXPECT_EQ(node(1).answers, Answers{""});
+    node(1).accept(accepted(2));
+    EXPECT_EQ(receivers(), std::vector<NodeId>{3}) << "who answered is asked first from then on";
+}
+
+TEST_F(RelayTest, what_the_leader_had_accepted_outlives_its_machine) {
+    node(1).accept(accepted(1));
+    deliver();
+    ASSERT_EQ(node(1).answers, Answers{""});
+    lose(1);
+    lead(3);
+    EXPECT_EQ(receivers(), std::vector<NodeId>{3}) << "at once";
+    deliver();
+    EXPECT_EQ(node(3).offered, std::vector{accepted(1).hash});
+}
+
+TEST_F(RelayTest, who_becomes_leader_mints_what_it_holds) {
+    node(1).accept(accepted(1));
+    deliver();
+    lose(1);
+    lead(2);
+    node(2).relay->run();
+    EXPECT_EQ(node(2).offered, std::vector{accepted(1).hash});
+}
+
+TEST_F(RelayTest, a_copy_survives_the_process_and_a_committed_one_does_not_come_back) {
+    node(1).accept(accepted(1));
+    node(1).accept(accepted(2));
+    pass_ms(100);
+    deliver();
+    ASSERT_EQ(node(1).answers.size(), 2U);
+    node(2).disk.kill();
+    company.committed.insert(accepted(2).hash);
+    node(2).start();
+    ASSERT_EQ(node(2).relay->unsettled().size(), 1U);
+    EXPECT_EQ(node(2).relay->unsettled()[0].hash, accepted(1).hash);
+    EXPECT_EQ(node(2).relay->unsettled()[0].accepted_ms, 5U);
+}
+
+TEST_F(RelayTest, nothing_is_sent_twice_while_the_leader_stays) {
+    node(2).accept(accepted(1));
+    node(1).accept(accepted(2));
+    deliver();
+    pass_ms(29'000);
+    EXPECT_TRUE(company.mail.empty());
+    pass_ms(1'300);
+    EXPECT_EQ(receivers(), std::vector<NodeId>{1}) << "after a long silence the leader is asked";
+}
+
+TEST_F(RelayTest, after_a_change_the_giver_sends_at_once_and_the_holder_a_little_later) {
+    node(2).accept(accepted(1));
+    deliver();
+    lead(3);
+    EXPECT_EQ(receivers(), std::vector<NodeId>{3});
+    deliver();
+    commit(accepted(1));
+    pass_ms(2'000);
+    EXPECT_TRUE(company.mail.empty()) << "the old leader had no need to";
+    node(2).accept(accepted(2));
+    deliver();
+    lose(2);
+    lead(1);
+    EXPECT_TRUE(company.mail.empty());
+    pass_ms(1'300);
+    EXPECT_EQ(receivers(), std::vector<NodeId>{1}) << "but it answers for what nobody else sends";
+}
+
+TEST_F(RelayTest, without_a_leader_another_member_writes_it_down_meanwhile) {
+    node(2).relay->on_leadership({.role = raft::Role::follower, .term = 9, .leader = 0});
+    node(2).accept(accepted(1));
+    deliver();
+    EXPECT_EQ(node(2).answers, Answers{""});
+    lead(3);
+    EXPECT_EQ(receivers(), std::vector<NodeId>{3});
+}
+
+TEST_F(RelayTest, a_cluster_of_one_needs_no_other_disk) {
+    company.members = {1};
+    node(1).accept(accepted(1));
+    EXPECT_EQ(node(1).answers, Answers{""});
+    EXPECT_TRUE(company.mail.empty());
+}
+
+TEST_F(RelayTest, told_not_to_wait_it_answers_at_once_and_sends_all_the_same) {
+    for (const NodeId id : {1U, 2U}) {
+        node(id).options.wait_for_copy = false;
+        node(id).start();
+    }
+    lead(3);
+    lead(1);
+    node(1).accept(accepted(1));
+    node(2).accept(accepted(2));
+    EXPECT_EQ(node(1).answers, Answers{""});
+    EXPECT_EQ(node(2).answers, Answers{""});
+    EXPECT_EQ(receivers(), std::vector<NodeId>{1});
+}
+
+TEST_F(RelayTest, a_leader_of_the_release_before_confirms_by_committing) {
+    company.old_release = {1, 3};
+    node(2).accept(accepted(1));
+    ASSERT_EQ(company.mail.size(), 1U);
+    EXPECT_EQ(company.mail[0].kind, FrameKind::transactions);
+    EXPECT_EQ(decode_transactions(company.mail[0].frame, 0).at(0).hash, accepted(1).hash);
+    company.mail.clear();
+    EXPECT_EQ(node(2).answers, Answers{});
+    pass_ms(1'300);
+    EXPECT_EQ(receivers(), std::vector<NodeId>{1}) << "and is sent it again until then";
+    commit(accepted(1));
+    EXPECT_EQ(node(2).answers, Answers{""});
+    // Whoever understands more is asked for a copy meanwhile.
+    company.mail.clear();
+    company.old_release = {1};
+    node(2).accept(accepted(2));
+    EXPECT_EQ(receivers(), (std::vector<NodeId>{1, 3}));
+    deliver();
+    EXPECT_EQ(node(2).answers.size(), 2U);
+}
+
+TEST_F(RelayTest, an_open_answer_is_an_error_only_when_the_nonce_is_used_by_another) {
+    node(2).accept(accepted(1));
+    company.mail.clear();
+    node(2).pool.clear();  // Replaced there by its owner; but a copy is out.
+    pass_ms(5'000);
+    EXPECT_EQ(node(2).answers, Answers{});
+    EXPECT_TRUE(company.mail.empty()) << "nobody wants it any more";
+    company.impossible.insert(accepted(1).hash);
+    pass_ms(5'000);
+    EXPECT_EQ(node(2).answers, Answers{"nonce too low"});
+}
+
+TEST_F(RelayTest, the_pool_is_offered_what_it_has_room_for) {
+    node(1).room = 0;
+    for (uint8_t i = 1; i <= 3; ++i) {
+        node(2).accept(accepted(i));
+    }
+    pass_ms(100);
+    deliver();
+    EXPECT_EQ(node(2).answers.size(), 3U) << "safe is one thing, minted another";
+    EXPECT_TRUE(node(1).offered.empty());
+    node(1).room = 2;
+    node(1).relay->run();
+    EXPECT_EQ(node(1).offered, (std::vector{accepted(1).hash, accepted(2).hash}));
+    node(1).relay->run();
+    EXPECT_EQ(node(1).offered.size(), 3U);
+    node(1).pool.erase(accepted(2).hash);  // It was not taken after all.
+    pass_ms(1'500);
+    node(1).relay->run();
+    EXPECT_EQ(node(1).offered.size(), 4U);
+    EXPECT_EQ(node(1).offered.back(), accepted(2).hash);
+}
+
+TEST_F(RelayTest, many_answers_that_wait_too_long_close_the_door) {
+    node(2).options.overdue_max = 3;
+    node(2).start();
+    lead(3);
+    lose(1);
+    lose(3);
+    for (uint8_t i = 1; i <= 3; ++i) {
+        node(2).accept(accepted(i));
+    }
+    EXPECT_FALSE(node(2).relay->is_crowded());
+    pass_ms(1'300);
+    EXPECT_TRUE(node(2).relay->is_crowded());
+    company.down.clear();
+    pass_ms(300);
+    deliver();
+    pass_ms(300);
+    EXPECT_FALSE(node(2).relay->is_crowded());
+    EXPECT_EQ(node(2).answers.size(), 3U);
+}
+
+TEST_F(RelayTest, only_the_member_that_was_asked_can_confirm) {
+    node(2).accept(accepted(1));
+    const uint64_t number = decode_keep(company.mail.at(0).frame)->number;
+    node(2).relay->on_kept(3, encode_kept(std::vector{number}));
+    node(2).relay->on_kept(1, encode_kept(std::vector{number + 1}));
+    for (const Bytes& nonsense : {Bytes{}, Bytes{0xc1}, Bytes{0xc1, 0xc0}, Bytes{0x80}}) {
+        node(2).relay->on_kept(1, nonsense);
+        node(2).relay->on_keep(1, nonsense);
+    }
+    EXPECT_EQ(node(2).answers, Answers{});
+    node(2).relay->on_kept(1, encode_kept(std::vector{number}));
+    EXPECT_EQ(node(2).answers, Answers{""});
+}
+
+TEST_F(RelayTest, a_lone_one_is_sent_at_once_and_a_crowd_in_few_frames) {
+    node(2).accept(accepted(0));
+    EXPECT_EQ(company.mail.size(), 1U);
+    for (uint8_t i = 1; i <= 200; ++i) {
+        node(2).accept(accepted(i, 2'000));
+    }
+    EXPECT_EQ(company.mail.size(), 1U) << "the others gather until it is confirmed";
+    constexpr size_t FRAMES = 1 + 200 * 2'000 / (128 << 10) + 1;
+    EXPECT_EQ(deliver(), 2 * FRAMES);
+    EXPECT_EQ(node(2).answers.size(), 201U);
+    node(2).accept(accepted(201));
+    EXPECT_TRUE(company.mail.empty()) << "where there was a crowd, there will be one again";
+    pass_ms(5);
+    EXPECT_EQ(company.mail.size(), 1U);
+    company.mail.clear();
+    node(2).accept(accepted(202));
+    EXPECT_TRUE(company.mail.empty());
+    pass_ms(20);
+    EXPECT_EQ(company.mail.size(), 1U) << "a lost letter does not hold up the next one";
+}
+
+TEST_F(RelayTest, a_crowd_that_is_large_enough_waits_for_nothing_but_the_last_answer) {
+    uint8_t next = 0;
+    const auto bring = [&](size_t count) {
+        for (size_t i = 0; i < count; ++i) {
+            node(2).accept(accepted(next++));
+        }
+        return company.mail.size();
+    };
+    bring(3);
+    deliver();
+    EXPECT_EQ(bring(15), 0U);
+    EXPECT_EQ(node(2).relay->missing_for_frame(), 1U);
+    EXPECT_EQ(bring(1), 1U);
+    EXPECT_EQ(bring(30), 1U);
+    deliver();
+    EXPECT_EQ(node(2).answers.size(), next);
+}
+
+TEST_F(RelayTest, what_others_have_taken_over_is_settled) {
+    node(2).accept(accepted(1));
+    company.mail.clear();
+    ASSERT_EQ(node(2).relay->unsettled().size(), 1U);
+    node(2).relay->settle(std::vector{accepted(1).hash});
+    EXPECT_EQ(node(2).answers, Answers{""});
+    EXPECT_EQ(node(2).relay->unsettled().size(), 0U);
+    pass_ms(5'000);
+    EXPECT_TRUE(company.mail.empty());
+}
+
+TEST_F(RelayTest, hints_go_with_a_crowd_to_a_leader_that_takes_them) {
+    const crypto::RecoveryHint hint{.key = {{1, 2}}, .r_y = {{3}}};
+    uint8_t next = 0;
+    const auto sent = [&](NodeId from, size_t count) {
+        deliver();
+        pass_ms(100);
+        for (size_t i = 0; i < count; ++i) {
+            EncodedTransaction tx = accepted(++next);
+            tx.hint = hint;
+            node(from).pool.insert(tx.hash);
+            node(from).relay->accept(tx, false, [](const auto&) {});
+        }
+        node(from).relay->run();
+        return decode_keep(company.mail.at(0).frame)->transactions.at(count - 1).hint;
+    };
+    EXPECT_FALSE(sent(2, 3)) << "an earlier release would not read the frame";
+    company.hint_takers = {1, 2, 3};
+    EXPECT_EQ(sent(2, 3), hint);
+    EXPECT_FALSE(sent(2, 1));
+    EXPECT_FALSE(sent(1, 3)) << "a follower only keeps them";
+}
+
+TEST(RelayFrames, hints_come_back_and_less_is_nothing) {
+    const HintsFrame hints{
+        .block_hash = {{7}},
+        .hints = {std::nullopt, crypto::RecoveryHint{{{1, 2}}, {{3}}}, std::nullopt}};
+    const Bytes frame = encode_hints(hints);
+    EXPECT_EQ(decode_hints(frame), hints);
+    for (size_t size = 0; size < frame.size(); ++size) {
+        EXPECT_FALSE(decode_hints(BytesView(frame).first(size)));
+    }
+}
+
+TEST(RelayFrames, come_back_and_less_is_nothing) {
+    const std::vector transactions{accepted(1), accepted(2, 300)};
+    const Bytes keep = encode_keep(77, transactions);
+    const auto decoded = decode_keep(keep);
+    ASSERT_TRUE(decoded);
+    EXPECT_EQ(decoded->number, 77U);
+    ASSERT_EQ(decoded->transactions.size(), 2U);
+    EXPECT_EQ(*decoded->transactions[1].encoded, *transactions[1].encoded);
+    EXPECT_EQ(decoded->transactions[1].hash, transactions[1].hash);
+    EXPECT_EQ(decoded->transactions[1].accepted_ms, 5U);
+    const Bytes kept = encode_kept(std::vector<uint64_t>{1, 1000});
+    EXPECT_EQ(decode_kept(kept), (std::vector<uint64_t>{1, 1000}));
+    for (size_t size = 0; size < keep.size(); ++size) {
+        EXPECT_FALSE(decode_keep(BytesView(keep).first(size)));
+    }
+    for (size_t size = 0; size < kept.size(); ++size) {
+        EXPECT_FALSE(decode_kept(BytesView(kept).first(size)));
+    }
+}
+
+}  // namespace
+}  // namespace otento::consensus

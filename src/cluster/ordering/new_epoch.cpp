@@ -1,0 +1,167 @@
+#include <cluster/ordering/new_epoch.hpp>
+
+#include <cluster/raft/configuration.hpp>
+
+#include <common/base/random.hpp>
+
+#include <algorithm>
+
+namespace otento::ordering {
+namespace {
+
+/// What a log is made of, opened.
+struct Files {
+    storage::HardStateStore hard_state;
+    storage::SegmentLog log;
+    LogFacts facts;
+};
+
+StartError unreadable(std::string text) {
+    return {StartError::damaged, storage::DiskError::io, std::move(text)};
+}
+
+StartError of_disk(const storage::DiskError& error) {
+    return {StartError::disk, error.code, error.text};
+}
+
+Result<raft::Configuration, StartError> newest_members(storage::SegmentLog& log,
+                                                       const storage::LogBase& base) {
+    constexpr auto CONFIGURATION = static_cast<uint8_t>(raft::EntryType::configuration);
+    Bytes encoded = base.configuration;
+    for (Index index = log.last_index(); index >= log.first_index() && index > base.index;
+         --index) {
+        if (log.type_at(index) != CONFIGURATION) {
+            continue;
+        }
+        const auto record = log.read(index);
+        if (!record) {
+            return Err(of_disk(record.error()));
+        }
+        encoded = record->payload == nullptr ? Bytes{} : *record->payload;
+        break;
+    }
+    auto configuration = raft::decode_configuration(encoded);
+    if (!configuration) {
+        return Err(unreadable("the list of members in the log cannot be read"));
+    }
+    return *std::move(configuration);
+}
+
+Result<std::optional<Files>, StartError> open_files(storage::Disk& disk,
+                                                    const std::string& directory) {
+    const auto identity = storage::HardStateStore::read_identity(disk, directory);
+    if (!identity) {
+        return Err(unreadable(identity.error().text));
+    }
+    if (!*identity) {
+        return std::optional<Files>{};
+    }
+    auto hard_state = storage::HardStateStore::open(disk, directory, **identity);
+    if (!hard_state) {
+        return Err(unreadable(hard_state.error().text));
+    }
+    const storage::LogBase base = hard_state->base().value_or(storage::LogBase{});
+    auto log = storage::SegmentLog::open(disk, {.directory = directory, .salt_seed = random_seed()},
+                                         {.index = base.index, .term = base.term});
+    if (!log) {
+        return Err(of_disk(log.error()));
+    }
+    LogFacts facts{.identity = **identity,
+                   .last_index = log->last_index(),
+                   .last_term = std::max(base.term, log->term_at(log->last_index())),
+                   .loss = log->loss()};
+    TRY(facts.configuration, newest_members(*log, base));
+    return std::optional<Files>(Files{*std::move(hard_state), *std::move(log), std::move(facts)});
+}
+
+/// `own` as the only voter; all others have left, and their ids are not given out again.
+raft::Configuration alone_in(const raft::Configuration& before, const raft::Member& own,
+                             uint64_t epoch) {
+    raft::Configuration out = before;
+    out.epoch = epoch;
+    out.members = {own};
+    out.members.front().voter = true;
+    for (const raft::Member& member : before.members) {
+        if (member.id != own.id) {
+            out.removed.push_back(member.id);
+        }
+    }
+    std::ranges::sort(out.removed);
+    return out;
+}
+
+}  // namespace
+
+Result<std::optional<LogFacts>, StartError> read_log_facts(storage::Disk& disk,
+                                                           const std::string& directory) {
+    TRY(const auto files, open_files(disk, directory));
+    return files ? std::optional(files->facts) : std::nullopt;
+}
+
+Result<void, std::string> read_entries(
+    storage::Disk& disk, const std::string& directory, Index from, size_t at_once,
+    const std::function<Result<void, std::string>(const std::vector<raft::Entry>&)>& take) {
+    constexpr uint64_t BYTES_AT_ONCE = 16 << 20;
+    auto files = open_files(disk, directory);
+    if (!files || !*files) {
+        return Err(files ? directory + " holds no raft log" : files.error().text);
+    }
+    storage::SegmentLog& log = (*files)->log;
+    for (Index index = std::max(from, log.first_index()); index <= log.last_index();) {
+        const auto records = log.read_range(index, at_once, BYTES_AT_ONCE);
+        if (!records) {
+            return Err(records.error().text);
+        }
+        std::vector<raft::Entry> entries;
+        for (const storage::LogRecord& record : *records) {
+            entries.push_back({.index = record.index,
+                               .term = record.term,
+                               .type = static_cast<raft::EntryType>(record.type),
+                               .payload = record.payload});
+        }
+        TRY_VOID(take(entries));
+        index = entries.back().index + 1;
+    }
+    return {};
+}
+
+Result<void, StartError> begin_epoch(storage::Disk& disk, const std::string& directory,
+                                     uint64_t epoch) {
+    TRY(auto files, open_files(disk, directory));
+    const uint64_t self = files ? files->facts.identity.raft_id : 0;
+    const raft::Member* own = files ? files->facts.configuration.find(self) : nullptr;
+    if (own == nullptr || epoch <= files->facts.configuration.epoch) {
+        return Err(unreadable("the log is not that of a member"));
+    }
+    const raft::Configuration alone = alone_in(files->facts.configuration, *own, epoch);
+    if (!raft::well_formed(alone)) {
+        return Err(unreadable("the list of members in the log makes no sense"));
+    }
+
+    const Term term = std::max(files->facts.last_term, files->hard_state.hard_state().term) + 1;
+    const storage::LogRecord record{
+        .index = files->facts.last_index + 1,
+        .term = term,
+        .type = static_cast<uint8_t>(raft::EntryType::configuration),
+        .payload = std::make_shared<const Bytes>(raft::encode_configuration(alone))};
+    auto done = files->hard_state.write_hard_state({.term = term, .voted_for = 0});
+    if (done && files->log.loss()) {
+        done = files->log.clear_loss();  // Nobody is left who could repair it.
+    }
+    if (done) {
+        done = files->log.append({&record, 1});
+    }
+    if (done) {
+        done = files->log.sync();
+    }
+    if (!done) {
+        return Err(of_disk(done.error()));
+    }
+    auto provenance = storage::Provenance::open(disk, directory);
+    if (provenance) {
+        done = provenance->remember();
+    }
+    return done ? Result<void, StartError>() : Err(of_disk(done.error()));
+}
+
+}  // namespace otento::ordering

@@ -1,0 +1,188 @@
+// Members that may have forgotten what they promised: restored backups, emptied disks, founders.
+// Their votes count only where everybody votes alike.
+#include <cluster/raft/testing/cluster.hpp>
+#include <cluster/raft/testing/solo.hpp>
+
+#include <gtest/gtest.h>
+
+namespace otento::raft {
+namespace {
+
+using namespace testing;
+
+/// A ledger of three with some entries; each node's disk as it was before the last of them.
+struct Backups {
+    Cluster cluster;
+    std::map<NodeId, Disk> old;
+
+    explicit Backups(const Configuration& configuration = THREE) {
+        cluster.add_all(configuration);
+        cluster.elect(1);
+        work("before");
+        for (auto& [id, node] : cluster.nodes()) {
+            old[id] = node.disk;
+            old[id].forgetful = true;
+        }
+    }
+    void work(std::string_view text) {
+        for (int i = 0; i < 5; ++i) {
+            ASSERT_TRUE(cluster.submit(cluster.current_leader(), text).has_value());
+        }
+        cluster.run(200);
+    }
+    void restore(NodeId id) {
+        Node& node = cluster.node(id);
+        node.disk = old.at(id);
+        cluster.restart(id);
+    }
+};
+
+TEST(Forgetful, restored_copy_does_not_help_to_forget) {
+    Backups backups;
+    Cluster& cluster = backups.cluster;
+    cluster.crash(3);  // Away while the others go on.
+    backups.work("after");
+    const Index committed = cluster.raft(1).commit_index();
+    cluster.crash(1);
+    cluster.crash(2);
+    backups.restore(2);
+    cluster.restart(3);
+    cluster.run(5000);
+    EXPECT_EQ(cluster.current_leader(), 0U) << "the two do not know what 1 and 2 had committed";
+    EXPECT_EQ(cluster.raft(2).awaited(), std::vector<NodeId>{1});
+    EXPECT_EQ(cluster.raft(3).awaited(), std::vector<NodeId>{1}) << "it knows by the other's votes";
+    cluster.restart(1);
+    cluster.run(1500);
+    EXPECT_EQ(cluster.current_leader(), 1U);
+    EXPECT_GE(cluster.raft(2).commit_index(), committed);
+    EXPECT_TRUE(cluster.raft(2).trusted());
+    EXPECT_TRUE(cluster.agreed({1, 2, 3}));
+}
+
+TEST(Forgetful, copy_is_trusted_again_once_a_leader_of_the_others_has_caught_it_up) {
+    Backups backups;
+    Cluster& cluster = backups.cluster;
+    backups.work("after");
+    cluster.crash(3);
+    backups.restore(3);
+    EXPECT_FALSE(cluster.raft(3).trusted());
+    cluster.run(300);
+    EXPECT_TRUE(cluster.raft(3).trusted());
+    EXPECT_EQ(cluster.current_leader(), 1U);
+    EXPECT_TRUE(cluster.agreed({1, 2, 3}));
+}
+
+TEST(Forgetful, copy_that_has_not_caught_up_stays_one) {
+    DurableState durable{.term = 3};
+    durable.entries = {{.term = 1}, {.term = 3}};
+    durable.forgetful = true;
+    durable.applied_index = 1;
+    Solo solo(2, THREE, durable);
+    EXPECT_EQ(solo->commit_index(), 1U) << "what was applied is committed";
+    // The leader has sent up to entry 9 before: an earlier life may have confirmed it.
+    (void)solo.append(1, 3, 9, 3, {}, 2);
+    (void)solo.append(1, 3, 2, 3, {normal(3, 3, "a")}, 3);
+    (void)solo.persist();
+    EXPECT_FALSE(solo->trusted());
+    std::vector<Entry> entries;
+    for (Index i = 4; i <= 9; ++i) {
+        entries.push_back(normal(i, 3, "b"));
+    }
+    (void)solo.append(1, 3, 3, 3, entries, 3);
+    EXPECT_FALSE(solo->trusted()) << "not yet durable";
+    (void)solo.persist();
+    EXPECT_TRUE(solo->trusted());
+}
+
+TEST(Forgetful, cluster_restored_as_a_whole_goes_on_from_the_most_complete_log) {
+    Backups backups;
+    Cluster& cluster = backups.cluster;
+    backups.work("after");
+    backups.old[2] = cluster.node(2).disk;  // The newest backup.
+    backups.old[2].forgetful = true;
+    const Index newest = cluster.node(2).disk.log.rbegin()->first;
+    for (const NodeId id : {1U, 2U, 3U}) {
+        cluster.crash(id);
+    }
+    backups.restore(1);
+    backups.restore(3);
+    cluster.run(3000);
+    EXPECT_EQ(cluster.current_leader(), 0U) << "2 may know more";
+    backups.restore(2);
+    cluster.run(3000);
+    EXPECT_EQ(cluster.current_leader(), 2U);
+    EXPECT_GE(cluster.raft(1).commit_index(), newest);
+    EXPECT_TRUE(cluster.agreed({1, 2, 3}));
+    EXPECT_TRUE(cluster.raft(1).trusted() && cluster.raft(2).trusted() &&
+                cluster.raft(3).trusted());
+}
+
+TEST(Forgetful, a_learner_is_asked_too_where_everybody_is) {
+    Backups backups(with(THREE, 4, false));
+    Cluster& cluster = backups.cluster;
+    for (const NodeId id : {1U, 2U, 3U, 4U}) {
+        cluster.crash(id);
+    }
+    for (const NodeId id : {1U, 2U, 3U}) {
+        backups.restore(id);
+    }
+    cluster.run(3000);
+    EXPECT_EQ(cluster.current_leader(), 0U);
+    EXPECT_EQ(cluster.raft(1).awaited(), std::vector<NodeId>{4});
+    cluster.restart(4);
+    cluster.run(3000);
+    EXPECT_NE(cluster.current_leader(), 0U);
+}
+
+Disk founder(const Configuration& founders) {
+    Disk disk;
+    disk.snapshot.configuration = founders;
+    disk.forgetful = true;
+    return disk;
+}
+
+TEST(Forgetful, founding_takes_all_founders_at_once) {
+    Cluster cluster;
+    for (const NodeId id : {1U, 2U}) {
+        cluster.add(id, founder(THREE));
+    }
+    cluster.run(5000);
+    EXPECT_EQ(cluster.current_leader(), 0U) << "the third may have a ledger already";
+    cluster.add(3, founder(THREE));
+    cluster.run(2000);
+    EXPECT_NE(cluster.current_leader(), 0U);
+    EXPECT_TRUE(cluster.raft(1).trusted() && cluster.raft(2).trusted() &&
+                cluster.raft(3).trusted());
+}
+
+TEST(Forgetful, who_is_said_to_be_gone_is_not_waited_for) {
+    Cluster cluster(Cluster::Settings{.options = {.gone = {3}}});
+    for (const NodeId id : {1U, 2U}) {
+        cluster.add(id, founder(THREE));
+    }
+    cluster.run(2000);
+    EXPECT_NE(cluster.current_leader(), 0U);
+}
+
+TEST(Forgetful, nobody_leads_without_a_majority_however_many_are_gone) {
+    Cluster cluster(Cluster::Settings{.options = {.gone = {2, 3}}});
+    cluster.add(1, founder(THREE));
+    cluster.run(3000);
+    EXPECT_EQ(cluster.current_leader(), 0U);
+}
+
+TEST(Forgetful, leader_of_another_history_is_told_from_nonsense) {
+    DurableState durable{.term = 3};
+    durable.entries = {{.term = 1}, {.term = 2}, {.term = 3}};
+    durable.applied_index = 2;
+    Solo solo(2, THREE, durable);
+    const auto refused = solo.receive(1, solo.append_entries(4, 2, 1, {}));
+    ASSERT_FALSE(refused);
+    EXPECT_EQ(refused.error(), StepError::other_history);
+    EXPECT_EQ(solo->last_index(), 3U) << "nothing is taken back";
+    (void)solo.append(1, 4, 2, 2, {noop(3, 4)}, 2);
+    EXPECT_EQ(solo->term_at(3), 4U) << "what was not applied may be replaced";
+}
+
+}  // namespace
+}  // namespace otento::raft

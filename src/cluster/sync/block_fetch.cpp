@@ -1,0 +1,231 @@
+#include <cluster/sync/block_fetch.hpp>
+
+#include <cluster/sync/damaged_chain.hpp>
+#include <cluster/sync/requests.hpp>
+#include <cluster/sync/state_server.hpp>
+#include <common/base/logger.hpp>
+#include <common/base/thread_class.hpp>
+#include <ledger/chain/stored_view.hpp>
+
+#include <fmt/core.h>
+
+#include <filesystem>
+
+namespace otento::sync {
+namespace {
+
+constexpr uint32_t BLOCKS_MS = 10'000;
+constexpr auto FETCH_PAUSE = std::chrono::seconds(3);
+constexpr uint64_t REPORT_BLOCKS = 50'000;
+
+}  // namespace
+
+BlockSource blocks_of(p2p::Conversation& member) {
+    return [&member](uint64_t number) -> Result<std::vector<chain::StoredBlock>, std::string> {
+        TRY(const Bytes answer, member.ask(encode_request(GetBlocks{number}), BLOCKS_MS));
+        auto blocks = decode_blocks(answer);
+        if (!blocks) {
+            return Err(std::string("malformed response from a member"));
+        }
+        return *std::move(blocks);
+    };
+}
+
+Result<void, BlockFetchProblem> fetch_blocks(
+    chain::Backfill& missing, const BlockSource& source,
+    const std::function<bool(uint64_t blocks, uint64_t bytes)>& go_on) {
+    uint64_t count = 0;
+    uint64_t bytes = 0;
+    for (auto wanted = missing.wanted(); wanted && go_on(count, bytes); wanted = missing.wanted()) {
+        const auto blocks = source(*wanted);
+        if (!blocks) {
+            return Err(BlockFetchProblem{.text = blocks.error()});
+        }
+        if (blocks->empty()) {
+            return Err(BlockFetchProblem{.text = fmt::format("block {} is not there", *wanted)});
+        }
+        if (auto added = missing.add(*blocks); !added) {
+            return Err(BlockFetchProblem{.text = std::move(added).error(), .untrue = true});
+        }
+        count += blocks->size();
+        for (const chain::StoredBlock& block : *blocks) {
+            bytes += block.block.size() + block.receipts.size();
+        }
+    }
+    return {};
+}
+
+BlockFetcher::BlockFetcher(chain::Backfill missing, std::vector<FormerChain> former,
+                           std::function<Dialer::Members()> members)
+    : missing_(std::move(missing)), members_(std::move(members)) {
+    for (FormerChain& place : former) {
+        former_.push_back({.place = std::move(place), .source = nullptr});
+    }
+    thread_ = std::thread([this] { run(); });
+}
+
+BlockFetcher::~BlockFetcher() {
+    stopping_ = true;
+    requests_.close();
+    thread_.join();
+}
+
+void BlockFetcher::repair(uint64_t number) {
+    // Our own attempts meet the damage, too.
+    if (std::this_thread::get_id() != worker_.load()) {
+        static_cast<void>(requests_.try_push(uint64_t{number}));  // Full: it is asked for again.
+    }
+}
+
+void BlockFetcher::run() {
+    worker_ = std::this_thread::get_id();
+    step_back();
+    open_former();
+    while (!stopping_) {
+        const bool repaired = repair_damaged();
+        if (missing_.wanted()) {
+            fetch_missing();
+        }
+        if (!missing_.wanted()) {
+            close_former();
+        }
+        rest(!repaired);
+    }
+}
+
+/// Until there is something to do. After an attempt `in_vain` not at once, however often readers
+/// ask.
+void BlockFetcher::rest(bool in_vain) {
+    const auto now = std::chrono::steady_clock::now();
+    const auto until = in_vain || missing_.wanted() ? now + FETCH_PAUSE
+                                                    : std::chrono::steady_clock::time_point::max();
+    do {
+        for (const uint64_t number : requests_.wait_until(until)) {
+            damaged_.insert(number);
+        }
+    } while (in_vain && !stopping_ && std::chrono::steady_clock::now() < until);
+}
+
+// --- The chains of before
+
+void BlockFetcher::open_former() {
+    for (OpenChain& former : former_) {
+        std::error_code ignored;
+        if (!missing_.wanted() || !std::filesystem::exists(former.place.path, ignored)) {
+            continue;
+        }
+        chain::ChainOptions options;
+        options.path = former.place.path;
+        options.create = false;
+        options.read_only = true;
+        options.on_damage = [](const chain::ChainDamage&) {};  // Members have what it has lost.
+        auto opened = chain::ViewSource::open(options);
+        if (opened) {
+            former.source = *std::move(opened);
+        } else {
+            logger::warn("blocks", "the chain of before gives no blocks: {}", opened.error().text);
+        }
+    }
+}
+
+void BlockFetcher::close_former() {
+    asked_last_ = nullptr;
+    for (const OpenChain& former : std::exchange(former_, {})) {
+        std::error_code ignored;
+        if (!former.place.damaged) {
+            std::filesystem::remove_all(former.place.path, ignored);
+        } else if (std::filesystem::exists(former.place.path, ignored)) {
+            mark_superseded(former.place.path);
+        }
+    }
+    if (reported_ != 0) {
+        logger::info("blocks", "all blocks are here");
+        reported_ = 0;
+    }
+}
+
+BlockSource BlockFetcher::source_with(p2p::Conversation* member) {
+    return [this, member](uint64_t number) -> Result<std::vector<chain::StoredBlock>, std::string> {
+        for (OpenChain& former : former_) {
+            auto own = former.source ? read_blocks(former.source->blocks, number)
+                                     : Result<std::vector<chain::StoredBlock>, std::string>({});
+            if (own && !own->empty()) {
+                asked_last_ = &former;
+                return own;
+            }
+        }
+        asked_last_ = nullptr;
+        return member == nullptr ? std::vector<chain::StoredBlock>() : blocks_of(*member)(number);
+    };
+}
+
+// --- Missing blocks
+
+void BlockFetcher::fetch_missing() {
+    Dialer::Members members = members_();
+    members.push_back(nullptr);
+    for (const auto& member : members) {
+        fetch_from(member.get());
+    }
+}
+
+void BlockFetcher::fetch_from(p2p::Conversation* member) {
+    const auto fetched = fetch_blocks(missing_, source_with(member), [this](uint64_t, uint64_t) {
+        report(*missing_.wanted());
+        return !stopping_ && requests_.size() == 0;
+    });
+    if (fetched) {
+        return;
+    }
+    if (fetched.error().untrue && asked_last_ != nullptr) {
+        asked_last_->source.reset();  // It is not what it was.
+    }
+    if (member != nullptr && fetched.error().text != last_problem_) {
+        last_problem_ = fetched.error().text;
+        logger::warn("blocks", "a member gives no more old blocks: {}", last_problem_);
+    }
+}
+
+void BlockFetcher::report(uint64_t missing) {
+    if (reported_ == 0 || missing + REPORT_BLOCKS <= reported_) {
+        logger::info("blocks", "fetching old blocks while in service, {} to go", missing);
+        reported_ = missing;
+    }
+}
+
+// --- Damaged blocks
+
+bool BlockFetcher::repair_damaged() {
+    if (damaged_.empty()) {
+        return true;
+    }
+    const Dialer::Members members = members_();
+    bool all = true;
+    for (const uint64_t number : std::exchange(damaged_, {})) {
+        Result<void, std::string> repaired = Err(std::string("no other member answers"));
+        for (size_t i = 0; i < members.size() && !repaired && !stopping_; ++i) {
+            repaired = repair_from(members[i].get(), number);
+        }
+        if (repaired) {
+            logger::warn("blocks", "block {} was damaged on this disk and is repaired", number);
+        } else if (repaired.error() != last_problem_) {
+            last_problem_ = repaired.error();
+            logger::error("blocks",
+                          "block {} is damaged on this disk, and no member could help: {}", number,
+                          last_problem_);
+        }
+        all = all && repaired;
+    }
+    return all;
+}
+
+Result<void, std::string> BlockFetcher::repair_from(p2p::Conversation* member, uint64_t number) {
+    TRY(auto repair, missing_.repair(number));
+    TRY(const auto blocks, source_with(member)(repair.wanted()));
+    if (blocks.empty()) {
+        return Err(fmt::format("block {} is not there either", repair.wanted()));
+    }
+    return repair.apply(blocks);
+}
+
+}  // namespace otento::sync

@@ -1,0 +1,82 @@
+#include <cluster/sync/damaged_chain.hpp>
+
+#include <cluster/storage/durable_file.hpp>
+
+#include <fmt/core.h>
+
+#include <charconv>
+#include <filesystem>
+#include <map>
+
+namespace otento::sync {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::string_view SUFFIX = ".damaged-";
+/// Names start with a dot, as no file of a database does.
+constexpr const char* DAMAGE_FILE = "/.damage";
+constexpr const char* SUPERSEDED_FILE = "/.superseded";
+
+/// Folders beside `chain` by the number in their names.
+std::map<uint64_t, std::string> numbered(const std::string& chain) {
+    std::map<uint64_t, std::string> out;
+    const fs::path place(chain);
+    const std::string prefix = place.filename().string() + std::string(SUFFIX);
+    std::error_code ignored;
+    for (const auto& entry : fs::directory_iterator(place.parent_path(), ignored)) {
+        const std::string name = entry.path().filename().string();
+        uint64_t number = 0;
+        if (name.starts_with(prefix) &&
+            std::from_chars(name.data() + prefix.size(), name.data() + name.size(), number).ptr ==
+                name.data() + name.size()) {
+            out.emplace(number, entry.path().string());
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+Result<void, std::string> mark_damaged(const std::string& chain, const std::string& why) {
+    return storage::write_durably(chain + DAMAGE_FILE, bytes_of(why));
+}
+
+std::optional<std::string> damage_of(const std::string& chain) {
+    const auto text = storage::read_whole(chain + DAMAGE_FILE);
+    return text && *text ? std::optional(std::string(as_text(**text))) : std::nullopt;
+}
+
+Result<std::string, std::string> set_aside(const std::string& chain) {
+    std::error_code error;
+    uint64_t number = 1;
+    for (const auto& [taken, folder] : numbered(chain)) {
+        number = taken + 1;
+        if (fs::exists(folder + SUPERSEDED_FILE, error)) {
+            fs::remove_all(folder, error);
+        }
+    }
+    std::string out = fmt::format("{}{}{}", chain, SUFFIX, number);
+    fs::rename(chain, out, error);
+    if (error) {
+        return Err(fmt::format("cannot move {} to {}: {}", chain, out, error.message()));
+    }
+    TRY_VOID(storage::sync_folder(fs::path(chain).parent_path().string()));
+    return out;
+}
+
+std::vector<std::string> chains_set_aside(const std::string& chain) {
+    std::vector<std::string> out;
+    const auto folders = numbered(chain);
+    for (auto at = folders.rbegin(); at != folders.rend(); ++at) {
+        out.push_back(at->second);
+    }
+    return out;
+}
+
+void mark_superseded(const std::string& folder) {
+    static_cast<void>(
+        storage::write_durably(folder + SUPERSEDED_FILE, {}));  // Else it stays longer.
+}
+
+}  // namespace otento::sync

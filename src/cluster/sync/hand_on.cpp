@@ -1,0 +1,98 @@
+#include <cluster/sync/hand_on.hpp>
+
+#include <atomic>
+
+namespace otento::sync {
+namespace {
+
+constexpr uint32_t HAND_ON_ANSWER_MS = 10'000;
+constexpr size_t ENVELOPE_BYTES = 64;
+
+/// Collects the answers of one question, which come one by one.
+struct Texts {
+    explicit Texts(size_t count) : all(count), missing(count) {}
+    std::vector<std::string> all;
+    std::atomic<size_t> missing;
+};
+
+/// It is here, and this node's own now, or one of that account and number is committed: nothing is
+/// left to answer for.
+bool is_settled(const txpool::Outcome& outcome) {
+    return outcome || outcome.error() == txpool::Refusal(txpool::PoolError::already_known) ||
+           outcome.error() == txpool::Refusal(txpool::PoolError::already_mined) ||
+           outcome.error() == txpool::Refusal(txpool::TxError::nonce_too_low);
+}
+
+Result<HandedOn, std::string> offer(p2p::Conversation& member, HandOn question,
+                                    const std::vector<Hash>& hashes, const Unsettled& unsettled) {
+    TRY(const Bytes answer, member.ask(encode_request(std::move(question)), HAND_ON_ANSWER_MS));
+    const auto texts = decode_texts(answer);
+    if (!texts || texts->size() != hashes.size()) {
+        return Err(std::string("malformed response from a member"));
+    }
+    HandedOn out;
+    std::vector<Hash> settled;
+    for (size_t i = 0; i < hashes.size(); ++i) {
+        const std::string& refusal = (*texts)[i];
+        if (refusal.empty()) {
+            settled.push_back(hashes[i]);
+            continue;
+        }
+        ++out.refused;
+        if (out.first_refusal.empty()) {
+            out.first_refusal = refusal;
+        }
+    }
+    out.settled = settled.size();
+    unsettled.settle(std::move(settled));
+    return out;
+}
+
+}  // namespace
+
+Result<HandedOn, std::string> hand_on(p2p::Conversation& member, const Unsettled& unsettled) {
+    const std::vector<types::EncodedTransaction> all = unsettled.list();
+    HandedOn out;
+    for (size_t i = 0; i < all.size();) {
+        HandOn question;
+        std::vector<Hash> hashes;
+        size_t bytes = ENVELOPE_BYTES;
+        for (; i < all.size() && hashes.size() < HAND_ON_COUNT_MAX; ++i) {
+            bytes += all[i].encoded->size() + 4;
+            if (bytes > REQUEST_BYTES_MAX && !hashes.empty()) {
+                break;
+            }
+            question.transactions.push_back(*all[i].encoded);
+            hashes.push_back(all[i].hash);
+        }
+        TRY(const HandedOn part, offer(member, std::move(question), hashes, unsettled));
+        out.settled += part.settled;
+        out.refused += part.refused;
+        if (out.first_refusal.empty()) {
+            out.first_refusal = part.first_refusal;
+        }
+    }
+    return out;
+}
+
+void take_over(std::vector<Bytes> transactions,
+               const std::function<void(Bytes, txpool::SubmitDone)>& submit,
+               std::function<void(std::vector<std::string>)> done) {
+    if (transactions.empty()) {
+        done({});
+        return;
+    }
+    const auto texts = std::make_shared<Texts>(transactions.size());
+    const auto shared =
+        std::make_shared<std::function<void(std::vector<std::string>)>>(std::move(done));
+    for (size_t i = 0; i < transactions.size(); ++i) {
+        submit(std::move(transactions[i]), [texts, shared, i](const txpool::Outcome& outcome) {
+            texts->all[i] = is_settled(outcome) ? std::string() : to_string(outcome.error());
+            if (texts->missing.fetch_sub(1) == 1) {
+                (*shared)(std::move(texts->all));
+            }
+        });
+    }
+}
+
+}  // namespace otento::sync

@@ -1,0 +1,442 @@
+#include <cluster/sync/joiner.hpp>
+
+#include <cluster/consensus/membership.hpp>
+#include <cluster/sync/member_directory.hpp>
+#include <common/base/logger.hpp>
+#include <common/base/thread_class.hpp>
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <future>
+
+namespace otento::sync {
+namespace {
+
+constexpr uint32_t ANSWER_MS = 15'000;  // With a token the answer waits for a commit.
+/// Entries that are replayed rather than fetched.
+constexpr uint64_t REPLAY_MAX = 2'000;
+/// Entries kept before the one that was committed when we asked: the state may be a little older.
+constexpr uint64_t HELD_BEFORE = 100;
+constexpr auto HOLD_PAUSE = std::chrono::seconds(5);
+constexpr auto CONFIRM_TIMEOUT = std::chrono::seconds(15);
+constexpr auto CONFIRM_PAUSE = std::chrono::milliseconds(50);
+constexpr size_t FAILURES_SHOWN_MAX = 3;
+constexpr auto PAUSE = std::chrono::milliseconds(500);
+constexpr auto LONG_PAUSE = std::chrono::seconds(10);
+constexpr auto SAY_AGAIN = std::chrono::seconds(30);
+
+}  // namespace
+
+Joiner::Joiner(JoinOptions options, std::function<void(std::string)> finished)
+    : options_(std::move(options)), finished_(std::move(finished)) {
+    progress_.set(std::make_shared<const std::string>("joining: asking the cluster"));
+    thread_ = std::thread([this] { run(); });
+}
+
+Joiner::~Joiner() {
+    stop();
+}
+
+void Joiner::stop() {
+    stopping_ = true;
+    wake_.close();
+    if (thread_.joinable()) {
+        thread_.join();
+    }
+}
+
+void Joiner::log(const std::string& text) {
+    const auto now = std::chrono::steady_clock::now();
+    std::erase_if(logged_, [now](const auto& entry) { return entry.second + SAY_AGAIN < now; });
+    if (logged_.try_emplace(text, now).second) {
+        logger::info("join", "{}", text);
+    }
+}
+
+void Joiner::report(std::string text) {
+    log(text);
+    progress_.set(std::make_shared<const std::string>(std::move(text)));
+}
+
+void Joiner::run() {
+    step_back();
+    while (!stopping_) {
+        JoinNames::Found named = options_.names.resolve();
+        named.targets.insert(named.targets.end(), options_.targets.begin(), options_.targets.end());
+        if (options_.others) {
+            const auto others = options_.others();
+            named.targets.insert(named.targets.end(), others.begin(), others.end());
+        }
+        if (named.targets.empty() && options_.if_nobody_answers.empty()) {
+            report("joining: nobody to ask: " + named.problem);
+        }
+        answered_ = false;
+        failures_.clear();
+        for (const JoinTarget& target : named.targets) {
+            if (stopping_ || ask(target) == Step::done) {
+                return;
+            }
+        }
+        if (!answered_ && !options_.if_nobody_answers.empty()) {
+            report(options_.if_nobody_answers);
+        } else if (!answered_ && !failures_.empty()) {
+            // While any member responds, its response is more useful than these errors.
+            failures_.resize(std::min(failures_.size(), FAILURES_SHOWN_MAX));
+            report(fmt::format("joining: no member accepted the connection: {}",
+                               fmt::join(failures_, "; ")));
+        }
+        heard_ = true;
+        // A member that was called a stranger by mistake has no hurry.
+        const bool idle = options_.former_id != 0 && !stranger_ && !options_.log_lost &&
+                          !(options_.successor && options_.successor() != 0);
+        (void)wake_.wait_until(std::chrono::steady_clock::now() + (idle ? LONG_PAUSE : PAUSE));
+    }
+}
+
+Joiner::Step Joiner::ask(const JoinTarget& target) {
+    auto member = options_.dialer.dial(target.host, target.p2p_port);
+    if (member && (*member)->peer_key() == options_.dialer.own_key) {
+        return Step::again;  // A list of everybody names us, too.
+    }
+    auto answer =
+        member ? request_to_join(**member) : Result<JoinResponse, std::string>(Err(member.error()));
+    if (!answer) {
+        std::string failure = fmt::format("{} ({})", to_string(target), answer.error());
+        if (std::ranges::find(failures_, failure) == failures_.end()) {
+            log("joining: cannot ask " + failure);
+            failures_.push_back(std::move(failure));
+        }
+        return Step::again;
+    }
+    if (options_.successor && answer->epoch < options_.successor()) {
+        return Step::again;  // This is another machine of the superseded cluster.
+    }
+    answered_ = true;
+    return take_in(**member, *answer);
+}
+
+Result<JoinResponse, std::string> Joiner::request_to_join(p2p::Conversation& member) {
+    TRY(const Bytes heard,
+        member.ask(encode_request(JoinRequest{.token = to_bytes(bytes_of(options_.token)),
+                                              .address = options_.own}),
+                   ANSWER_MS));
+    auto answer = decode_join_response(heard);
+    if (!answer) {
+        return Err(std::string("it does not decode"));
+    }
+    return *std::move(answer);
+}
+
+Joiner::Step Joiner::take_in(p2p::Conversation& member, const JoinResponse& answer) {
+    if (answer.removed || answer.raft_id > options_.former_id) {
+        notice_epoch(member, answer.epoch);
+    }
+    stranger_ = answer.raft_id == 0;
+    // The IDs of a cluster that superseded this node's log say nothing about the former ID.
+    const bool in_successor = options_.successor && options_.successor() != 0;
+    if (answer.raft_id != 0 && answer.raft_id <= options_.former_id && !in_successor) {
+        // We are what we were, and whoever refused us did not know yet. Or, as IDs only grow, this
+        // one is behind and knows us from before.
+        return Step::again;
+    }
+    heard_ = true;
+    if (answer.raft_id == 0) {
+        if (answer.removed) {
+            hand_on_accepted(member);
+        }
+        consensus::MemberAddress own = options_.own;
+        if (own.host.empty()) {
+            own.host = answer.seen_host;
+        }
+        report(
+            fmt::format("joining: not a member of the cluster{}{}. On a member run "
+                        "raft_addPeer(\"{}\"), or raft_addLearner; this node notices by itself",
+                        answer.text.empty() ? "" : ": ", answer.text, consensus::enode_text(own)));
+        return Step::again;
+    }
+    auto configuration = raft::decode_configuration(answer.configuration);
+    auto keys = consensus::decode_member_keys(answer.member_keys);
+    if (!configuration || !keys) {
+        report("joining: malformed response from the cluster");
+        return Step::again;
+    }
+    if (options_.expected_id != 0 && options_.expected_id != answer.raft_id) {
+        finished_(
+            fmt::format("--raftjoinexisting {} is not true: the cluster knows this node as "
+                        "raft ID {}. Start without the flag",
+                        options_.expected_id, answer.raft_id));
+        return Step::done;
+    }
+    Joined joined{.raft_id = answer.raft_id,
+                  .configuration = *std::move(configuration),
+                  .member_keys = *std::move(keys)};
+    auto ready = get_state(member, answer, joined);
+    if (ready) {
+        ready = write_joined(options_.files.joined, joined);
+    }
+    if (!ready) {
+        report("joining: " + ready.error());
+        return Step::again;
+    }
+    std::error_code ignored;
+    std::filesystem::remove(options_.files.fetch_wanted, ignored);
+    report(fmt::format("joining: raft ID {} of {} members, with the state up to entry {}",
+                       joined.raft_id, joined.configuration.members.size(), joined.base.index));
+    finished_({});
+    return Step::done;
+}
+
+/// Only whom our own log knows may end our part in the cluster.
+void Joiner::notice_epoch(const p2p::Conversation& member, uint64_t epoch) {
+    if (!superseded_ && options_.superseded && epoch > options_.known.epoch &&
+        consensus::find_member(options_.known, member.peer_key())) {
+        superseded_ = true;
+        options_.superseded(epoch);
+    }
+}
+
+/// What this node has accepted and is not committed goes to the members that are left.
+void Joiner::hand_on_accepted(p2p::Conversation& member) {
+    const auto now = std::chrono::steady_clock::now();
+    if (!options_.unsettled || now < hand_on_at_) {
+        return;
+    }
+    const auto handed = hand_on(member, *options_.unsettled);
+    if (!handed) {
+        logger::warn("join", "the accepted transactions were not handed on: {}", handed.error());
+        return;
+    }
+    if (handed->settled != 0) {
+        logger::info("join", "handed {} accepted transactions on to the members", handed->settled);
+    }
+    if (handed->refused != 0) {
+        logger::warn("join", "{} accepted transactions are still here, the members say: {}",
+                     handed->refused, handed->first_refusal);
+        hand_on_at_ = now + (handed->settled != 0 ? PAUSE : LONG_PAUSE);
+    }
+}
+
+// --- The state
+
+namespace {
+
+Result<Anchor, std::string> fetch_anchor(p2p::Conversation& member, uint64_t index,
+                                         uint64_t number) {
+    TRY(const Bytes answer,
+        member.ask(encode_request(GetAnchor{.index = index, .number = number}), ANSWER_MS));
+    auto anchor = decode_anchor(answer);
+    if (!anchor) {
+        return Err(std::string("malformed response from a member"));
+    }
+    return *std::move(anchor);
+}
+
+Result<ordering::SnapshotMeta, std::string> to_base(uint64_t index, const Anchor& anchor) {
+    auto configuration = raft::decode_configuration(anchor.configuration);
+    if (!configuration) {
+        return Err(std::string("malformed response from a member"));
+    }
+    return ordering::SnapshotMeta{
+        .index = index, .term = anchor.term, .configuration = *std::move(configuration)};
+}
+
+/// Keeps the logs of all voters from an entry on while a state is fetched, whoever leads then.
+class LogHold {
+  public:
+    LogHold(std::vector<std::unique_ptr<p2p::Conversation>> members, uint64_t index)
+        : members_(std::move(members)), index_(index) {
+        renew();
+    }
+    void renew() {
+        const auto now = std::chrono::steady_clock::now();
+        if (now < next_) {
+            return;
+        }
+        next_ = now + HOLD_PAUSE;
+        for (auto& member : members_) {
+            if (member && !member->ask(encode_request(HoldLog{index_}), ANSWER_MS)) {
+                member.reset();
+            }
+        }
+    }
+    [[nodiscard]] const std::vector<std::unique_ptr<p2p::Conversation>>& members() const {
+        return members_;
+    }
+
+  private:
+    std::vector<std::unique_ptr<p2p::Conversation>> members_;
+    const uint64_t index_;
+    std::chrono::steady_clock::time_point next_{};
+};
+
+}  // namespace
+
+/// True if what we have is of the cluster's chain and the rest comes sooner by the log.
+Result<bool, std::string> Joiner::keep_own_state(p2p::Conversation& member, Joined& joined,
+                                                 uint64_t commit_index) {
+    const OwnState& have = options_.have;
+    std::error_code ignored;
+    // A chain that has applied nothing may still differ from the one the cluster's log began on,
+    // which may have been imported.
+    if (have.applied_index == 0 || std::filesystem::exists(options_.files.fetch_wanted, ignored) ||
+        have.applied_index + REPLAY_MAX < commit_index) {
+        return false;
+    }
+    TRY(const Anchor anchor, fetch_anchor(member, have.applied_index, have.number));
+    if (!anchor.ok || anchor.block_hash != have.block_hash) {
+        return false;
+    }
+    TRY(joined.base, to_base(have.applied_index, anchor));
+    return true;
+}
+
+Result<void, std::string> Joiner::get_state(p2p::Conversation& member, const JoinResponse& answer,
+                                            Joined& joined) {
+    // Log indexes of different generations cannot be compared.
+    if (answer.epoch == options_.known.epoch || options_.former_id == 0) {
+        TRY(const bool keeps, keep_own_state(member, joined, answer.commit_index));
+        if (keeps) {
+            return {};
+        }
+    }
+    const raft::Member* found = joined.configuration.find(answer.leader);
+    const auto leader = found == nullptr ? std::nullopt : to_endpoint(*found);
+    const uint64_t held_from = answer.commit_index - std::min(answer.commit_index, HELD_BEFORE);
+    if (!leader || leader->node_key != member.peer_key()) {
+        return fetch_from(member, joined, held_from);
+    }
+    // From a member that does not lead where there is one, so that the ledger is not held up; from
+    // the next one where its state is not what it should be.
+    const auto others = options_.dialer.reach(joined.configuration, answer.leader);
+    if (others.empty()) {
+        return fetch_from(member, joined, held_from);
+    }
+    Result<void, std::string> fetched;
+    for (const auto& other : others) {
+        fetched = fetch_from(*other, joined, held_from);
+        if (fetched || stopping_ || has_begun(options_.files.incoming)) {
+            break;
+        }
+    }
+    return fetched;
+}
+
+Result<void, std::string> Joiner::fetch_from(p2p::Conversation& source, Joined& joined,
+                                             uint64_t held_from) {
+    LogHold hold(options_.dialer.reach(joined.configuration), held_from);
+    TRY_VOID(fetch_state(source, {.directory = options_.files.incoming,
+                                  .report = [this](std::string text) { report(std::move(text)); },
+                                  .alive = [&hold] { hold.renew(); },
+                                  .stopping = &stopping_}));
+    const auto proven = check_state(source, joined.member_keys, [&hold] { hold.renew(); });
+    if (!proven) {
+        return proven.error().untrue ? discard_state(proven.error().text)
+                                     : Err(proven.error().text);
+    }
+    TRY(const Anchor anchor, fetch_anchor(source, proven->applied_index, proven->number));
+    if (!anchor.ok) {
+        return discard_state("the member's log has moved on beyond the state; fetching again");
+    }
+    if (anchor.block_hash != proven->block_hash) {
+        return discard_state(
+            fmt::format("the member's own block {} differs from the one it sent", proven->number));
+    }
+    TRY_VOID(confirm_head(hold.members(), source.peer_key(), *proven));
+    TRY(joined.base, to_base(proven->applied_index, anchor));
+    return finish_state(options_.files.incoming);
+}
+
+/// Waits until a majority of the reachable voters, including the source, have the fetched head
+/// block. A voter that does not have the block yet counts as reachable, but not as agreeing.
+Result<void, std::string> Joiner::confirm_head(const Dialer::Members& witnesses,
+                                               const p2p::NodeKey& source,
+                                               const ProvenState& proven) {
+    const auto deadline = std::chrono::steady_clock::now() + CONFIRM_TIMEOUT;
+    for (;;) {
+        size_t reachable = 1;
+        size_t agreeing = 1;
+        for (const auto& witness : witnesses) {
+            if (!witness || witness->peer_key() == source) {
+                continue;
+            }
+            const auto anchor = fetch_anchor(*witness, proven.applied_index, proven.number);
+            if (anchor && !anchor->block_hash.is_zero() &&
+                anchor->block_hash != proven.block_hash) {
+                return discard_state(
+                    fmt::format("two members disagree about block {}", proven.number));
+            }
+            reachable += anchor ? 1 : 0;
+            agreeing += anchor && anchor->block_hash == proven.block_hash ? 1 : 0;
+        }
+        if (2 * agreeing > reachable) {
+            return {};
+        }
+        if (stopping_) {
+            return Err(std::string("stopped"));
+        }
+        if (std::chrono::steady_clock::now() >= deadline) {
+            return discard_state(fmt::format(
+                "only {} of {} reachable voters have block {} of the fetched state; stop or repair "
+                "the members that apply no blocks",
+                agreeing, reachable, proven.number));
+        }
+        (void)wake_.wait_for(CONFIRM_PAUSE);
+    }
+}
+
+/// The state is proven while the newest blocks come in: either takes seconds on a large ledger.
+Result<ProvenState, BlockFetchProblem> Joiner::check_state(p2p::Conversation& source,
+                                                           const consensus::MemberKeys& members,
+                                                           const std::function<void()>& alive) {
+    const auto untrue = [](std::string text) {
+        return Err(BlockFetchProblem{.text = std::move(text), .untrue = true});
+    };
+    const auto opened = open_fetched(options_.chain, members);
+    if (!opened) {
+        return untrue(opened.error());
+    }
+    chain::Chain& chain = **opened;
+    auto missing = chain.backfill();
+    if (!missing) {
+        return untrue(missing.error());
+    }
+    auto proving = std::async(std::launch::async, [&chain] { return prove_state(chain); });
+    const auto fetched = fetch_newest_blocks(source, *missing, alive);
+    report("joining: checking the state that was fetched");
+    while (proving.wait_for(PAUSE) != std::future_status::ready) {
+        alive();
+    }
+    auto proven = proving.get();
+    if (!proven) {
+        return untrue(std::move(proven).error());
+    }
+    TRY_VOID(fetched);
+    if (const auto flushed = chain.flush(); !flushed) {  // Or the next start reads it all again.
+        return Err(BlockFetchProblem{.text = flushed.error().detail});
+    }
+    return *std::move(proven);
+}
+
+/// So many that a short chain is whole at once.
+Result<void, BlockFetchProblem> Joiner::fetch_newest_blocks(p2p::Conversation& source,
+                                                            chain::Backfill& missing,
+                                                            const std::function<void()>& alive) {
+    const auto wanted = [&](uint64_t blocks, uint64_t bytes) {
+        alive();
+        report(fmt::format("joining: fetching the newest blocks, {} are here", blocks));
+        return !stopping_ && bytes < options_.block_bytes;
+    };
+    TRY_VOID(fetch_blocks(missing, blocks_of(source), wanted));
+    return stopping_ ? Result<void, BlockFetchProblem>(Err(BlockFetchProblem{.text = "stopped"}))
+                     : Result<void, BlockFetchProblem>();
+}
+
+/// So that the next attempt begins anew.
+Err<std::string> Joiner::discard_state(std::string why) const {
+    std::error_code ignored;
+    std::filesystem::remove_all(options_.files.incoming, ignored);
+    return Err(std::move(why));
+}
+
+}  // namespace otento::sync

@@ -1,0 +1,121 @@
+// What a raft log is good for when the chain is lost.
+#include <cluster/consensus/member.hpp>
+#include <cluster/storage/hard_state.hpp>
+#include <cluster/storage/segment_log.hpp>
+#include <cluster/sync/log_reach.hpp>
+#include <ledger/chain/testing/fixture.hpp>
+#include <ledger/types/block.hpp>
+
+#include <gtest/gtest.h>
+
+namespace otento::sync {
+namespace {
+
+class LogReachTest : public ::testing::Test {
+  protected:
+    chain::testing::TempFolder folder;
+    std::string log = folder.path("raft-wal");
+    std::unique_ptr<storage::Disk> disk = storage::make_posix_disk();
+    Hash genesis;
+    std::vector<storage::LogRecord> records;
+
+    LogReachTest() { genesis[0] = 7; }
+
+    static Bytes members(uint64_t count) {
+        raft::Configuration out;
+        for (uint64_t id = 1; id <= count; ++id) {
+            p2p::NodeKey key;
+            key[0] = static_cast<uint8_t>(id);
+            out.members.push_back({.id = id,
+                                   .voter = true,
+                                   .address = consensus::encode_member({.raft_id = id,
+                                                                        .node_key = key,
+                                                                        .host = "h",
+                                                                        .p2p_port = 1,
+                                                                        .raft_port = 2})});
+        }
+        return raft::encode_configuration(out);
+    }
+    void add(raft::EntryType type, Bytes payload, uint64_t first = 1) {
+        records.push_back({.index = first + records.size(),
+                           .term = 1,
+                           .type = static_cast<uint8_t>(type),
+                           .payload = std::make_shared<const Bytes>(std::move(payload))});
+    }
+    void add_block(const Hash& parent, uint64_t first = 1) {
+        types::Block block;
+        block.header.parent_hash = parent;
+        add(raft::EntryType::normal, types::encode_block(block), first);
+    }
+    /// As raft ID 1 of a cluster with `genesis`.
+    void write(const storage::LogBase& base) const {
+        ASSERT_TRUE(disk->create_directories(log));
+        auto state = storage::HardStateStore::open(
+            *disk, log, {.raft_id = 1, .node_key = {}, .cluster = genesis});
+        ASSERT_TRUE(state);
+        ASSERT_TRUE(state->write_base(base));
+        auto opened = storage::SegmentLog::open(*disk, {.directory = log, .salt_seed = 3},
+                                                {.index = base.index, .term = base.term});
+        ASSERT_TRUE(opened);
+        ASSERT_TRUE(opened->append(records));
+        ASSERT_TRUE(opened->sync());
+    }
+};
+
+TEST_F(LogReachTest, a_whole_log_makes_the_chain_again) {
+    add(raft::EntryType::noop, {});
+    add_block(genesis);
+    add(raft::EntryType::configuration, members(3));
+    add_block(Hash{});
+    write({.configuration = members(1)});
+    const auto reach = look_at_log(*disk, log);
+    ASSERT_TRUE(reach);
+    EXPECT_TRUE(reach->makes_chain);
+    EXPECT_EQ(reach->first_index, 1U);
+    EXPECT_EQ(reach->last_index, 4U);
+    ASSERT_EQ(reach->others.size(), 2U) << "those of the newest configuration";
+    EXPECT_EQ(reach->others[0].raft_id, 2U);
+    EXPECT_FALSE(is_behind_log(*disk, log, 0));
+}
+
+TEST_F(LogReachTest, a_log_on_imported_blocks_does_not) {
+    Hash imported;
+    imported[0] = 9;
+    add_block(imported);
+    write({.configuration = members(1)});
+    const auto reach = look_at_log(*disk, log);
+    ASSERT_TRUE(reach);
+    EXPECT_FALSE(reach->makes_chain);
+    EXPECT_TRUE(reach->has_blocks);
+    EXPECT_TRUE(reach->others.empty());
+}
+
+TEST_F(LogReachTest, nor_does_one_without_a_block) {
+    add(raft::EntryType::noop, {});
+    write({.configuration = members(2)});
+    const auto reach = look_at_log(*disk, log);
+    ASSERT_TRUE(reach);
+    EXPECT_FALSE(reach->makes_chain) << "nobody knows what it began on";
+    EXPECT_FALSE(reach->has_blocks);
+}
+
+TEST_F(LogReachTest, a_log_that_was_cut_needs_a_state_up_to_its_begin) {
+    add_block(genesis, 101);
+    add_block(Hash{}, 101);
+    write({.index = 100, .term = 1, .configuration = members(2)});
+    const auto reach = look_at_log(*disk, log);
+    ASSERT_TRUE(reach);
+    EXPECT_FALSE(reach->makes_chain);
+    EXPECT_EQ(reach->first_index, 101U);
+    EXPECT_TRUE(is_behind_log(*disk, log, 0));
+    EXPECT_TRUE(is_behind_log(*disk, log, 99));
+    EXPECT_FALSE(is_behind_log(*disk, log, 100));
+}
+
+TEST_F(LogReachTest, a_folder_without_a_replica_says_nothing) {
+    EXPECT_FALSE(look_at_log(*disk, log));
+    EXPECT_FALSE(is_behind_log(*disk, log, 0));
+}
+
+}  // namespace
+}  // namespace otento::sync

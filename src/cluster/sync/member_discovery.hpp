@@ -1,0 +1,76 @@
+// Keeps a member in touch with its cluster when its own Raft log is out of date.
+//
+// The log names the members and their addresses as of the last entry that this node received. While
+// the node was down, members may have been added, replaced or moved, or the ledger may have been
+// restored elsewhere. The node therefore asks the members that it knows and the nodes that --join
+// names for their view: at the start, every second while it has no leader, and once a minute
+// otherwise.
+#pragma once
+
+#include <cluster/ordering/orderer.hpp>
+#include <cluster/sync/dialer.hpp>
+#include <cluster/sync/join_names.hpp>
+#include <cluster/sync/requests.hpp>
+#include <common/base/inbox.hpp>
+
+#include <atomic>
+#include <functional>
+#include <thread>
+
+namespace otento::sync {
+
+/// The response of one node to a JoinRequest.
+struct PeerView {
+    JoinTarget address;
+    p2p::NodeKey node_key;
+    bool named = false;  ///< --join names the address, so the operator vouches for the node.
+    JoinResponse response;
+};
+
+/// What a member concludes from the views of other nodes.
+struct Discovery {
+    std::vector<p2p::Endpoint> members{};  ///< The current voters, and the members that responded.
+    bool removed = false;                  ///< The cluster no longer has this node's Raft ID.
+    uint64_t later_generation = 0;         ///< A generation that supersedes this node's, or 0.
+};
+
+/// Evaluates the views. A view counts only if --join names its node or `trusted` has its key.
+[[nodiscard]] Discovery evaluate_views(const std::vector<PeerView>& views,
+                                       const std::vector<p2p::Endpoint>& trusted,
+                                       const ordering::Status& own);
+
+struct DiscoveryOptions {
+    Dialer dialer;
+    JoinNames names;
+    consensus::MemberAddress own;       ///< Where this node listens.
+    std::vector<p2p::Endpoint> listed;  ///< The nodes in static-nodes.json.
+    std::function<std::shared_ptr<const ordering::Status>()> status;
+    /// Receives the result of each round, on the discovery thread.
+    std::function<void(const Discovery&)> on_result;
+};
+
+/// Owns one thread.
+class MemberDiscovery {
+  public:
+    explicit MemberDiscovery(DiscoveryOptions options);
+    MemberDiscovery(const MemberDiscovery&) = delete;
+    MemberDiscovery& operator=(const MemberDiscovery&) = delete;
+    ~MemberDiscovery();
+
+    /// Returns true once the first round has ended. Any thread may call it.
+    [[nodiscard]] bool has_checked() const noexcept { return checked_; }
+
+  private:
+    void run();
+    void run_round();
+    [[nodiscard]] std::optional<PeerView> ask(const JoinTarget& target, bool named) const;
+
+    const DiscoveryOptions options_;
+    std::vector<p2p::Endpoint> discovered_;  ///< From the latest round that found members.
+    size_t next_target_ = 0;                 ///< Where the next round starts in a long list.
+    std::atomic<bool> checked_ = false;
+    Inbox<bool> stop_{1};  ///< Closed to stop the thread.
+    std::thread thread_;
+};
+
+}  // namespace otento::sync

@@ -1,0 +1,452 @@
+#include <cluster/sync/requests.hpp>
+
+namespace otento::sync {
+namespace {
+
+enum Kind : uint64_t {
+    request_to_join = 1,
+    open_state = 2,
+    read_state = 3,
+    ask_anchor = 4,
+    hold_log = 5,
+    hand_on = 6,
+    ask_blocks = 7,
+    found = 8,
+    ask_standing = 9,
+};
+
+constexpr size_t FILES_MAX = 1'000'000;
+constexpr size_t NAME_BYTES_MAX = 255;
+constexpr size_t FOUNDERS_MAX = 1'000;
+
+void write_node(rlp::Writer& out, const config::Enode& node) {
+    out.string(consensus::encode_member({.node_key = node.node_id,
+                                         .host = node.host,
+                                         .p2p_port = node.tcp_port,
+                                         .raft_port = node.raft_port.value_or(0)}));
+}
+
+Result<config::Enode, rlp::Error> read_node(rlp::Reader& items) {
+    TRY(const BytesView encoded, items.read_string());
+    TRY(const consensus::MemberAddress member, consensus::decode_member(encoded));
+    // Nothing but a host gets into the list of members.
+    if (!member.host.empty() && !consensus::is_host(member.host)) {
+        return Err(rlp::Error::overflow);
+    }
+    config::Enode out;
+    out.node_id = member.node_key;
+    out.host = member.host;
+    out.tcp_port = member.p2p_port;
+    out.discport = 0;
+    out.raft_port = member.raft_port;
+    return out;
+}
+
+void write_nodes(rlp::Writer& out, const Founders& nodes) {
+    out.begin_list();
+    for (const config::Enode& node : nodes) {
+        write_node(out, node);
+    }
+    out.end_list();
+}
+
+Result<Founders, rlp::Error> read_nodes(rlp::Reader& items) {
+    TRY(rlp::Reader nodes, items.read_list());
+    Founders out;
+    while (!nodes.at_end()) {
+        if (out.size() == FOUNDERS_MAX) {
+            return Err(rlp::Error::overflow);
+        }
+        TRY(config::Enode node, read_node(nodes));
+        out.push_back(std::move(node));
+    }
+    return out;
+}
+
+struct Write {
+    rlp::Writer& out;
+    void operator()(const JoinRequest& who) const {
+        out.uint(uint64_t{request_to_join})
+            .string(who.token)
+            .string(consensus::encode_member(who.address));
+    }
+    void operator()(const OpenState&) const { out.uint(uint64_t{open_state}); }
+    void operator()(const ReadState& read) const {
+        out.uint(uint64_t{read_state})
+            .uint(read.handle)
+            .uint(read.file)
+            .uint(read.offset)
+            .uint(read.length);
+    }
+    void operator()(const GetBlocks& blocks) const {
+        out.uint(uint64_t{ask_blocks}).uint(blocks.from);
+    }
+    void operator()(const GetAnchor& anchor) const {
+        out.uint(uint64_t{ask_anchor}).uint(anchor.index).uint(anchor.number);
+    }
+    void operator()(const HoldLog& hold) const { out.uint(uint64_t{hold_log}).uint(hold.index); }
+    void operator()(const HandOn& given) const {
+        out.uint(uint64_t{hand_on}).begin_list();
+        for (const Bytes& transaction : given.transactions) {
+            out.string(transaction);
+        }
+        out.end_list();
+    }
+    void operator()(const GetStanding&) const { out.uint(uint64_t{ask_standing}); }
+    void operator()(const FoundRequest& request) const {
+        out.uint(uint64_t{found})
+            .uint(request.ballot.round)
+            .string(request.ballot.node)
+            .uint(request.expect);
+        write_node(out, request.self);
+        write_nodes(out, request.founders);
+    }
+};
+
+Result<Request, rlp::Error> read_found(rlp::Reader& items) {
+    FoundRequest out;
+    TRY(out.ballot.round, items.read_uint64());
+    TRY(const BytesView node, items.read_string());
+    if (node.size() != out.ballot.node.size()) {
+        return Err(rlp::Error::overflow);
+    }
+    out.ballot.node = config::NodeId::from(node);
+    TRY(out.expect, items.read_uint64());
+    TRY(out.self, read_node(items));
+    TRY(out.founders, read_nodes(items));
+    return Request(std::move(out));
+}
+
+Result<Request, rlp::Error> read_who(rlp::Reader& items) {
+    JoinRequest out;
+    TRY(const BytesView token, items.read_string());
+    TRY(const BytesView address, items.read_string());
+    out.token = to_bytes(token);
+    TRY(out.address, consensus::decode_member(address));
+    return Request(std::move(out));
+}
+
+Result<Request, rlp::Error> read_piece_question(rlp::Reader& items) {
+    ReadState out;
+    TRY(out.handle, items.read_uint64());
+    TRY(out.file, items.read_uint64());
+    TRY(out.offset, items.read_uint64());
+    TRY(out.length, items.read_uint64());
+    return Request(out);
+}
+
+Result<Request, rlp::Error> read_anchor_question(rlp::Reader& items) {
+    GetAnchor out;
+    TRY(out.index, items.read_uint64());
+    TRY(out.number, items.read_uint64());
+    return Request(out);
+}
+
+Result<Request, rlp::Error> read_hand_on(rlp::Reader& items) {
+    HandOn out;
+    TRY(rlp::Reader transactions, items.read_list());
+    while (!transactions.at_end()) {
+        TRY(const BytesView transaction, transactions.read_string());
+        if (out.transactions.size() == HAND_ON_COUNT_MAX) {
+            return Err(rlp::Error::overflow);
+        }
+        out.transactions.push_back(to_bytes(transaction));
+    }
+    return Request(std::move(out));
+}
+
+Result<Request, rlp::Error> read_question(uint64_t kind, rlp::Reader& items) {
+    switch (kind) {
+        case request_to_join:
+            return read_who(items);
+        case open_state:
+            return Request(OpenState{});
+        case read_state:
+            return read_piece_question(items);
+        case ask_anchor:
+            return read_anchor_question(items);
+        case hold_log: {
+            TRY(const uint64_t index, items.read_uint64());
+            return Request(HoldLog{index});
+        }
+        case hand_on:
+            return read_hand_on(items);
+        case ask_blocks: {
+            TRY(const uint64_t from, items.read_uint64());
+            return Request(GetBlocks{from});
+        }
+        case found:
+            return read_found(items);
+        case ask_standing:
+            return Request(GetStanding{});
+        default:
+            return Err(rlp::Error::overflow);
+    }
+}
+
+bool plain_name(std::string_view name) {
+    return !name.empty() && name.size() <= NAME_BYTES_MAX && name.front() != '.' &&
+           name.find('/') == std::string_view::npos && name.find('\0') == std::string_view::npos;
+}
+
+}  // namespace
+
+Bytes encode_request(const Request& question) {
+    rlp::Writer out;
+    out.begin_list();
+    std::visit(Write{out}, question);
+    return out.end_list().take();
+}
+
+Result<Request, rlp::Error> decode_request(BytesView in) {
+    rlp::Reader outer(in);
+    TRY(rlp::Reader items, outer.read_list());
+    TRY_VOID(outer.finish());
+    TRY(const uint64_t kind, items.read_uint64());
+    TRY(Request question, read_question(kind, items));
+    TRY_VOID(items.finish());
+    return question;
+}
+
+Bytes encode_found_response(const FoundResponse& response) {
+    rlp::Writer out;
+    out.begin_list()
+        .uint(uint64_t{response.promised})
+        .uint(response.round)
+        .uint(response.expect)
+        .uint(uint64_t{response.formed})
+        .string(bytes_of(response.seen_host));
+    write_node(out, response.self);
+    write_nodes(out, response.founders);
+    write_nodes(out, response.others);
+    out.uint(response.head.number).string(response.head.hash);
+    return out.end_list().take();
+}
+
+Result<FoundResponse, rlp::Error> decode_found_response(BytesView in) {
+    rlp::Reader outer(in);
+    TRY(rlp::Reader items, outer.read_list());
+    TRY_VOID(outer.finish());
+    FoundResponse out;
+    TRY(const uint64_t promised, items.read_uint64());
+    TRY(out.round, items.read_uint64());
+    TRY(out.expect, items.read_uint64());
+    TRY(const uint64_t formed, items.read_uint64());
+    TRY(const BytesView seen_host, items.read_string());
+    TRY(out.self, read_node(items));
+    TRY(out.founders, read_nodes(items));
+    TRY(out.others, read_nodes(items));
+    TRY(out.head.number, items.read_uint64());
+    TRY(out.head.hash, items.read_fixed<32>());
+    out.promised = promised != 0;
+    out.formed = formed != 0;
+    out.seen_host = as_text(seen_host);
+    return out;
+}
+
+Bytes encode_join_response(const JoinResponse& answer) {
+    rlp::Writer out;
+    out.begin_list()
+        .uint(answer.raft_id)
+        .string(answer.configuration)
+        .string(answer.member_keys)
+        .uint(answer.commit_index)
+        .uint(answer.leader)
+        .uint(uint64_t{answer.removed})
+        .string(bytes_of(answer.seen_host))
+        .string(bytes_of(answer.text))
+        .uint(answer.epoch)
+        .uint(uint64_t{answer.raft_port});
+    return out.end_list().take();
+}
+
+Result<JoinResponse, rlp::Error> decode_join_response(BytesView in) {
+    rlp::Reader outer(in);
+    TRY(rlp::Reader items, outer.read_list());
+    TRY_VOID(outer.finish());
+    JoinResponse out;
+    TRY(out.raft_id, items.read_uint64());
+    TRY(const BytesView configuration, items.read_string());
+    TRY(const BytesView member_keys, items.read_string());
+    TRY(out.commit_index, items.read_uint64());
+    TRY(out.leader, items.read_uint64());
+    TRY(const uint64_t removed, items.read_uint64());
+    TRY(const BytesView seen_host, items.read_string());
+    out.seen_host = as_text(seen_host);
+    TRY(const BytesView text, items.read_string());
+    if (!items.at_end()) {
+        TRY(out.epoch, items.read_uint64());
+    }
+    if (!items.at_end()) {
+        TRY(const uint64_t raft_port, items.read_uint64());
+        if (raft_port > UINT16_MAX) {
+            return Err(rlp::Error::overflow);
+        }
+        out.raft_port = static_cast<uint16_t>(raft_port);
+    }
+    out.configuration = to_bytes(configuration);
+    out.member_keys = to_bytes(member_keys);
+    out.removed = removed != 0;
+    out.text = as_text(text);
+    return out;
+}
+
+Bytes encode_standing(const Standing& standing) {
+    rlp::Writer out;
+    out.begin_list()
+        .uint(standing.raft_id)
+        .uint(standing.epoch)
+        .uint(standing.leader)
+        .uint(standing.last_term)
+        .uint(standing.last_index)
+        .uint(standing.number);
+    return out.end_list().take();
+}
+
+Result<Standing, rlp::Error> decode_standing(BytesView in) {
+    rlp::Reader outer(in);
+    TRY(rlp::Reader items, outer.read_list());
+    TRY_VOID(outer.finish());
+    Standing out;
+    TRY(out.raft_id, items.read_uint64());
+    TRY(out.epoch, items.read_uint64());
+    TRY(out.leader, items.read_uint64());
+    TRY(out.last_term, items.read_uint64());
+    TRY(out.last_index, items.read_uint64());
+    TRY(out.number, items.read_uint64());
+    return out;
+}
+
+Bytes encode_state_offer(const StateOffer& offer) {
+    rlp::Writer out;
+    out.begin_list().uint(offer.handle).uint(offer.applied_index).begin_list();
+    for (const StateFile& file : offer.files) {
+        out.begin_list().string(bytes_of(file.name)).uint(file.size).end_list();
+    }
+    return out.end_list().end_list().take();
+}
+
+Result<StateOffer, rlp::Error> decode_state_offer(BytesView in) {
+    rlp::Reader outer(in);
+    TRY(rlp::Reader items, outer.read_list());
+    TRY_VOID(outer.finish());
+    StateOffer out;
+    TRY(out.handle, items.read_uint64());
+    TRY(out.applied_index, items.read_uint64());
+    TRY(rlp::Reader files, items.read_list());
+    while (!files.at_end()) {
+        TRY(rlp::Reader file, files.read_list());
+        TRY(const BytesView name, file.read_string());
+        TRY(const uint64_t size, file.read_uint64());
+        if (!plain_name(as_text(name)) || out.files.size() == FILES_MAX ||
+            size > UINT64_MAX - out.bytes) {
+            return Err(rlp::Error::overflow);
+        }
+        out.bytes += size;
+        out.files.push_back({.name = std::string(as_text(name)), .size = size});
+    }
+    return out;
+}
+
+Bytes encode_state_piece(const StatePiece& piece) {
+    rlp::Writer out;
+    out.begin_list()
+        .uint(uint64_t{piece.ok})
+        .uint(uint64_t{piece.crc32c})
+        .string(piece.data)
+        .end_list();
+    return out.take();
+}
+
+Result<StatePiece, rlp::Error> decode_state_piece(BytesView in) {
+    rlp::Reader outer(in);
+    TRY(rlp::Reader items, outer.read_list());
+    TRY_VOID(outer.finish());
+    StatePiece out;
+    TRY(const uint64_t ok, items.read_uint64());
+    TRY(const uint64_t crc32c, items.read_uint64());
+    TRY(const BytesView data, items.read_string());
+    if (crc32c > UINT32_MAX) {
+        return Err(rlp::Error::overflow);
+    }
+    out.ok = ok != 0;
+    out.crc32c = static_cast<uint32_t>(crc32c);
+    out.data = to_bytes(data);
+    return out;
+}
+
+Bytes encode_blocks(const std::vector<chain::StoredBlock>& blocks) {
+    rlp::Writer out;
+    out.begin_list();
+    for (const chain::StoredBlock& block : blocks) {
+        out.string(block.block).string(block.receipts);
+    }
+    return out.end_list().take();
+}
+
+Result<std::vector<chain::StoredBlock>, rlp::Error> decode_blocks(BytesView in) {
+    rlp::Reader outer(in);
+    TRY(rlp::Reader items, outer.read_list());
+    TRY_VOID(outer.finish());
+    std::vector<chain::StoredBlock> out;
+    while (!items.at_end()) {
+        TRY(const BytesView block, items.read_string());
+        TRY(const BytesView receipts, items.read_string());
+        if (out.size() == BLOCKS_COUNT_MAX) {
+            return Err(rlp::Error::overflow);
+        }
+        out.push_back({.block = to_bytes(block), .receipts = to_bytes(receipts)});
+    }
+    return out;
+}
+
+Bytes encode_anchor(const Anchor& anchor) {
+    rlp::Writer out;
+    out.begin_list()
+        .uint(uint64_t{anchor.ok})
+        .uint(anchor.term)
+        .string(anchor.configuration)
+        .string(anchor.block_hash)
+        .end_list();
+    return out.take();
+}
+
+Result<Anchor, rlp::Error> decode_anchor(BytesView in) {
+    rlp::Reader outer(in);
+    TRY(rlp::Reader items, outer.read_list());
+    TRY_VOID(outer.finish());
+    Anchor out;
+    TRY(const uint64_t ok, items.read_uint64());
+    out.ok = ok != 0;
+    TRY(out.term, items.read_uint64());
+    TRY(const BytesView configuration, items.read_string());
+    out.configuration = to_bytes(configuration);
+    TRY(out.block_hash, items.read_fixed<32>());
+    return out;
+}
+
+Bytes encode_texts(const std::vector<std::string>& texts) {
+    rlp::Writer out;
+    out.begin_list();
+    for (const std::string& text : texts) {
+        out.string(bytes_of(text));
+    }
+    return out.end_list().take();
+}
+
+Result<std::vector<std::string>, rlp::Error> decode_texts(BytesView in) {
+    rlp::Reader outer(in);
+    TRY(rlp::Reader items, outer.read_list());
+    TRY_VOID(outer.finish());
+    std::vector<std::string> out;
+    while (!items.at_end()) {
+        TRY(const BytesView text, items.read_string());
+        if (out.size() == HAND_ON_COUNT_MAX) {
+            return Err(rlp::Error::overflow);
+        }
+        out.emplace_back(as_text(text));
+    }
+    return out;
+}
+
+}  // namespace otento::sync

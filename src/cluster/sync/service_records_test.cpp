@@ -1,0 +1,57 @@
+#include <cluster/sync/service_records.hpp>
+
+#include <gtest/gtest.h>
+
+namespace otento::sync {
+namespace {
+
+void add_name(Bytes& out, std::initializer_list<std::string_view> labels) {
+    for (const std::string_view label : labels) {
+        out.push_back(static_cast<uint8_t>(label.size()));
+        append(out, bytes_of(label));
+    }
+    out.push_back(0);
+}
+
+/// An answer to a question for `_x._tcp.y` with one record for each host, "" for the root.
+Bytes answer(const std::vector<std::pair<std::string, uint16_t>>& hosts) {
+    Bytes out = {0, 1, 0x81, 0x80, 0, 1, 0, static_cast<uint8_t>(hosts.size()), 0, 0, 0, 0};
+    add_name(out, {"_x", "_tcp", "y"});
+    append(out, Bytes{0, 33, 0, 1});
+    for (const auto& [host, port] : hosts) {
+        Bytes data = {0, 1, 0, 1};
+        append_be(data, port);
+        if (host.empty()) {
+            data.push_back(0);
+        } else {
+            add_name(data, {host, "y"});
+        }
+        append(out, Bytes{0xc0, 12, 0, 33, 0, 1, 0, 0, 0, 60});
+        append_be(out, static_cast<uint16_t>(data.size()));
+        append(out, data);
+    }
+    return out;
+}
+
+TEST(ServiceRecords, name_hosts_and_their_ports) {
+    const auto found = read_service_answer(answer({{"a", 30303}, {"b", 30304}}));
+    EXPECT_EQ(found.value(), (std::vector<JoinTarget>{{.host = "a.y", .p2p_port = 30303},
+                                                      {.host = "b.y", .p2p_port = 30304}}));
+    EXPECT_TRUE(read_service_answer(answer({{"", 0}}))->empty()) << "no such service";
+    EXPECT_TRUE(read_service_answer(answer({}))->empty());
+}
+
+TEST(ServiceRecords, of_a_broken_answer_are_none) {
+    const Bytes whole = answer({{"a", 30303}});
+    for (size_t size = 0; size < whole.size(); ++size) {
+        EXPECT_FALSE(read_service_answer(BytesView(whole).first(size))) << size;
+    }
+    for (size_t at = 12; at < whole.size(); ++at) {
+        Bytes wrong = whole;
+        wrong[at] = 0xff;
+        static_cast<void>(read_service_answer(wrong).has_value());  // Whatever it says.
+    }
+}
+
+}  // namespace
+}  // namespace otento::sync

@@ -1,0 +1,179 @@
+#include <cluster/sync/state_server.hpp>
+
+#include <cluster/storage/crc32c.hpp>
+#include <cluster/storage/durable_file.hpp>
+#include <common/base/clock.hpp>
+#include <common/base/logger.hpp>
+#include <common/base/random.hpp>
+#include <ledger/chain/backfill.hpp>
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <filesystem>
+
+namespace otento::sync {
+namespace {
+
+namespace fs = std::filesystem;
+
+/// A checkpoint this young serves the next one that asks, too.
+constexpr uint64_t SHARE_MS = 20'000;
+
+}  // namespace
+
+Result<std::vector<chain::StoredBlock>, std::string> read_blocks(const chain::BlockStore& store,
+                                                                 uint64_t number) {
+    std::vector<chain::StoredBlock> out;
+    size_t bytes = 0;
+    for (; number > 0 && out.size() < BLOCKS_COUNT_MAX; --number) {
+        auto found = store.stored_block(number);
+        if (!found && out.empty()) {
+            return Err(std::move(found).error());
+        }
+        auto block = found ? *std::move(found) : std::nullopt;
+        const size_t size = block ? block->block.size() + block->receipts.size() : 0;
+        if (!block || (!out.empty() && bytes + size > PIECE_BYTES_MAX)) {
+            break;
+        }
+        bytes += size;
+        out.push_back(*std::move(block));
+    }
+    return out;
+}
+
+StateServer::StateServer(StateServerOptions options, const database::KeyValueStore& chain,
+                         AppliedIndex applied, Clock& clock)
+    : options_(std::move(options)),
+      chain_(chain),
+      blocks_(chain, chain::BlockStore::first_column(), {}),
+      applied_(std::move(applied)),
+      clock_(clock) {
+    std::error_code ignored;
+    fs::remove_all(options_.directory, ignored);
+    thread_ = std::thread([this] { run(); });
+}
+
+StateServer::~StateServer() {
+    stop();
+}
+
+void StateServer::stop() {
+    jobs_.close();
+    if (thread_.joinable()) {
+        thread_.join();
+    }
+}
+
+void StateServer::ask(const Question& question, Answer answer) {
+    (void)jobs_.try_push({.question = question, .answer = std::move(answer)});
+}
+
+void StateServer::run() {
+    while (!jobs_.closed()) {
+        const auto jobs = jobs_.wait_until(std::chrono::steady_clock::now() +
+                                           std::chrono::milliseconds(options_.idle_ms / 4 + 1));
+        for (const Job& job : jobs) {
+            if (jobs_.closed()) {
+                break;
+            }
+            Bytes answer =
+                std::visit([this](const auto& question) { return serve(question); }, job.question);
+            pace(answer.size());
+            job.answer(std::move(answer));
+        }
+        if (checkpoint_ && now_ms() > checkpoint_->used_ms + options_.idle_ms) {
+            drop();
+        }
+    }
+    drop();
+}
+
+void StateServer::drop() {
+    if (checkpoint_) {
+        std::error_code ignored;
+        fs::remove_all(checkpoint_->path, ignored);
+        checkpoint_.reset();
+    }
+}
+
+Result<StateServer::Checkpoint, std::string> StateServer::make() {
+    Checkpoint out;
+    uint8_t random[8];
+    secure_random(random);
+    out.offer.handle = load_be<uint64_t>(random);
+    out.path = fmt::format("{}/{:016x}", options_.directory, out.offer.handle);
+    std::error_code error;
+    fs::create_directories(options_.directory, error);
+    // The checkpoint is at least as new: what is applied is in the database.
+    out.offer.applied_index = applied_();
+    if (const auto made = chain::checkpoint_state(chain_, out.path); !made) {
+        return Err(made.error());
+    }
+    for (const auto& entry : fs::directory_iterator(out.path, error)) {
+        const uint64_t size = entry.file_size(error);
+        out.offer.files.push_back({.name = entry.path().filename().string(), .size = size});
+        out.offer.bytes += size;
+    }
+    if (error) {
+        return Err(error.message());
+    }
+    std::ranges::sort(out.offer.files, {}, &StateFile::name);
+    return out;
+}
+
+Bytes StateServer::serve(const OpenState&) {
+    if (!checkpoint_ || now_ms() > checkpoint_->offer.made_ms + SHARE_MS) {
+        drop();
+        auto made = make();
+        if (!made) {
+            logger::warn("state", "cannot make a checkpoint: {}", made.error());
+            return encode_state_offer({});
+        }
+        checkpoint_ = *std::move(made);
+        checkpoint_->offer.made_ms = now_ms();
+        logger::info("state", "a member fetches the state: {} files, {} MB",
+                     checkpoint_->offer.files.size(), checkpoint_->offer.bytes >> 20);
+    }
+    checkpoint_->used_ms = now_ms();
+    return encode_state_offer(checkpoint_->offer);
+}
+
+Bytes StateServer::serve(const ReadState& question) {
+    StatePiece piece;
+    if (checkpoint_ && checkpoint_->offer.handle == question.handle &&
+        question.file < checkpoint_->offer.files.size()) {
+        const StateFile& file = checkpoint_->offer.files[question.file];
+        const size_t length = std::min<uint64_t>(question.length, PIECE_BYTES_MAX);
+        auto read =
+            storage::read_piece(checkpoint_->path + "/" + file.name, question.offset, length);
+        if (read) {
+            piece.ok = true;
+            piece.data = *std::move(read);
+            piece.crc32c = storage::crc32c(piece.data);
+        }
+        checkpoint_->used_ms = now_ms();
+    }
+    return encode_state_piece(piece);
+}
+
+Bytes StateServer::serve(const GetBlocks& question) {
+    const auto blocks = read_blocks(blocks_, question.from);
+    if (!blocks) {
+        logger::warn("state", "cannot give blocks: {}", blocks.error());
+    }
+    return encode_blocks(blocks ? *blocks : std::vector<chain::StoredBlock>{});
+}
+
+/// Keeps to the rate, so that the leader's disk and network have room for the ledger.
+void StateServer::pace(size_t bytes) {
+    const uint64_t now = clock_.monotonic_ns();
+    sent_until_ns_ =
+        std::max(sent_until_ns_, now) +
+        bytes * (NS_PER_SECOND / 1000) / std::max<uint64_t>(1, options_.bytes_per_second / 1000);
+    if (sent_until_ns_ > now + NS_PER_SECOND / 50) {
+        std::this_thread::sleep_for(std::chrono::nanoseconds(sent_until_ns_ - now));
+    }
+}
+
+}  // namespace otento::sync

@@ -1,0 +1,240 @@
+// Starting nodes that come, go, restart, lose their disks and see each other one way only, in an
+// order that a seed decides.
+#pragma once
+
+#include <cluster/sync/founding.hpp>
+#include <common/base/random.hpp>
+
+#include <fmt/format.h>
+
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace otento::sync::testing {
+
+class FoundingWorld {
+  public:
+    /// @param nodes  That start at all, `expect` or more.
+    FoundingWorld(uint64_t seed, size_t nodes, uint64_t expect)
+        : random_(seed),
+          delivery_(seed % 2 == 0 ? 150 : 700),
+          expect_(expect),
+          nodes_(nodes),
+          reaches_(nodes * nodes, true) {
+        for (size_t i = 0; i < nodes; ++i) {
+            new_disk(i);
+        }
+    }
+
+    /// What went wrong within `steps`; empty: nothing.
+    [[nodiscard]] std::string run(size_t steps) {
+        for (size_t i = 0; i < steps && problem_.empty(); ++i) {
+            step(false);
+        }
+        return problem_;
+    }
+
+    /// Everybody is up and reaches everybody: whether there is a ledger that all know of.
+    [[nodiscard]] std::string heal(size_t steps) {
+        reaches_.assign(reaches_.size(), true);
+        delivery_ = 700;
+        for (size_t i = 0; i < nodes_.size(); ++i) {
+            if (!nodes_[i].engine) {
+                start(i);
+            }
+        }
+        for (size_t i = 0; i < steps && problem_.empty() && !settled(); ++i) {
+            step(true);
+        }
+        return !problem_.empty() ? problem_ : settled() ? "" : "no ledger though everybody is here";
+    }
+
+  private:
+    static constexpr uint64_t QUIET_MAX = 200;
+
+    struct Node {
+        std::unique_ptr<Founding> engine;  ///< Null: it is down.
+        uint64_t life = 0;
+        config::NodeId key;
+        Founders disk;
+        Founders writing;  ///< Not yet on the disk.
+        bool outside = false;
+        bool in_round = false;
+        FoundRequest question;
+        std::vector<std::string> places;
+        size_t open = 0;   ///< Questions without an answer.
+        size_t quiet = 0;  ///< Times that it lets others go first, after a promise.
+    };
+    struct Message {
+        size_t from;
+        size_t to;
+        uint64_t life;  ///< Of whoever asked.
+        uint64_t round;
+        FoundRequest request;
+        std::optional<FoundResponse> response;
+    };
+
+    static std::string host(size_t node) { return fmt::format("node{}", node); }
+    [[nodiscard]] config::Enode enode(size_t node) const {
+        return {.node_id = nodes_[node].key,
+                .host = host(node),
+                .tcp_port = 1,
+                .discport = 0,
+                .raft_port = 2};
+    }
+    bool reaches(size_t from, size_t to) { return reaches_[from * nodes_.size() + to]; }
+
+    void new_disk(size_t node) {
+        nodes_[node].disk.clear();
+        for (size_t i = 0; i < 8; ++i) {
+            nodes_[node].key.bytes[i] = static_cast<uint8_t>(random_.below(256));
+        }
+    }
+
+    void start(size_t at) {
+        Node& node = nodes_[at];
+        ++node.life;
+        node.engine = std::make_unique<Founding>(enode(at), expect_, node.disk);
+        node.writing.clear();
+        node.outside = node.in_round = false;
+    }
+
+    [[nodiscard]] bool settled() const {
+        return std::ranges::any_of(nodes_, [](const Node& node) { return !node.disk.empty(); }) &&
+               std::ranges::all_of(
+                   nodes_, [](const Node& node) { return !node.disk.empty() || node.outside; });
+    }
+
+    void begin(size_t at) {
+        Node& node = nodes_[at];
+        node.places = node.engine->places();
+        for (size_t to = 0; to < nodes_.size(); ++to) {
+            const std::string place = fmt::format("{}:1", host(to));
+            if (to != at && std::ranges::find(node.places, place) == node.places.end()) {
+                node.places.push_back(place);
+            }
+        }
+        node.question = node.engine->begin();
+        node.in_round = true;
+        send(at, node.question);
+    }
+
+    void send(size_t from, const FoundRequest& request) {
+        nodes_[from].open = nodes_.size() - 1;
+        for (size_t to = 0; to < nodes_.size(); ++to) {
+            if (to != from) {
+                messages_.push_back(
+                    {from, to, nodes_[from].life, request.ballot.round, request, {}});
+            }
+        }
+    }
+
+    void deliver() {
+        const size_t at = random_.below(messages_.size());
+        Message message = std::move(messages_[at]);
+        messages_.erase(messages_.begin() + static_cast<std::ptrdiff_t>(at));
+        Node& asker = nodes_[message.from];
+        const bool waits = asker.engine && asker.life == message.life && asker.in_round &&
+                           asker.question.ballot.round == message.round;
+        if (message.response) {
+            if (waits) {
+                --asker.open;
+                asker.engine->hear(fmt::format("{}:1", host(message.to)), *message.response);
+            }
+            return;
+        }
+        Node& asked = nodes_[message.to];
+        if (!asked.engine || !reaches(message.from, message.to)) {
+            asker.open -= waits ? 1 : 0;  // The connection is refused, or the time is over.
+            return;
+        }
+        message.response = asked.engine->answer(message.request, host(message.from));
+        if (message.response->promised) {
+            asked.quiet = random_.below(QUIET_MAX);
+        }
+        if (Founders told = asked.engine->take_told(); !told.empty()) {
+            take(message.to, std::move(told));
+        }
+        messages_.push_back(std::move(message));
+    }
+
+    void take(size_t at, Founders founders) {
+        Node& node = nodes_[at];
+        node.in_round = false;
+        if (contains(founders, node.key)) {
+            node.writing = std::move(founders);
+        } else {
+            node.outside = true;
+        }
+    }
+
+    void decide(size_t at) {
+        Node& node = nodes_[at];
+        node.in_round = false;
+        const Verdict verdict = node.engine->decide(node.places);
+        if (const auto* founded = std::get_if<Founded>(&verdict)) {
+            take(at, founded->founders);
+        } else {
+            node.outside = std::holds_alternative<LedgerExists>(verdict);
+        }
+    }
+
+    void write(size_t at) {
+        Node& node = nodes_[at];
+        node.disk = std::exchange(node.writing, {});
+        for (const Node& other : nodes_) {
+            if (!other.disk.empty() && other.disk != node.disk) {
+                problem_ = "two ledgers";
+            }
+        }
+        if (node.disk.size() != expect_) {
+            problem_ = "another number of founders";
+        }
+        send(at, node.engine->written());
+    }
+
+    void act(size_t at) {
+        Node& node = nodes_[at];
+        if (!node.writing.empty()) {
+            write(at);
+        } else if (node.in_round) {
+            if (node.open == 0 || random_.chance(20)) {
+                decide(at);
+            }
+        } else if (node.quiet != 0) {
+            --node.quiet;
+        } else if (node.disk.empty() && (!node.outside || random_.chance(50))) {
+            begin(at);  // Who does not get into a ledger looks whether it is still there.
+        }
+    }
+
+    void step(bool healthy) {
+        const size_t at = random_.below(nodes_.size());
+        Node& node = nodes_[at];
+        if (!messages_.empty() && random_.chance(delivery_)) {
+            deliver();
+        } else if (!healthy && random_.chance(40)) {
+            reaches_[random_.below(reaches_.size())] = random_.chance(600);
+        } else if (!healthy && node.engine && random_.chance(60)) {
+            node.engine.reset();
+            if (random_.chance(400)) {
+                new_disk(at);
+            }
+        } else if (node.engine) {
+            act(at);
+        } else {
+            start(at);
+        }
+    }
+
+    Random random_;
+    uint32_t delivery_;  ///< Per mille of the steps in which a message arrives.
+    const uint64_t expect_;
+    std::vector<Node> nodes_;
+    std::vector<bool> reaches_;
+    std::vector<Message> messages_;
+    std::string problem_;
+};
+
+}  // namespace otento::sync::testing

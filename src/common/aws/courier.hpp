@@ -1,0 +1,63 @@
+// Takes requests to a service: signs them, and tries again where that helps.
+#pragma once
+
+#include <common/aws/credentials.hpp>
+#include <common/aws/http.hpp>
+#include <common/base/clock.hpp>
+#include <common/base/random.hpp>
+
+#include <functional>
+#include <optional>
+#include <string>
+
+namespace otento::aws {
+
+struct CourierOptions {
+    std::string region = "us-east-1";
+    std::string service{};  ///< By the name that signatures have for it: "s3", "ecs", …
+    uint32_t tries = 6;
+    /// Waits between tries; false ends them. Empty: there is but one try.
+    std::function<bool(uint32_t ms)> pause = {};
+};
+
+struct Failure {
+    std::string text{};      ///< A sentence for the operator: cause and way out.
+    bool temporary = false;  ///< Later it may go well.
+    std::string code{};      ///< By the service's own name: "ThrottlingException"; may be empty.
+};
+
+/// What is wrong with an answer.
+struct Verdict {
+    std::string text{};
+    bool again = false;              ///< Another try may do better.
+    bool credentials_ended = false;  ///< It may, with others.
+    std::string code{};
+};
+
+/// One thread.
+class Courier {
+  public:
+    /// @param credentials, http, clock  Outlive this.
+    Courier(CourierOptions options, CredentialSource& credentials, Http& http, const Clock& clock);
+
+    /// Empty: the answer is for the caller.
+    using Judge = std::function<std::optional<Verdict>(const Answer&)>;
+    /// Until there is an answer that further tries would not change.
+    [[nodiscard]] Result<Answer, Failure> exchange(const Request& request, size_t answer_bytes_max,
+                                                   const Judge& judge);
+
+  private:
+    [[nodiscard]] Result<Answer, Verdict> attempt(Request request, size_t answer_bytes_max,
+                                                  const Judge& judge);
+
+    const CourierOptions options_;
+    CredentialSource& credentials_;
+    Http& http_;
+    const Clock& clock_;
+    Random random_;
+};
+
+/// Whether a service says by status or code that it is only busy.
+[[nodiscard]] bool is_temporary(long status, std::string_view code) noexcept;
+
+}  // namespace otento::aws

@@ -1,0 +1,227 @@
+#include <common/aws/credentials.hpp>
+
+#include <common/base/ascii.hpp>
+#include <common/base/clock.hpp>
+#include <common/base/utc_time.hpp>
+#include <common/jsonrpc/json.hpp>
+
+#include <fmt/core.h>
+
+#include <cstdlib>
+#include <fstream>
+#include <iterator>
+
+namespace otento::aws {
+namespace {
+
+/// Of tasks on ECS; only AWS_CONTAINER_CREDENTIALS_RELATIVE_URI leads there.
+constexpr std::string_view CONTAINER_HOST = "http://169.254.170.2";
+/// Hosts that a full address without TLS may name: the machine itself, ECS and EKS.
+constexpr std::string_view PLAIN_HOSTS[] = {"localhost",     "127.0.0.1",      "[::1]",
+                                            "169.254.170.2", "169.254.170.23", "[fd00:ec2::23]"};
+constexpr size_t ANSWER_BYTES_MAX = 64u << 10;
+constexpr size_t FILE_BYTES_MAX = 1u << 20;
+constexpr uint64_t RENEW_BEFORE_S = 300;
+
+std::string_view trimmed(std::string_view text) noexcept {
+    const size_t begin = text.find_first_not_of(" \t\r");
+    if (begin == std::string_view::npos) {
+        return {};
+    }
+    return text.substr(begin, text.find_last_not_of(" \t\r") - begin + 1);
+}
+
+std::optional<std::string> read_file(const std::string& path) {
+    std::ifstream in(path, std::ios::binary);
+    if (!in) {
+        return std::nullopt;
+    }
+    std::string out(FILE_BYTES_MAX, '\0');
+    in.read(out.data(), static_cast<std::streamsize>(out.size()));
+    out.resize(static_cast<size_t>(in.gcount()));
+    return out;
+}
+
+std::string file_of(const Environment& environment, const char* variable, const char* usual) {
+    return environment(variable).value_or(environment("HOME").value_or("") + usual);
+}
+
+std::string profile_of(const Environment& environment) {
+    return environment("AWS_PROFILE").value_or("default");
+}
+
+/// Who reads along on the way would have the keys.
+bool is_safe(const std::string& url) {
+    if (url.starts_with("https://")) {
+        return true;
+    }
+    const std::string host = host_of(url);
+    const size_t port = host.rfind(':');
+    const bool has_port = port != std::string::npos && !host.ends_with(']');
+    const std::string_view name = std::string_view(host).substr(0, has_port ? port : host.size());
+    return url.starts_with("http://") &&
+           std::ranges::find(PLAIN_HOSTS, name) != std::end(PLAIN_HOSTS);
+}
+
+std::string text_member(jsonrpc::Value object, const char* name) {
+    const auto member = object.find(name);
+    return member && member->is_string() ? std::string(member->text()) : std::string();
+}
+
+}  // namespace
+
+Environment process_environment() {
+    return [](const std::string& name) -> std::optional<std::string> {
+        const char* const value = std::getenv(name.c_str());
+        return value != nullptr && *value != '\0' ? std::optional<std::string>(value)
+                                                  : std::nullopt;
+    };
+}
+
+std::optional<std::string> profile_value(std::string_view file, std::string_view section,
+                                         std::string_view key) {
+    std::optional<std::string> out;
+    bool inside = false;
+    while (!file.empty()) {
+        const size_t end = std::min(file.find('\n'), file.size());
+        const std::string_view line = trimmed(file.substr(0, end));
+        file.remove_prefix(std::min(end + 1, file.size()));
+        if (line.starts_with('[') && line.ends_with(']')) {
+            inside = trimmed(line.substr(1, line.size() - 2)) == section;
+            continue;
+        }
+        const size_t equals = line.find('=');
+        if (inside && equals != std::string_view::npos && !line.starts_with('#') &&
+            !line.starts_with(';') && equal_ignoring_case(trimmed(line.substr(0, equals)), key)) {
+            out = trimmed(line.substr(equals + 1));
+        }
+    }
+    return out;
+}
+
+std::optional<std::string> find_region(const Environment& environment) {
+    for (const char* name : {"AWS_REGION", "AWS_DEFAULT_REGION"}) {
+        if (auto region = environment(name)) {
+            return region;
+        }
+    }
+    const auto file = read_file(file_of(environment, "AWS_CONFIG_FILE", "/.aws/config"));
+    const std::string profile = profile_of(environment);
+    // Only the default profile goes without the word.
+    return file ? profile_value(*file, profile == "default" ? profile : "profile " + profile,
+                                "region")
+                : std::nullopt;
+}
+
+Result<Credentials, std::string> CredentialSource::get() {
+    const uint64_t now_s = clock_.unix_ns() / NS_PER_SECOND;
+    if (!known_ ||
+        (known_->expires_s != UINT64_MAX && now_s + RENEW_BEFORE_S >= known_->expires_s)) {
+        auto found = find();
+        if (!found && known_ && now_s < known_->expires_s) {
+            return *known_;  // They serve a little longer, and the source may be back by then.
+        }
+        TRY(known_, std::move(found));
+    }
+    return *known_;
+}
+
+Result<Credentials, std::string> CredentialSource::find() {
+    const auto key_id = environment_("AWS_ACCESS_KEY_ID");
+    const auto secret = environment_("AWS_SECRET_ACCESS_KEY");
+    if (key_id && secret) {
+        return Credentials{.access_key_id = *key_id,
+                           .secret_access_key = *secret,
+                           .session_token = environment_("AWS_SESSION_TOKEN").value_or("")};
+    }
+    if (key_id || secret) {
+        return Err(fmt::format("{} is set, but {} is not",
+                               key_id ? "AWS_ACCESS_KEY_ID" : "AWS_SECRET_ACCESS_KEY",
+                               key_id ? "AWS_SECRET_ACCESS_KEY" : "AWS_ACCESS_KEY_ID"));
+    }
+
+    const std::string path =
+        file_of(environment_, "AWS_SHARED_CREDENTIALS_FILE", "/.aws/credentials");
+    const std::string profile = profile_of(environment_);
+    if (const auto file = read_file(path)) {
+        const auto id = profile_value(*file, profile, "aws_access_key_id");
+        const auto key = profile_value(*file, profile, "aws_secret_access_key");
+        if (id && key) {
+            return Credentials{
+                .access_key_id = *id,
+                .secret_access_key = *key,
+                .session_token = profile_value(*file, profile, "aws_session_token").value_or("")};
+        }
+    }
+    if (environment_("AWS_PROFILE")) {
+        return Err(fmt::format("AWS_PROFILE names {}, and {} has no such profile with both keys",
+                               profile, path));
+    }
+
+    if (const auto relative = environment_("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI")) {
+        return ask_container(std::string(CONTAINER_HOST) + *relative);
+    }
+    if (const auto full = environment_("AWS_CONTAINER_CREDENTIALS_FULL_URI")) {
+        return ask_container(*full);
+    }
+    return Err(
+        fmt::format("there are no credentials for AWS: neither AWS_ACCESS_KEY_ID is set, "
+                    "nor has {} a profile \"{}\", nor is this a container that was told of "
+                    "its role",
+                    path, profile));
+}
+
+Result<Credentials, std::string> CredentialSource::ask_container(const std::string& url) {
+    if (!is_safe(url)) {
+        return Err(fmt::format(
+            "AWS_CONTAINER_CREDENTIALS_FULL_URI is {}: without TLS only this machine is asked for "
+            "credentials",
+            url));
+    }
+    Request request;
+    const size_t path = std::min(url.find('/', url.find("://") + 3), url.size());
+    request.endpoint = url.substr(0, path);
+    request.path = path < url.size() ? url.substr(path) : "/";
+    // A query of the address is sent as it came.
+    const size_t question = std::min(request.path.find('?'), request.path.size());
+    const std::string query = request.path.substr(question);
+    request.path.resize(question);
+
+    auto token = environment_("AWS_CONTAINER_AUTHORIZATION_TOKEN");
+    if (const auto file = environment_("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE")) {
+        const auto text = read_file(*file);
+        if (!text) {
+            return Err(
+                fmt::format("the token of AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE cannot be "
+                            "read from {}",
+                            *file));
+        }
+        token = trimmed(std::string_view(*text).substr(0, text->find('\n')));
+    }
+    if (token) {
+        request.headers.emplace_back("authorization", *token);
+    }
+
+    const auto answer =
+        http_.send(request, {.answer_bytes_max = ANSWER_BYTES_MAX, .raw_query = query});
+    if (!answer) {
+        return Err(
+            fmt::format("no credentials from the container's endpoint: {}", answer.error().text));
+    }
+    const auto document = jsonrpc::parse(std::string(as_text(answer->body)));
+    if (answer->status != 200 || !document) {
+        return Err(fmt::format("{} gives no credentials, but HTTP status {}", url, answer->status));
+    }
+    Credentials out{.access_key_id = text_member(document->root(), "AccessKeyId"),
+                    .secret_access_key = text_member(document->root(), "SecretAccessKey"),
+                    .session_token = text_member(document->root(), "Token")};
+    if (const auto end = parse_utc_time(text_member(document->root(), "Expiration"))) {
+        out.expires_s = *end / NS_PER_SECOND;
+    }
+    if (out.access_key_id.empty() || out.secret_access_key.empty()) {
+        return Err(fmt::format("{} answers without AccessKeyId and SecretAccessKey", url));
+    }
+    return out;
+}
+
+}  // namespace otento::aws

@@ -1,0 +1,57 @@
+// Over real sockets, with the server of net on the other side.
+#include <common/aws/http.hpp>
+#include <common/net/http.hpp>
+
+#include <gtest/gtest.h>
+
+namespace otento::aws {
+namespace {
+
+const ExchangeOptions USUAL = {};
+
+TEST(Http, carries_bodies_and_headers_both_ways_and_bounds_answers) {
+    net::HttpOptions options;
+    options.port = 0;
+    const auto server = *net::HttpServer::start(options, [](net::HttpRequest request,
+                                                            const net::HttpRespond& respond) {
+        std::string text =
+            request.method + " " + request.target + " " + request.content_type + " " + request.body;
+        respond({.status = 201, .body = std::move(text), .headers = {{"X-Own", " two words "}}});
+    });
+    const auto http = make_http();
+    const Bytes body(100'000, 'x');
+    Request request{.method = "POST",
+                    .endpoint = "http://127.0.0.1:" + std::to_string(server->port()),
+                    .path = "/a b/../c",
+                    .query = {{"q", "ü"}},
+                    .headers = {{"content-type", "text/x"}},
+                    .body = body};
+    const auto answer = http->send(request, USUAL);
+    ASSERT_TRUE(answer.has_value()) << answer.error().text;
+    EXPECT_EQ(answer->status, 201);
+    EXPECT_EQ(answer->header("x-own"), "two words");
+    EXPECT_EQ(as_text(answer->body),
+              "POST /a%20b/../c?q=%C3%BC text/x " + std::string(as_text(body)));
+    const auto large = http->send(request, {.answer_bytes_max = 1000});
+    ASSERT_FALSE(large.has_value());
+    EXPECT_FALSE(large.error().temporary);
+}
+
+TEST(Http, tells_nobody_there_from_a_wish_to_stop) {
+    net::HttpOptions options;
+    options.port = 0;
+    auto server = *net::HttpServer::start(
+        options, [](net::HttpRequest, const net::HttpRespond& respond) { respond({}); });
+    const Request request{.endpoint = "http://127.0.0.1:" + std::to_string(server->port())};
+    const auto stopped = make_http({.interrupted = [] { return true; }})->send(request, USUAL);
+    ASSERT_FALSE(stopped.has_value());
+    EXPECT_TRUE(stopped.error().interrupted);
+    server.reset();
+    const auto nobody = make_http()->send(request, USUAL);
+    ASSERT_FALSE(nobody.has_value());
+    EXPECT_TRUE(nobody.error().temporary);
+    EXPECT_FALSE(nobody.error().interrupted);
+}
+
+}  // namespace
+}  // namespace otento::aws

@@ -1,0 +1,58 @@
+// Answers that a test has laid out, and what was asked for them.
+#pragma once
+
+#include <common/aws/http.hpp>
+#include <common/base/clock.hpp>
+
+#include <deque>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace otento::aws::testing {
+
+class FakeClock final : public Clock {
+  public:
+    [[nodiscard]] uint64_t monotonic_ns() const noexcept override { return unix_ns(); }
+    [[nodiscard]] uint64_t unix_ns() const noexcept override { return now_s * 1'000'000'000; }
+
+    uint64_t now_s = 1'369'353'600;
+};
+
+class FakeHttp final : public Http {
+  public:
+    void answer(long status, std::string_view body, Pairs headers = {}) {
+        answers_.push_back(
+            {.status = status, .headers = std::move(headers), .body = to_bytes(bytes_of(body))});
+    }
+    /// Nobody is there once, or for good.
+    void fail(bool temporary = true) {
+        failures_[answers_.size()] = temporary;
+        answers_.emplace_back();
+    }
+
+    [[nodiscard]] Result<Answer, HttpFailure> send(const Request& request,
+                                                   const ExchangeOptions& exchange) override {
+        sent.push_back(request.method + " " + url_of(request) + exchange.raw_query);
+        requests.push_back(request);
+        requests.back().body = {};
+        if (next_ == answers_.size()) {
+            return Err(HttpFailure{.text = "the test has no more answers", .temporary = false});
+        }
+        const size_t at = next_++;
+        if (const auto failure = failures_.find(at); failure != failures_.end()) {
+            return Err(HttpFailure{.text = "nobody is there", .temporary = failure->second});
+        }
+        return answers_[at];
+    }
+
+    std::vector<std::string> sent;  ///< "GET https://…"
+    std::vector<Request> requests;  ///< Without their bodies.
+
+  private:
+    std::vector<Answer> answers_;
+    std::map<size_t, bool> failures_;
+    size_t next_ = 0;
+};
+
+}  // namespace otento::aws::testing

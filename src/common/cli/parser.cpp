@@ -1,0 +1,387 @@
+#include <common/cli/parser.hpp>
+
+#include <common/base/ascii.hpp>
+#include <common/base/printable.hpp>
+#include <common/cli/help.hpp>
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <map>
+
+namespace otento::cli {
+namespace {
+
+/// One flag as written.
+struct Written {
+    std::string source;  ///< "--rpcport"
+    std::string name;
+    std::string value;
+    bool has_value = false;
+    const Flag* flag = nullptr;
+};
+
+struct Scanned {
+    std::vector<Written> flags;
+    std::vector<std::string> positional;
+    bool help = false;
+    bool version = false;
+    std::string problem = {};  ///< The first one; nobody who asks for help hears of it.
+};
+
+/// A word that begins with a dash, of whatever kind an editor made of it, and a name behind it.
+bool begins_flag(std::string_view word) {
+    const std::string plain = narrowed(trimmed(word));
+    const size_t name = plain.find_first_not_of('-');
+    return name != 0 && name != std::string::npos &&
+           std::string_view("= \t").find(plain[name]) == std::string_view::npos;
+}
+
+/// Takes a word apart: `--name`, `--name=value`, and `--name value` in one word, as lists of
+/// arguments in YAML often have it.
+Written take_apart(std::string_view word) {
+    word = trimmed(word);
+    constexpr std::string_view WIDE_EQUALS = "＝";
+    const size_t wide = word.find(WIDE_EQUALS);
+    const size_t end = std::min({word.find_first_of("= \t"), wide, word.size()});
+    Written out;
+    const std::string name = narrowed(word.substr(0, end));
+    out.name = name.substr(name.find_first_not_of('-'));
+    out.name.front() = lower(out.name.front());  // Or it would be that of a key (is_flag).
+    out.source = printable(word.substr(0, end));
+    if (end != word.size()) {
+        out.value = word.substr(end + (end == wide ? WIDE_EQUALS.size() : 1));
+        out.has_value = true;
+    }
+    return out;
+}
+
+bool asks_for_help(std::string_view name) {
+    return name == "help" || name == "h";
+}
+
+bool asks_for_version(std::string_view name) {
+    return name == "version" || name == "v";
+}
+
+class Parser {
+  public:
+    Parser(const Program& program, std::span<const Flag> flags)
+        : program_(program), flags_(flags) {}
+
+    /// Separates flags from other words. Which words are values depends on the kind of a flag
+    /// alone, so that the subcommand may stand anywhere.
+    Scanned scan(std::span<const std::string> words) const {
+        Scanned out;
+        for (size_t i = 0; i < words.size(); ++i) {
+            const std::string_view word = words[i];
+            if (word == "--") {
+                out.positional.insert(out.positional.end(),
+                                      words.begin() + static_cast<ptrdiff_t>(i) + 1, words.end());
+                break;
+            }
+            if (word.empty()) {
+                continue;  // An unset variable in quotes.
+            }
+            if (trimmed(word).empty()) {
+                complain(out, fmt::format("unexpected argument \"{}\": the script has line ends of "
+                                          "Windows, and the flags of its next lines are not read; "
+                                          "save it with those of Unix",
+                                          printable(word)));
+            } else if (!begins_flag(word)) {
+                out.positional.emplace_back(word);
+            } else {
+                take_flag(words, i, out);
+            }
+        }
+        return out;
+    }
+
+    /// The subcommand that the first words name, which are taken away. Null: they name none.
+    const Command* take_command(std::vector<std::string>& words) const {
+        for (size_t count = std::min<size_t>(2, words.size()); count != 0; --count) {
+            std::string name;
+            for (size_t i = 0; i < count; ++i) {
+                name += (i == 0 ? "" : " ") + narrowed(trimmed(words[i]));
+            }
+            const auto same = [&name](const Command& command) {
+                return equal_ignoring_case(command.name, name);
+            };
+            const auto subcommands = program_.commands.subspan(1);
+            const auto found = std::ranges::find_if(subcommands, same);
+            if (found != subcommands.end()) {
+                words.erase(words.begin(), words.begin() + static_cast<ptrdiff_t>(count));
+                return &*found;
+            }
+        }
+        return nullptr;
+    }
+
+    Result<const Flag*, std::string> find(const Written& written, const Command& command) const {
+        const Flag* flag = find_flag(flags_, written.name, command);
+        if (flag != nullptr && belongs_to(*flag, command)) {
+            return flag;
+        }
+        std::string message = fmt::format("unknown flag {}", written.source);
+        if (flag != nullptr) {
+            const auto owner = flag->commands.empty() ? std::string_view() : flag->commands.front();
+            return Err(fmt::format("{} for '{}'; it belongs to '{}'", message,
+                                   full_name(command.name), full_name(owner)));
+        }
+        const auto near = nearest_flag(flags_, written.name, command);
+        return Err(near.empty() ? message : fmt::format("{}; did you mean --{}?", message, near));
+    }
+
+    /// As many words as the command has arguments. Where the table has a row of that name it says
+    /// what becomes of the word; all others are files, addresses and endpoints, and cleaned as
+    /// paths are.
+    Result<void, std::string> take_arguments(Arguments& out) const {
+        const std::string_view synopsis = out.command->arguments;
+        std::vector<std::string_view> names;
+        for (std::string_view rest = synopsis; !rest.empty();) {
+            names.push_back(rest.substr(0, rest.find(' ')));
+            rest.remove_prefix(std::min(names.back().size() + 1, rest.size()));
+        }
+        const size_t count = out.positional.size();
+        const bool any_number = synopsis.find("…") != std::string_view::npos;
+        if (count > names.size() && !any_number) {
+            return Err(unexpected(out.positional[names.size()], *out.command));
+        }
+        if (count < names.size() && !names[count].starts_with('[')) {
+            return Err(fmt::format("missing argument {}; usage: {}", bare_name(names[count]),
+                                   usage(program_, *out.command)));
+        }
+        for (size_t i = 0; i < count; ++i) {
+            std::string& word = out.positional[i];
+            const std::string_view name = bare_name(names[std::min(i, names.size() - 1)]);
+            const Flag* row = find_flag(flags_, name, *out.command);
+            if (row != nullptr && belongs_to(*row, *out.command)) {
+                TRY_VOID(apply_flag(*row, name, word, out.notices));
+                continue;
+            }
+            auto clean = clean_value(ValueKind::path, word);
+            if (!clean) {
+                return Err(
+                    fmt::format("invalid argument \"{}\": {}", printable(word), clean.error()));
+            }
+            word = std::move(clean->text);
+            if (!clean->notice.empty()) {
+                out.notices.push_back(std::move(clean->notice));
+            }
+        }
+        return {};
+    }
+
+  private:
+    static void complain(Scanned& out, std::string problem) {
+        if (out.problem.empty()) {
+            out.problem = std::move(problem);
+        }
+    }
+
+    bool is_known(std::string_view word) const {
+        if (!begins_flag(word)) {
+            return false;
+        }
+        const std::string name = take_apart(word).name;
+        return asks_for_help(name) || asks_for_version(name) || any_flag(name) != nullptr;
+    }
+
+    const Flag* any_flag(std::string_view name) const {
+        return find_flag(flags_, name, program_.commands.front());
+    }
+
+    void take_flag(std::span<const std::string> words, size_t& at, Scanned& out) const {
+        Written written = take_apart(words[at]);
+        if (asks_for_help(written.name)) {
+            out.help = true;
+            return;
+        }
+        if (asks_for_version(written.name)) {
+            out.version = true;
+            return;
+        }
+        const Flag* known = any_flag(written.name);
+        if (known != nullptr && known->value.kind != ValueKind::toggle && !written.has_value) {
+            take_value(words, at, known->value.kind, written, out);
+        }
+        out.flags.push_back(std::move(written));
+    }
+
+    /// The value that stands in the words behind `at`, which moves on.
+    void take_value(std::span<const std::string> words, size_t& at, ValueKind kind,
+                    Written& written, Scanned& out) const {
+        if (at + 1 < words.size() && words[at + 1] == "=") {
+            ++at;  // `--flag = value`
+        }
+        if (at + 1 == words.size() || is_known(words[at + 1])) {
+            std::string problem =
+                fmt::format("flag needs an argument: {} {}", written.source, placeholder(kind));
+            if (at + 1 < words.size()) {
+                problem += fmt::format("; {} is a flag", printable(trimmed(words[at + 1])));
+            }
+            complain(out, std::move(problem));
+            return;
+        }
+        written.value = words[++at];
+        if (kind != ValueKind::text && kind != ValueKind::script &&
+            written.value.starts_with('=')) {
+            written.value.erase(0, 1);  // `--flag =value`
+        }
+        written.has_value = true;
+    }
+
+    static std::string_view bare_name(std::string_view argument) {
+        constexpr std::string_view MARKS = "[]…";
+        const size_t from = argument.find_first_not_of(MARKS);
+        return argument.substr(from, argument.find_last_not_of(MARKS) + 1 - from);
+    }
+
+    std::string full_name(std::string_view command) const {
+        return fmt::format("{}{}{}", program_.name, command.empty() ? "" : " ", command);
+    }
+
+    std::string unexpected(const std::string& word, const Command& command) const {
+        const std::string text = printable(word);
+        if (word == "true" || word == "false") {
+            return fmt::format(
+                "unexpected argument \"{0}\": a switch takes its value behind an "
+                "equals sign, as in --flag={0}",
+                text);
+        }
+        if (!command.name.empty() || program_.commands.size() == 1) {
+            return fmt::format("unexpected argument \"{}\"; usage: {}", text,
+                               usage(program_, command));
+        }
+        std::vector<std::string_view> names;
+        std::ranges::transform(program_.commands, std::back_inserter(names), &Command::name);
+        const auto near = nearest(word, names);
+        return fmt::format("unknown subcommand \"{}\"; {}see {} --help", text,
+                           near.empty() ? "" : fmt::format("did you mean {}? ", near),
+                           program_.name);
+    }
+
+    const Program& program_;
+    std::span<const Flag> flags_;
+};
+
+/// What a switch without a word, or with a quoted word too many, comes to.
+Result<std::string, std::string> value_of(const Written& written) {
+    if (!written.has_value) {
+        return std::string("true");
+    }
+    if (written.flag->value.kind == ValueKind::toggle && begins_flag(written.value)) {
+        return Err(
+            fmt::format("{} and \"{}\" stand in one word: take away the quotes around "
+                        "several flags",
+                        written.source, printable(written.value)));
+    }
+    return written.value;
+}
+
+/// Of a flag given twice the last one counts; two different values are worth a word.
+void note_repetition(const Written& written, const std::string& value, const std::string& before,
+                     std::vector<std::string>& notices) {
+    const Flag& flag = *written.flag;
+    if (flag.value.adds || flag.is_file || !flag.value.store || before == value) {
+        return;
+    }
+    notices.push_back(flag.secret
+                          ? fmt::format("{} is given twice: the last one counts", written.source)
+                          : fmt::format("{} is given twice: \"{}\" counts, \"{}\" does not",
+                                        written.source, printable(value), printable(before)));
+}
+
+Result<void, std::string> apply_all(const std::vector<Written>& flags,
+                                    std::vector<std::string>& notices) {
+    std::map<const Flag*, std::string> values;
+    for (const Written& written : flags) {
+        TRY(const auto value, value_of(written));
+        TRY_VOID(apply_flag(*written.flag, written.source, value, notices));
+        const auto [before, first] = values.try_emplace(written.flag, value);
+        if (!first) {
+            note_repetition(written, value, before->second, notices);
+            before->second = value;
+        }
+        if (written.flag->value.kind == ValueKind::path && trimmed(value).empty()) {
+            notices.push_back(fmt::format(
+                "{}: its value is empty; is a variable of the script not set?", written.source));
+        }
+    }
+    return {};
+}
+
+}  // namespace
+
+Result<void, std::string> parse(const Program& program, std::span<const Flag> flags,
+                                std::span<const std::string> words, Arguments& out) {
+    const Parser parser(program, flags);
+    Scanned scanned = parser.scan(words);
+    out.positional = std::move(scanned.positional);
+    out.help = scanned.help;
+    out.version = scanned.version;
+    const Command* named = parser.take_command(out.positional);
+    if (named != nullptr && named->name == "help") {
+        out.help = true;
+        named = parser.take_command(out.positional);  // What help is wanted about.
+    }
+    if (named != nullptr) {
+        out.command = named;
+        out.version = out.version || named->name == "version";
+    } else if (out.command == nullptr) {
+        out.command = &program.commands.front();
+    }
+    for (Written& written : scanned.flags) {
+        TRY(written.flag, parser.find(written, *out.command));
+    }
+    if (out.help || out.version) {
+        return {};  // Whoever asks for help is not told off for a value.
+    }
+    if (!scanned.problem.empty()) {
+        return Err(std::move(scanned.problem));
+    }
+    if (!out.command->refusal.empty()) {
+        return Err(fmt::format("{} {}: {}", program.name, out.command->name, out.command->refusal));
+    }
+    // The files first, whatever the order, so that flags win over them.
+    const auto is_file = [](const Written& written) { return written.flag->is_file; };
+    std::vector<Written> files_first;
+    std::ranges::copy_if(scanned.flags, std::back_inserter(files_first), is_file);
+    std::ranges::remove_copy_if(scanned.flags, std::back_inserter(files_first), is_file);
+    TRY_VOID(apply_all(files_first, out.notices));
+    return parser.take_arguments(out);
+}
+
+Result<void, std::string> apply_flag(const Flag& flag, std::string_view source,
+                                     std::string_view value, std::vector<std::string>& notices) {
+    const auto invalid = [&](std::string_view why) {
+        return Err(flag.secret ? fmt::format("invalid value for {}: {}", source, why)
+                               : fmt::format("invalid value \"{}\" for {}: {}", printable(value),
+                                             source, why));
+    };
+    if (flag.value.store || !flag.refusal.empty()) {
+        auto clean = clean_value(flag.value.kind, value);
+        if (!clean) {
+            return invalid(clean.error());
+        }
+        const bool wanted = !clean->text.empty() && clean->text != "false";
+        if (!flag.refusal.empty()) {
+            return wanted ? Result<void, std::string>(
+                                Err(fmt::format("{} is not supported: {}", source, flag.refusal)))
+                          : Result<void, std::string>();
+        }
+        if (Wrong wrong = flag.value.store(clean->text)) {
+            // What is wrong with a file names the file.
+            return flag.is_file ? Err(*std::move(wrong)) : invalid(*wrong);
+        }
+        if (!clean->notice.empty()) {
+            notices.push_back(fmt::format("{}: {}", source, clean->notice));
+        }
+    }
+    if (!flag.notice.empty()) {
+        notices.push_back(fmt::format("{}: {}", source, flag.notice));
+    }
+    return {};
+}
+
+}  // namespace otento::cli

@@ -1,0 +1,214 @@
+// Each digit of a factor puts its point into the bucket of that digit and place. The sums of these
+// buckets go, by the bits of their digits, into one bucket for each place, and those are added up
+// from the highest, doubling in between. Buckets are summed in affine coordinates, where additions
+// that share an inversion take six products each instead of eleven.
+#include <common/crypto/secp256k1_msm.hpp>
+
+#include <numeric>
+#include <optional>
+#include <vector>
+
+#if defined(OTENTO_SECP256K1_X86)
+
+namespace otento::crypto::points {
+namespace {
+
+/// Adds up runs of points that lie one behind the other, each to one point or to none.
+class RunAdder {
+  public:
+    void reduce(std::vector<Affine>& points, std::span<uint32_t> lengths) {
+        while (find_slopes(points, lengths)) {
+            add_pairs(points, lengths);
+        }
+    }
+
+  private:
+    struct Slope {
+        Field height;  ///< The slope itself in the end.
+        Field width;   ///< Zero: the points cancel.
+    };
+
+    /// Of the lines through neighbours; false if no run has any.
+    bool find_slopes(const std::vector<Affine>& points, std::span<const uint32_t> lengths) {
+        slopes_.clear();
+        slopes_.reserve(points.capacity() / 2);
+        Field product = ONE;
+        const Affine* run = points.data();
+        for (const uint32_t length : lengths) {
+            for (uint32_t i = 0; i + 1 < length; i += 2) {
+                Slope& slope = slopes_.emplace_back();
+                set_slope(run[i], run[i + 1], slope);
+                if (!is_zero(slope.width)) {
+                    slope.height = multiply(slope.height, product);
+                    product = multiply(product, slope.width);
+                }
+            }
+            run += length;
+        }
+        if (slopes_.empty()) {
+            return false;
+        }
+        Field rest = inverse(product);
+        for (auto slope = slopes_.rbegin(); slope != slopes_.rend(); ++slope) {
+            if (!is_zero(slope->width)) {
+                slope->height = multiply(slope->height, rest);
+                rest = multiply(rest, slope->width);
+            }
+        }
+        return true;
+    }
+
+    static void set_slope(const Affine& a, const Affine& b, Slope& out) noexcept {
+        out.height = subtract(b.y, a.y);
+        out.width = subtract(b.x, a.x);
+        if (is_zero(out.width) && is_zero(out.height)) {  // The tangent.
+            const Field square_x = square(a.x);
+            out = {add(add(square_x, square_x), square_x), add(a.y, a.y)};
+        }
+    }
+
+    void add_pairs(std::vector<Affine>& points, std::span<uint32_t> lengths) const noexcept {
+        const Affine* run = points.data();
+        Affine* out = points.data();
+        const Slope* slope = slopes_.data();
+        for (uint32_t& length : lengths) {
+            const Affine* const first = out;
+            for (uint32_t i = 0; i + 1 < length; i += 2, ++slope) {
+                if (!is_zero(slope->width)) {
+                    const Affine& a = run[i];
+                    const Field x = subtract(square(slope->height), add(a.x, run[i + 1].x));
+                    const Field y = subtract(multiply(slope->height, subtract(a.x, x)), a.y);
+                    *out++ = {x, y};
+                }
+            }
+            if (length % 2 != 0) {
+                *out++ = run[length - 1];
+            }
+            run += length;
+            length = static_cast<uint32_t>(out - first);
+        }
+    }
+
+    std::vector<Slope> slopes_;
+};
+
+class Buckets {
+  public:
+    /// @param puts  For each of the `points`, roughly.
+    Buckets(size_t count, size_t points, size_t puts) : sizes_(count) {
+        points_.reserve(2 * points);
+        entries_.reserve(points * puts);
+    }
+
+    /// What put() means from here on.
+    void next_point(const Affine& point) {
+        points_.push_back(point);
+        points_.push_back({point.x, negated(point.y)});
+    }
+    void put(size_t bucket, bool negative) {
+        entries_.push_back({static_cast<uint32_t>(bucket),
+                            static_cast<uint32_t>(points_.size() - (negative ? 1 : 2))});
+        ++sizes_[bucket];
+    }
+
+    /// Empty for the point at infinity.
+    [[nodiscard]] std::vector<std::optional<Affine>> sums() && {
+        constexpr size_t AT_ONCE = 2048;  // Points that stay in the processor's cache.
+        const std::vector<uint32_t> order = by_bucket();
+        std::vector<std::optional<Affine>> out(sizes_.size());
+        std::vector<Affine> runs;
+        runs.reserve(AT_ONCE + AT_ONCE / 8);
+        RunAdder adder;
+        auto next = order.begin();
+        for (size_t begin = 0, end = 0; begin < sizes_.size(); begin = end) {
+            for (runs.clear(); end < sizes_.size() && runs.size() < AT_ONCE; ++end) {
+                for (uint32_t i = 0; i < sizes_[end]; ++i) {
+                    runs.push_back(points_[*next++]);
+                }
+            }
+            adder.reduce(runs, std::span(sizes_).subspan(begin, end - begin));
+            for (size_t bucket = begin, at = 0; bucket < end; ++bucket) {
+                if (sizes_[bucket] != 0) {
+                    out[bucket] = runs[at++];
+                }
+            }
+        }
+        return out;
+    }
+
+  private:
+    struct Entry {
+        uint32_t bucket;
+        uint32_t point;
+    };
+
+    [[nodiscard]] std::vector<uint32_t> by_bucket() const {
+        std::vector<uint32_t> places(sizes_.size());
+        std::exclusive_scan(sizes_.begin(), sizes_.end(), places.begin(), uint32_t{0});
+        std::vector<uint32_t> out(entries_.size());
+        for (const Entry& entry : entries_) {
+            out[places[entry.bucket]++] = entry.point;
+        }
+        return out;
+    }
+
+    std::vector<Affine> points_;
+    std::vector<Entry> entries_;
+    std::vector<uint32_t> sizes_;
+};
+
+/// As add_point(), for any two.
+void add_any(Point& sum, const Affine& point) noexcept {
+    const Point alone{point.x, point.y, ONE};
+    const Point before = sum;
+    if (is_zero(before.z)) {
+        sum = alone;
+    } else if (is_zero(add_point(sum, point)) &&
+               is_zero(
+                   subtract(multiply(point.y, multiply(square(before.z), before.z)), before.y))) {
+        sum = alone;
+        double_point(sum);
+    }
+}
+
+/// Wider digits are fewer, and have more buckets to be summed.
+unsigned digit_width(size_t terms) noexcept {
+    return terms < 200 ? 4 : terms < 600 ? 5 : terms < 2000 ? 6 : 7;
+}
+
+}  // namespace
+
+Point multiply_and_add(std::span<const Term> terms) {
+    const unsigned width = digit_width(terms.size());
+    const size_t per_place = size_t{1} << (width - 2);
+    Buckets by_digit(DIGITS * per_place, terms.size(), DIGITS / width);
+    for (const Term& term : terms) {
+        by_digit.next_point(term.point);
+        visit_digits(term.factor, width, [&](size_t place, int digit) {
+            by_digit.put(place * per_place + static_cast<size_t>(std::abs(digit)) / 2, digit < 0);
+        });
+    }
+    Buckets by_place(DIGITS + width, DIGITS * per_place, 3);
+    const auto of_digits = std::move(by_digit).sums();
+    for (size_t i = 0; i < of_digits.size(); ++i) {
+        if (of_digits[i]) {
+            by_place.next_point(*of_digits[i]);
+            visit_digits(uint256{i % per_place * 2 + 1}, 2, [&](size_t place, int digit) {
+                by_place.put(i / per_place + place, digit < 0);
+            });
+        }
+    }
+    const auto of_places = std::move(by_place).sums();
+    Point out{};
+    for (auto sum = of_places.rbegin(); sum != of_places.rend(); ++sum) {
+        double_point(out);
+        if (*sum) {
+            add_any(out, **sum);
+        }
+    }
+    return out;
+}
+
+}  // namespace otento::crypto::points
+
+#endif

@@ -1,0 +1,110 @@
+#include <common/jwt/authorizer.hpp>
+
+#include <common/base/ascii.hpp>
+#include <common/base/clock.hpp>
+#include <common/base/logger.hpp>
+
+#include <algorithm>
+
+namespace otento::jwt {
+namespace {
+
+/// What clocks may differ by, and how long a token without an end is fresh, as geth has it.
+constexpr int64_t LEEWAY_S = 60;
+/// Whoever sends unknown key names must not send us to the provider each time.
+constexpr uint64_t READ_AGAIN_AFTER_NS = 60 * NS_PER_SECOND;
+/// Keys that a provider has withdrawn are forgotten after that time.
+constexpr uint64_t KEYS_AGE_MAX_NS = 3'600 * NS_PER_SECOND;
+constexpr std::string_view SCHEME = "bearer ";
+
+}  // namespace
+
+Authorizer::Authorizer(KeySource source, Rules rules, const Clock& clock)
+    : source_(std::move(source)), rules_(std::move(rules)), clock_(clock) {
+    read_keys();
+}
+
+std::string Authorizer::trouble() const {
+    return known_.with([](const Known& known) { return known.trouble; });
+}
+
+/// The old ones go on to count while there are no new ones: a provider may be away.
+void Authorizer::read_keys() {
+    known_.with([now_ns = clock_.monotonic_ns()](Known& known) { known.read_at_ns = now_ns; });
+    auto keys = source_();
+    known_.with([&keys](Known& known) {
+        known.trouble = keys ? std::string() : keys.error();
+        if (keys) {
+            known.keys = *std::move(keys);
+        }
+    });
+}
+
+bool Authorizer::read_keys_again() {
+    const uint64_t age_ns =
+        clock_.monotonic_ns() - known_.with([](const Known& known) { return known.read_at_ns; });
+    if (age_ns < READ_AGAIN_AFTER_NS) {
+        return false;
+    }
+    read_keys();
+    if (const std::string problem = trouble(); !problem.empty()) {
+        logger::warn("rpc", "Keys of tokens not read reason=\"{}\"", problem);
+    }
+    return true;
+}
+
+Keys::Answer Authorizer::check(const Token& token) const {
+    const auto keys = known_.with([](const Known& known) { return known.keys; });
+    return keys ? keys->check(token) : Keys::Answer::unknown_key;
+}
+
+std::string Authorizer::refusal_of(const Claims& claims) const {
+    const auto now_s = static_cast<int64_t>(clock_.unix_ns() / NS_PER_SECOND);
+    if (claims.expires_at && *claims.expires_at < now_s - LEEWAY_S) {
+        return "the token has expired";
+    }
+    if (std::max(claims.issued_at.value_or(0), claims.not_before.value_or(0)) > now_s + LEEWAY_S) {
+        return "the token is of the future: compare the clocks";
+    }
+    if (!claims.expires_at && claims.issued_at.value_or(0) < now_s - LEEWAY_S) {
+        return "the token is stale: one without 'exp' needs an 'iat' of the last 60 seconds";
+    }
+    if (!rules_.issuer.empty() && claims.issuer != rules_.issuer) {
+        return "the token is of another issuer";
+    }
+    if (!rules_.audience.empty() &&
+        std::ranges::find(claims.audience, rules_.audience) == claims.audience.end()) {
+        return "the token is made for another audience";
+    }
+    return {};
+}
+
+std::string Authorizer::refusal(std::string_view authorization) {
+    if (authorization.size() < SCHEME.size() ||
+        !equal_ignoring_case(authorization.substr(0, SCHEME.size()), SCHEME)) {
+        return "missing token: send 'Authorization: Bearer TOKEN'";
+    }
+    const auto token = read_token(authorization.substr(SCHEME.size()));
+    if (!token) {
+        return token.error();
+    }
+    const uint64_t read_at_ns = known_.with([](const Known& known) { return known.read_at_ns; });
+    if (clock_.monotonic_ns() - read_at_ns > KEYS_AGE_MAX_NS) {
+        read_keys_again();
+    }
+    Keys::Answer answer = check(*token);
+    if (answer == Keys::Answer::unknown_key && read_keys_again()) {
+        answer = check(*token);
+    }
+    switch (answer) {
+        case Keys::Answer::good:
+            return refusal_of(token->claims);
+        case Keys::Answer::forged:
+            return "the token's signature is not of its key";
+        case Keys::Answer::unknown_key:
+            break;
+    }
+    return "the token is signed with a key that is not known here";
+}
+
+}  // namespace otento::jwt

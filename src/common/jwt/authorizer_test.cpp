@@ -1,0 +1,113 @@
+#include <common/jwt/authorizer.hpp>
+
+#include <common/base/clock.hpp>
+#include <common/jwt/testing/tokens.hpp>
+
+#include <gtest/gtest.h>
+
+#include <numeric>
+
+namespace otento::jwt {
+namespace {
+
+constexpr uint64_t ISSUED_AT = 1'800'000'000;
+constexpr uint64_t EXPIRES_AT = 1'800'003'600;
+
+class ManualClock final : public Clock {
+  public:
+    [[nodiscard]] uint64_t monotonic_ns() const noexcept override { return unix_ns(); }
+    [[nodiscard]] uint64_t unix_ns() const noexcept override { return now_s * NS_PER_SECOND; }
+    uint64_t now_s = ISSUED_AT;
+};
+
+struct AuthorizerTest : ::testing::Test {
+    Authorizer make(Rules rules = {}) {
+        return {[this]() -> Result<Keys, std::string> {
+                    ++reads;
+                    return away ? Result<Keys, std::string>(Err(std::string("provider is away")))
+                                : Keys::published(jwks);
+                },
+                std::move(rules), clock};
+    }
+    static std::string bearer(std::string_view token) { return "Bearer " + std::string(token); }
+
+    ManualClock clock;
+    std::string jwks{testing::JWKS};
+    bool away = false;
+    int reads = 0;
+};
+
+TEST_F(AuthorizerTest, opens_for_good_tokens_of_the_right_time_issuer_and_audience) {
+    Authorizer door = make({.issuer = "https://login.example", .audience = "ledger"});
+    EXPECT_EQ(door.refusal(bearer(testing::RS256)), "");
+    EXPECT_EQ(door.refusal("bearer " + std::string(testing::ES256)), "");
+    EXPECT_NE(door.refusal(bearer(testing::ES256_OF_STRANGER)), "");
+    clock.now_s = EXPIRES_AT + 61;
+    EXPECT_EQ(door.refusal(bearer(testing::RS256)), "the token has expired");
+    clock.now_s = ISSUED_AT - 61;
+    EXPECT_EQ(door.refusal(bearer(testing::RS256)),
+              "the token is of the future: compare the clocks");
+}
+
+TEST_F(AuthorizerTest, tokens_for_others_open_nothing) {
+    EXPECT_EQ(make({.issuer = "https://evil.example"}).refusal(bearer(testing::RS256)),
+              "the token is of another issuer");
+    EXPECT_EQ(make({.audience = "ledge"}).refusal(bearer(testing::RS256)),
+              "the token is made for another audience");
+}
+
+TEST_F(AuthorizerTest, says_what_a_header_lacks) {
+    Authorizer door = make();
+    for (const char* header : {"", "Bearer", "Basic dXNlcjpwYXNz"}) {
+        EXPECT_EQ(door.refusal(header), "missing token: send 'Authorization: Bearer TOKEN'");
+    }
+    EXPECT_NE(door.refusal("Bearer x").find("malformed token"), std::string::npos);
+}
+
+TEST_F(AuthorizerTest, a_token_without_end_is_good_for_a_minute) {
+    Bytes secret(32);
+    std::iota(secret.begin(), secret.end(), uint8_t{0});
+    Authorizer door([&]() -> Result<Keys, std::string> { return Keys::shared_secret(secret); }, {},
+                    clock);
+    EXPECT_EQ(door.refusal(bearer(testing::HS256)), "");
+    clock.now_s += 60;
+    EXPECT_EQ(door.refusal(bearer(testing::HS256)), "");
+    clock.now_s += 1;
+    EXPECT_NE(door.refusal(bearer(testing::HS256)).find("stale"), std::string::npos);
+}
+
+TEST_F(AuthorizerTest, new_keys_are_read_when_a_token_names_one_but_not_for_every_stranger) {
+    jwks = R"({"keys":[{"kty":"EC","crv":"P-256","kid":"old"}]})";
+    Authorizer door = make();
+    EXPECT_NE(door.trouble(), "");
+    jwks = testing::JWKS;
+    EXPECT_NE(door.refusal(bearer(testing::RS256)), "") << "read a moment ago";
+    clock.now_s += 60;
+    EXPECT_EQ(door.refusal(bearer(testing::RS256)), "");
+    EXPECT_EQ(door.trouble(), "");
+    EXPECT_EQ(reads, 2);
+    for (int i = 0; i < 10; ++i) {
+        EXPECT_NE(door.refusal(bearer(testing::RS256_OF_SMALL_KEY)), "");
+    }
+    EXPECT_EQ(reads, 2);
+}
+
+TEST_F(AuthorizerTest, known_keys_count_while_their_provider_is_away) {
+    Authorizer door = make();
+    away = true;
+    clock.now_s += 3'601;
+    EXPECT_EQ(door.refusal(bearer(testing::RS256)), "");
+    EXPECT_EQ(reads, 2);
+    EXPECT_EQ(door.trouble(), "provider is away");
+}
+
+TEST_F(AuthorizerTest, withdrawn_keys_are_forgotten) {
+    Authorizer door = make();
+    jwks = R"({"keys":[)" + jwks.substr(jwks.find(R"(,{"kty":"EC")") + 1);  // Without "r1".
+    EXPECT_EQ(door.refusal(bearer(testing::RS256)), "");
+    clock.now_s += 3'601;
+    EXPECT_NE(door.refusal(bearer(testing::RS256)).find("not known"), std::string::npos);
+}
+
+}  // namespace
+}  // namespace otento::jwt

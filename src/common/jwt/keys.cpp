@@ -1,0 +1,211 @@
+#include <common/jwt/keys.hpp>
+
+#include <common/base/assert.hpp>
+#include <common/base/base64.hpp>
+#include <common/jsonrpc/json.hpp>
+#include <common/jwt/sign.hpp>
+
+#include <openssl/core_names.h>
+#include <openssl/crypto.h>
+#include <openssl/ecdsa.h>
+#include <openssl/evp.h>
+#include <openssl/param_build.h>
+
+#include <array>
+
+namespace otento::jwt {
+
+struct Keys::Key {
+    std::string algorithm;
+    std::string id;
+    Bytes secret;  ///< HS256 only.
+    std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)> verifier{nullptr, EVP_PKEY_free};
+};
+
+namespace {
+
+using jsonrpc::Value;
+using Number = std::unique_ptr<BIGNUM, decltype(&BN_free)>;
+using KeyPtr = std::shared_ptr<const Keys::Key>;
+
+constexpr size_t SECRET_BYTES_MIN = 32;
+constexpr int RSA_BITS_MIN = 2048;  // RFC 7518 section 3.3.
+constexpr int RSA_BITS_MAX = 8192;  // Verifying costs the square of it.
+constexpr size_t P256_BYTES = 32;
+constexpr jsonrpc::ParseLimits JWKS_LIMITS{
+    .depth_max = 16, .values_max = 1u << 14, .bytes_max = 1u << 20};
+
+Number to_number(const Bytes& bytes) {
+    return {BN_bin2bn(bytes.data(), static_cast<int>(bytes.size()), nullptr), BN_free};
+}
+
+std::optional<Bytes> field_of(Value key, std::string_view name) {
+    const auto value = key.find(name);
+    return value && value->is_string() ? from_base64url(value->text()) : std::nullopt;
+}
+
+std::string_view string_member(Value key, std::string_view name) {
+    const auto value = key.find(name);
+    return value && value->is_string() ? value->text() : std::string_view();
+}
+
+/// A public key of `type` from what `fill` gives; null where OpenSSL takes it for none.
+template <typename Fill>
+EVP_PKEY* make_public_key(const char* type, const Fill& fill) {
+    const std::unique_ptr<OSSL_PARAM_BLD, decltype(&OSSL_PARAM_BLD_free)> builder(
+        OSSL_PARAM_BLD_new(), OSSL_PARAM_BLD_free);
+    if (!builder || !fill(builder.get())) {
+        return nullptr;
+    }
+    const std::unique_ptr<OSSL_PARAM, decltype(&OSSL_PARAM_free)> parameters(
+        OSSL_PARAM_BLD_to_param(builder.get()), OSSL_PARAM_free);
+    const std::unique_ptr<EVP_PKEY_CTX, decltype(&EVP_PKEY_CTX_free)> context(
+        EVP_PKEY_CTX_new_from_name(nullptr, type, nullptr), EVP_PKEY_CTX_free);
+    EVP_PKEY* key = nullptr;
+    const bool made =
+        parameters && context && EVP_PKEY_fromdata_init(context.get()) == 1 &&
+        EVP_PKEY_fromdata(context.get(), &key, EVP_PKEY_PUBLIC_KEY, parameters.get()) == 1;
+    return made ? key : nullptr;
+}
+
+EVP_PKEY* rsa_key(Value key) {
+    const auto modulus = field_of(key, "n");
+    const auto exponent = field_of(key, "e");
+    if (!modulus || !exponent || exponent->size() > 4) {
+        return nullptr;
+    }
+    const Number n = to_number(*modulus);
+    const Number e = to_number(*exponent);
+    if (!n || !e || BN_num_bits(n.get()) < RSA_BITS_MIN || BN_num_bits(n.get()) > RSA_BITS_MAX) {
+        return nullptr;
+    }
+    return make_public_key("RSA", [&](OSSL_PARAM_BLD* builder) {
+        return OSSL_PARAM_BLD_push_BN(builder, OSSL_PKEY_PARAM_RSA_N, n.get()) == 1 &&
+               OSSL_PARAM_BLD_push_BN(builder, OSSL_PKEY_PARAM_RSA_E, e.get()) == 1;
+    });
+}
+
+EVP_PKEY* p256_key(Value key) {
+    const auto x = field_of(key, "x");
+    const auto y = field_of(key, "y");
+    if (string_member(key, "crv") != "P-256" || !x || !y || x->size() != P256_BYTES ||
+        y->size() != P256_BYTES) {
+        return nullptr;
+    }
+    Bytes point{0x04};  // Uncompressed.
+    point.insert(point.end(), x->begin(), x->end());
+    point.insert(point.end(), y->begin(), y->end());
+    return make_public_key("EC", [&](OSSL_PARAM_BLD* builder) {
+        return OSSL_PARAM_BLD_push_utf8_string(builder, OSSL_PKEY_PARAM_GROUP_NAME, "prime256v1",
+                                               0) == 1 &&
+               OSSL_PARAM_BLD_push_octet_string(builder, OSSL_PKEY_PARAM_PUB_KEY, point.data(),
+                                                point.size()) == 1;
+    });
+}
+
+/// Null for a key that is none of ours: another use, another algorithm, damaged.
+KeyPtr read_key(Value key) {
+    const std::string_view type = string_member(key, "kty");
+    const std::string_view use = string_member(key, "use");
+    const std::string_view algorithm = string_member(key, "alg");
+    const std::string_view ours = type == "RSA" ? "RS256" : type == "EC" ? "ES256" : "";
+    if (ours.empty() || (!use.empty() && use != "sig") ||
+        (!algorithm.empty() && algorithm != ours)) {
+        return nullptr;
+    }
+    auto out = std::make_shared<Keys::Key>();
+    out->algorithm = ours;
+    out->id = string_member(key, "kid");
+    out->verifier.reset(type == "RSA" ? rsa_key(key) : p256_key(key));
+    return out->verifier ? out : nullptr;
+}
+
+bool hmac_matches(const Token& token, const Bytes& secret) {
+    const Bytes wanted = hmac_sha256(secret, bytes_of(token.signed_part));
+    return token.signature.size() == wanted.size() &&
+           CRYPTO_memcmp(token.signature.data(), wanted.data(), wanted.size()) == 0;
+}
+
+/// OpenSSL wants DER, a token has r and s one behind the other (RFC 7518 section 3.4).
+Bytes to_der(const Bytes& signature) {
+    if (signature.size() != 2 * P256_BYTES) {
+        return {};
+    }
+    const std::unique_ptr<ECDSA_SIG, decltype(&ECDSA_SIG_free)> pair(ECDSA_SIG_new(),
+                                                                     ECDSA_SIG_free);
+    BIGNUM* r = BN_bin2bn(signature.data(), P256_BYTES, nullptr);
+    BIGNUM* s = BN_bin2bn(signature.data() + P256_BYTES, P256_BYTES, nullptr);
+    if (!pair || ECDSA_SIG_set0(pair.get(), r, s) != 1) {
+        BN_free(r);
+        BN_free(s);
+        return {};
+    }
+    unsigned char* der = nullptr;
+    const int size = i2d_ECDSA_SIG(pair.get(), &der);
+    Bytes out(der, der + std::max(size, 0));
+    OPENSSL_free(der);
+    return out;
+}
+
+bool signature_matches(const Token& token, const Keys::Key& key) {
+    if (key.algorithm == "HS256") {
+        return hmac_matches(token, key.secret);
+    }
+    const Bytes signature = key.algorithm == "ES256" ? to_der(token.signature) : token.signature;
+    const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> context(EVP_MD_CTX_new(),
+                                                                          EVP_MD_CTX_free);
+    return context && !signature.empty() &&
+           EVP_DigestVerifyInit(context.get(), nullptr, EVP_sha256(), nullptr,
+                                key.verifier.get()) == 1 &&
+           EVP_DigestVerify(context.get(), signature.data(), signature.size(),
+                            reinterpret_cast<const unsigned char*>(token.signed_part.data()),
+                            token.signed_part.size()) == 1;
+}
+
+}  // namespace
+
+Keys::Keys(std::vector<std::shared_ptr<const Key>> keys) : keys_(std::move(keys)) {}
+
+Keys Keys::shared_secret(Bytes secret) {
+    ASSERT(secret.size() >= SECRET_BYTES_MIN);
+    auto key = std::make_shared<Key>();
+    key->algorithm = "HS256";
+    key->secret = std::move(secret);
+    return Keys({std::move(key)});
+}
+
+Result<Keys, std::string> Keys::published(std::string_view jwks) {
+    const auto document = jsonrpc::parse(std::string(jwks), JWKS_LIMITS);
+    const auto list = document ? document->root().find("keys") : std::nullopt;
+    if (!list || !list->is_array()) {
+        return Err("no JSON Web Key Set: there is no list 'keys'");
+    }
+    std::vector<KeyPtr> keys;
+    for (const Value value : *list) {
+        if (KeyPtr key = read_key(value)) {
+            keys.push_back(std::move(key));
+        }
+    }
+    if (keys.empty()) {
+        return Err("none of its keys is for RS256 (2048 bits or more) or ES256 signatures");
+    }
+    return Keys(std::move(keys));
+}
+
+Keys::Answer Keys::check(const Token& token) const {
+    Answer answer = Answer::unknown_key;
+    for (const KeyPtr& key : keys_) {
+        // A key without a name may be any, and a token that names none may be of any.
+        if (key->algorithm != token.algorithm ||
+            (!key->id.empty() && !token.key_id.empty() && key->id != token.key_id)) {
+            continue;
+        }
+        if (signature_matches(token, *key)) {
+            return Answer::good;
+        }
+        answer = Answer::forged;
+    }
+    return answer;
+}
+
+}  // namespace otento::jwt

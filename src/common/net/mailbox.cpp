@@ -1,0 +1,67 @@
+#include <common/net/mailbox.hpp>
+
+#include <common/base/logger.hpp>
+
+#include <boost/asio/post.hpp>
+
+#include <sys/eventfd.h>
+#include <unistd.h>
+
+namespace otento::net {
+
+Mailbox::Mailbox(boost::asio::io_context& io) : io_(io) {
+    const int bell = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+    if (bell < 0) {
+        return;
+    }
+    try {
+        bell_.emplace(io, bell);  // The first of an io_context takes further descriptors.
+    } catch (const boost::system::system_error&) {
+        ::close(bell);
+        return;
+    }
+    listen();
+}
+
+void Mailbox::post(std::function<void()> task) {
+    if (!bell_) {
+        boost::asio::post(io_, std::move(task));
+        return;
+    }
+    const bool is_first = posted_.with([&](Tasks& tasks) {
+        tasks.push_back(std::move(task));
+        return tasks.size() == 1;
+    });
+    if (is_first) {
+        static_cast<void>(
+            ::eventfd_write(bell_->native_handle(), 1));  // Fails only if it rings already.
+    }
+}
+
+void Mailbox::listen() {
+    bell_->async_read_some(boost::asio::buffer(&rings_, sizeof rings_),
+                           [this](const boost::system::error_code& ec, size_t /*size*/) {
+                               if (ec != boost::asio::error::operation_aborted) {
+                                   posted_.with([this](Tasks& tasks) { taken_.swap(tasks); });
+                                   run_tasks();
+                               }
+                           });
+}
+
+void Mailbox::run_tasks() {
+    for (; !taken_.empty() && !io_.stopped(); taken_.pop_front()) {
+        try {
+            taken_.front()();
+        } catch (const std::exception& error) {
+            // Out of memory, most likely; the others go on.
+            logger::error("net", "Task failed error={}", error.what());
+        }
+    }
+    if (taken_.empty()) {
+        listen();
+    } else {
+        boost::asio::post(io_, [this] { run_tasks(); });
+    }
+}
+
+}  // namespace otento::net

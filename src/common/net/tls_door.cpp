@@ -1,0 +1,262 @@
+#include <common/net/tls_door.hpp>
+
+#include <common/base/inbox.hpp>
+#include <common/base/logger.hpp>
+#include <common/net/loop.hpp>
+#include <common/net/tls_passage.hpp>
+
+#include <boost/asio/buffer.hpp>
+#include <boost/asio/local/stream_protocol.hpp>
+#include <boost/asio/ssl/context.hpp>
+#include <boost/asio/ssl/stream.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/write.hpp>
+
+#include <sys/socket.h>
+#include <sys/stat.h>
+
+#include <array>
+#include <chrono>
+
+namespace otento::net {
+namespace {
+
+namespace asio = boost::asio;
+using boost::system::error_code;
+using SslContext = std::shared_ptr<asio::ssl::context>;
+using LocalSocket =
+    asio::basic_stream_socket<asio::local::stream_protocol, asio::io_context::executor_type>;
+
+constexpr std::chrono::seconds HANDSHAKE_TIME{10};
+/// A client that takes nothing for so long is gone. The connection behind has shorter limits.
+constexpr std::chrono::seconds WRITE_TIME{60};
+/// After our last word: see LINGER in http_connection.cpp.
+constexpr std::chrono::seconds FAREWELL_TIME{2};
+constexpr uint64_t LOOK_AGAIN_MS = 1'000;
+
+Result<SslContext, std::string> load(const TlsFiles& files) {
+    auto out = std::make_shared<asio::ssl::context>(asio::ssl::context::tls_server);
+    error_code ec;
+    const auto failed = [&ec](const std::string& file, std::string_view what) {
+        return Err(file + ": " + std::string(what) + ": " + ec.message());
+    };
+    SSL_CTX_set_min_proto_version(out->native_handle(), TLS1_2_VERSION);
+    // Sessions to go on with would outlive a change of the certificate authority.
+    SSL_CTX_set_session_cache_mode(out->native_handle(), SSL_SESS_CACHE_OFF);
+    SSL_CTX_set_options(out->native_handle(), SSL_OP_NO_TICKET);
+    SSL_CTX_set_num_tickets(out->native_handle(), 0);
+    if (out->use_certificate_chain_file(files.certificate, ec)) {
+        return failed(files.certificate, "no certificate in PEM form");
+    }
+    if (out->use_private_key_file(files.key, asio::ssl::context::pem, ec)) {
+        return failed(files.key, "no private key in PEM form for " + files.certificate);
+    }
+    if (files.client_ca.empty()) {
+        return out;
+    }
+    if (out->load_verify_file(files.client_ca, ec)) {
+        return failed(files.client_ca, "no certificates in PEM form");
+    }
+    SSL_CTX_set_client_CA_list(out->native_handle(),
+                               SSL_load_client_CA_file(files.client_ca.c_str()));
+    out->set_verify_mode(asio::ssl::verify_peer | asio::ssl::verify_fail_if_no_peer_cert, ec);
+    return out;
+}
+
+/// What changes when a file is written or another one put in its place.
+std::array<int64_t, 4> version_of(const std::string& file) {
+    struct stat info{};
+    if (file.empty() || ::stat(file.c_str(), &info) != 0) {
+        return {};
+    }
+    return {static_cast<int64_t>(info.st_ino), info.st_size, info.st_mtim.tv_sec,
+            info.st_mtim.tv_nsec};
+}
+
+class Door final : public TlsDoor {
+  public:
+    Door(TlsFiles files, SslContext context) : files_(std::move(files)) {
+        state_.with([&](State& state) {
+            state = {.context = std::move(context), .versions = versions(), .looked_ms = 0};
+        });
+    }
+
+    /// What a new connection goes by.
+    SslContext context() {
+        return state_.with([this](State& state) {
+            const uint64_t now_ms = monotonic_ms();
+            if (now_ms - state.looked_ms >= LOOK_AGAIN_MS) {
+                state.looked_ms = now_ms;
+                renew(state);
+            }
+            return state.context;
+        });
+    }
+
+  private:
+    using Versions = std::array<std::array<int64_t, 4>, 3>;
+    struct State {
+        SslContext context;
+        Versions versions;
+        uint64_t looked_ms = 0;
+    };
+
+    [[nodiscard]] Versions versions() const {
+        return {version_of(files_.certificate), version_of(files_.key),
+                version_of(files_.client_ca)};
+    }
+
+    void renew(State& state) const {
+        const Versions now = versions();
+        if (now == state.versions) {
+            return;
+        }
+        state.versions = now;
+        auto loaded = load(files_);
+        if (loaded) {
+            state.context = *std::move(loaded);
+            logger::info("net", "TLS certificate read again file={}", files_.certificate);
+        } else {  // Half written, most likely: the files will change once more.
+            logger::warn("net", "TLS files not taken, the ones before go on to count reason=\"{}\"",
+                         loaded.error());
+        }
+    }
+
+    const TlsFiles files_;
+    Guarded<State> state_;
+};
+
+/// Carries bytes both ways until both ends have had their last word.
+class Passage : public std::enable_shared_from_this<Passage> {
+  public:
+    Passage(TcpSocket client, LocalSocket server, SslContext context)
+        : context_(std::move(context)),
+          client_(std::move(client), *context_),
+          server_(std::move(server)),
+          timer_(server_.get_executor()) {}
+
+    void start() {
+        limit(HANDSHAKE_TIME);
+        client_.async_handshake(asio::ssl::stream_base::server,
+                                [self = shared_from_this()](const error_code& ec) {
+                                    if (ec) {
+                                        self->close();
+                                        return;
+                                    }
+                                    self->timer_.cancel();
+                                    self->take_in();
+                                    self->give_out();
+                                });
+    }
+
+  private:
+    void limit(std::chrono::seconds time) {
+        timer_.expires_after(time);
+        timer_.async_wait([self = shared_from_this()](const error_code& ec) {
+            if (!ec) {
+                self->close();
+            }
+        });
+    }
+
+    void take_in() {
+        client_.async_read_some(
+            asio::buffer(in_), [self = shared_from_this()](const error_code& ec, size_t size) {
+                if (ec && self->leaving_) {
+                    self->drain();
+                    return;
+                }
+                if (ec) {
+                    error_code ignored;  // The server may still answer.
+                    self->server_.shutdown(LocalSocket::shutdown_send, ignored);
+                    return;
+                }
+                // What the server does not take any more is only taken away, see leave().
+                asio::async_write(self->server_, asio::buffer(self->in_.data(), size),
+                                  [self](const error_code&, size_t) { self->take_in(); });
+            });
+    }
+
+    void give_out() {
+        server_.async_read_some(
+            asio::buffer(out_), [self = shared_from_this()](const error_code& ec, size_t size) {
+                if (ec) {
+                    self->leave();
+                    return;
+                }
+                self->limit(WRITE_TIME);
+                asio::async_write(self->client_, asio::buffer(self->out_.data(), size),
+                                  [self](const error_code& failed, size_t) {
+                                      self->timer_.cancel();
+                                      if (failed) {
+                                          self->close();
+                                      } else {
+                                          self->give_out();
+                                      }
+                                  });
+            });
+    }
+
+    /// RFC 8446 6.1: the last word is an alert, or a client cannot tell an end from a cut. One that
+    /// is still sending goes on for a moment: closing at once could destroy what it was told.
+    void leave() {
+        leaving_ = true;
+        limit(FAREWELL_TIME);
+        client_.async_shutdown([self = shared_from_this()](const error_code& ec) {
+            if (!ec) {
+                self->close();
+            }
+        });
+    }
+
+    /// What comes after our last word is no concern of TLS any more.
+    void drain() {
+        client_.next_layer().async_read_some(
+            asio::buffer(in_), [self = shared_from_this()](const error_code& ec, size_t) {
+                if (ec) {
+                    self->close();
+                } else {
+                    self->drain();
+                }
+            });
+    }
+
+    void close() {
+        error_code ignored;
+        timer_.cancel();
+        client_.lowest_layer().close(ignored);
+        server_.close(ignored);
+    }
+
+    const SslContext context_;
+    asio::ssl::stream<TcpSocket> client_;
+    LocalSocket server_;
+    asio::steady_timer timer_;
+    std::array<char, size_t{16} << 10> in_{};
+    std::array<char, size_t{16} << 10> out_{};
+    bool leaving_ = false;
+};
+
+}  // namespace
+
+Result<std::shared_ptr<TlsDoor>, std::string> TlsDoor::open(TlsFiles files) {
+    TRY(SslContext context, load(files));
+    return std::shared_ptr<TlsDoor>(std::make_shared<Door>(std::move(files), std::move(context)));
+}
+
+std::optional<TcpSocket> pass(TlsDoor& door, TcpSocket client) {
+    std::array<int, 2> pair{};
+    if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, pair.data()) != 0) {
+        return std::nullopt;
+    }
+    const auto executor = client.get_executor();
+    LocalSocket server(executor, asio::local::stream_protocol(), pair[0]);
+    // Asio only wants to know that it is a stream.
+    TcpSocket plain(executor, asio::ip::tcp::v4(), pair[1]);
+    std::make_shared<Passage>(std::move(client), std::move(server),
+                              static_cast<Door&>(door).context())
+        ->start();
+    return plain;
+}
+
+}  // namespace otento::net

@@ -1,0 +1,32 @@
+// HTTPS for an HTTP server. TLS ends at the door: what comes in is decrypted and goes on through a
+// pair of connected sockets, so that behind it a connection is like any other. That costs a copy
+// and suits ports for operators.
+#pragma once
+
+#include <common/base/result.hpp>
+
+#include <memory>
+#include <string>
+
+namespace otento::net {
+
+/// PEM files. They are read again when they change, so a renewed certificate needs no restart.
+struct TlsFiles {
+    std::string certificate;  ///< With what lies between it and its root.
+    std::string key;
+    /// Whoever connects has to prove a certificate that these have issued; empty: nobody.
+    std::string client_ca = {};
+};
+
+/// Thread-safe.
+class TlsDoor {
+  public:
+    /// An error names the file and what is wrong with it.
+    [[nodiscard]] static Result<std::shared_ptr<TlsDoor>, std::string> open(TlsFiles files);
+    TlsDoor() = default;
+    TlsDoor(const TlsDoor&) = delete;
+    TlsDoor& operator=(const TlsDoor&) = delete;
+    virtual ~TlsDoor() = default;
+};
+
+}  // namespace otento::net

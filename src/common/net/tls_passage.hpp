@@ -1,0 +1,16 @@
+// A connection's way through a TlsDoor. Private to net: includes Asio.
+#pragma once
+
+#include <common/net/connection.hpp>
+#include <common/net/tls_door.hpp>
+
+#include <optional>
+
+namespace otento::net {
+
+/// Takes over an accepted socket.
+/// @return  What carries its plain bytes, on the same thread; it ends when the client has gone, or
+///          has not got through. Empty: no file descriptors are left.
+[[nodiscard]] std::optional<TcpSocket> pass(TlsDoor& door, TcpSocket client);
+
+}  // namespace otento::net

@@ -1,0 +1,99 @@
+#include <fleet/cloud/ecs_tasks.hpp>
+
+#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/writer.hpp>
+
+#include <fmt/format.h>
+
+#include <charconv>
+
+namespace otento::cloud {
+namespace {
+
+using jsonrpc::elements_of;
+using jsonrpc::text_of;
+using jsonrpc::Value;
+
+constexpr size_t DESCRIBED_MAX = 100;  // Of one call.
+
+/// ECS writes moments as seconds with a fraction, also with an exponent.
+uint64_t moment_ms(Value object, std::string_view key) {
+    const std::string_view text = text_of(object, key);
+    double seconds = 0;
+    std::from_chars(text.data(), text.data() + text.size(), seconds);
+    return seconds > 0 && seconds < 1e11 ? static_cast<uint64_t>(seconds * 1000) : 0;
+}
+
+/// The task's own address in the network.
+std::string address_of(Value task) {
+    for (const Value attachment : elements_of(task, "attachments")) {
+        for (const Value detail : elements_of(attachment, "details")) {
+            if (text_of(detail, "name") == "privateIPv4Address") {
+                return std::string(text_of(detail, "value"));
+            }
+        }
+    }
+    return {};
+}
+
+Result<void, aws::Failure> add_names(aws::Service& ecs, const TasksOptions& options,
+                                     std::string_view status, std::vector<std::string>& out) {
+    std::string next;  // A page's name; the last page names none.
+    do {
+        jsonrpc::Writer body;
+        body.begin_object();
+        body.key("cluster").string(options.cluster);
+        body.key("serviceName").string(options.service);
+        body.key("desiredStatus").string(status);
+        if (!next.empty()) {
+            body.key("nextToken").string(next);
+        }
+        body.end_object();
+        TRY(const auto answer, ecs.call("ListTasks", body.view()));
+        for (const Value name : elements_of(answer.root(), "taskArns")) {
+            out.emplace_back(name.text());
+        }
+        const std::string_view more = text_of(answer.root(), "nextToken");
+        next = more == next ? std::string_view{} : more;
+    } while (!next.empty());
+    return {};
+}
+
+}  // namespace
+
+Result<std::vector<reconcile::Task>, aws::Failure> list_tasks(aws::Service& ecs,
+                                                              const TasksOptions& options) {
+    std::vector<std::string> names;
+    TRY_VOID(add_names(ecs, options, "RUNNING", names));
+    TRY_VOID(add_names(ecs, options, "STOPPED", names));
+    std::vector<reconcile::Task> out;
+    for (size_t begin = 0; begin < names.size(); begin += DESCRIBED_MAX) {
+        jsonrpc::Writer body;
+        body.begin_object().key("cluster").string(options.cluster).key("tasks").begin_array();
+        for (size_t i = begin; i < std::min(names.size(), begin + DESCRIBED_MAX); ++i) {
+            body.string(names[i]);
+        }
+        body.end_array().end_object();
+        // Tasks that are gone by now stand under "failures", behind status 200.
+        TRY(const auto answer, ecs.call("DescribeTasks", body.view()));
+        if (!answer.root().find("tasks")) {
+            return Err(aws::Failure{.text = "ECS describes no tasks", .temporary = true});
+        }
+        for (const Value task : elements_of(answer.root(), "tasks")) {
+            const std::string host = address_of(task);
+            if (host.empty()) {
+                continue;  // It has no network yet, or never had one.
+            }
+            const std::string_view name = text_of(task, "taskArn");
+            out.push_back({.id = std::string(name.substr(name.rfind('/') + 1)),
+                           .place = {.host = host, .port = options.fleet.p2p_port},
+                           .address = fmt::format("{}:{}", host, options.fleet.http_port),
+                           .started_ms = moment_ms(task, "createdAt"),
+                           .leaves = text_of(task, "desiredStatus") == "STOPPED",
+                           .ended = text_of(task, "lastStatus") == "STOPPED"});
+        }
+    }
+    return out;
+}
+
+}  // namespace otento::cloud

@@ -1,0 +1,38 @@
+#include <fleet/cloud/fleet_names.hpp>
+
+#include <common/jwt/sign.hpp>
+
+namespace otento::cloud {
+
+void read_fleet_names(Variables& from, FleetNames& to) {
+    from.read("OTENTO_ENVIRONMENT", to.environment);
+    from.read("OTENTO_REGISTRY", to.registry);
+    from.read("OTENTO_JOIN_TOKEN", to.token);
+    from.read_port("OTENTO_P2P_PORT", to.p2p_port);
+    from.read_port("OTENTO_RAFT_PORT", to.raft_port);
+    from.read_port("OTENTO_HTTP_PORT", to.http_port);
+    from.read_port("OTENTO_OPERATOR_PORT", to.operator_port);
+}
+
+Bytes operator_secret(const FleetNames& fleet) {
+    return jwt::hmac_sha256(bytes_of(fleet.token), bytes_of("operators"));
+}
+
+aws::Pairs attributes_of(const reconcile::Entry& entry, const FleetNames& fleet) {
+    // Nothing that changes by itself: every writing may wake whoever waits for changes.
+    const std::string raft_id = std::to_string(entry.raft_id);
+    aws::Pairs out{{"IP", entry.place.host},
+                   {"env", fleet.environment},
+                   {"order", raft_id},
+                   {"p2pPort", std::to_string(entry.place.port)},
+                   {"publicKey", entry.key},
+                   {"raftId", raft_id},
+                   {"raftPort", std::to_string(fleet.raft_port)},
+                   {"role", entry.raft_id == 0 ? ""
+                            : entry.voter      ? "voter"
+                                               : "learner"}};
+    std::erase_if(out, [](const auto& pair) { return pair.second.empty(); });
+    return out;
+}
+
+}  // namespace otento::cloud

@@ -1,0 +1,34 @@
+// A target group of an application load balancer: the nodes that clients are sent to.
+// https://docs.aws.amazon.com/elasticloadbalancing/latest/APIReference/API_DescribeTargetHealth.html
+#pragma once
+
+#include <common/aws/service.hpp>
+#include <fleet/reconcile/observation.hpp>
+
+#include <string>
+#include <vector>
+
+namespace otento::cloud {
+
+/// The targets in an answer to DescribeTargetHealth. The error is a sentence.
+[[nodiscard]] Result<std::vector<reconcile::Target>, std::string> read_target_health(BytesView xml);
+
+class TargetGroup {
+  public:
+    /// @param balancers  Outlives this.
+    TargetGroup(std::string arn, aws::Service& balancers)
+        : arn_(std::move(arn)), balancers_(balancers) {}
+
+    [[nodiscard]] Result<std::vector<reconcile::Target>, aws::Failure> list();
+    [[nodiscard]] Result<void, aws::Failure> add(const std::string& address);
+    [[nodiscard]] Result<void, aws::Failure> remove(const std::string& address);
+
+  private:
+    [[nodiscard]] Result<void, aws::Failure> change(std::string_view operation,
+                                                    const std::string& address);
+
+    const std::string arn_;
+    aws::Service& balancers_;
+};
+
+}  // namespace otento::cloud

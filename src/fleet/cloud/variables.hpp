@@ -1,0 +1,44 @@
+// Settings of a process that a cloud starts: environment variables, and what is wrong with them.
+#pragma once
+
+#include <common/aws/credentials.hpp>
+
+#include <charconv>
+#include <string>
+
+namespace otento::cloud {
+
+class Variables {
+  public:
+    explicit Variables(const aws::Environment& environment) : environment_(environment) {}
+
+    /// One that has to be there.
+    void read(const char* name, std::string& to);
+    /// One that may be left out; `to` stays as it is then.
+    void read_if_set(const char* name, std::string& to) const;
+    template <typename T>
+    void read_number(const char* name, T& to, T from, T up_to) {
+        const std::string value = environment_(name).value_or(std::to_string(to));
+        const char* const end = value.data() + value.size();
+        const auto [rest, error] = std::from_chars(value.data(), end, to);
+        if (rest != end || error != std::errc() || to < from || to > up_to) {
+            complain(name, std::to_string(from), std::to_string(up_to), value);
+        }
+    }
+    void read_port(const char* name, uint16_t& to) {
+        read_number(name, to, uint16_t{1}, uint16_t{65535});
+    }
+
+    /// Every variable that is missing, or one that is wrong; empty: all is well.
+    [[nodiscard]] std::string trouble() const;
+
+  private:
+    void complain(const char* name, const std::string& from, const std::string& up_to,
+                  const std::string& value);
+
+    const aws::Environment& environment_;
+    std::string missing_;
+    std::string wrong_;
+};
+
+}  // namespace otento::cloud

@@ -1,0 +1,187 @@
+#include <fleet/haproxy/haproxy.hpp>
+
+#include <fmt/format.h>
+
+#include <sys/socket.h>
+#include <sys/time.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstring>
+
+namespace otento::haproxy {
+namespace {
+
+constexpr size_t ANSWER_BYTES_MAX = size_t{1} << 20;
+/// A node gets no more requests after a second of failures: while leadership moves, which takes
+/// less, no node is in sync, and those that come then wait in a node for the next leader.
+constexpr std::string_view CHECKS = "check inter 200ms fall 5 rise 1";
+/// Instead of HAProxy's pages, which no client of JSON-RPC can read.
+constexpr std::string_view NO_ANSWER =
+    R"('{"jsonrpc":"2.0","id":null,"error":{"code":-32000,"message":"no node of the ledger answers at the moment: try again"}}')";
+/// The node decides which methods need the token, because only it parses the request body.
+constexpr std::string_view TOKEN_RULE =
+    "    # Nodes require the operator's token for calls that change the cluster.\n"
+    "    http-request set-header Otento-Require-Token true\n";
+
+class Socket {
+  public:
+    Socket() : number_(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
+        const timeval second{.tv_sec = 1, .tv_usec = 0};
+        setsockopt(number_, SOL_SOCKET, SO_RCVTIMEO, &second, sizeof second);
+        setsockopt(number_, SOL_SOCKET, SO_SNDTIMEO, &second, sizeof second);
+    }
+    Socket(const Socket&) = delete;
+    Socket& operator=(const Socket&) = delete;
+    ~Socket() { ::close(number_); }
+
+    [[nodiscard]] bool connect(const std::string& path) const {
+        sockaddr_un address{};
+        address.sun_family = AF_UNIX;
+        if (path.size() >= sizeof address.sun_path) {
+            return false;
+        }
+        std::memcpy(address.sun_path, path.data(), path.size());
+        return ::connect(number_, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
+    }
+    [[nodiscard]] bool send(std::string_view text) const {
+        return ::send(number_, text.data(), text.size(), MSG_NOSIGNAL) ==
+               static_cast<ssize_t>(text.size());
+    }
+    /// All that comes until the other side closes.
+    [[nodiscard]] bool receive(std::string& out) const {
+        std::array<char, 16384> part;
+        for (;;) {
+            const ssize_t got = ::recv(number_, part.data(), part.size(), 0);
+            if (got <= 0 || out.size() > ANSWER_BYTES_MAX) {
+                return got == 0;
+            }
+            out.append(part.data(), static_cast<size_t>(got));
+        }
+    }
+
+  private:
+    int number_;
+};
+
+}  // namespace
+
+std::string program() {
+    constexpr const char* DEBIANS = "/usr/sbin/haproxy";
+    return ::access(DEBIANS, X_OK) == 0 ? DEBIANS : "haproxy";
+}
+
+std::string configuration(std::string_view listen, std::string_view socket,
+                          const std::vector<std::string>& targets, bool require_token) {
+    std::string out = "# Written by otento-fleet.\n";
+    if (!socket.empty()) {
+        out += fmt::format("global\n    stats socket {} mode 600 level admin\n", socket);
+    }
+    if (!targets.empty()) {
+        out += "resolvers system\n    parse-resolv-conf\n";
+    }
+    out += fmt::format(
+        R"(defaults
+    mode http
+    timeout connect 2s
+    timeout client 1h
+    timeout server 1h
+    timeout http-request 30s
+    # A request that reached no node goes to another one.
+    option redispatch 1
+    retries 3
+    retry-on conn-failure 503
+    http-error status 502 content-type application/json string {no_answer}
+    http-error status 503 content-type application/json string {no_answer}
+    http-error status 504 content-type application/json string {no_answer}
+frontend clients
+    bind {listen}
+    # Whichever node answers includes what was committed before.
+    http-request set-header Otento-Fresh true unless {{ req.hdr(Upgrade) -m found }}
+{token_rule}    default_backend nodes
+backend nodes
+    balance leastconn
+    option httpchk GET /readyz
+    http-check expect status 200
+)",
+        fmt::arg("listen", listen), fmt::arg("no_answer", NO_ANSWER),
+        fmt::arg("token_rule", require_token ? TOKEN_RULE : ""));
+    for (const std::string& target : targets) {
+        // A name that is not known yet, or leads elsewhere later, is asked for again.
+        out += fmt::format("    server {0} {0} {1} resolvers system init-addr last,libc,none\n",
+                           target, CHECKS);
+    }
+    return out;
+}
+
+Result<std::string, std::string> Haproxy::ask(std::string_view command) const {
+    const Socket socket;
+    std::string answer;
+    if (!socket.connect(socket_) || !socket.send(fmt::format("{}\n", command)) ||
+        !socket.receive(answer)) {
+        return Err(fmt::format("HAProxy does not answer at {}", socket_));
+    }
+    return answer;
+}
+
+Result<void, std::string> Haproxy::tell(std::string_view command, std::string_view expected) const {
+    TRY(const std::string answer, ask(command));
+    const size_t end = answer.find_last_not_of(" \n");
+    const std::string_view said =
+        std::string_view(answer).substr(0, end == std::string::npos ? 0 : end + 1);
+    if (said != expected) {
+        return Err(fmt::format("HAProxy says to '{}': {}", command, said));
+    }
+    return {};
+}
+
+Result<std::vector<Server>, std::string> Haproxy::list() const {
+    TRY(const std::string table, ask("show stat nodes 4 -1"));  // 4: servers.
+    return read_stat(table);
+}
+
+Result<std::vector<reconcile::Target>, std::string> Haproxy::targets() {
+    TRY(const auto servers, list());
+    std::vector<reconcile::Target> out;
+    for (const Server& server : servers) {
+        const bool leaves = server.state == reconcile::Target::State::leaving;
+        if (leaves && (server.sessions == 0 || server.unchanged_s >= drain_s_)) {
+            TRY_VOID(forget(server));
+        } else {
+            out.push_back({.address = server.address, .state = server.state});
+        }
+    }
+    return out;
+}
+
+Result<void, std::string> Haproxy::forget(const Server& server) const {
+    TRY_VOID(tell(fmt::format("set server nodes/{} state maint", server.address)));
+    if (server.sessions != 0) {
+        TRY_VOID(tell(fmt::format("shutdown sessions server nodes/{}", server.address)));
+    }
+    return tell(fmt::format("del server nodes/{}", server.address), "Server deleted.");
+}
+
+Result<void, std::string> Haproxy::add(const std::string& address) {
+    TRY_VOID(tell(fmt::format("add server nodes/{0} {0} {1}", address, CHECKS),
+                  "New server registered."));
+    TRY_VOID(tell(fmt::format("enable health nodes/{}", address)));
+    return tell(fmt::format("enable server nodes/{}", address));
+}
+
+Result<void, std::string> Haproxy::remove(const std::string& address) {
+    TRY(const auto servers, list());
+    const auto server = std::ranges::find(servers, address, &Server::address);
+    if (server == servers.end()) {
+        return {};
+    }
+    // One that fails its checks has nothing to end, and would not be shown as draining.
+    if (server->state == reconcile::Target::State::starting) {
+        return forget(*server);
+    }
+    return tell(fmt::format("set server nodes/{} state drain", address));
+}
+
+}  // namespace otento::haproxy

@@ -1,0 +1,73 @@
+// The CSV that `show stat` answers with. Columns are found by name: releases add new ones.
+#include <fleet/haproxy/haproxy.hpp>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+
+namespace otento::haproxy {
+namespace {
+
+using State = reconcile::Target::State;
+
+std::string_view take_until(std::string_view& rest, char end) {
+    const size_t at = rest.find(end);
+    const std::string_view part = rest.substr(0, at);
+    rest.remove_prefix(at == std::string_view::npos ? rest.size() : at + 1);
+    return part;
+}
+
+std::vector<std::string_view> split(std::string_view line) {
+    std::vector<std::string_view> out;
+    while (!line.empty()) {
+        out.push_back(take_until(line, ','));
+    }
+    return out;
+}
+
+/// "UP 1/2" is on its way down and serves.
+State state_of(std::string_view status) {
+    return status.starts_with("UP")                           ? State::serving
+           : status.starts_with("DRAIN") || status == "MAINT" ? State::leaving
+                                                              : State::starting;
+}
+
+uint64_t number(std::string_view text) {
+    uint64_t out = 0;
+    std::from_chars(text.data(), text.data() + text.size(), out);
+    return out;
+}
+
+}  // namespace
+
+Result<std::vector<Server>, std::string> read_stat(std::string_view csv) {
+    std::string_view head = take_until(csv, '\n');
+    if (!head.starts_with("# ")) {
+        return Err(std::string("HAProxy's table has no head"));
+    }
+    head.remove_prefix(2);
+    const auto names = split(head);
+    std::array<size_t, 4> places{};
+    constexpr std::array<std::string_view, 4> WANTED{"svname", "status", "scur", "lastchg"};
+    for (size_t i = 0; i < WANTED.size(); ++i) {
+        const auto found = std::ranges::find(names, WANTED[i]);
+        if (found == names.end()) {
+            return Err("HAProxy's table has no column " + std::string(WANTED[i]));
+        }
+        places[i] = static_cast<size_t>(found - names.begin());
+    }
+    std::vector<Server> out;
+    while (!csv.empty()) {
+        const auto cells = split(take_until(csv, '\n'));
+        if (cells.size() <= *std::ranges::max_element(places)) {
+            continue;
+        }
+        out.push_back({.address = std::string(cells[places[0]]),
+                       .state = state_of(cells[places[1]]),
+                       .sessions = number(cells[places[2]]),
+                       .unchanged_s = number(cells[places[3]])});
+    }
+    return out;
+}
+
+}  // namespace otento::haproxy

@@ -1,0 +1,239 @@
+#include <fleet/machine/node_line.hpp>
+
+#include <common/base/random.hpp>
+#include <fleet/machine/client_access.hpp>
+
+#include <fmt/format.h>
+
+#include <arpa/inet.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <chrono>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+#include <thread>
+#include <utility>
+
+namespace otento::machine {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::string names_file(const std::string& folder) {
+    return folder + "/nodes.txt";
+}
+
+std::string token_file(const std::string& folder) {
+    return folder + "/join.token";
+}
+
+/// For nodes, and for nobody else who looks at this machine's processes.
+Result<void, std::string> write_token(const std::string& folder, const Fleet& fleet) {
+    // A node that started a moment ago may be reading it. With an empty token it would never join.
+    return replace_file(token_file(folder), fleet.token + '\n');
+}
+
+std::string read_all(const std::string& path) {
+    std::ifstream file(path, std::ios::binary);
+    return {std::istreambuf_iterator<char>(file), {}};
+}
+
+/// All nodes keep the same genesis document; one with another is of another ledger.
+Result<void, std::string> check_ledger(const std::string& folder, const Fleet& fleet,
+                                       const Node& node) {
+    const auto kept = [&](const Node& of) {
+        return read_all(fmt::format("{}/{}/geth/genesis.json", folder, of.name));
+    };
+    const std::string ours = kept(node);
+    for (const Node& other : fleet.nodes) {
+        const std::string theirs = other.name == node.name ? std::string() : kept(other);
+        if (!ours.empty() && !theirs.empty() && ours != theirs) {
+            return Err(
+                fmt::format("{}/{} is the folder of another ledger than {}'s: take it away, "
+                            "and the node begins with an empty one",
+                            folder, node.name, other.name));
+        }
+    }
+    return {};
+}
+
+/// The node that had it may have been killed a moment ago: its sockets outlive it a little, and the
+/// ledger knows it by that port.
+void wait_until_free(uint16_t port) {
+    constexpr int TRIES = 100;
+    constexpr std::chrono::milliseconds PAUSE{20};
+    for (int i = 0; i < TRIES && port != 0 && !is_free(port); ++i) {
+        std::this_thread::sleep_for(PAUSE);
+    }
+}
+
+}  // namespace
+
+bool is_free(uint16_t port) {
+    const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    const int on = 1;
+    setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+    sockaddr_in address{};
+    address.sin_family = AF_INET;
+    address.sin_port = htons(port);
+    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    const bool bound =
+        ::bind(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
+    ::close(socket);
+    return bound;
+}
+
+std::vector<uint16_t> ports_of(const Fleet& fleet, std::string_view except) {
+    std::vector<uint16_t> out;
+    for (const Node& node : fleet.nodes) {
+        out.insert(out.end(), {node.ws_port, node.auth_port});
+        if (node.name != except) {
+            out.insert(out.end(), {node.p2p_port, node.raft_port, node.http_port});
+        }
+    }
+    for (const std::string& address : {fleet.balancer, fleet.page, fleet.wallet}) {
+        out.push_back(static_cast<uint16_t>(std::atoi(address.c_str() + (address.rfind(':') + 1))));
+    }
+    return out;
+}
+
+std::string log_of(const std::string& folder, const Node& node) {
+    return fmt::format("{}/{}/otento.log", folder, node.name);
+}
+
+bool answers_at(const std::string& address) {
+    const size_t colon = address.rfind(':');
+    sockaddr_in to{};
+    to.sin_family = AF_INET;
+    to.sin_port = htons(static_cast<uint16_t>(std::atoi(address.c_str() + colon + 1)));
+    const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    const bool connected =
+        inet_pton(AF_INET, address.substr(0, colon).c_str(), &to.sin_addr) == 1 &&
+        ::connect(socket, reinterpret_cast<const sockaddr*>(&to), sizeof to) == 0;
+    ::close(socket);
+    return connected;
+}
+
+uint16_t free_port(uint16_t wanted, const std::vector<uint16_t>& taken) {
+    Random random(random_seed());
+    uint16_t port = wanted;
+    while (port == 0 || std::ranges::find(taken, port) != taken.end() || !is_free(port)) {
+        // Below those that outgoing connections are given: Linux takes these from 32768 on, gVisor
+        // from 16000 on. Above those that browsers and fetch() refuse, the last of which is 10080.
+        port = static_cast<uint16_t>(random.between(10'100, 11'999));
+    }
+    return port;
+}
+
+bool keep_free_ports(const Fleet& fleet, Node& node) {
+    std::vector<uint16_t> taken = ports_of(fleet, node.name);  // Also by nodes that do not run now.
+    bool kept = true;
+    for (uint16_t* const port : {&node.p2p_port, &node.raft_port, &node.http_port}) {
+        wait_until_free(*port);
+        const uint16_t wanted = std::exchange(*port, free_port(*port, taken));
+        kept = kept && *port == wanted;
+        taken.push_back(*port);
+    }
+    return kept;
+}
+
+std::string keep_free_port(const std::string& address) {
+    const size_t colon = address.rfind(':');
+    if (colon == std::string::npos) {
+        return address;  // 'none', or nothing.
+    }
+    const auto wanted = static_cast<uint16_t>(std::atoi(address.c_str() + colon + 1));
+    return fmt::format("{}:{}", address.substr(0, colon), free_port(wanted));
+}
+
+Node make_node(Fleet& fleet, const std::string& name) {
+    uint64_t place = fleet.made++;
+    while (name.empty() && fleet.find(fmt::format("node{}", fleet.made)) != nullptr) {
+        place = fleet.made++;
+    }
+    const auto port = [&](uint64_t usual) {
+        return fleet.any_ports ? uint16_t{0} : static_cast<uint16_t>(usual);
+    };
+    Node out{.name = name.empty() ? fmt::format("node{}", fleet.made) : name,
+             .p2p_port = port(30303 + place),
+             .raft_port = port(50401 + place),
+             .http_port = port(8545 + 2 * place)};
+    static_cast<void>(keep_free_ports(fleet, out));  // Others than the usual ones are as good.
+    return out;
+}
+
+Result<void, std::string> make_ledger(const std::string& folder, const std::string& binary,
+                                      const std::string& organisation) {
+    // It makes the folder of a member, too, which nobody needs: nodes find each other.
+    std::vector<std::string> words{binary, "devnet", "--dir",
+                                   folder, "--node", "127.0.0.1:30303:50400"};
+    if (!organisation.empty()) {
+        words.insert(words.end(), {"--organisation", organisation});
+    }
+    TRY_VOID(run(words));
+    std::error_code error;
+    fs::remove_all(folder + "/node1", error);
+    return {};
+}
+
+Result<void, std::string> write_names(const std::string& folder, const Fleet& fleet) {
+    std::string names;
+    for (const Node& node : fleet.nodes) {
+        names += fmt::format("127.0.0.1:{}\n", node.p2p_port);
+    }
+    return replace_file(names_file(folder), names);
+}
+
+Result<Process, std::string> start_node(const std::string& folder, const Fleet& fleet,
+                                        const Node& node) {
+    TRY_VOID(check_ledger(folder, fleet, node));
+    TRY_VOID(write_token(folder, fleet));
+    const std::string datadir = fmt::format("{}/{}", folder, node.name);
+    std::error_code error;
+    if (!fs::exists(datadir + "/geth/chaindata", error)) {
+        fs::create_directories(datadir, error);
+        TRY_VOID(run({node.binary, "--datadir", datadir, "init", folder + "/genesis.json"}));
+    }
+    std::vector<std::string> words{node.binary,
+                                   "--datadir",
+                                   datadir,
+                                   "--networkid",
+                                   "1337",
+                                   "--bootstrap-expect",
+                                   std::to_string(fleet.founders),
+                                   "--join",
+                                   "file:" + names_file(folder),
+                                   "--join-token",
+                                   "file:" + token_file(folder),
+                                   "--accept-join-token",
+                                   "file:" + token_file(folder),
+                                   "--listen.addr",
+                                   "127.0.0.1",
+                                   "--port",
+                                   std::to_string(node.p2p_port),
+                                   "--raftport",
+                                   std::to_string(node.raft_port),
+                                   "--raftblocktime",
+                                   std::to_string(fleet.block_time_ms),
+                                   "--http",
+                                   "--http.addr",
+                                   "127.0.0.1",
+                                   "--http.port",
+                                   std::to_string(node.http_port),
+                                   "--http.api",
+                                   "eth,net,web3,raft,otento,txpool,quorumPermission",
+                                   "--http.corsdomain",
+                                   "*"};
+    TRY(const NodeFlags access, access_flags(folder, fleet, node));
+    for (const NodeFlags& flags : {access, fleet.flags, listener_flags(node)}) {
+        words.insert(words.end(), flags.begin(), flags.end());
+    }
+    return start(words, log_of(folder, node));
+}
+
+}  // namespace otento::machine

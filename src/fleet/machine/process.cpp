@@ -1,0 +1,207 @@
+#include <fleet/machine/process.hpp>
+
+#include <fmt/format.h>
+
+#include <fcntl.h>
+#include <spawn.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <chrono>
+#include <csignal>
+#include <cstring>
+#include <fstream>
+#include <iterator>
+#include <sstream>
+#include <thread>
+
+extern "C" char** environ;
+
+namespace otento::machine {
+namespace {
+
+constexpr std::chrono::seconds QUERY_TIMEOUT{10};
+
+/// When the process began; empty if it has ended, also if nobody has been told of that yet.
+std::optional<uint64_t> begin_of(int32_t pid) {
+    std::ifstream file(fmt::format("/proc/{}/stat", pid));
+    std::string line;
+    std::getline(file, line);
+    // The name, in parentheses, may hold anything (proc(5)); the state is field 3, the begin 22.
+    const size_t name_end = line.rfind(')');
+    if (pid <= 0 || name_end == std::string::npos) {
+        return std::nullopt;
+    }
+    std::istringstream fields(line.substr(name_end + 1));
+    std::string state;
+    fields >> state;
+    constexpr int BETWEEN = 18;
+    std::string skipped;
+    for (int i = 0; i < BETWEEN; ++i) {
+        fields >> skipped;
+    }
+    uint64_t begun = 0;
+    fields >> begun;
+    return state == "Z" || state == "X" || !fields ? std::nullopt : std::optional(begun);
+}
+
+/// @param log  Empty: it stays in our session and prints where we print.
+Result<int32_t, std::string> spawn(const std::vector<std::string>& words, const std::string& log,
+                                   int log_flags) {
+    posix_spawn_file_actions_t files;
+    posix_spawn_file_actions_init(&files);
+    posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
+    if (!log.empty()) {
+        posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, log.c_str(),
+                                         O_WRONLY | O_CREAT | log_flags, 0644);
+        posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO);
+    }
+    // Sockets of ours, which would stay open as long as a node runs.
+    posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
+    posix_spawnattr_t how;
+    posix_spawnattr_init(&how);
+    posix_spawnattr_setflags(&how, log.empty() ? 0 : POSIX_SPAWN_SETSID);
+    std::vector<char*> arguments;
+    for (const std::string& word : words) {
+        arguments.push_back(const_cast<char*>(word.c_str()));  // It does not write there.
+    }
+    arguments.push_back(nullptr);
+    pid_t pid = 0;
+    const int wrong = posix_spawnp(&pid, arguments[0], &files, &how, arguments.data(), environ);
+    posix_spawn_file_actions_destroy(&files);
+    posix_spawnattr_destroy(&how);
+    if (wrong != 0) {
+        return Err(fmt::format("{} cannot be started: {}", words[0], std::strerror(wrong)));
+    }
+    return pid;
+}
+
+/// Returns the child's status, or nothing if it had to be killed at the deadline.
+std::optional<int> wait_for_exit(int32_t pid, std::chrono::steady_clock::time_point deadline) {
+    int status = 0;
+    while (waitpid(pid, &status, WNOHANG) == 0) {
+        if (std::chrono::steady_clock::now() >= deadline) {
+            ::kill(-pid, SIGKILL);  // It leads its own process group.
+            waitpid(pid, nullptr, 0);
+            return std::nullopt;
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(2));
+    }
+    return status;
+}
+
+/// Returns the program's output. If it fails, the error is the last line that it printed.
+Result<std::string, std::string> run_until(const std::vector<std::string>& words,
+                                           std::chrono::steady_clock::time_point deadline) {
+    char log[] = "/tmp/otento-fleet-XXXXXX";
+    const int file = mkstemp(log);
+    if (file < 0) {
+        return Err(fmt::format("/tmp cannot be written to: {}", std::strerror(errno)));
+    }
+    ::close(file);
+    const auto pid = spawn(words, log, O_TRUNC);
+    const std::optional<int> status = pid ? wait_for_exit(*pid, deadline) : std::nullopt;
+    const std::string last = last_line(log);
+    std::stringstream output;
+    output << std::ifstream(log).rdbuf();
+    ::unlink(log);
+    if (!pid) {
+        return Err(pid.error());
+    }
+    if (!status) {
+        return Err(words[0] + " did not exit in time");
+    }
+    if (*status != 0) {
+        return Err(last.empty() ? words[0] + " " + describe_exit(*status) : last);
+    }
+    return output.str();
+}
+
+}  // namespace
+
+Process process_now(int32_t pid) {
+    return {.pid = pid, .begun = begin_of(pid).value_or(0)};
+}
+
+Process this_process() {
+    return process_now(::getpid());
+}
+
+Result<Process, std::string> start(const std::vector<std::string>& words, const std::string& log) {
+    TRY(const int32_t pid, spawn(words, log, O_APPEND));
+    return process_now(pid);
+}
+
+Result<Process, std::string> start_here(const std::vector<std::string>& words) {
+    TRY(const int32_t pid, spawn(words, {}, 0));
+    return process_now(pid);
+}
+
+std::optional<int> exit_code(const Process& process, bool wait) {
+    int status = 0;
+    pid_t ended = 0;
+    do {
+        ended = waitpid(process.pid, &status, wait ? 0 : WNOHANG);
+    } while (ended < 0 && errno == EINTR);
+    if (ended == 0) {
+        return std::nullopt;
+    }
+    return WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
+}
+
+Result<void, std::string> run(const std::vector<std::string>& words) {
+    TRY_VOID(run_until(words, std::chrono::steady_clock::time_point::max()));
+    return {};
+}
+
+Result<std::string, std::string> output_of(const std::vector<std::string>& words) {
+    return run_until(words, std::chrono::steady_clock::now() + QUERY_TIMEOUT);
+}
+
+std::string describe_exit(int status) {
+    if (!WIFSIGNALED(status)) {
+        return fmt::format("exited with code {}", WEXITSTATUS(status));
+    }
+    const char* const name = sigabbrev_np(WTERMSIG(status));
+    return fmt::format("was killed by signal {} (SIG{})", WTERMSIG(status),
+                       name == nullptr ? "RT" : name);
+}
+
+Result<void, std::string> check_program(const std::string& path) {
+    if (const auto ran = output_of({path, "--version"}); !ran) {
+        return Err(fmt::format("'{} --version' fails, so no node gets that program: {}", path,
+                               ran.error()));
+    }
+    return {};
+}
+
+std::string last_line(const std::string& path) {
+    constexpr std::streamoff ENOUGH = 4'000;
+    std::ifstream file(path, std::ios::ate | std::ios::binary);
+    const std::streamoff size = file ? std::streamoff{file.tellg()} : 0;
+    file.seekg(std::max(std::streamoff{0}, size - ENOUGH));
+    std::string last;
+    for (std::string line; std::getline(file, line);) {
+        last = line.empty() ? last : line;
+    }
+    return last;
+}
+
+bool runs(const Process& process) {
+    return process.pid != 0 && begin_of(process.pid) == process.begun;
+}
+
+void send_signal(const Process& process, int signal) {
+    if (runs(process)) {
+        ::kill(process.pid, signal);
+    }
+}
+
+void reap() {
+    while (waitpid(-1, nullptr, WNOHANG) > 0) {
+    }
+}
+
+}  // namespace otento::machine

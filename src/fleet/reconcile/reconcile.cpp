@@ -1,0 +1,246 @@
+#include <fleet/reconcile/reconcile.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace otento::reconcile {
+namespace {
+
+constexpr uint32_t SOON_S = 1;
+constexpr uint32_t LATER_S = 5;
+
+/// One look, with what follows from it.
+class Look {
+  public:
+    explicit Look(const Observation& seen) : seen_(seen) {
+        for (const Task& task : *seen.tasks) {
+            if (!task.ended) {
+                claim(task);
+            }
+        }
+    }
+
+    [[nodiscard]] Step next() {
+        // What clients would notice comes first: who must not be asked, then who can be.
+        if (auto step = take_targets_out()) {
+            return *std::move(step);
+        }
+        if (auto step = put_targets_in()) {
+            return *std::move(step);
+        }
+        if (auto step = bury()) {
+            return *std::move(step);
+        }
+        if (auto step = write_registry()) {
+            return *std::move(step);
+        }
+        return waits_.value_or(Step{Done{}, "tasks, members, registry and balancer agree"});
+    }
+
+  private:
+    using Found = std::optional<Step>;
+
+    void claim(const Task& task) {
+        const auto same = std::ranges::find(living_, task.place, &Task::place);
+        if (same == living_.end()) {
+            living_.push_back(task);
+        } else if (same->started_ms < task.started_ms) {
+            *same = task;
+        }
+    }
+
+    /// The member that the task runs; null: none yet, or nobody says who is one. Of two in one
+    /// place the later one has taken it over.
+    [[nodiscard]] const Member* member_of(const Task& task) const {
+        const Member* found = nullptr;
+        for (const Member& member : members()) {
+            if (member.place == task.place && !member.gone &&
+                (found == nullptr || found->raft_id < member.raft_id)) {
+                found = &member;
+            }
+        }
+        return found;
+    }
+    [[nodiscard]] const std::vector<Member>& members() const {
+        static const std::vector<Member> NONE;
+        return seen_.members ? *seen_.members : NONE;
+    }
+    [[nodiscard]] bool lives(const std::string& task) const {
+        return std::ranges::find(living_, task, &Task::id) != living_.end();
+    }
+    /// A living task has that id, or may have: then silence says nothing about its end.
+    [[nodiscard]] bool claimed(uint64_t raft_id) const {
+        return std::ranges::any_of(living_, [&](const Task& task) {
+            const Member* member = member_of(task);
+            return member != nullptr && member->raft_id == raft_id;
+        });
+    }
+
+    void wait(uint32_t seconds, std::string why) {
+        if (!waits_ || std::get<Wait>(waits_->action).seconds > seconds) {
+            waits_ = Step{Wait{seconds}, std::move(why)};
+        }
+    }
+
+    [[nodiscard]] Found take_targets_out() {
+        for (const Target& target : seen_.balancer.value_or(std::vector<Target>{})) {
+            const std::string why = why_out(target);
+            if (why.empty()) {
+                continue;
+            }
+            if (target.state != Target::State::leaving) {
+                return Step{RemoveTarget{target.address}, why};
+            }
+            wait(SOON_S, fmt::format("{} ends its last requests", target.address));
+        }
+        return std::nullopt;
+    }
+    /// Why clients must not be sent there; empty: they may be.
+    [[nodiscard]] std::string why_out(const Target& target) {
+        const auto task = std::ranges::find(living_, target.address, &Task::address);
+        if (task == living_.end()) {
+            return fmt::format("nobody runs at {} any more", target.address);
+        }
+        if (task->leaves) {
+            return fmt::format("{} takes no more requests", task->id);
+        }
+        if (!seen_.members || serving(*task)) {
+            return {};
+        }
+        if (member_of(*task) == nullptr) {
+            return fmt::format("{} is no member", task->id);
+        }
+        // While leadership moves no node is in sync. Who would be taken out for such a moment may
+        // not be able to come back for minutes, so the balancer's own checks have to agree.
+        if (target.state == Target::State::serving) {
+            wait(SOON_S, fmt::format("{} is not in sync, perhaps for a moment", task->id));
+            return {};
+        }
+        return fmt::format("{} is not in sync", task->id);
+    }
+
+    [[nodiscard]] Found put_targets_in() {
+        for (const Task& task : living_) {
+            if (!serving(task)) {
+                wait(LATER_S, fmt::format("{} is not in sync yet", task.id));
+                continue;
+            }
+            if (!seen_.balancer) {
+                continue;
+            }
+            const auto target = std::ranges::find(*seen_.balancer, task.address, &Target::address);
+            if (target == seen_.balancer->end()) {
+                return Step{AddTarget{task.address}, fmt::format("{} is in sync", task.id)};
+            }
+            if (target->state != Target::State::serving) {
+                wait(SOON_S, fmt::format("the balancer is to find {} healthy", task.id));
+            }
+        }
+        return std::nullopt;
+    }
+    [[nodiscard]] bool serving(const Task& task) const {
+        const Member* member = member_of(task);
+        return !task.leaves && member != nullptr && member->serves;
+    }
+
+    /// Members whose task has ended, as the registry or the list of tasks remembers them.
+    [[nodiscard]] Found bury() {
+        if (!seen_.members) {
+            wait(LATER_S, "no node says who is a member");
+            return std::nullopt;
+        }
+        for (const Member& member : members()) {
+            if (member.gone) {
+                wait(LATER_S, fmt::format("member {} has ended and counts until another one can "
+                                          "vote",
+                                          member.raft_id));
+                continue;
+            }
+            const std::string task = ended_task_of(member);
+            if (!task.empty() && !claimed(member.raft_id)) {
+                return Step{ReportGone{member.raft_id},
+                            fmt::format("{} has ended, which was member {}", task, member.raft_id)};
+            }
+        }
+        return std::nullopt;
+    }
+    /// Empty: we know of none.
+    [[nodiscard]] std::string ended_task_of(const Member& member) const {
+        for (const Entry& entry : seen_.registry.value_or(std::vector<Entry>{})) {
+            if (entry.raft_id == member.raft_id && !lives(entry.task)) {
+                return entry.task;
+            }
+        }
+        for (const Task& task : *seen_.tasks) {
+            if (task.ended && task.place == member.place) {
+                return task.id;
+            }
+        }
+        return {};
+    }
+
+    [[nodiscard]] Found write_registry() {
+        if (!seen_.registry) {
+            return std::nullopt;
+        }
+        for (const Task& task : living_) {
+            const auto known = std::ranges::find(*seen_.registry, task.id, &Entry::task);
+            const bool is_known = known != seen_.registry->end();
+            if (is_known && !seen_.members) {
+                continue;
+            }
+            const Member* member = member_of(task);
+            const Entry wanted{.task = task.id,
+                               .place = task.place,
+                               .raft_id = member == nullptr ? 0 : member->raft_id,
+                               .key = member == nullptr ? "" : member->key,
+                               .voter = member != nullptr && member->voter};
+            if (!is_known || *known != wanted) {
+                return Step{PutEntry{wanted},
+                            is_known ? fmt::format("{} has changed", task.id)
+                                     : fmt::format("{} is not in the registry", task.id)};
+            }
+        }
+        for (const Entry& entry : *seen_.registry) {
+            if (!lives(entry.task) && !is_of_use(entry)) {
+                return Step{RemoveEntry{entry.task},
+                            fmt::format("{} has ended and is no member", entry.task)};
+            }
+        }
+        return std::nullopt;
+    }
+
+    /// An entry whose task has ended tells which member that was, as long as somebody may want to
+    /// know. Others it only keeps from founding a ledger: all who are named have to be there.
+    [[nodiscard]] bool is_of_use(const Entry& entry) const {
+        if (entry.raft_id == 0) {
+            return false;
+        }
+        if (seen_.members) {
+            return !claimed(entry.raft_id) &&
+                   std::ranges::find(members(), entry.raft_id, &Member::raft_id) != members().end();
+        }
+        const auto ended = [&](const Task& task) { return task.id == entry.task && task.ended; };
+        const auto is_living_member = [&](const Entry& other) {
+            return other.raft_id != 0 && lives(other.task);
+        };
+        return std::ranges::none_of(*seen_.tasks, ended) ||
+               std::ranges::any_of(*seen_.registry, is_living_member);
+    }
+
+    const Observation& seen_;
+    std::vector<Task> living_;
+    std::optional<Step> waits_;
+};
+
+}  // namespace
+
+Step next_step(const Observation& seen) {
+    if (!seen.tasks) {
+        return {Wait{LATER_S}, "nobody says which tasks there are"};
+    }
+    return Look(seen).next();
+}
+
+}  // namespace otento::reconcile

@@ -1,0 +1,269 @@
+// A small cluster whose nodes end and are replaced, with a ledger, a registry and a balancer that
+// take their time. Two reconcilers look at it; what one has seen may be old when it acts. Every
+// state can be compared, so that all of them can be visited.
+#pragma once
+
+#include <fleet/reconcile/reconcile.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+namespace otento::reconcile::testing {
+
+class World {
+  public:
+    World() {
+        for (uint16_t port = 1; port <= 3; ++port) {
+            nodes_.push_back({.task = port, .port = port, .raft_id = port, .synced = true});
+            members_.push_back({.raft_id = port, .port = port, .voter = true});
+            registry_.push_back({.task = fmt::format("t{}", port),
+                                 .place = {.host = "h", .port = port},
+                                 .raft_id = port,
+                                 .voter = true});
+            balancer_.push_back(
+                {.address = fmt::format("h:{}", port), .state = Target::State::serving});
+        }
+    }
+
+    static constexpr size_t MOVES = 8;
+    /// Everything that can happen next.
+    void move(size_t which) {
+        switch (which) {
+            case 0:
+            case 1:
+            case 2:
+                end_or_replace(which);
+                return;
+            case 3:
+                pass_time();
+                return;
+            case 4:
+            case 5:
+                held_[which - 4] = next_step(look()).action;
+                return;
+            default:  // Dies between the two, or acts, as late as it likes, or twice.
+                act(held_[which - 6]);
+        }
+    }
+
+    /// Nothing else goes wrong, and one reconciler works: empty, or what is still not right.
+    [[nodiscard]] std::string settle() {
+        for (size_t port = 0; port < 3; ++port) {
+            if (!nodes_[port].lives) {
+                end_or_replace(port);
+            }
+        }
+        Step step;
+        for (int i = 0; i < 200 && problem_.empty(); ++i) {
+            step = next_step(look());
+            if (std::holds_alternative<Done>(step.action)) {
+                return whole() ? "" : "says that all agree, which is wrong: " + key();
+            }
+            std::holds_alternative<Wait>(step.action) ? pass_time() : act(step.action);
+        }
+        return problem_.empty() ? fmt::format("no end: {}; {}", step.why, key()) : problem_;
+    }
+
+    [[nodiscard]] const std::string& problem() const noexcept { return problem_; }
+
+    /// Equal for equal states.
+    [[nodiscard]] std::string key() const {
+        std::string out;
+        for (const Node& node : nodes_) {
+            out += fmt::format("n{}@{}:{}{}{} ", node.task, node.port, node.raft_id,
+                               node.lives ? '+' : '-', node.synced ? 's' : ' ');
+        }
+        for (const Known& member : members_) {
+            out += fmt::format("m{}@{}{}{} ", member.raft_id, member.port, member.voter ? 'v' : ' ',
+                               member.gone ? 'g' : ' ');
+        }
+        for (const Entry& entry : registry_) {
+            out += fmt::format("e{}={}{} ", entry.task, entry.raft_id, entry.voter ? 'v' : ' ');
+        }
+        for (const Target& target : balancer_) {
+            out += fmt::format("b{}{} ", target.address, static_cast<int>(target.state));
+        }
+        return out + text(held_[0]) + text(held_[1]);
+    }
+
+  private:
+    struct Node {
+        uint64_t task = 0;
+        uint16_t port = 0;
+        uint64_t raft_id = 0;  ///< 0: has not joined.
+        bool synced = false;
+        bool lives = true;
+    };
+    struct Known {
+        uint64_t raft_id = 0;
+        uint16_t port = 0;
+        bool voter = false;
+        bool gone = false;
+    };
+
+    /// A replacement has the address of the one before, but for the third node's.
+    void end_or_replace(size_t which) {
+        Node& node = nodes_[which];
+        if (node.lives) {
+            node.lives = false;
+            ended_.push_back(node);
+        } else {
+            const int apart = which == 2 ? 10 : 0;
+            node = {.task = ++last_task_, .port = static_cast<uint16_t>(node.port + apart)};
+        }
+    }
+
+    [[nodiscard]] const Node* node_of(uint64_t raft_id) const {
+        const auto found = std::ranges::find_if(
+            nodes_, [&](const Node& node) { return node.lives && node.raft_id == raft_id; });
+        return found == nodes_.end() ? nullptr : &*found;
+    }
+
+    /// The ledger takes a step, and so does the balancer.
+    void pass_time() {
+        // Ended tasks are listed for an hour: longer than the registry takes to know them.
+        std::erase_if(ended_, [&](const Node& node) {
+            return std::ranges::any_of(registry_, [&](const Entry& entry) {
+                return entry.task == fmt::format("t{}", node.task) && entry.raft_id == node.raft_id;
+            });
+        });
+        for (Node& node : nodes_) {
+            if (!node.lives) {
+                continue;
+            }
+            node.synced = node.raft_id != 0;
+            if (node.raft_id == 0) {
+                for (Known& member : members_) {
+                    member.gone = member.gone || member.port == node.port;
+                }
+                node.raft_id = ++last_raft_id_;
+                members_.push_back({.raft_id = node.raft_id, .port = node.port});
+            }
+        }
+        const auto gone = std::ranges::find(members_, true, &Known::gone);
+        const auto spare = std::ranges::find_if(members_, [&](const Known& member) {
+            const Node* node = node_of(member.raft_id);
+            return !member.voter && !member.gone && node != nullptr && node->synced;
+        });
+        if (gone != members_.end() && (!gone->voter || spare != members_.end())) {
+            if (gone->voter) {
+                spare->voter = true;
+            }
+            members_.erase(gone);
+        }
+        for (Target& target : balancer_) {
+            if (target.state != Target::State::leaving) {
+                const bool healthy = std::ranges::any_of(nodes_, [&](const Node& node) {
+                    return node.lives && node.synced &&
+                           target.address == fmt::format("h:{}", node.port);
+                });
+                target.state = healthy ? Target::State::serving : Target::State::starting;
+            }
+        }
+        std::erase_if(balancer_,
+                      [](const Target& target) { return target.state == Target::State::leaving; });
+    }
+
+    [[nodiscard]] Observation look() const {
+        Observation out{.tasks = std::vector<Task>{},
+                        .members = std::vector<Member>{},
+                        .registry = registry_,
+                        .balancer = balancer_};
+        const auto add = [&](const Node& node, bool ended) {
+            out.tasks->push_back({.id = fmt::format("t{}", node.task),
+                                  .place = {.host = "h", .port = node.port},
+                                  .address = fmt::format("h:{}", node.port),
+                                  .started_ms = node.task,
+                                  .ended = ended});
+        };
+        for (const Node& node : nodes_) {
+            if (node.lives) {
+                add(node, false);
+            }
+        }
+        for (const Node& node : ended_) {
+            add(node, true);
+        }
+        for (const Known& member : members_) {
+            const Node* node = node_of(member.raft_id);
+            out.members->push_back({.raft_id = member.raft_id,
+                                    .place = {.host = "h", .port = member.port},
+                                    .voter = member.voter,
+                                    .serves = node != nullptr && node->synced,
+                                    .gone = member.gone});
+        }
+        return out;
+    }
+
+    void act(const Action& action) {
+        if (const auto* put = std::get_if<PutEntry>(&action)) {
+            std::erase_if(registry_,
+                          [&](const Entry& entry) { return entry.task == put->entry.task; });
+            registry_.push_back(put->entry);
+            std::ranges::sort(registry_, {}, &Entry::task);
+        } else if (const auto* out = std::get_if<RemoveEntry>(&action)) {
+            std::erase_if(registry_, [&](const Entry& entry) { return entry.task == out->task; });
+        } else if (const auto* add = std::get_if<AddTarget>(&action)) {
+            std::erase_if(balancer_,
+                          [&](const Target& target) { return target.address == add->address; });
+            balancer_.push_back({.address = add->address});
+            std::ranges::sort(balancer_, {}, &Target::address);
+        } else if (const auto* take = std::get_if<RemoveTarget>(&action)) {
+            const auto found = std::ranges::find(balancer_, take->address, &Target::address);
+            if (found != balancer_.end()) {
+                found->state = Target::State::leaving;
+            }
+        } else if (const auto* report = std::get_if<ReportGone>(&action)) {
+            if (node_of(report->raft_id) != nullptr) {
+                problem_ = fmt::format("member {} lives and was said to be gone", report->raft_id);
+            }
+            for (Known& member : members_) {
+                member.gone = member.gone || member.raft_id == report->raft_id;
+            }
+        }
+    }
+
+    [[nodiscard]] bool whole() const {
+        const auto fits = [&](const Node& node) {
+            const auto entry =
+                std::ranges::find(registry_, fmt::format("t{}", node.task), &Entry::task);
+            const auto member = std::ranges::find(members_, node.raft_id, &Known::raft_id);
+            return entry != registry_.end() && member != members_.end() && member->voter &&
+                   entry->raft_id == node.raft_id && entry->voter;
+        };
+        return std::ranges::all_of(nodes_, fits) && members_.size() == 3 && registry_.size() == 3 &&
+               balancer_.size() == 3 && std::ranges::all_of(balancer_, [](const Target& target) {
+                   return target.state == Target::State::serving;
+               });
+    }
+
+    [[nodiscard]] static std::string text(const Action& action) {
+        std::string out = fmt::format("{}", action.index());
+        if (const auto* put = std::get_if<PutEntry>(&action)) {
+            out += fmt::format("{}={}{}", put->entry.task, put->entry.raft_id, put->entry.voter);
+        } else if (const auto* entry = std::get_if<RemoveEntry>(&action)) {
+            out += entry->task;
+        } else if (const auto* add = std::get_if<AddTarget>(&action)) {
+            out += add->address;
+        } else if (const auto* take = std::get_if<RemoveTarget>(&action)) {
+            out += take->address;
+        } else if (const auto* report = std::get_if<ReportGone>(&action)) {
+            out += std::to_string(report->raft_id);
+        }
+        return out + ";";
+    }
+
+    std::vector<Node> nodes_;
+    std::vector<Node> ended_;
+    std::vector<Known> members_;
+    std::vector<Entry> registry_;
+    std::vector<Target> balancer_;
+    std::array<Action, 2> held_{};
+    uint64_t last_task_ = 3;
+    uint64_t last_raft_id_ = 3;
+    std::string problem_;
+};
+
+}  // namespace otento::reconcile::testing

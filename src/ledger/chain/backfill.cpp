@@ -1,0 +1,207 @@
+#include <ledger/chain/backfill.hpp>
+
+#include <ledger/chain/stored_view.hpp>
+#include <ledger/execution/block_roots.hpp>
+
+#include <fmt/core.h>
+
+namespace otento::chain {
+namespace {
+
+/// The block as if it had been executed here. What the receipts root does not cover is worked out.
+[[nodiscard]] Result<ExecutedBlock, std::string> prove(DecodedBlock decoded, BytesView receipts) {
+    const Block& block = *decoded.block;
+    if (const auto whole = execution::check_body(block, decoded.transactions); !whole) {
+        return Err(std::string(to_string(whole.error().error)));
+    }
+    auto outcomes = decode_receipts(receipts);
+    if (!outcomes || outcomes->size() != block.transactions.size() ||
+        execution::receipts_root(*outcomes) != block.header.receipts_root) {
+        return Err(std::string("its receipts are not those of the header"));
+    }
+    uint64_t gas_before = 0;
+    for (size_t i = 0; i < outcomes->size(); ++i) {
+        const Transaction& tx = block.transactions[i];
+        Receipt& receipt = (*outcomes)[i];
+        receipt.gas_used = receipt.cumulative_gas_used - gas_before;
+        gas_before = receipt.cumulative_gas_used;
+        receipt.contract_address =
+            tx.to ? std::nullopt
+                  : std::optional(execution::creation_address(decoded.senders[i], tx.nonce));
+    }
+    return ExecutedBlock{.block = std::move(decoded.block),
+                         .hash = decoded.hash,
+                         .tx_hashes = std::move(decoded.tx_hashes),
+                         .senders = std::move(decoded.senders),
+                         .receipts = *std::move(outcomes),
+                         .encoded_size = decoded.encoded->size()};
+}
+
+/// Proves blocks that follow each other downwards from `newest`, and adds them to `batch`.
+/// @param expected  Hash of the first.
+/// @return  Hash of the one below the last.
+[[nodiscard]] Result<Hash, std::string> stage_proven(const ViewSource& source,
+                                                     database::WriteBatch& batch,
+                                                     std::span<const StoredBlock> newest_first,
+                                                     uint64_t newest, Hash expected) {
+    std::vector<std::shared_ptr<const Bytes>> encoded;
+    for (const StoredBlock& block : newest_first) {
+        encoded.push_back(std::make_shared<const Bytes>(block.block));
+    }
+    auto decoded = decode_and_recover_many(encoded, source.config);
+    for (size_t i = 0; i < decoded.size(); ++i) {
+        const uint64_t number = newest - i;
+        if (!decoded[i]) {
+            return Err(fmt::format("block {}: {}", number, decoded[i].error().detail));
+        }
+        if (decoded[i]->hash != expected) {
+            return Err(fmt::format("block {} is not the one that its child names", number));
+        }
+        expected = decoded[i]->block->header.parent_hash;
+        auto proven = prove(*std::move(decoded[i]), newest_first[i].receipts);
+        if (!proven) {
+            return Err(fmt::format("block {}: {}", number, proven.error()));
+        }
+        source.blocks.stage_block(batch, *proven, *encoded[i]);
+    }
+    return expected;
+}
+
+/// Checks the index entries that lead to a verified block and to its transactions.
+[[nodiscard]] Result<void, std::string> verify_indexes(const BlockStore& blocks,
+                                                       const ExecutedBlock& block) {
+    const uint64_t number = block.block->header.number;
+    TRY(const auto indexed, blocks.number_of(block.hash));
+    if (indexed != number) {
+        return Err(std::string("the index does not list its hash under its number"));
+    }
+    for (size_t i = 0; i < block.tx_hashes.size(); ++i) {
+        TRY(const auto location, blocks.find_transaction(block.tx_hashes[i]));
+        if (!location || location->number != number || location->index != i) {
+            return Err(fmt::format("the index does not list transaction {} at its position", i));
+        }
+    }
+    return {};
+}
+
+}  // namespace
+
+Result<void, std::string> verify_stored_block(const ViewSource& source, uint64_t number,
+                                              const Hash& hash) {
+    TRY(auto encoded, source.blocks.stored_block(number));
+    TRY(const auto stored, source.blocks.block(number));
+    TRY(const auto header, source.blocks.header(number));
+    if (!encoded || !stored || !header) {
+        return Err(std::string("it is not in the database"));
+    }
+    auto decoded =
+        decode_and_recover(std::make_shared<const Bytes>(std::move(encoded->block)), source.config);
+    if (!decoded) {
+        return Err(decoded.error().detail);
+    }
+    // The store has two copies of the header: one in the body's record and one in its own.
+    if (decoded->hash != hash || types::header_hash(*header) != hash) {
+        return Err(std::string("its header does not match its hash"));
+    }
+    TRY(const ExecutedBlock proven, prove(*std::move(decoded), encoded->receipts));
+    // No root covers the following fields. They are derived from the body and the receipts.
+    if (stored->senders != proven.senders) {
+        return Err(std::string("its stored senders are not the signers of its transactions"));
+    }
+    if (stored->receipts != proven.receipts) {
+        return Err(std::string("a receipt has the wrong gas used or contract address"));
+    }
+    return verify_indexes(source.blocks, proven);
+}
+
+Result<Backfill, std::string> Backfill::of(std::shared_ptr<ViewSource> source) {
+    const uint64_t begin = source->blocks_begin;
+    if (begin <= 1) {
+        return Backfill(std::move(source), Hash{});
+    }
+    TRY(const auto above, source->blocks.header(begin));
+    if (!above) {
+        return Err(fmt::format("block {} should be here and is not", begin));
+    }
+    return Backfill(std::move(source), above->parent_hash);
+}
+
+std::optional<uint64_t> Backfill::wanted() const noexcept {
+    const uint64_t begin = source_->blocks_begin;
+    return begin > 1 ? std::optional(begin - 1) : std::nullopt;
+}
+
+Result<void, std::string> Backfill::add(std::span<const StoredBlock> newest_first) {
+    const uint64_t begin = source_->blocks_begin;
+    const size_t count =
+        std::min<uint64_t>(newest_first.size(), begin - std::min<uint64_t>(begin, 1));
+    auto batch = source_->kv->batch();
+    TRY(const Hash expected,
+        stage_proven(*source_, batch, newest_first.first(count), begin - 1, expected_));
+    source_->blocks.stage_blocks_begin(batch, begin - count);
+    if (const auto written = source_->kv->commit(batch); !written) {
+        return Err(written.error().text);
+    }
+    expected_ = expected;
+    source_->blocks_begin = begin - count;
+    return {};
+}
+
+Result<BlockRepair, std::string> Backfill::repair(uint64_t number) const {
+    for (uint64_t above = number + 1;; ++above) {
+        const auto header = source_->blocks.header(above);
+        if (header && !*header) {
+            return Err(fmt::format("no header above block {} can be read", number));
+        }
+        if (header) {
+            return BlockRepair(source_, number, above - 1, (*header)->parent_hash);
+        }
+    }
+}
+
+Result<void, std::string> BlockRepair::apply(std::span<const StoredBlock> newest_first) {
+    size_t count = std::min<uint64_t>(newest_first.size(), from_ - number_ + 1);
+    // A damaged piece of a file holds several blocks.
+    while (count < newest_first.size() && !source_->blocks.block(from_ - count)) {
+        ++count;
+    }
+    auto batch = source_->kv->batch();
+    TRY_VOID(stage_proven(*source_, batch, newest_first.first(count), from_, expected_));
+    if (const auto written = source_->kv->commit(batch); !written) {
+        return Err(written.error().text);
+    }
+    return {};
+}
+
+Result<void, std::string> checkpoint_state(const database::KeyValueStore& store,
+                                           const std::string& directory) {
+    std::vector<database::ColumnId> left_out = BlockStore::block_columns();
+    left_out.push_back(
+        BlockStore::log_index_column());  // No root proves it: each node makes its own.
+    if (const auto made = store.checkpoint(directory, left_out); !made) {
+        return Err(made.error().text);
+    }
+    database::StoreOptions options;
+    options.path = directory;
+    options.column_families = BlockStore::chain_columns();
+    options.create_if_missing = false;
+    options.merges = false;
+    const auto copy = database::KeyValueStore::open(options);
+    if (!copy) {
+        return Err(copy.error().text);
+    }
+    const BlockStore blocks(**copy, BlockStore::first_column(), {});
+    TRY(const auto head, blocks.head());
+    if (!head) {
+        return Err(std::string("the state has no head"));
+    }
+    auto batch = (*copy)->batch();
+    TRY_VOID(blocks.stage_newest(batch, BlockStore(store, BlockStore::first_column(), {}),
+                                 head->number));
+    if (const auto written = (*copy)->commit(batch); !written) {
+        return Err(written.error().text);
+    }
+    return {};
+}
+
+}  // namespace otento::chain

@@ -1,0 +1,114 @@
+#include <ledger/charter/charter.hpp>
+
+#include <common/base/hex.hpp>
+#include <ledger/charter/artifact.hpp>
+#include <ledger/execution/call.hpp>
+#include <ledger/execution/failure.hpp>
+#include <ledger/execution/rules.hpp>
+#include <ledger/permission/call_data.hpp>
+#include <ledger/state/memory_state.hpp>
+
+#include <fmt/core.h>
+
+namespace otento::charter {
+namespace {
+
+using permission::Argument;
+using types::PermissionRules;
+
+constexpr uint64_t GAS = 100'000'000;  // Of one call; nobody pays for it.
+
+/// A ledger that has the contracts alone, as their constructors would leave them.
+class Room {
+  public:
+    explicit Room(const PermissionRules& rules) : rules_(rules) {
+        const Address& above = rules.upgradable;
+        put("PermissionsUpgradable", above, {Address{}, rules.implementation, rules.facade});
+        put("PermissionsInterface", rules.facade, {rules.implementation, above});
+        put("PermissionsImplementation", rules.implementation,
+            {above, rules.organisations, rules.roles, rules.accounts, rules.voters, rules.nodes});
+        put("OrgManager", rules.organisations, {above});
+        put("NodeManager", rules.nodes, {above});
+        put("RoleManager", rules.roles, {above});
+        put("AccountManager", rules.accounts, {above});
+        put("VoterManager", rules.voters, {above});
+    }
+
+    [[nodiscard]] Result<void, std::string> call(std::string_view function,
+                                                 const std::vector<Argument>& arguments) {
+        state::State changes(world_);
+        execution::CallRequest request;
+        request.tx.to = rules_.facade;
+        request.tx.gas_limit = GAS;
+        request.tx.data = permission::encode_call(function, arguments);
+        execution::Rules rules;
+        rules.evm.fork = evm::Fork::byzantium;  // What the contracts are compiled for.
+        execution::BlockContext block;
+        block.gas_limit = GAS;
+        const auto done = execution::call(changes, rules, block, request);
+        if (!done || done->status != evm::Status::success) {
+            return Err(
+                fmt::format("the permission contracts refuse {}: {}", function,
+                            done ? execution::revert_reason(done->output)
+                                       .value_or(std::string(execution::failure_text(done->status)))
+                                 : std::string(to_string(done.error()))));
+        }
+        world_.apply(changes.diff());
+        return {};
+    }
+
+    [[nodiscard]] const state::MemoryState& world() const noexcept { return world_; }
+
+  private:
+    /// @param variables  By slot.
+    void put(std::string_view contract, const Address& address,
+             const std::vector<Address>& variables) {
+        std::map<Hash, Hash> storage;
+        for (size_t slot = 0; slot < variables.size(); ++slot) {
+            storage[uint256{slot}.to_be()] = uint256::from(variables[slot]).to_be();
+        }
+        const auto code = from_hex(code_hex(contract));
+        ASSERT(code && !code->empty());
+        world_.put(address, 1, 0, *code, storage);
+    }
+
+    const PermissionRules& rules_;
+    state::MemoryState world_;
+};
+
+}  // namespace
+
+Result<void, std::string> write_contracts(types::Genesis& genesis) {
+    if (!genesis.config.permissions || genesis.config.permissions->first_administrators.empty()) {
+        return {};
+    }
+    const PermissionRules& rules = *genesis.config.permissions;
+    if (const auto there = genesis.alloc.find(rules.facade);
+        there != genesis.alloc.end() && !there->second.code.empty()) {
+        return {};
+    }
+    Room room(rules);
+    TRY_VOID(room.call("setPolicy(string,string,string)",
+                       {rules.admin_organisation, rules.admin_role, rules.organisation_role}));
+    TRY_VOID(room.call("init(uint256,uint256)", {uint256{rules.breadth}, uint256{rules.depth}}));
+    for (const PermissionRules::FirstNode& node : rules.first_nodes) {
+        TRY_VOID(room.call("addAdminNode(string,string,uint16,uint16)",
+                           {node.key, node.host, uint256{node.p2p_port}, uint256{node.raft_port}}));
+    }
+    for (const Address& account : rules.first_administrators) {
+        TRY_VOID(room.call("addAdminAccount(address)", {uint256::from(account)}));
+    }
+    TRY_VOID(room.call("updateNetworkBootStatus()", {}));
+    for (const auto& [address, account] : room.world().accounts()) {
+        if (account.code->empty()) {
+            continue;  // Whoever made the calls.
+        }
+        types::GenesisAccount& written = genesis.alloc[address];
+        written.nonce = account.nonce;
+        written.code = *account.code;
+        written.storage = account.storage;
+    }
+    return {};
+}
+
+}  // namespace otento::charter

@@ -1,0 +1,87 @@
+#include <ledger/config/flags.hpp>
+
+#include <fmt/core.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <map>
+
+namespace otento::config {
+namespace {
+
+using cli::Flag;
+
+const Flag* find(std::span<const Flag> flags, std::string_view name,
+                 std::string_view subcommand = {}) {
+    return cli::find_flag(flags, name, *find_subcommand(subcommand));
+}
+
+TEST(Flags, every_flag_does_or_says_something_and_nobody_has_two_of_a_name) {
+    CommandLine line;
+    const std::vector<Flag> flags = flags_into(line);
+    std::map<std::string_view, bool> toggles;
+    for (const Flag& flag : flags) {
+        const bool is_toggle = flag.value.kind == cli::ValueKind::toggle;
+        EXPECT_TRUE(flag.value.store || !flag.notice.empty() || !flag.refusal.empty())
+            << flag.names.front();
+        for (const auto name : flag.names) {
+            EXPECT_EQ(find(flags, name)->value.kind == cli::ValueKind::toggle, is_toggle)
+                << name << " takes a value for one subcommand and none for another";
+            if (flag.commands.empty()) {
+                EXPECT_TRUE(toggles.emplace(name, is_toggle).second) << name << " is there twice";
+            }
+        }
+        for (const auto name : flag.commands) {
+            ASSERT_NE(find_subcommand(name), nullptr) << name;
+            EXPECT_EQ(find(flags, flag.names.front(), name), &flag) << flag.names.front();
+        }
+    }
+}
+
+TEST(Flags, the_nearest_name_is_one_that_the_subcommand_knows) {
+    CommandLine line;
+    const std::vector<Flag> flags = flags_into(line);
+    const auto nearest = [&flags](std::string_view name, std::string_view subcommand = {}) {
+        return cli::nearest_flag(flags, name, *find_subcommand(subcommand));
+    };
+    EXPECT_EQ(nearest("raftprot"), "raftport");
+    EXPECT_EQ(nearest("rulez", "import"), "rules");
+    EXPECT_EQ(nearest("nodes", "devnet"), "node");
+    EXPECT_EQ(nearest("xqzwvkyjjj"), "");
+}
+
+TEST(Flags, help_lists_what_does_something) {
+    const std::string all = help_text(*find_subcommand(""));
+    EXPECT_NE(all.find("  --http, --rpc "), std::string::npos);
+    EXPECT_NE(all.find("  --raftport PORT "), std::string::npos);
+    EXPECT_NE(all.find("Raft port (default: 50400)"), std::string::npos);
+    EXPECT_EQ(all.find("Node."), std::string::npos) << "keys of a file are no flags";
+    EXPECT_EQ(all.find("--ptm.url"), std::string::npos);
+    EXPECT_NE(help_text(*find_subcommand("import")).find("  --rules WORD "), std::string::npos);
+}
+
+TEST(Flags, help_has_every_subcommand_and_fits_a_terminal) {
+    const std::string all = help_text(*find_subcommand(""));
+    for (const cli::Command& command : program().commands) {
+        const std::string help = help_text(command);
+        EXPECT_TRUE(help.starts_with(
+            command.refusal.empty() || !command.arguments.empty() ? "usage: otento" : "otento"));
+        const bool leads_on = !command.refusal.empty() && !command.arguments.empty();
+        if (!command.name.empty() && !leads_on) {
+            EXPECT_EQ(all.find(fmt::format("\n  {} ", command.name)) != std::string::npos,
+                      command.refusal.empty())
+                << command.name;
+        }
+        for (size_t at = 0; at < help.size();) {
+            const size_t end = help.find('\n', at);
+            const std::string line = help.substr(at, end - at);
+            const auto columns = std::ranges::count_if(
+                line, [](char c) { return (static_cast<uint8_t>(c) & 0xc0) != 0x80; });
+            EXPECT_LE(columns, 80) << line;
+            at = end + 1;
+        }
+    }
+}
+
+}  // namespace
+}  // namespace otento::config

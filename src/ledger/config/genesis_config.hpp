@@ -1,0 +1,65 @@
+// `config` of a genesis document: the rules of the chain, from the keys of geth, of all versions of
+// GoQuorum and of ours.
+#pragma once
+
+#include <ledger/config/genesis_values.hpp>
+#include <ledger/types/genesis.hpp>
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace otento::config {
+
+class GenesisConfigReader {
+  public:
+    explicit GenesisConfigReader(GenesisNotices& notices) : notices_(notices) {}
+
+    /// Takes the members of `config`; a second object of that name adds to the first, as in Go.
+    [[nodiscard]] Result<void, Error> read(const JsonInput& config);
+
+    /// What the keys mean together.
+    /// @param config  Once more, for messages.
+    [[nodiscard]] Result<types::ChainConfig, Error> finish(const JsonInput& config);
+
+    /// `config.otento` is there.
+    [[nodiscard]] bool has_otento() const noexcept { return have_otento_; }
+
+  private:
+    Result<void, Error> read_field(const JsonInput& field);
+    Result<bool, Error> read_schedule(const JsonInput& field);
+    void read_ethereum_field(const JsonInput& field);
+    Result<bool, Error> read_quorum_field(const JsonInput& field);
+    Result<void, Error> read_code_sizes(const JsonInput& list);
+    Result<void, Error> read_transitions(const JsonInput& list);
+    Result<void, Error> read_blob_schedule(const JsonInput& schedule);
+    Result<void, Error> read_otento(const JsonInput& otento);
+
+    [[nodiscard]] types::RuleSet rule_set() const;
+    [[nodiscard]] std::vector<types::BlobParams> blob_schedule() const;
+    void settle_code_sizes();
+    void settle_upgrade();
+    void forget_later_forks(const JsonInput& config);
+    Result<void, Error> settle_classic(const JsonInput& config);
+
+    GenesisNotices& notices_;
+    types::ChainConfig config_;
+    std::string newest_fork_;
+    bool have_chain_id_ = false;
+    bool have_otento_ = false;
+    bool have_classic_ = false;  ///< config.otento speaks of a GoQuorum chain.
+    bool have_is_quorum_ = false;
+    bool have_tx_size_ = false;
+    bool have_total_difficulty_ = false;
+    bool merged_at_genesis_ = false;
+    bool dao_fork_supported_ = false;
+    std::optional<uint64_t> dao_fork_;
+    std::optional<uint64_t> code_size_change_;
+    std::vector<types::CodeSizeStep> code_sizes_;
+    std::vector<types::CodeSizeStep> transition_sizes_;
+    std::map<std::string, uint64_t> times_;  ///< Of `<name>Time`, names in lower case.
+    std::map<std::string, types::BlobParams> blobs_;
+};
+
+}  // namespace otento::config

@@ -1,0 +1,318 @@
+#include <ledger/config/json_place.hpp>
+
+#include <common/base/ascii.hpp>
+#include <common/base/hex.hpp>
+#include <ledger/config/spelling.hpp>
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+namespace otento::config {
+namespace {
+
+constexpr size_t NAME_BYTES_MAX = 80;  ///< Of a name in a path: a storage key fits.
+
+bool is_digit(char c) noexcept {
+    return c >= '0' && c <= '9';
+}
+
+bool is_word(char c) noexcept {
+    return is_digit(c) || (lower(c) >= 'a' && lower(c) <= 'z') || c == '_' || c == '$';
+}
+
+/// What a number or a word ends before; all that is no ASCII among it.
+bool ends_token(char c) noexcept {
+    return static_cast<uint8_t>(c) >= 0x80 ||
+           std::string_view(" \t\r\n,:[]{}\"").find(c) != std::string_view::npos;
+}
+
+/// Reads by the grammar of RFC 8259. Functions return false where the walk ends: at the target or a
+/// fault.
+class Walk {
+  public:
+    Walk(std::string_view text, size_t target) : text_(text), target_(target) {}
+
+    JsonPlace go() {
+        skip_space();
+        if (at_end() && target_ > at_) {
+            return {.offset = 0, .path = {}, .fault = "there is nothing in it"};
+        }
+        if (value(1)) {
+            skip_space();
+            if (!at_end()) {
+                (void)wrong(at_, peek() == '}' || peek() == ']'
+                                     ? fmt::format("a '{}' too many", peek())
+                                     : comment().value_or("something stands behind the end: " +
+                                                          describe_character(rest())));
+            }
+        }
+        return std::move(place_);
+    }
+
+  private:
+    [[nodiscard]] bool at_end() const noexcept { return at_ == text_.size(); }
+    [[nodiscard]] char peek() const noexcept { return at_end() ? '\0' : text_[at_]; }
+    [[nodiscard]] std::string_view rest() const noexcept { return text_.substr(at_); }
+
+    void skip_space() noexcept {
+        at_ = std::min(text_.find_first_not_of(" \t\r\n", at_), text_.size());
+    }
+
+    [[nodiscard]] bool wrong(size_t offset, std::string why) {
+        place_.offset = offset;
+        place_.fault = std::move(why);
+        return false;
+    }
+
+    [[nodiscard]] std::optional<std::string> comment() const {
+        const bool found = rest().starts_with("//") || rest().starts_with("/*") || peek() == '#';
+        return found
+                   ? std::optional<std::string>("a comment, which JSON does not know: take it out")
+                   : std::nullopt;
+    }
+
+    /// Something else stands where `wanted` must.
+    [[nodiscard]] bool want(const std::string& wanted) {
+        if (at_end()) {
+            return wrong(at_, fmt::format("the text ends here: expected {}", wanted));
+        }
+        if (peek() == ',') {
+            return wrong(at_, "a comma too many");
+        }
+        if (const auto found = comment()) {
+            return wrong(at_, *found);
+        }
+        const size_t end =
+            static_cast<size_t>(std::ranges::find_if_not(rest(), is_word) - rest().begin());
+        const std::string_view word = rest().substr(0, std::min(end, NAME_BYTES_MAX));
+        return wrong(at_, fmt::format("expected {}, found {}", wanted,
+                                      word.empty() ? describe_character(rest())
+                                                   : fmt::format("'{}' without quotes", word)));
+    }
+
+    bool value(size_t depth) {
+        skip_space();
+        if (at_ >= target_) {
+            place_.offset = at_;
+            return false;
+        }
+        if (depth > JSON_DEPTH_MAX) {
+            return wrong(at_, fmt::format("nested deeper than {} levels", JSON_DEPTH_MAX));
+        }
+        switch (peek()) {
+            case '{':
+                return members(depth);
+            case '[':
+                return elements(depth);
+            case '"':
+                return string();
+            default:
+                return scalar();
+        }
+    }
+
+    /// A number, true, false or null.
+    bool scalar() {
+        const size_t end = static_cast<size_t>(
+            std::find_if(text_.begin() + static_cast<ptrdiff_t>(at_), text_.end(), ends_token) -
+            text_.begin());
+        const std::string_view token = text_.substr(at_, end - at_);
+        const char first = token.empty() ? '\0' : token.front();
+        if (first == '-' || is_digit(first)) {
+            if (!number(token)) {
+                return wrong(at_,
+                             fmt::format("{} is not a number as JSON writes it: put it in quotes",
+                                         token.substr(0, NAME_BYTES_MAX)) +
+                                 spelling_hint(token));
+            }
+        } else if (token != "true" && token != "false" && token != "null") {
+            for (const std::string_view word : {"true", "false", "null"}) {
+                if (equal_ignoring_case(token, word)) {
+                    return wrong(at_, fmt::format("{} must be written {}", token, word));
+                }
+            }
+            return want("a value");
+        }
+        at_ = end;
+        return true;
+    }
+
+    static bool number(std::string_view token) noexcept {
+        const auto skip = [&](std::string_view any) {
+            const bool found = !token.empty() && any.find(token.front()) != std::string_view::npos;
+            token.remove_prefix(found ? 1 : 0);
+            return found;
+        };
+        const auto digits = [&] {
+            const size_t before = token.size();
+            while (skip("0123456789")) {
+            }
+            return before - token.size();
+        };
+        skip("-");
+        const bool zero = token.starts_with('0');
+        const size_t whole = digits();
+        return whole != 0 && (!zero || whole == 1) && (!skip(".") || digits() != 0) &&
+               (!skip("eE") || (skip("+-"), digits() != 0)) && token.empty();
+    }
+
+    bool string() {
+        const size_t begin = at_++;
+        for (; !at_end() && peek() != '"'; ++at_) {
+            if (peek() == '\n' || peek() == '\r') {
+                return wrong(begin, "the closing quote is missing in this line");
+            }
+            if (static_cast<uint8_t>(peek()) < 0x20) {
+                return wrong(at_, describe_character(rest()) +
+                                      " within quotes must be written \\t or "
+                                      "\\u00..");
+            }
+            if (peek() == '\\' && !escape()) {
+                return wrong(at_, "a backslash within quotes must be written \\\\");
+            }
+        }
+        if (at_end()) {
+            return wrong(begin, "the closing quote is missing");
+        }
+        ++at_;
+        return true;
+    }
+
+    /// Leaves `at_` at the last character of a good escape.
+    bool escape() noexcept {
+        const char kind = at_ + 1 < text_.size() ? text_[at_ + 1] : '\0';
+        if (kind != 'u') {
+            constexpr std::string_view KINDS = "\"\\/bfnrt";
+            const bool good = KINDS.find(kind) != std::string_view::npos;
+            at_ += good ? 1 : 0;
+            return good;
+        }
+        const int first = code_unit(at_);
+        const bool high = first >= 0xd800 && first < 0xdc00;
+        const int second = high ? code_unit(at_ + 6) : 0;
+        const bool low_alone = first >= 0xdc00 && first < 0xe000;
+        if (first < 0 || low_alone || (high && (second < 0xdc00 || second >= 0xe000))) {
+            return false;
+        }
+        at_ += high ? 11 : 5;
+        return true;
+    }
+
+    /// Of `\uXXXX` at an offset; -1 if there is none.
+    [[nodiscard]] int code_unit(size_t at) const noexcept {
+        if (at + 6 > text_.size() || text_.substr(at, 2) != "\\u") {
+            return -1;
+        }
+        int out = 0;
+        for (const char c : text_.substr(at + 2, 4)) {
+            const int digit = hex_digit(c);
+            if (digit < 0) {
+                return -1;
+            }
+            out = out * 16 + digit;
+        }
+        return out;
+    }
+
+    /// Behind a value of an object or list: true if another one follows, else `at_` is behind the
+    /// end or the walk has ended.
+    enum class Next { another, closed, stop };
+    Next next(char close) {
+        const size_t end = at_;
+        skip_space();
+        if (peek() == close) {
+            ++at_;
+            return Next::closed;
+        }
+        if (peek() != ',') {
+            const std::string wanted = fmt::format("a comma or '{}'", close);
+            // A missing comma is missing at the end of its line, not where the next one begins.
+            const bool plain = peek() == '"' || peek() == '{' || peek() == '[' || is_digit(peek());
+            (void)(plain ? wrong(end, "expected " + wanted) : want(wanted));
+            return Next::stop;
+        }
+        ++at_;
+        skip_space();
+        if (peek() == close) {
+            (void)wrong(at_, fmt::format("a comma too many before this '{}'", close));
+            return Next::stop;
+        }
+        return Next::another;
+    }
+
+    bool members(size_t depth) {
+        ++at_;
+        skip_space();
+        if (peek() == '}') {
+            ++at_;
+            return true;
+        }
+        const size_t outer = place_.path.size();
+        while (true) {
+            skip_space();
+            if (peek() != '"') {
+                return want("a name in double quotes");
+            }
+            const size_t begin = at_ + 1;
+            if (!string()) {
+                return false;
+            }
+            place_.path += outer == 0 ? "" : ".";
+            place_.path += text_.substr(begin, std::min(at_ - 1 - begin, NAME_BYTES_MAX));
+            skip_space();
+            if (peek() != ':') {
+                return want("a colon");
+            }
+            ++at_;
+            if (!value(depth + 1)) {
+                return false;
+            }
+            const Next what = next('}');
+            if (what == Next::stop) {
+                return false;
+            }
+            place_.path.resize(outer);
+            if (what == Next::closed) {
+                return true;
+            }
+        }
+    }
+
+    bool elements(size_t depth) {
+        ++at_;
+        skip_space();
+        if (peek() == ']') {
+            ++at_;
+            return true;
+        }
+        const size_t outer = place_.path.size();
+        for (size_t i = 0;; ++i) {
+            place_.path += outer == 0 ? fmt::format("entry {}", i + 1) : fmt::format("[{}]", i);
+            if (!value(depth + 1)) {
+                return false;
+            }
+            const Next what = next(']');
+            if (what == Next::stop) {
+                return false;
+            }
+            place_.path.resize(outer);
+            if (what == Next::closed) {
+                return true;
+            }
+        }
+    }
+
+    std::string_view text_;
+    size_t target_;
+    size_t at_ = 0;
+    JsonPlace place_;
+};
+
+}  // namespace
+
+JsonPlace find_place(std::string_view text, size_t offset) {
+    return Walk(text, offset).go();
+}
+
+}  // namespace otento::config

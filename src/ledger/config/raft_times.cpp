@@ -1,0 +1,71 @@
+// Election timeouts and heartbeat: whoever sets one of them for a slow line gets others that fit.
+#include <ledger/config/command_line.hpp>
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+namespace otento::config {
+namespace {
+
+constexpr uint32_t ELECTION_MIN_MS = 10;     // Less than a busy machine may sleep.
+constexpr uint32_t TIME_MAX_MS = 3'600'000;  // An hour without a leader is no cluster.
+
+Err<Error> refuse(std::string text) {
+    return Err(Error{std::move(text)});
+}
+
+Result<void, Error> check(std::string_view flag, const std::optional<uint32_t>& ms,
+                          uint32_t least_ms) {
+    if (ms && (*ms < least_ms || *ms > TIME_MAX_MS)) {
+        return refuse(
+            fmt::format("invalid value \"{}\" for --{}: must be from {} to {} milliseconds", *ms,
+                        flag, least_ms, TIME_MAX_MS));
+    }
+    return {};
+}
+
+}  // namespace
+
+Result<void, Error> settle_raft_times(CommandLine& line) {
+    RaftTimes given = line.raft_times;
+    for (std::optional<uint32_t>* ms :
+         {&given.election_min_ms, &given.election_max_ms, &given.heartbeat_ms}) {
+        if (*ms == 0) {
+            ms->reset();  // As with other flags, 0 leaves the choice to the program.
+        }
+    }
+    NodeOptions& out = line.options;
+    TRY_VOID(check("raftelectionmin", given.election_min_ms, ELECTION_MIN_MS));
+    TRY_VOID(check("raftelectionmax", given.election_max_ms, ELECTION_MIN_MS));
+    TRY_VOID(check("raftheartbeat", given.heartbeat_ms, 1));
+    // Raft wants several heartbeats within the shortest timeout, and room between the timeouts so
+    // that two candidates seldom meet (Raft 5.6, 9.3). Three and twice are the defaults' relations.
+    const uint32_t beats_ms = 3 * given.heartbeat_ms.value_or(0);
+    if (given.election_min_ms) {
+        out.election_timeout_min_ms = *given.election_min_ms;
+    } else if (const auto max_ms = given.election_max_ms) {
+        out.election_timeout_min_ms =
+            std::clamp(beats_ms, std::max(*max_ms / 2, ELECTION_MIN_MS), *max_ms);
+    } else {
+        out.election_timeout_min_ms = std::max(out.election_timeout_min_ms, beats_ms);
+    }
+    out.election_timeout_max_ms = given.election_max_ms.value_or(2 * out.election_timeout_min_ms);
+    out.heartbeat_ms =
+        given.heartbeat_ms.value_or(std::min(out.heartbeat_ms, out.election_timeout_min_ms / 3));
+    if (out.election_timeout_min_ms > out.election_timeout_max_ms) {
+        return refuse(
+            fmt::format("--raftelectionmin {} is above --raftelectionmax {}: election timeouts lie "
+                        "between them",
+                        out.election_timeout_min_ms, out.election_timeout_max_ms));
+    }
+    if (out.heartbeat_ms >= out.election_timeout_min_ms) {
+        return refuse(fmt::format(
+            "--raftheartbeat {} is not below the shortest election timeout, {} ms: every leader "
+            "would be replaced before it is heard of again; set --raftelectionmin to {} or more",
+            out.heartbeat_ms, out.election_timeout_min_ms, 3 * uint64_t{out.heartbeat_ms}));
+    }
+    return {};
+}
+
+}  // namespace otento::config

@@ -1,0 +1,175 @@
+#include <ledger/config/text_file.hpp>
+
+#include <ledger/config/text_decoder.hpp>
+
+#include <fmt/core.h>
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+#include <unistd.h>
+#include <cerrno>
+#include <cstring>
+#include <vector>
+
+namespace otento::config {
+namespace {
+
+constexpr size_t READ_BYTES = size_t{1} << 17;
+
+/// Closes on every way out.
+struct Descriptor {
+    int fd;
+    explicit Descriptor(int handle) : fd(handle) {}
+    Descriptor(const Descriptor&) = delete;
+    Descriptor& operator=(const Descriptor&) = delete;
+    ~Descriptor() {
+        if (fd >= 0) {
+            ::close(fd);
+        }
+    }
+};
+
+Error failed(const std::string& path, const char* what) {
+    return Error{fmt::format("{}: {}: {}", path, what, std::strerror(errno))};
+}
+
+std::string too_large(const std::string& path, size_t bytes_max) {
+    return fmt::format("{}: larger than the {} MiB that such a file may have", path,
+                       bytes_max >> 20);
+}
+
+/// Why a file of this kind is not read; empty for files, for pipes (`<(command)` of a shell), for
+/// what somebody types, and for /dev/null, the usual way to say "nothing".
+std::string_view why_no_file(int fd, const struct stat& status) noexcept {
+    if (S_ISREG(status.st_mode) || S_ISFIFO(status.st_mode)) {
+        return {};
+    }
+    if (S_ISDIR(status.st_mode)) {
+        return "is a folder, not a file";
+    }
+    const bool nothing = S_ISCHR(status.st_mode) && status.st_rdev == makedev(1, 3);
+    return nothing || ::isatty(fd) == 1 ? std::string_view{} : "is a device, not a file";
+}
+
+/// Hands over the content piece by piece until `take` says false.
+template <typename Take>
+Result<void, Error> read_bytes(const std::string& path, size_t bytes_max, const Take& take) {
+    const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    struct stat status{};
+    if (file.fd < 0 || ::fstat(file.fd, &status) != 0) {
+        return Err(failed(path, "cannot open"));
+    }
+    if (const auto why = why_no_file(file.fd, status); !why.empty()) {
+        return Err(Error{fmt::format("{} {}", path, why)});
+    }
+    if (S_ISREG(status.st_mode) && static_cast<uint64_t>(status.st_size) > bytes_max) {
+        return Err(Error{too_large(path, bytes_max)});
+    }
+    std::vector<char> piece(READ_BYTES);
+    size_t total = 0;
+    for (;;) {
+        const ssize_t n = ::read(file.fd, piece.data(), piece.size());
+        if (n < 0 && errno == EINTR) {
+            continue;
+        }
+        if (n < 0) {
+            return Err(failed(path, "cannot read"));
+        }
+        total += static_cast<size_t>(n);
+        if (total > bytes_max) {
+            return Err(Error{too_large(path, bytes_max)});
+        }
+        if (n == 0 || !take(std::string_view(piece.data(), static_cast<size_t>(n)))) {
+            return {};
+        }
+    }
+}
+
+}  // namespace
+
+Result<void, Error> read_text_pieces(const std::string& path, size_t bytes_max,
+                                     const std::function<void(std::string_view)>& take) {
+    TextDecoder decoder;
+    std::string text;
+    const auto trouble = [&] {
+        return Err(Error{fmt::format("{}: line {}: {}", path, decoder.line(), decoder.trouble())});
+    };
+    bool good = true;
+    TRY_VOID(read_bytes(path, bytes_max, [&](std::string_view bytes) {
+        text.clear();
+        good = decoder.feed(bytes, false, text);
+        take(text);
+        return good;
+    }));
+    text.clear();
+    if (!good || !decoder.feed({}, true, text)) {
+        return trouble();
+    }
+    take(text);
+    return {};
+}
+
+Result<std::string, Error> read_text_file(const std::string& path, size_t bytes_max) {
+    std::string out;
+    TRY_VOID(read_text_pieces(path, bytes_max, [&](std::string_view piece) { out += piece; }));
+    return out;
+}
+
+Result<std::string, Error> read_first_line(const std::string& path) {
+    TRY(const std::string text, read_text_file(path));
+    return text.substr(0, text.find('\n'));
+}
+
+Result<std::string, Error> read_file_bytes(const std::string& path, size_t bytes_max) {
+    std::string out;
+    TRY_VOID(read_bytes(path, bytes_max, [&](std::string_view bytes) {
+        out += bytes;
+        return true;
+    }));
+    return out;
+}
+
+Result<std::string, Error> decode_text(std::string_view bytes, std::string_view name) {
+    TextDecoder decoder;
+    std::string out;
+    if (!decoder.feed(bytes, true, out)) {
+        return Err(Error{fmt::format("{}: line {}: {}", name, decoder.line(), decoder.trouble())});
+    }
+    return out;
+}
+
+bool file_exists(const std::string& path) {
+    struct stat status{};
+    return ::stat(path.c_str(), &status) == 0;
+}
+
+Result<void, Error> write_text_file(const std::string& path, const std::string& text,
+                                    bool only_owner) {
+    // Beside the target and then renamed, so that a crash leaves the old file or the new one.
+    const std::string temporary = path + ".new";
+    {
+        const mode_t mode = only_owner ? 0600 : 0644;
+        const Descriptor file(
+            ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, mode));
+        if (file.fd < 0) {
+            return Err(failed(temporary, "cannot create"));
+        }
+        for (size_t at = 0; at < text.size();) {
+            const ssize_t n = ::write(file.fd, text.data() + at, text.size() - at);
+            if (n < 0 && errno != EINTR) {
+                return Err(failed(temporary, "cannot write"));
+            }
+            at += n > 0 ? static_cast<size_t>(n) : 0;
+        }
+        if (::fsync(file.fd) != 0) {
+            return Err(failed(temporary, "cannot write"));
+        }
+    }
+    if (::rename(temporary.c_str(), path.c_str()) != 0) {
+        return Err(failed(path, "cannot create"));
+    }
+    return {};
+}
+
+}  // namespace otento::config

@@ -1,0 +1,109 @@
+#include <ledger/config/testing/temporary_folder.hpp>
+#include <ledger/config/text_decoder.hpp>
+#include <ledger/config/text_file.hpp>
+
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <fstream>
+
+namespace otento::config {
+namespace {
+
+using namespace std::string_literals;
+
+/// As PowerShell writes it with `>`: little-endian, with a mark.
+std::string utf16(std::u16string_view text, bool big = false, bool mark = true) {
+    std::string out;
+    const auto add = [&](char16_t unit) {
+        const char low = static_cast<char>(unit & 0xff);
+        const char high = static_cast<char>(unit >> 8);
+        out += big ? high : low;
+        out += big ? low : high;
+    };
+    if (mark) {
+        add(0xfeff);
+    }
+    for (const char16_t unit : text) {
+        add(unit);
+    }
+    return out;
+}
+
+std::string text_of(const std::string& bytes) {
+    const auto text = decode_text(bytes, "f");
+    return text ? *text : "error: " + text.error().message;
+}
+
+TEST(TextFile, the_same_text_however_it_was_saved) {
+    const std::string text = "{\n  \"a\": \"会社 😀\"\n}\n";
+    EXPECT_EQ(text_of(text), text);
+    EXPECT_EQ(text_of("\xef\xbb\xbf" + text), text);
+    EXPECT_EQ(text_of("{\r\n  \"a\": \"会社 😀\"\r\n}\r\n"), text);
+    EXPECT_EQ(text_of("{\r  \"a\": \"会社 😀\"\r}\r"), text);
+    constexpr std::u16string_view WIDE = u"{\r\n  \"a\": \"会社 😀\"\r\n}\r\n";
+    for (const bool big : {false, true}) {
+        for (const bool mark : {false, true}) {
+            EXPECT_EQ(text_of(utf16(WIDE, big, mark)), text) << big << mark;
+        }
+    }
+    EXPECT_EQ(text_of(""), "");
+    EXPECT_EQ(text_of("\xef\xbb\xbf"), "");
+    EXPECT_EQ(text_of("7"), "7");
+}
+
+TEST(TextFile, names_the_line_and_the_way_out_where_nobody_can_tell_the_encoding) {
+    EXPECT_EQ(
+        text_of("a\nb\n\x93\xfa\x96\x7b"),  // Shift_JIS
+        "error: f: line 3: no UTF-8 text (byte 0x93): the file is in another encoding, such as "
+        "Shift_JIS or Windows-1252, or no text at all; save it as UTF-8");
+    EXPECT_EQ(text_of("[\"half\n\0\0\0\0"s),
+              "error: f: line 2: a zero byte: the file is damaged, or no text");
+    EXPECT_EQ(text_of(utf16(u"ab") + "c"),
+              "error: f: line 1: UTF-16 text that ends within a character; save the file as UTF-8");
+    EXPECT_EQ(text_of(utf16(u"ab") + "\x01\xd8z\0"s),
+              "error: f: line 1: damaged UTF-16 text; save the file as UTF-8");
+}
+
+TEST(TextFile, pieces_may_be_cut_anywhere) {
+    const std::string utf8 = "a\r\nb 会社 😀\r\r\nc\n\rend, long enough for a word of plain text";
+    for (const std::string& bytes : {utf8, "\xef\xbb\xbf" + utf8, utf16(u"x\r\n会社 😀\r\ny")}) {
+        const std::string whole = text_of(bytes);
+        for (size_t cut = 0; cut <= bytes.size(); ++cut) {
+            TextDecoder decoder;
+            std::string out;
+            ASSERT_TRUE(decoder.feed(std::string_view(bytes).substr(0, cut), false, out));
+            ASSERT_TRUE(decoder.feed(std::string_view(bytes).substr(cut), false, out));
+            ASSERT_TRUE(decoder.feed({}, true, out));
+            EXPECT_EQ(out, whole) << cut;
+        }
+    }
+}
+
+TEST(TextFile, refuses_at_once_what_is_no_file_of_the_kind) {
+    const testing::TemporaryFolder folder;
+    const std::string path = folder.path() + "/f";
+    EXPECT_EQ(read_text_file(folder.path()).error().message,
+              folder.path() + " is a folder, not a file");
+    EXPECT_EQ(read_text_file("/dev/zero").error().message, "/dev/zero is a device, not a file");
+    EXPECT_EQ(read_text_file("/dev/null").value(), "") << "the usual way to say: nothing";
+    EXPECT_EQ(read_text_file(path).error().message,
+              path + ": cannot open: No such file or directory");
+    {
+        std::ofstream file(path);
+    }
+    std::filesystem::resize_file(path, uintmax_t{1} << 40);  // A hole: takes no room.
+    EXPECT_EQ(read_text_file(path).error().message,
+              path + ": larger than the 16 MiB that such a file may have");
+}
+
+TEST(TextFile, what_is_written_reads_back) {
+    const testing::TemporaryFolder folder;
+    const std::string path = folder.path() + "/f";
+    ASSERT_TRUE(write_text_file(path, "one\n", false));
+    ASSERT_TRUE(write_text_file(path, "two\n", true));
+    EXPECT_EQ(read_text_file(path).value(), "two\n");
+}
+
+}  // namespace
+}  // namespace otento::config

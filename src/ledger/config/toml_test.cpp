@@ -1,0 +1,112 @@
+#include <ledger/config/command_line.hpp>
+
+#include <gtest/gtest.h>
+
+namespace otento::config {
+namespace {
+
+std::string toml_error(std::string_view text) {
+    CommandLine line;
+    const auto applied = apply_toml(line, text);
+    return applied ? "none" : applied.error().message;
+}
+
+TEST(Toml, keys_are_the_names_of_flags) {
+    CommandLine line;
+    const auto applied = apply_toml(line, R"(
+networkid = 10
+raftblocktime = 20
+[http]
+enabled = true
+port = 22000
+api = ["eth", "raft"]
+[txpool]
+accountslots = 3
+)");
+    ASSERT_TRUE(applied) << applied.error().message;
+    EXPECT_EQ(line.options.network_id, 10u);
+    EXPECT_EQ(line.options.block_time_ms, 20u);
+    EXPECT_TRUE(line.options.http.enabled);
+    EXPECT_EQ(line.options.http.port, 22000);
+    EXPECT_EQ(line.options.http.modules, (std::vector<std::string>{"eth", "raft"}));
+    EXPECT_EQ(line.options.pool.account_slots, 3u);
+}
+
+TEST(Toml, reads_what_geth_dumps) {
+    CommandLine line;
+    const auto applied = apply_toml(line, R"(
+[Eth]
+NetworkId = 10
+SyncMode = "full"
+RaftMode = true
+DatabaseCache = 768
+[Eth.TxPool]
+GlobalSlots = 9
+[Node]
+DataDir = "/d"
+HTTPHost = "0.0.0.0"
+HTTPPort = 22000
+HTTPModules = ["net", "raft"]
+[Node.P2P]
+MaxPeers = 50
+ListenAddr = ":21000"
+)");
+    ASSERT_TRUE(applied) << applied.error().message;
+    EXPECT_EQ(line.options.network_id, 10u);
+    EXPECT_EQ(line.options.datadir, "/d");
+    EXPECT_TRUE(line.options.http.enabled);
+    EXPECT_EQ(line.options.http.host, "0.0.0.0");
+    EXPECT_EQ(line.options.http.port, 22000);
+    EXPECT_EQ(line.options.pool.global_slots, 9u);
+    EXPECT_EQ(line.options.p2p_port, 21000);
+    EXPECT_EQ(line.options.listen_host, "0.0.0.0");
+    EXPECT_EQ(line.notices.size(), 3u);  // SyncMode, DatabaseCache and MaxPeers.
+}
+
+TEST(Toml, reads_what_goquorum_24_dumps) {
+    CommandLine line;
+    // Lists with quotes within quotes, floats with an exponent and times in nanoseconds are its
+    // own.
+    const auto applied = apply_toml(line, R"(
+[Eth]
+RPCTxFeeCap = 2e+00
+EVMCallTimeOut = 5000000000
+[Eth.TxPool]
+Lifetime = 7200000000000
+[Eth.Istanbul]
+ProposerPolicy = "id = 0\n"
+[Node]
+RaftLogDir = ""
+HTTPCors = ["'*'"]
+HTTPVirtualHosts = ["'*'"]
+HTTPModules = ["admin", "eth"]
+[Node.HTTPTimeouts]
+ReadTimeout = 30000000000
+[Ethstats]
+URL = ""
+)");
+    ASSERT_TRUE(applied) << applied.error().message;
+    EXPECT_EQ(line.options.rpc_tx_fee_cap_wei, uint256{2'000'000'000'000'000'000});
+    EXPECT_EQ(line.options.pool.lifetime_s, 7200u);
+    EXPECT_EQ(line.options.raft_log_dir, "");
+    EXPECT_EQ(line.options.http.origins, std::vector<std::string>{"*"});
+    EXPECT_EQ(line.options.http_virtual_hosts, std::vector<std::string>{"*"});
+    EXPECT_EQ(line.notices.size(), 4u);  // EVMCallTimeOut, ProposerPolicy, ReadTimeout and URL.
+}
+
+TEST(Toml, errors_name_line_or_key) {
+    EXPECT_TRUE(toml_error("a = ").starts_with("line 1: "));
+    EXPECT_EQ(toml_error("netwrkid = 1"), "unknown key netwrkid; did you mean networkid?");
+    EXPECT_EQ(toml_error("rules = \"auto\""), "unknown key rules") << "a flag of 'otento import'";
+    EXPECT_EQ(toml_error("port = \"x\""),
+              "invalid value \"x\" for port: must be a number from 0 to 65535");
+    EXPECT_EQ(toml_error("unlock = [[1]]"), "unlock: must be a list of plain values");
+    EXPECT_EQ(toml_error("port = 1979-05-27"),
+              "port: must be a text, a number, true, false or a list");
+    EXPECT_EQ(toml_error("config = \"other.toml\""), "config: a file cannot name another one");
+    EXPECT_EQ(toml_error("[Node.P2P]\nListenAddr = \"x\""),
+              "invalid value \"x\" for Node.P2P.ListenAddr: must be HOST:PORT or :PORT");
+}
+
+}  // namespace
+}  // namespace otento::config

@@ -1,0 +1,105 @@
+#include <ledger/database/memtable.hpp>
+
+#include <common/base/bytes.hpp>
+
+namespace otento::database {
+namespace {
+
+/// An entry begins with the length of its key as a varint. The key is the user's, then the kind of
+/// the entry in one byte and its sequence number in seven, little-endian. memtablerep.h calls that
+/// format frozen.
+class EntryOrder final : public rocksdb::MemTableRep::KeyComparator {
+  public:
+    rocksdb::Slice decode_key(const char* entry) const override {
+        const auto length = static_cast<uint8_t>(*entry);
+        return length < 0x80 ? rocksdb::Slice(entry + 1, length) : KeyComparator::decode_key(entry);
+    }
+    int operator()(const char* a, const char* b) const override {
+        return compare(decode_key(a), decode_key(b));
+    }
+    int operator()(const char* a, const rocksdb::Slice& b) const override {
+        return compare(decode_key(a), b);
+    }
+
+  private:
+    static constexpr size_t WORD = 8;
+
+    [[nodiscard]] static int sign(uint64_t a, uint64_t b) noexcept {
+        return static_cast<int>(a > b) - static_cast<int>(a < b);
+    }
+
+    /// By the user's key, then the newer one first.
+    [[nodiscard]] static int compare(rocksdb::Slice first, rocksdb::Slice second) noexcept {
+        const auto* const a = reinterpret_cast<const uint8_t*>(first.data());
+        const auto* const b = reinterpret_cast<const uint8_t*>(second.data());
+        const size_t common = std::min(first.size(), second.size()) - WORD;
+        for (size_t at = 0; at < common; at += WORD) {
+            // The last word may reach into the sequence number.
+            const size_t beyond = 8 * (WORD - std::min(WORD, common - at));
+            const uint64_t of_a = load_be<uint64_t>(a + at) >> beyond;
+            const uint64_t of_b = load_be<uint64_t>(b + at) >> beyond;
+            if (of_a != of_b) {
+                return sign(of_a, of_b);
+            }
+        }
+        return first.size() != second.size()
+                   ? sign(first.size(), second.size())
+                   : sign(load_le<uint64_t>(b + common) >> 8, load_le<uint64_t>(a + common) >> 8);
+    }
+};
+
+/// Seeks the place of a key from that of the one before. RocksDB's option for this shares its hints
+/// with the table of range deletions, which 7.8 does not survive.
+class HintedList final : public rocksdb::MemTableRep {
+  public:
+    HintedList(MemTableRep* list, rocksdb::Allocator* allocator)
+        : MemTableRep(allocator), list_(list) {}
+
+    // One writer at a time.
+    void Insert(rocksdb::KeyHandle key) override { list_->InsertWithHint(key, &hint_); }
+    bool InsertKey(rocksdb::KeyHandle key) override {
+        return list_->InsertKeyWithHint(key, &hint_);
+    }
+
+    rocksdb::KeyHandle Allocate(size_t size, char** out) override {
+        return list_->Allocate(size, out);
+    }
+    void InsertConcurrently(rocksdb::KeyHandle key) override { list_->InsertConcurrently(key); }
+    bool InsertKeyConcurrently(rocksdb::KeyHandle key) override {
+        return list_->InsertKeyConcurrently(key);
+    }
+    bool Contains(const char* key) const override { return list_->Contains(key); }
+    void Get(const rocksdb::LookupKey& key, void* context,
+             bool (*visit)(void*, const char*)) override {
+        list_->Get(key, context, visit);
+    }
+    size_t ApproximateMemoryUsage() override { return list_->ApproximateMemoryUsage(); }
+    Iterator* GetIterator(rocksdb::Arena* arena) override { return list_->GetIterator(arena); }
+
+  private:
+    const std::unique_ptr<MemTableRep> list_;
+    void* hint_ = nullptr;  ///< In the allocator's memory.
+};
+
+class MemtableFactory final : public rocksdb::SkipListFactory {
+  public:
+    using SkipListFactory::CreateMemTableRep;
+    rocksdb::MemTableRep* CreateMemTableRep(const rocksdb::MemTableRep::KeyComparator& /*order*/,
+                                            rocksdb::Allocator* allocator,
+                                            const rocksdb::SliceTransform* prefixes,
+                                            rocksdb::Logger* logger) override {
+        return new HintedList(
+            SkipListFactory::CreateMemTableRep(order_, allocator, prefixes, logger), allocator);
+    }
+
+  private:
+    EntryOrder order_;  ///< A column holds its factory longer than any of its tables.
+};
+
+}  // namespace
+
+std::shared_ptr<rocksdb::MemTableRepFactory> make_memtable_factory() {
+    return std::make_shared<MemtableFactory>();
+}
+
+}  // namespace otento::database

@@ -1,0 +1,229 @@
+#include <ledger/permission/registry.hpp>
+
+#include <common/crypto/keccak.hpp>
+#include <ledger/permission/call_data.hpp>
+
+#include <fmt/core.h>
+
+namespace otento::permission {
+namespace {
+
+// Where variables are, and how many slots an element takes.
+constexpr uint64_t ORG_LIST = 4;
+constexpr uint64_t ORG_PLACES = 5;
+constexpr uint64_t ORG_SIZE = 8;
+constexpr uint64_t ROLE_LIST = 1;
+constexpr uint64_t ROLE_PLACES = 2;
+constexpr uint64_t ROLE_SIZE = 4;
+constexpr uint64_t ACCOUNT_LIST = 1;
+constexpr uint64_t ACCOUNT_PLACES = 2;
+constexpr uint64_t ACCOUNT_SIZE = 5;
+constexpr uint64_t NODE_LIST = 1;
+constexpr uint64_t NODE_PLACES = 3;  // Of v2; v1 has them by URL.
+constexpr uint64_t NODE_SIZE_V1 = 3;
+constexpr uint64_t NODE_SIZE_V2 = 5;
+constexpr uint64_t VOTER_LIST = 1;
+
+constexpr uint64_t PARTS_MAX = 10'000;
+
+/// Boolean `index` of those that share a word.
+bool flag(const uint256& word, unsigned index) {
+    return ((word >> (8 * index)).low64() & 0xff) != 0;
+}
+
+uint16_t port_in(const uint256& word, unsigned index) {
+    return static_cast<uint16_t>((word >> (16 * index)).low64());
+}
+
+/// All that count, in the order in which they came.
+template <typename At>
+auto list(const Slots& slots, uint64_t at, At&& record) {
+    std::vector<std::invoke_result_t<At&, const uint256&>> out;
+    const uint64_t count = slots.number(at, Registry::RECORDS_MAX);
+    for (uint64_t place = 0; place < count; ++place) {
+        auto made = record(place);
+        if constexpr (requires { made.status; }) {
+            if (made.status == 0) {
+                continue;  // Was proposed and withdrawn.
+            }
+        }
+        out.push_back(std::move(made));
+    }
+    return out;
+}
+
+/// What stands between the scheme and the host.
+std::string key_in(const std::string& url) {
+    constexpr std::string_view SCHEME = "enode://";
+    const size_t end = url.find('@');
+    return url.starts_with(SCHEME) && end != std::string::npos
+               ? url.substr(SCHEME.size(), end - SCHEME.size())
+               : url;
+}
+
+}  // namespace
+
+Registry::Registry(const PermissionRules& rules, const state::StateView& state)
+    : rules_(rules),
+      organisations_(state, rules.organisations),
+      roles_(state, rules.roles),
+      accounts_(state, rules.accounts),
+      nodes_(state, rules.nodes),
+      voters_(state, rules.voters) {}
+
+// --- Records at their places
+
+Organisation Registry::organisation_at(const uint256& place) const {
+    const uint256 at = Slots::element(ORG_LIST, place, ORG_SIZE);
+    Organisation out{.full_id = organisations_.text(at + 3),
+                     .id = organisations_.text(at),
+                     .parent = organisations_.text(at + 2),
+                     .whole = organisations_.text(at + 4),
+                     .level = organisations_.number(at + 6),
+                     .status = organisations_.number(at + 1)};
+    const uint64_t parts = organisations_.number(at + 7, PARTS_MAX);
+    for (uint64_t i = 0; i < parts; ++i) {
+        const uint256 part = organisations_.word(Slots::element(at + 7, i, 1));
+        out.parts.push_back(organisations_.text(Slots::element(ORG_LIST, part, ORG_SIZE) + 3));
+    }
+    return out;
+}
+
+Role Registry::role_at(const uint256& place) const {
+    const uint256 at = Slots::element(ROLE_LIST, place, ROLE_SIZE);
+    const uint256 flags = roles_.word(at + 3);
+    return {.id = roles_.text(at),
+            .organisation = roles_.text(at + 1),
+            .access = roles_.number(at + 2),
+            .is_voter = flag(flags, 0),
+            .is_admin = flag(flags, 1),
+            .is_active = flag(flags, 2)};
+}
+
+Holder Registry::account_at(const uint256& place) const {
+    const uint256 at = Slots::element(ACCOUNT_LIST, place, ACCOUNT_SIZE);
+    return {.address = accounts_.word(at).to_address(),
+            .organisation = accounts_.text(at + 1),
+            .role = accounts_.text(at + 2),
+            .status = accounts_.number(at + 3),
+            .is_admin = flag(accounts_.word(at + 4), 0)};
+}
+
+Node Registry::node_at(const uint256& place) const {
+    if (rules_.model == PermissionRules::Model::v1) {
+        const uint256 at = Slots::element(NODE_LIST, place, NODE_SIZE_V1);
+        std::string url = nodes_.text(at);
+        return {.key = key_in(url),
+                .url = url,
+                .organisation = nodes_.text(at + 1),
+                .status = nodes_.number(at + 2)};
+    }
+    const uint256 at = Slots::element(NODE_LIST, place, NODE_SIZE_V2);
+    const uint256 ports = nodes_.word(at + 2);
+    std::string key = nodes_.text(at);
+    const std::string host = nodes_.text(at + 1);
+    const bool is_v6 = host.find(':') != std::string::npos;
+    return {.key = key,
+            .url = fmt::format("enode://{}@{}{}{}:{}?discport=0&raftport={}", key, is_v6 ? "[" : "",
+                               host, is_v6 ? "]" : "", port_in(ports, 0), port_in(ports, 1)),
+            .organisation = nodes_.text(at + 3),
+            .status = nodes_.number(at + 4)};
+}
+
+// --- Lists
+
+std::vector<Organisation> Registry::organisations() const {
+    return list(organisations_, ORG_LIST,
+                [this](const uint256& place) { return organisation_at(place); });
+}
+
+std::vector<Role> Registry::roles() const {
+    return list(roles_, ROLE_LIST, [this](const uint256& place) { return role_at(place); });
+}
+
+std::vector<Holder> Registry::accounts() const {
+    return list(accounts_, ACCOUNT_LIST,
+                [this](const uint256& place) { return account_at(place); });
+}
+
+std::vector<Node> Registry::nodes() const {
+    return list(nodes_, NODE_LIST, [this](const uint256& place) { return node_at(place); });
+}
+
+Proposal Registry::proposal() const {
+    const uint256 at = Slots::element(VOTER_LIST, 0, 1);
+    return {.kind = voters_.number(at + 7),
+            .organisation = voters_.text(at + 4),
+            .node = voters_.text(at + 5),
+            .account = voters_.word(at + 6).to_address(),
+            .votes = voters_.number(at + 3),
+            .voters = voters_.number(at + 2)};
+}
+
+// --- Questions
+
+bool Registry::is_empty() const {
+    return accounts_.word(ACCOUNT_LIST).is_zero();
+}
+
+std::optional<Holder> Registry::account(const Address& address) const {
+    const uint256 place =
+        accounts_.word(Slots::entry(ACCOUNT_PLACES, uint256::from(address).to_be()));
+    if (place.is_zero()) {
+        return std::nullopt;
+    }
+    Holder out = account_at(place - 1);
+    return out.status == 0 ? std::nullopt : std::optional(std::move(out));
+}
+
+uint256 Registry::place_of(const std::string& organisation) const {
+    return organisations_.word(Slots::entry(ORG_PLACES, crypto::keccak256(bytes_of(organisation))));
+}
+
+bool Registry::is_active(const std::string& organisation, std::string& whole) const {
+    constexpr uint64_t SUSPENSION_PROPOSED = 3;
+    const auto goes_on = [this](const uint256& at) {
+        const uint64_t status = organisations_.number(at + 1);
+        return status == APPROVED || status == SUSPENSION_PROPOSED;
+    };
+    const uint256 place = place_of(organisation);
+    const uint256 at = Slots::element(ORG_LIST, place - 1, ORG_SIZE);
+    if (place.is_zero() || !goes_on(at)) {
+        return false;
+    }
+    whole = organisations_.text(at + 4);
+    const uint256 above = whole == organisation ? place : place_of(whole);
+    return !above.is_zero() && goes_on(Slots::element(ORG_LIST, above - 1, ORG_SIZE));
+}
+
+std::optional<Role> Registry::role(const std::string& name, const std::string& organisation,
+                                   const std::string& whole) const {
+    for (const std::string& of : {organisation, whole}) {
+        const Hash key = crypto::keccak256(encode_arguments({name, of}));
+        const uint256 place = roles_.word(Slots::entry(ROLE_PLACES, key));
+        if (!place.is_zero()) {
+            Role found = role_at(place - 1);
+            if (found.is_active) {
+                return found;
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+bool Registry::is_approved_node(std::string_view key) const {
+    if (rules_.model == PermissionRules::Model::v1) {
+        for (const Node& node : nodes()) {
+            if (node.key == key) {
+                return node.status == APPROVED;
+            }
+        }
+        return false;
+    }
+    const Hash name = crypto::keccak256(encode_arguments({std::string(key)}));
+    const uint256 place = nodes_.word(Slots::entry(NODE_PLACES, name));
+    return !place.is_zero() &&
+           nodes_.number(Slots::element(NODE_LIST, place - 1, NODE_SIZE_V2) + 4) == APPROVED;
+}
+
+}  // namespace otento::permission

@@ -1,0 +1,110 @@
+#include <ledger/permission/rights.hpp>
+
+#include <algorithm>
+#include <span>
+
+namespace otento::permission {
+namespace {
+
+constexpr uint8_t TRANSFER = static_cast<uint8_t>(Act::transfer);
+constexpr uint8_t DEPLOY = static_cast<uint8_t>(Act::deploy);
+constexpr uint8_t CALL = static_cast<uint8_t>(Act::call);
+constexpr uint8_t ALL = ALL_ACTS;
+
+/// By the access of a role: 0 reads, 1 transacts, 2 deploys, 3 does all, and so on.
+constexpr uint8_t ACTS_V1[] = {0, TRANSFER | CALL, ALL, ALL};
+constexpr uint8_t ACTS_V2[] = {
+    0, TRANSFER, DEPLOY, ALL, CALL, TRANSFER | CALL, TRANSFER | DEPLOY, CALL | DEPLOY};
+
+}  // namespace
+
+Act act_of(const types::Transaction& tx) noexcept {
+    if (tx.is_creation()) {
+        return Act::deploy;
+    }
+    // Who gives an account the code of a contract does more than pay.
+    return tx.data.empty() && tx.authorization_list.empty() ? Act::transfer : Act::call;
+}
+
+std::optional<uint8_t> acts_by(PermissionRules::Model model, uint64_t access) noexcept {
+    const std::span<const uint8_t> acts =
+        model == PermissionRules::Model::v1 ? std::span<const uint8_t>(ACTS_V1) : ACTS_V2;
+    return access < acts.size() ? std::optional(acts[access]) : std::nullopt;
+}
+
+namespace {
+
+/// What a role of an organisation allows.
+uint8_t acts_in(const Registry& registry, const PermissionRules& rules,
+                const std::string& organisation, const std::string& name) {
+    std::string whole;
+    if (!registry.is_active(organisation, whole)) {
+        return 0;
+    }
+    if (name == rules.admin_role || name == rules.organisation_role) {
+        return ALL;
+    }
+    const auto role = registry.role(name, organisation, whole);
+    if (!role) {
+        return 0;
+    }
+    const bool by_role = rules.model == PermissionRules::Model::v2 && role->is_admin;
+    return by_role ? ALL : acts_by(rules.model, role->access).value_or(0);
+}
+
+}  // namespace
+
+uint8_t acts_of(const Address& account, const PermissionRules& rules,
+                const state::StateView& state) {
+    Offices none;
+    return acts_of(account, rules, state, none);
+}
+
+uint8_t acts_of(const Address& account, const PermissionRules& rules, const state::StateView& state,
+                Offices& known) {
+    const Registry registry(rules, state);
+    const auto holder = registry.account(account);
+    if (!holder) {
+        return registry.is_empty() ? ALL : 0;
+    }
+    if (holder->status != APPROVED) {
+        return 0;
+    }
+    auto [office, is_new] = known.try_emplace({holder->organisation, holder->role});
+    if (is_new) {
+        office->second = acts_in(registry, rules, holder->organisation, holder->role);
+    }
+    return office->second;
+}
+
+bool Rights::may(const types::Transaction& tx, const Address& sender,
+                 const state::StateView& before) {
+    const uint8_t needed = static_cast<uint8_t>(act_of(tx));
+    if (const auto known = acts_.find(sender); known != acts_.end()) {
+        return (known->second & needed) != 0;
+    }
+    const uint8_t acts = acts_of(sender, *rules_, before, offices_);
+    if (before.failed()) {
+        offices_.clear();  // It may be wrong, and is asked for again.
+        return false;
+    }
+    if (acts_.size() >= REMEMBERED_MAX) {
+        acts_.clear();
+    }
+    acts_.emplace(sender, acts);
+    return (acts & needed) != 0;
+}
+
+std::shared_ptr<Rights> Rights::after(const std::shared_ptr<Rights>& before,
+                                      const state::StateDiff& diff) {
+    if (!before) {
+        return nullptr;
+    }
+    const PermissionRules& rules = *before->rules_;
+    const Address contracts[] = {rules.organisations, rules.roles, rules.accounts};
+    const bool changed = std::ranges::any_of(
+        contracts, [&](const Address& contract) { return diff.accounts.contains(contract); });
+    return changed ? std::make_shared<Rights>(before->rules_) : before;
+}
+
+}  // namespace otento::permission

@@ -1,0 +1,49 @@
+// States and accesses in words, for people. Numbers of states are those of the contracts
+// (docs/reference/permission-contracts.md#status-codes).
+#pragma once
+
+#include <ledger/permission/rights.hpp>
+
+#include <array>
+#include <string_view>
+
+namespace otento::permission {
+
+template <size_t N>
+[[nodiscard]] constexpr std::string_view word_of(const std::array<std::string_view, N>& words,
+                                                 uint64_t number) noexcept {
+    return number < N ? words[number] : "unknown";
+}
+
+inline constexpr std::array<std::string_view, 6> ORGANISATION_STATES = {
+    "none", "proposed", "approved", "to be suspended", "suspended", "to go on"};
+inline constexpr std::array<std::string_view, 6> NODE_STATES = {
+    "none", "proposed", "approved", "deactivated", "blacklisted", "to be recovered"};
+inline constexpr std::array<std::string_view, 9> ACCOUNT_STATES = {
+    "none",
+    "proposed",
+    "active",
+    "inactive",
+    "suspended",
+    "blacklisted",
+    "replaced by another administrator",
+    "to be recovered",
+    "recovered"};
+/// By bits of Act.
+inline constexpr std::array<std::string_view, ALL_ACTS + 1> ACTS = {
+    "reads", "transfers",        "deploys",        "transfers, deploys",
+    "calls", "transfers, calls", "calls, deploys", "everything"};
+inline constexpr std::array<std::string_view, 7> PROPOSALS = {"nothing",
+                                                              "a new organisation",
+                                                              "suspending an organisation",
+                                                              "letting an organisation go on",
+                                                              "a new administrator",
+                                                              "recovering a node",
+                                                              "recovering an account"};
+
+[[nodiscard]] inline std::string_view access_word(PermissionRules::Model model,
+                                                  uint64_t access) noexcept {
+    return word_of(ACTS, acts_by(model, access).value_or(ACTS.size()));
+}
+
+}  // namespace otento::permission

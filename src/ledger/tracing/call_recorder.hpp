@@ -1,0 +1,77 @@
+// The tree of calls that a transaction makes, for the tracers that show it.
+#pragma once
+
+#include <ledger/tracing/tracer.hpp>
+
+#include <string>
+
+namespace otento::tracing {
+
+struct CallLog {
+    Address address;
+    std::vector<Hash> topics;
+    Bytes data;
+    uint64_t index = 0;     ///< Within the block.
+    uint64_t position = 0;  ///< Calls of the same frame that came before it.
+};
+
+/// A message call, a creation or a SELFDESTRUCT.
+struct CallFrame {
+    uint8_t op = 0;  ///< The opcode that makes such a frame.
+    Address from;
+    std::optional<Address> to;     ///< Absent for a creation that failed.
+    std::optional<uint256> value;  ///< Absent for STATICCALL.
+    uint64_t gas = 0;
+    uint64_t gas_used = 0;
+    Bytes input;
+    Bytes output;
+    std::string error;  ///< Empty: it succeeded.
+    std::string revert_reason;
+    std::vector<CallFrame> calls;
+    std::vector<CallLog> logs;
+};
+
+struct CallRecorderOptions {
+    bool top_only = false;
+    bool logs = false;
+    bool precompiles = true;  ///< CALL and STATICCALL to them; the others are always there.
+};
+
+class CallRecorder : public Tracer {
+  public:
+    CallRecorder(const Scene& scene, const CallRecorderOptions& options)
+        : scene_(scene), options_(options) {}
+
+    void begin() override;
+    void end(const TxResult& result) override;
+    void on_fault(const evm::TraceStep& step, evm::Status status) override;
+    void on_enter(const evm::TraceEnter& frame) override;
+    void on_exit(const evm::TraceExit& frame) override;
+    void on_self_destruct(const Address& account, const Address& beneficiary,
+                          const uint256& balance, int depth) override;
+    void on_log(const Address& address, std::span<const Hash> topics, BytesView data,
+                int depth) override;
+
+  protected:
+    [[nodiscard]] const Scene& scene() const noexcept { return scene_; }
+    /// The transaction's own frame, whole after end().
+    [[nodiscard]] const CallFrame& root() const noexcept { return open_.front().frame; }
+
+  private:
+    /// A frame that has not returned yet.
+    struct Open {
+        CallFrame frame;
+        Address account;  ///< Whose storage it uses.
+        bool is_precompile = false;
+    };
+
+    void finish(Open& open, const evm::TraceExit& exit);
+    [[nodiscard]] std::string failure_of(const Open& open, evm::Status status);
+
+    const Scene& scene_;
+    const CallRecorderOptions options_;
+    std::vector<Open> open_;  ///< The outermost first.
+    std::string fault_;       ///< Of the opcode that has just failed, if one has.
+};
+
+}  // namespace otento::tracing

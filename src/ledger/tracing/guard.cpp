@@ -1,0 +1,51 @@
+#include <ledger/tracing/guard.hpp>
+
+#include <algorithm>
+
+namespace otento::tracing {
+namespace {
+
+/// Between questions whether somebody waits, which cost a system call. Short traces ask nothing: a
+/// client may have closed its half of the connection and wait all the same.
+constexpr uint64_t NS_PER_QUESTION = 250'000'000;
+
+}  // namespace
+
+Guard::Guard(const Clock& clock, Limits limits)
+    : clock_(clock),
+      limits_(std::move(limits)),
+      ask_at_ns_(clock.monotonic_ns() + NS_PER_QUESTION) {}
+
+void Guard::begin_transaction() {
+    const uint64_t now_ns = clock_.monotonic_ns();
+    timeout_at_ns_ = now_ns + std::min(limits_.timeout_ns, UINT64_MAX - now_ns);
+    look();
+}
+
+bool Guard::take(size_t bytes) noexcept {
+    if (end_ == End::none && bytes > limits_.bytes_max - bytes_) {
+        end_ = End::too_large;
+    }
+    if (end_ != End::none) {
+        return false;
+    }
+    bytes_ += bytes;
+    return true;
+}
+
+void Guard::look() {
+    if (end_ != End::none) {
+        return;
+    }
+    const uint64_t now_ns = clock_.monotonic_ns();
+    if (now_ns >= limits_.deadline_ns) {
+        end_ = End::deadline;
+    } else if (now_ns >= timeout_at_ns_) {
+        end_ = End::timeout;
+    } else if (now_ns >= ask_at_ns_ && limits_.abandoned) {
+        ask_at_ns_ = now_ns + NS_PER_QUESTION;
+        end_ = limits_.abandoned() ? End::abandoned : End::none;
+    }
+}
+
+}  // namespace otento::tracing

@@ -1,0 +1,19 @@
+// geth's noopTracer: runs the transaction and says nothing.
+#include <ledger/tracing/tracers.hpp>
+
+namespace otento::tracing {
+namespace {
+
+class NoopTracer final : public Tracer {
+  public:
+    void write(Writer& out) override { out.begin_object().end_object(); }
+};
+
+}  // namespace
+
+MadeFactory noop_tracer(const Options& /*options*/) {
+    return Factory(
+        [](const Scene&) -> std::unique_ptr<Tracer> { return std::make_unique<NoopTracer>(); });
+}
+
+}  // namespace otento::tracing

@@ -1,0 +1,172 @@
+#include <ledger/tracing/replay.hpp>
+
+namespace otento::tracing {
+
+using execution::TxError;
+
+namespace {
+
+/// Transactions that may take more gas than this can run for seconds: they are watched even where
+/// nobody wants their trace. Watching costs a multiple of the time that an opcode takes.
+constexpr uint64_t UNWATCHED_GAS_MAX = 100'000'000;
+
+/// Ends an execution when the guard says so.
+class Watch : public evm::Tracer {
+  public:
+    explicit Watch(Guard& guard) : guard_(guard) {}
+    void on_step(const evm::TraceStep& /*step*/) override { (void)goes_on(); }
+    void on_enter(const evm::TraceEnter& frame) override { (void)goes_on(frame); }
+
+  protected:
+    [[nodiscard]] bool goes_on() {
+        if (!stopped() && guard_.ended()) {
+            stop();
+        }
+        return !stopped();
+    }
+    /// One step can be a precompile that runs for long.
+    [[nodiscard]] bool goes_on(const evm::TraceEnter& frame) {
+        if (frame.is_precompile) {
+            guard_.look();
+        }
+        return goes_on();
+    }
+
+  private:
+    Guard& guard_;
+};
+
+/// The same with a tracer behind it, which hears nothing more once that has happened.
+class Observer final : public Watch {
+  public:
+    Observer(Tracer& tracer, Guard& guard) : Watch(guard), tracer_(tracer) {}
+
+    void on_step(const evm::TraceStep& step) override {
+        if (goes_on()) {
+            tracer_.on_step(step);
+        }
+    }
+    void on_fault(const evm::TraceStep& step, evm::Status status) override {
+        if (goes_on()) {
+            tracer_.on_fault(step, status);
+        }
+    }
+    void on_enter(const evm::TraceEnter& frame) override {
+        if (goes_on(frame)) {
+            tracer_.on_enter(frame);
+        }
+    }
+    void on_exit(const evm::TraceExit& frame) override {
+        if (goes_on()) {
+            tracer_.on_exit(frame);
+        }
+    }
+    void on_self_destruct(const Address& account, const Address& beneficiary,
+                          const uint256& balance, int depth) override {
+        if (goes_on()) {
+            tracer_.on_self_destruct(account, beneficiary, balance, depth);
+        }
+    }
+    void on_log(const Address& address, std::span<const Hash> topics, BytesView data,
+                int depth) override {
+        if (goes_on()) {
+            tracer_.on_log(address, topics, data, depth);
+        }
+    }
+
+  private:
+    Tracer& tracer_;
+};
+
+/// @param run  Runs the scene's transaction with the tracer it is given.
+template <typename Run>
+Result<void, Failure> observe(const Scene& scene, const Factory& make, Writer& out, Run&& run) {
+    const std::unique_ptr<Tracer> tracer = make(scene);
+    Observer observer(*tracer, scene.guard);
+    tracer->begin();
+    const Result<TxResult, TxError> result = run(observer);
+    if (scene.guard.end() == End::none && result) {
+        tracer->end(*result);
+    }
+    if (scene.guard.end() != End::none) {
+        return Err(Failure{.end = scene.guard.end()});
+    }
+    if (!result) {
+        return Err(Failure{.refusal = result.error()});
+    }
+    tracer->write(out);
+    return {};
+}
+
+}  // namespace
+
+Replay::Replay(const state::StateView& parent, const execution::Rules& rules,
+               const PastBlock& block, const execution::BlockHashes* hashes, Guard& guard)
+    : rules_(rules),
+      block_(block),
+      context_(execution::context_of(block.block.header, rules, hashes)),
+      guard_(guard),
+      // Receipts before Byzantium have a state root, and nobody reads these receipts.
+      executor_(parent, rules_, context_, [](const state::StateDiff&) { return Hash{}; }) {
+    executor_.begin();
+}
+
+Result<TxResult, TxError> Replay::run(evm::Tracer* tracer) {
+    auto result = executor_.add(block_.block.transactions[next_], block_.senders[next_], tracer);
+    if (result) {
+        logs_ += executor_.receipts().back().logs.size();
+        ++next_;
+    }
+    return result;
+}
+
+Result<void, Failure> Replay::skip(size_t count) {
+    for (size_t i = 0; i < count; ++i) {
+        guard_.begin_transaction();
+        Watch watch(guard_);
+        const bool is_long = block_.block.transactions[next_].gas_limit > UNWATCHED_GAS_MAX;
+        const auto result = run(is_long ? &watch : nullptr);
+        if (guard_.end() != End::none) {
+            return Err(Failure{.end = guard_.end()});
+        }
+        if (!result) {
+            return Err(Failure{.refusal = result.error()});
+        }
+    }
+    return {};
+}
+
+Result<void, Failure> Replay::trace(const Factory& make, Writer& out) {
+    guard_.begin_transaction();
+    const TxPlace place{.block_hash = block_.hash,
+                        .tx_hash = block_.tx_hashes[next_],
+                        .index = next_,
+                        .first_log_index = logs_};
+    const Scene scene{.state = executor_.state(),
+                      .rules = rules_,
+                      .block = context_,
+                      .tx = block_.block.transactions[next_],
+                      .from = block_.senders[next_],
+                      .place = &place,
+                      .guard = guard_};
+    return observe(scene, make, out, [this](evm::Tracer& tracer) { return run(&tracer); });
+}
+
+Result<void, Failure> trace_call(state::State& state, const execution::Rules& rules,
+                                 const execution::BlockContext& block,
+                                 const execution::CallRequest& request, const Factory& make,
+                                 Guard& guard, Writer& out) {
+    guard.begin_transaction();
+    const Scene scene{.state = state,
+                      .rules = rules,
+                      .block = block,
+                      .tx = request.tx,
+                      .from = request.from,
+                      .place = nullptr,
+                      .guard = guard};
+    return observe(scene, make, out, [&](evm::Tracer& tracer) {
+        return execution::call(state, rules, block, request, &tracer);
+    });
+}
+
+}  // namespace otento::tracing

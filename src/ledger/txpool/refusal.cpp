@@ -1,0 +1,67 @@
+#include <ledger/txpool/refusal.hpp>
+
+#include <common/base/overloaded.hpp>
+
+#include <fmt/core.h>
+
+namespace otento::txpool {
+namespace {
+
+std::string_view words(PoolError error) noexcept {
+    switch (error) {
+        case PoolError::already_known:
+            return "already known";
+        case PoolError::already_mined:
+            return "nonce too low: the transaction is already known, it is in a block";
+        case PoolError::replacement_underpriced:
+            return "replacement transaction underpriced";
+        case PoolError::replacement_early:
+            return "replacement transaction underpriced: where gas is free, a transaction can be "
+                   "replaced once it has waited for 10 seconds; it waits as long as an earlier "
+                   "nonce of its account is missing";
+        case PoolError::oversized:
+            return "oversized data";
+        case PoolError::pool_full:
+            return "txpool is full";
+        case PoolError::account_limit:
+            return "account limit exceeded";
+    }
+    return "transaction refused";
+}
+
+std::string words(const Closed& closed) {
+    switch (closed.why) {
+        case Closed::Why::outside:
+            return closed.detail;
+        case Closed::Why::alone:
+            return "this node reaches no other member, and a transaction that only one machine has "
+                   "could be lost with it: send it to another node";
+        case Closed::Why::crowded:
+            return "too many transactions wait for another member to write them down: try again "
+                   "when the members reach each other";
+        case Closed::Why::unwritable:
+            return fmt::format(
+                "this node cannot write transactions down ({}): send it to another one",
+                closed.detail);
+        case Closed::Why::unreadable:
+            return "this node cannot read its state just now: send it to another one";
+        case Closed::Why::shutting_down:
+            return "the node is shutting down";
+    }
+    return "the node takes no transactions";
+}
+
+}  // namespace
+
+std::string to_string(const Refusal& refusal) {
+    return std::visit(
+        Overloaded{
+            [](types::TxDecodeError error) { return std::string(types::to_string(error)); },
+            [](TxError error) { return std::string(execution::to_string(error)); },
+            [](PoolError error) { return std::string(words(error)); },
+            [](const Closed& closed) { return words(closed); },
+        },
+        refusal);
+}
+
+}  // namespace otento::txpool

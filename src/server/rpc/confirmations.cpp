@@ -1,0 +1,63 @@
+#include <server/rpc/confirmations.hpp>
+
+#include <common/base/clock.hpp>
+
+#include <algorithm>
+
+namespace otento::rpc {
+namespace {
+
+/// Who looks once or twice behind a receipt only wants to know where the chain is; who still looks
+/// after that waits.
+constexpr uint64_t PATIENCE_NS = NS_PER_SECOND * 9 / 10;
+/// Libraries look every one to four seconds.
+constexpr uint64_t LOOKS_EVERY_NS = 10 * NS_PER_SECOND;
+constexpr uint64_t FORGOTTEN_NS = 60 * NS_PER_SECOND;
+
+}  // namespace
+
+void Confirmations::receipt_asked(uint64_t block) noexcept {
+    if (block > receipt_block_.load(RELAXED)) {
+        receipt_block_.store(block, RELAXED);
+        receipt_at_ns_.store(clock_.monotonic_ns(), RELAXED);
+        first_asked_ns_.store(0, RELAXED);
+    }
+}
+
+void Confirmations::head_asked() noexcept {
+    const uint64_t now_ns = clock_.monotonic_ns();
+    last_asked_ns_.store(now_ns, RELAXED);
+    if (first_asked_ns_.load(RELAXED) == 0) {
+        first_asked_ns_.store(now_ns, RELAXED);
+    }
+}
+
+void Confirmations::depth_asked(uint64_t head) noexcept {
+    receipt_asked(head);
+    depth_at_ns_.store(clock_.monotonic_ns(), RELAXED);
+}
+
+uint64_t Confirmations::awaited(uint64_t head) const noexcept {
+    const uint64_t block = receipt_block_.load(RELAXED);
+    const uint64_t receipt_ns = receipt_at_ns_.load(RELAXED);
+    const uint64_t first_ns = first_asked_ns_.load(RELAXED);
+    const uint64_t last_ns = last_asked_ns_.load(RELAXED);
+    const uint64_t now_ns = clock_.monotonic_ns();
+    const bool looks_on =
+        first_ns != 0 && last_ns >= first_ns + PATIENCE_NS && now_ns < last_ns + LOOKS_EVERY_NS;
+    const uint64_t depth_ns = depth_at_ns_.load(RELAXED);
+    // A chain that is shorter than the wanted depth looks unconfirmed to everybody, asked or not.
+    const bool certain = head < most_ || (depth_ns != 0 && now_ns < depth_ns + FORGOTTEN_NS);
+    const bool patient =
+        now_ns >= receipt_ns + PATIENCE_NS && (followed_.load(RELAXED) || looks_on);
+    const bool waits =
+        receipt_ns != 0 && now_ns < receipt_ns + FORGOTTEN_NS && (certain || patient);
+    if (!waits || head < block || head - block + 1 >= most_) {
+        return 0;
+    }
+    // Twice as many each time, so that whoever wants many does not wait long.
+    const uint64_t confirmations = head - block + 1;
+    return std::min(head + confirmations, block + most_ - 1);
+}
+
+}  // namespace otento::rpc

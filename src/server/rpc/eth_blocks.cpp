@@ -1,0 +1,221 @@
+// eth_* methods that return blocks or count in them.
+#include <ledger/execution/block_roots.hpp>
+#include <ledger/types/encoded_block.hpp>
+#include <server/rpc/errors.hpp>
+#include <server/rpc/lookup.hpp>
+
+namespace otento::rpc {
+namespace {
+
+using Answer = Result<void, Error>;
+using jsonrpc::BlockParam;
+
+void write_executed(Context& context, const chain::ExecutedBlock& block, bool full, Writer& out) {
+    jsonrpc::write_block(
+        out, *block.block,
+        {.hash = block.hash,
+         .tx_hashes = block.tx_hashes,
+         .senders = block.senders,
+         .encoded_size = block.encoded_size,
+         .time = context.backend.time_of(block.block->header),
+         .full = full,
+         .free_gas = context.view->config().free_gas_at(block.block->header.number)});
+}
+
+void write_pending(const Context& context, bool full, Writer& out) {
+    const auto waiting = pending_transactions(context);
+    types::Block block = pending_block(context);
+    std::vector<Hash> hashes;
+    std::vector<Address> senders;
+    std::vector<BytesView> encoded;
+    for (const types::RecoveredPtr& tx : waiting) {
+        block.transactions.push_back(tx->tx);
+        hashes.push_back(tx->hash);
+        senders.push_back(tx->sender);
+        encoded.emplace_back(*tx->encoded);
+    }
+    block.header.transactions_root = execution::transactions_root(encoded);
+    jsonrpc::write_block(out, block,
+                         {.tx_hashes = hashes,
+                          .senders = senders,
+                          .encoded_size = types::encode_block(block, encoded).size(),
+                          .time = context.backend.time_of(block.header),
+                          .full = full,
+                          .pending = true});
+}
+
+Answer eth_get_block_by_number(Context& context, const Params& params, Writer& out) {
+    TRY(const auto param, params.required(0, jsonrpc::decode_block_number));
+    TRY(const bool full, params.required(1, jsonrpc::decode_bool));
+    if (param.tag == BlockParam::Tag::pending) {
+        write_pending(context, full, out);
+        return {};
+    }
+    if (param.tag == BlockParam::Tag::latest) {
+        context.confirmations.head_asked();
+    }
+    TRY(const auto block, find_block(*context.view, param));
+    if (block != nullptr) {
+        write_executed(context, *block, full, out);
+    } else {
+        out.null();
+    }
+    return {};
+}
+
+Answer eth_get_block_by_hash(Context& context, const Params& params, Writer& out) {
+    TRY(const auto hash, params.required(0, jsonrpc::decode_hash));
+    TRY(const bool full, params.required(1, jsonrpc::decode_bool));
+    TRY(const auto block, find_block(*context.view, hash));
+    if (block != nullptr) {
+        write_executed(context, *block, full, out);
+    } else {
+        out.null();
+    }
+    return {};
+}
+
+Answer write_header_of(Context& context, const BlockParam& param, Writer& out) {
+    TRY(const auto number, block_number(*context.view, param));
+    if (!number) {
+        out.null();
+        return {};
+    }
+    TRY(const auto header, available(context.view->header(*number)));
+    TRY(const auto hash, available(context.view->hash_of(*number)));
+    ASSERT(header && hash);  // The number is that of a block.
+    jsonrpc::write_header(out, *header, *hash, context.backend.time_of(*header));
+    return {};
+}
+
+Answer eth_get_header_by_number(Context& context, const Params& params, Writer& out) {
+    TRY(const auto param, params.required(0, jsonrpc::decode_block_number));
+    return write_header_of(context, param, out);
+}
+
+Answer eth_get_header_by_hash(Context& context, const Params& params, Writer& out) {
+    TRY(const auto hash, params.required(0, jsonrpc::decode_hash));
+    return write_header_of(context, {.tag = BlockParam::Tag::hash, .hash = hash}, out);
+}
+
+Answer eth_get_block_transaction_count_by_number(Context& context, const Params& params,
+                                                 Writer& out) {
+    TRY(const auto param, params.required(0, jsonrpc::decode_block_number));
+    TRY(const auto block, find_block(*context.view, param));
+    if (param.tag == BlockParam::Tag::pending) {
+        out.quantity(pending_transactions(context).size());
+    } else if (block != nullptr) {
+        out.quantity(block->tx_hashes.size());
+    } else {
+        out.null();
+    }
+    return {};
+}
+
+Answer eth_get_block_transaction_count_by_hash(Context& context, const Params& params,
+                                               Writer& out) {
+    TRY(const auto hash, params.required(0, jsonrpc::decode_hash));
+    TRY(const auto block, find_block(*context.view, hash));
+    if (block != nullptr) {
+        out.quantity(block->tx_hashes.size());
+    } else {
+        out.null();
+    }
+    return {};
+}
+
+// Ommers: our own blocks have none; blocks of imported Ethereum chains may.
+
+void write_ommer_count(const BlockPtr& block, Writer& out) {
+    if (block != nullptr) {
+        out.quantity(block->block->ommers.size());
+    } else {
+        out.null();
+    }
+}
+
+Answer eth_get_uncle_count_by_block_number(Context& context, const Params& params, Writer& out) {
+    TRY(const auto param, params.required(0, jsonrpc::decode_block_number));
+    TRY(const auto block, find_block(*context.view, param));
+    write_ommer_count(block, out);
+    return {};
+}
+
+Answer eth_get_uncle_count_by_block_hash(Context& context, const Params& params, Writer& out) {
+    TRY(const auto hash, params.required(0, jsonrpc::decode_hash));
+    TRY(const auto block, find_block(*context.view, hash));
+    write_ommer_count(block, out);
+    return {};
+}
+
+void write_ommer(Context& context, const BlockPtr& block, uint64_t index, Writer& out) {
+    if (block == nullptr || index >= block->block->ommers.size()) {
+        out.null();
+        return;
+    }
+    const types::Block ommer{.header = block->block->ommers[index],
+                             .transactions = {},
+                             .ommers = {},
+                             .withdrawals = std::nullopt};
+    jsonrpc::write_block(out, ommer,
+                         {.hash = types::header_hash(ommer.header),
+                          .encoded_size = types::encode_block(ommer).size(),
+                          .time = context.backend.time_of(ommer.header)});
+}
+
+Answer eth_get_uncle_by_block_number_and_index(Context& context, const Params& params,
+                                               Writer& out) {
+    TRY(const auto param, params.required(0, jsonrpc::decode_block_number));
+    TRY(const auto index, params.required(1, jsonrpc::decode_quantity64));
+    TRY(const auto block, find_block(*context.view, param));
+    write_ommer(context, block, index, out);
+    return {};
+}
+
+Answer eth_get_uncle_by_block_hash_and_index(Context& context, const Params& params, Writer& out) {
+    TRY(const auto hash, params.required(0, jsonrpc::decode_hash));
+    TRY(const auto index, params.required(1, jsonrpc::decode_quantity64));
+    TRY(const auto block, find_block(*context.view, hash));
+    write_ommer(context, block, index, out);
+    return {};
+}
+
+}  // namespace
+
+void add_block_methods(std::vector<Method>& out) {
+    const Method methods[] = {
+        {.name = "eth_getBlockByNumber",
+         .signature = "block, full -> block",
+         .sync = eth_get_block_by_number},
+        {.name = "eth_getBlockByHash",
+         .signature = "blockHash, full -> block",
+         .sync = eth_get_block_by_hash},
+        {.name = "eth_getHeaderByNumber",
+         .signature = "block -> header",
+         .sync = eth_get_header_by_number},
+        {.name = "eth_getHeaderByHash",
+         .signature = "blockHash -> header",
+         .sync = eth_get_header_by_hash},
+        {.name = "eth_getBlockTransactionCountByNumber",
+         .signature = "block -> count",
+         .sync = eth_get_block_transaction_count_by_number},
+        {.name = "eth_getBlockTransactionCountByHash",
+         .signature = "blockHash -> count",
+         .sync = eth_get_block_transaction_count_by_hash},
+        {.name = "eth_getUncleCountByBlockNumber",
+         .signature = "block -> count",
+         .sync = eth_get_uncle_count_by_block_number},
+        {.name = "eth_getUncleCountByBlockHash",
+         .signature = "blockHash -> count",
+         .sync = eth_get_uncle_count_by_block_hash},
+        {.name = "eth_getUncleByBlockNumberAndIndex",
+         .signature = "block, index -> block or null",
+         .sync = eth_get_uncle_by_block_number_and_index},
+        {.name = "eth_getUncleByBlockHashAndIndex",
+         .signature = "blockHash, index -> block or null",
+         .sync = eth_get_uncle_by_block_hash_and_index},
+    };
+    out.insert(out.end(), std::begin(methods), std::end(methods));
+}
+
+}  // namespace otento::rpc

@@ -1,0 +1,98 @@
+// Filters of clients that poll.
+#include <common/base/hex.hpp>
+#include <server/rpc/testing/fixture.hpp>
+
+#include <gtest/gtest.h>
+
+namespace otento::rpc {
+namespace {
+
+using testing::transfer;
+
+class EthFiltersTest : public testing::RpcTest {
+  protected:
+    std::string changes(const std::string& id) {
+        return call("eth_getFilterChanges", "[" + id + "]");
+    }
+    std::string hash_at(uint64_t number) { return '"' + to_hex0x(**chain().hash_of(number)) + '"'; }
+    void mine_log() { chain().mine({transfer(nonce_++, testing::LOGGER, to_bytes(Hash{}))}); }
+
+    uint64_t nonce_ = 0;
+};
+
+TEST_F(EthFiltersTest, a_block_filter_shows_each_block_once) {
+    chain().mine({});
+    const std::string id = call("eth_newBlockFilter");
+    EXPECT_EQ(changes(id), "[]");
+    chain().mine({});
+    chain().mine({});
+    EXPECT_EQ(changes(id), "[" + hash_at(2) + "," + hash_at(3) + "]");
+    EXPECT_EQ(changes(id), "[]");
+}
+
+TEST_F(EthFiltersTest, a_log_filter_shows_later_logs_and_all_on_request) {
+    mine_log();
+    const std::string id = call("eth_newFilter", R"([{"fromBlock":"earliest"}])");
+    EXPECT_EQ(changes(id), "[]");
+    mine_log();
+    const std::string found = changes(id);
+    EXPECT_NE(found.find(R"("blockNumber":"0x2")"), std::string::npos) << found;
+    EXPECT_EQ(found.find(R"("blockNumber":"0x1")"), std::string::npos) << found;
+    EXPECT_EQ(changes(id), "[]");
+    const std::string all = call("eth_getFilterLogs", "[" + id + "]");
+    EXPECT_NE(all.find(R"("blockNumber":"0x1")"), std::string::npos) << all;
+    EXPECT_NE(all.find(R"("blockNumber":"0x2")"), std::string::npos) << all;
+}
+
+TEST_F(EthFiltersTest, what_could_not_be_read_is_shown_later) {
+    const std::string id = call("eth_newBlockFilter");
+    chain().mine({});
+    chain().mine({});
+    chain().lack_blocks_below(3);
+    EXPECT_TRUE(changes(id).starts_with("error 4444")) << changes(id);
+    chain().lack_blocks_below(0);
+    EXPECT_EQ(changes(id), "[" + hash_at(1) + "," + hash_at(2) + "]");
+}
+
+TEST_F(EthFiltersTest, pending_transactions_come_as_hashes_or_objects) {
+    backend.arrivals = {Hash{1}};
+    const std::string brief = call("eth_newPendingTransactionFilter");
+    const std::string full = call("eth_newPendingTransactionFilter", "[true]");
+    const auto sent = transfer(0, testing::READER);
+    const Hash hash = types::transaction_hash(sent);
+    chain().mine({sent});
+    backend.arrivals.push_back(hash);
+    EXPECT_EQ(changes(brief), "[\"" + to_hex0x(hash) + "\"]");
+    EXPECT_EQ(changes(brief), "[]");
+    const std::string objects = changes(full);
+    EXPECT_NE(objects.find(R"("nonce":"0x0")"), std::string::npos) << objects;
+    EXPECT_NE(objects.find(to_hex0x(testing::READER)), std::string::npos) << objects;
+}
+
+TEST_F(EthFiltersTest, filters_end_by_request_or_when_nobody_polls) {
+    const std::string kept = call("eth_newBlockFilter");
+    const std::string idle = call("eth_newBlockFilter");
+    clock.now_ns += Filters::IDLE_NS;
+    EXPECT_EQ(changes(kept), "[]");
+    clock.now_ns += 1;
+    EXPECT_EQ(changes(idle), "error -32000 filter not found");
+    EXPECT_EQ(changes(kept), "[]");
+    EXPECT_EQ(call("eth_uninstallFilter", "[" + kept + "]"), "true");
+    EXPECT_EQ(call("eth_uninstallFilter", "[" + kept + "]"), "false");
+    EXPECT_EQ(changes(kept), "error -32000 filter not found");
+    EXPECT_EQ(call("eth_getFilterLogs", "[" + call("eth_newBlockFilter") + "]"),
+              "error -32000 filter not found");
+}
+
+TEST_F(EthFiltersTest, too_many_filters_are_refused_until_some_are_idle) {
+    for (size_t i = 0; i < Filters::COUNT_MAX; ++i) {
+        ASSERT_TRUE(interests.filters.add({}));
+    }
+    EXPECT_TRUE(call("eth_newBlockFilter").starts_with("error -32005"))
+        << call("eth_newBlockFilter");
+    clock.now_ns += Filters::IDLE_NS + 1;
+    EXPECT_TRUE(call("eth_newBlockFilter").starts_with("\"0x"));
+}
+
+}  // namespace
+}  // namespace otento::rpc

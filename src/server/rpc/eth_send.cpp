@@ -1,0 +1,92 @@
+// eth_sendRawTransaction: into this node's pool; the hash says that another member has it, too.
+// eth_sendRawTransactionSync (EIP-7966) answers with the receipt.
+#include <common/base/hex.hpp>
+#include <server/rpc/errors.hpp>
+#include <server/rpc/lookup.hpp>
+#include <server/rpc/submit.hpp>
+
+#include <algorithm>
+
+namespace otento::rpc {
+namespace {
+
+void eth_send_raw_transaction(Context& context, const Params& params, Reply reply) {
+    auto encoded = params.required(0, jsonrpc::decode_data);
+    if (!encoded) {
+        reply(Err(encoded.error()));
+        return;
+    }
+    submit(context.backend, context.options.tx_fee_cap_wei, *std::move(encoded), std::move(reply));
+}
+
+Result<uint64_t, jsonrpc::Cause> decode_milliseconds(jsonrpc::Value value) {
+    return jsonrpc::decode_number64(value, "want a number of milliseconds");
+}
+
+Error not_in_time(const Hash& hash) {
+    return {.code = jsonrpc::SYNC_TIMEOUT,
+            .message =
+                "The transaction was added to the transaction pool but wasn't processed in "
+                "time: ask for its receipt later; otento_whyPending tells what it waits for",
+            .data = '"' + to_hex0x(hash) + '"'};
+}
+
+Outcome receipt_by_now(const Backend& backend, const Hash& hash) {
+    const auto view = backend.view();
+    TRY(const auto mined, find_mined(*view, hash));
+    if (!mined) {
+        return Err(not_in_time(hash));
+    }
+    Writer out;
+    write_receipt_of(backend, *view, *mined, out);
+    return out.take();
+}
+
+void eth_send_raw_transaction_sync(Context& context, const Params& params, Reply reply) {
+    auto encoded = params.required(0, jsonrpc::decode_data);
+    const auto timeout = params.optional(1, decode_milliseconds);
+    if (!encoded || !timeout) {
+        reply(Err(encoded ? timeout.error() : encoded.error()));
+        return;
+    }
+    if (const auto checked = check_fee(*encoded, context.options.tx_fee_cap_wei); !checked) {
+        reply(Err(checked.error()));
+        return;
+    }
+    const Options& options = context.options;
+    const uint64_t wanted_ms = timeout->value_or(0);
+    const uint64_t patience_ms =
+        wanted_ms == 0 ? options.sync_timeout_ms : std::min(wanted_ms, options.sync_timeout_max_ms);
+    const uint64_t deadline_ns = context.clock.monotonic_ns() + patience_ms * 1'000'000;
+    Backend& backend = context.backend;
+    backend.submit_transaction(
+        *std::move(encoded),
+        [&backend, deadline_ns, reply = std::move(reply)](const SubmitAnswer& answer) mutable {
+            // It is kept until it is committed, whoever leads by then. Who calls again, having lost
+            // the connection, gets the receipt all the same.
+            if (answer.accepted || answer.known) {
+                backend.await_block(answer.hash, deadline_ns,
+                                    [&backend, hash = answer.hash, reply = std::move(reply)] {
+                                        reply(receipt_by_now(backend, hash));
+                                    });
+            } else {
+                reply(Err(server_error(answer.error)));
+            }
+        });
+}
+
+}  // namespace
+
+void add_send_methods(std::vector<Method>& out) {
+    const Method methods[] = {
+        {.name = "eth_sendRawTransaction",
+         .signature = "data -> transaction hash",
+         .async = eth_send_raw_transaction},
+        {.name = "eth_sendRawTransactionSync",
+         .signature = "data, [milliseconds] -> receipt; error 4 with the hash if it takes longer",
+         .async = eth_send_raw_transaction_sync},
+    };
+    out.insert(out.end(), std::begin(methods), std::end(methods));
+}
+
+}  // namespace otento::rpc

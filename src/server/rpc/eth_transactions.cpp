@@ -1,0 +1,196 @@
+// eth_* methods that return transactions and receipts.
+#include <server/rpc/errors.hpp>
+#include <server/rpc/lookup.hpp>
+
+namespace otento::rpc {
+namespace {
+
+using Answer = Result<void, Error>;
+
+/// Mined or in the pool. A transaction that is committed between the two questions is found by
+/// asking a newer view again.
+struct Found {
+    std::optional<Mined> mined;
+    types::RecoveredPtr pooled;
+};
+Result<Found, Error> find_anywhere(Context& context, const Hash& hash) {
+    Found out;
+    TRY(out.mined, find_mined(*context.view, hash));
+    if (!out.mined) {
+        out.pooled = context.backend.pool_transaction(hash);
+    }
+    if (!out.mined && !out.pooled) {
+        context.view = context.backend.view();
+        TRY(out.mined, find_mined(*context.view, hash));
+    }
+    return out;
+}
+
+void write_mined(const Context& context, const chain::ExecutedBlock& block, size_t index,
+                 Writer& out) {
+    const auto mined = mined_at(context.backend, *context.view, block, index);
+    jsonrpc::write_transaction(out, block.block->transactions[index], block.tx_hashes[index],
+                               block.senders[index], &mined);
+}
+
+Answer eth_get_transaction_by_hash(Context& context, const Params& params, Writer& out) {
+    TRY(const auto hash, params.required(0, jsonrpc::decode_hash));
+    TRY(const Found found, find_anywhere(context, hash));
+    if (found.mined) {
+        write_mined(context, *found.mined->block, found.mined->index, out);
+    } else if (found.pooled) {
+        write_pooled(*found.pooled, out);
+    } else {
+        out.null();
+    }
+    return {};
+}
+
+Answer eth_get_raw_transaction_by_hash(Context& context, const Params& params, Writer& out) {
+    TRY(const auto hash, params.required(0, jsonrpc::decode_hash));
+    TRY(const Found found, find_anywhere(context, hash));
+    if (found.mined) {
+        out.data(
+            types::encode_transaction(found.mined->block->block->transactions[found.mined->index]));
+    } else if (found.pooled) {
+        out.data(*found.pooled->encoded);
+    } else {
+        out.data({});
+    }
+    return {};
+}
+
+/// The block named by parameter 0, and the index of parameter 1.
+struct Place {
+    BlockPtr block = nullptr;  ///< Null if there is no such transaction, or it is pending.
+    size_t index = 0;
+    types::RecoveredPtr pending = nullptr;
+};
+Place place_of(BlockPtr block, uint64_t index) {
+    const bool there = block != nullptr && index < block->tx_hashes.size();
+    return there ? Place{.block = std::move(block), .index = index} : Place{};
+}
+Result<Place, Error> place_by_number(Context& context, const Params& params) {
+    TRY(const auto param, params.required(0, jsonrpc::decode_block_number));
+    TRY(const auto index, params.required(1, jsonrpc::decode_quantity64));
+    if (param.tag == jsonrpc::BlockParam::Tag::pending) {
+        const auto waiting = pending_transactions(context);
+        return Place{.pending = index < waiting.size() ? waiting[index] : nullptr};
+    }
+    TRY(auto block, find_block(*context.view, param));
+    return place_of(std::move(block), index);
+}
+Result<Place, Error> place_by_hash(Context& context, const Params& params) {
+    TRY(const auto hash, params.required(0, jsonrpc::decode_hash));
+    TRY(const auto index, params.required(1, jsonrpc::decode_quantity64));
+    TRY(auto block, find_block(*context.view, hash));
+    return place_of(std::move(block), index);
+}
+
+void write_at(const Context& context, const Place& place, Writer& out) {
+    if (place.block != nullptr) {
+        write_mined(context, *place.block, place.index, out);
+    } else if (place.pending != nullptr) {
+        write_pooled(*place.pending, out);
+    } else {
+        out.null();
+    }
+}
+
+void write_raw_at(const Place& place, Writer& out) {
+    if (place.block != nullptr) {
+        out.data(types::encode_transaction(place.block->block->transactions[place.index]));
+    } else if (place.pending != nullptr) {
+        out.data(*place.pending->encoded);
+    } else {
+        out.data({});
+    }
+}
+
+Answer eth_get_transaction_by_block_number_and_index(Context& context, const Params& params,
+                                                     Writer& out) {
+    TRY(const auto place, place_by_number(context, params));
+    write_at(context, place, out);
+    return {};
+}
+
+Answer eth_get_transaction_by_block_hash_and_index(Context& context, const Params& params,
+                                                   Writer& out) {
+    TRY(const auto place, place_by_hash(context, params));
+    write_at(context, place, out);
+    return {};
+}
+
+Answer eth_get_raw_transaction_by_block_number_and_index(Context& context, const Params& params,
+                                                         Writer& out) {
+    TRY(const auto place, place_by_number(context, params));
+    write_raw_at(place, out);
+    return {};
+}
+
+Answer eth_get_raw_transaction_by_block_hash_and_index(Context& context, const Params& params,
+                                                       Writer& out) {
+    TRY(const auto place, place_by_hash(context, params));
+    write_raw_at(place, out);
+    return {};
+}
+
+Answer eth_get_transaction_receipt(Context& context, const Params& params, Writer& out) {
+    TRY(const auto hash, params.required(0, jsonrpc::decode_hash));
+    TRY(const auto mined, find_mined(*context.view, hash));
+    if (!mined) {
+        // ethers.js looks again when it hears of the next block. If it has begun to listen just
+        // behind the one with the transaction, another one must come.
+        context.confirmations.receipt_asked(context.view->head_number() + 1);
+        out.null();
+        return {};
+    }
+    context.confirmations.receipt_asked(mined->block->block->header.number);
+    write_receipt_of(context.backend, *context.view, *mined, out);
+    return {};
+}
+
+Answer eth_get_block_receipts(Context& context, const Params& params, Writer& out) {
+    TRY(const auto param, params.required(0, jsonrpc::decode_block));
+    TRY(const auto block, find_block(*context.view, param));
+    if (block == nullptr) {
+        out.null();
+        return {};
+    }
+    write_receipts_of(context.backend, *context.view, *block, out);
+    return {};
+}
+
+}  // namespace
+
+void add_transaction_methods(std::vector<Method>& out) {
+    const Method methods[] = {
+        {.name = "eth_getTransactionByHash",
+         .signature = "transactionHash -> transaction, mined or in the pool",
+         .sync = eth_get_transaction_by_hash},
+        {.name = "eth_getRawTransactionByHash",
+         .signature = "transactionHash -> its bytes",
+         .sync = eth_get_raw_transaction_by_hash},
+        {.name = "eth_getTransactionByBlockNumberAndIndex",
+         .signature = "block, index -> transaction",
+         .sync = eth_get_transaction_by_block_number_and_index},
+        {.name = "eth_getTransactionByBlockHashAndIndex",
+         .signature = "blockHash, index -> transaction",
+         .sync = eth_get_transaction_by_block_hash_and_index},
+        {.name = "eth_getRawTransactionByBlockNumberAndIndex",
+         .signature = "block, index -> its bytes",
+         .sync = eth_get_raw_transaction_by_block_number_and_index},
+        {.name = "eth_getRawTransactionByBlockHashAndIndex",
+         .signature = "blockHash, index -> its bytes",
+         .sync = eth_get_raw_transaction_by_block_hash_and_index},
+        {.name = "eth_getTransactionReceipt",
+         .signature = "transactionHash -> receipt, or null until it is in a block",
+         .sync = eth_get_transaction_receipt},
+        {.name = "eth_getBlockReceipts",
+         .signature = "block -> receipts",
+         .sync = eth_get_block_receipts},
+    };
+    out.insert(out.end(), std::begin(methods), std::end(methods));
+}
+
+}  // namespace otento::rpc

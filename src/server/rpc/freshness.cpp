@@ -1,0 +1,70 @@
+#include <server/rpc/freshness.hpp>
+
+#include <fmt/core.h>
+
+#include <charconv>
+
+namespace otento::rpc {
+namespace {
+
+constexpr uint64_t PATIENCE_MS = 5'000;
+
+Result<void, std::string> take(Freshness& out, std::string_view name, std::string_view value) {
+    if (name == "min-block" || name == "minBlock") {
+        const char* const end = value.data() + value.size();
+        const auto [rest, problem] = std::from_chars(value.data(), end, out.min_block);
+        if (problem != std::errc() || rest != end) {
+            return Err(fmt::format("{}: not the number of a block\n", name));
+        }
+    } else if (name == "fresh") {
+        if (value != "true" && value != "false" && value != "1" && value != "0") {
+            return Err(std::string("fresh: must be true or false\n"));
+        }
+        out.linearizable = value == "true" || value == "1";
+    }
+    return {};
+}
+
+}  // namespace
+
+Result<Freshness, std::string> freshness_of(const net::HttpRequest& request) {
+    Freshness out;
+    for (const auto& [name, value] : request.own_headers) {
+        TRY_VOID(take(out, name, value));
+    }
+    std::string_view query = request.target;
+    query.remove_prefix(std::min(query.find('?'), query.size() - 1) + 1);
+    while (!query.empty()) {
+        const std::string_view pair = query.substr(0, query.find('&'));
+        const size_t equals = std::min(pair.find('='), pair.size());
+        TRY_VOID(take(out, pair.substr(0, equals),
+                      equals < pair.size() ? pair.substr(equals + 1) : std::string_view()));
+        query.remove_prefix(std::min(pair.size() + 1, query.size()));
+    }
+    return out;
+}
+
+void await_freshness(Backend& backend, const Freshness& wanted,
+                     std::function<void(std::string problem)> done) {
+    if (!wanted.linearizable && backend.view()->head_number() >= wanted.min_block) {
+        done({});
+        return;
+    }
+    // A block that some member has shown to a client is committed: whoever has everything has it.
+    backend.catch_up(PATIENCE_MS, [&backend, wanted, done = std::move(done)](bool fresh) {
+        const uint64_t head = backend.view()->head_number();
+        if (!fresh) {
+            done(
+                fmt::format("this node could not catch up with the cluster within {} s, it has "
+                            "block {}: ask another one",
+                            PATIENCE_MS / 1000, head));
+        } else if (head < wanted.min_block) {
+            done(fmt::format("there is no block {} yet, the newest one is {}", wanted.min_block,
+                             head));
+        } else {
+            done({});
+        }
+    });
+}
+
+}  // namespace otento::rpc

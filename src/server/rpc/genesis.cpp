@@ -1,0 +1,47 @@
+// otento_genesis: the genesis document that this node was made with, for those who make another one
+// of the same ledger.
+#include <ledger/config/datadir.hpp>
+#include <ledger/config/text_file.hpp>
+#include <server/rpc/errors.hpp>
+#include <server/rpc/method.hpp>
+
+#include <algorithm>
+
+namespace otento::rpc {
+namespace {
+
+/// A document may have millions of accounts.
+constexpr size_t PIECE_BYTES = size_t{4} << 20;
+constexpr size_t DOCUMENT_BYTES_MAX = size_t{1} << 30;
+
+Result<uint64_t, jsonrpc::Cause> decode_offset(jsonrpc::Value value) {
+    return jsonrpc::decode_number64(value, "want a number of bytes");
+}
+
+Result<void, Error> otento_genesis(Context& context, const Params& params, Writer& out) {
+    TRY(const auto given, params.optional(0, decode_offset));
+    const config::Datadir datadir{.root = context.backend.node_info().datadir};
+    const auto document = config::read_file_bytes(datadir.genesis(), DOCUMENT_BYTES_MAX);
+    if (!document) {
+        return Err(server_error(
+            "this node has no genesis document in its data directory: it was started with "
+            "--genesis, and 'otento init' has never been run"));
+    }
+    const size_t offset = std::min<uint64_t>(given.value_or(0), document->size());
+    out.begin_object();
+    out.key("size").number(document->size());
+    out.key("data").data(bytes_of(std::string_view(*document).substr(offset, PIECE_BYTES)));
+    out.end_object();
+    return {};
+}
+
+}  // namespace
+
+void add_genesis_methods(std::vector<Method>& out) {
+    out.push_back({.name = "otento_genesis",
+                   .signature = "[offset] -> {size, data}: the genesis document, 4 MiB at a time",
+                   .sync = otento_genesis,
+                   .slow = true});
+}
+
+}  // namespace otento::rpc

@@ -1,0 +1,60 @@
+// otento_members: who belongs to the cluster, and what changes there.
+#include <common/jsonrpc/decode.hpp>
+#include <server/rpc/errors.hpp>
+#include <server/rpc/member_waits.hpp>
+#include <server/rpc/method.hpp>
+
+namespace otento::rpc {
+namespace {
+
+struct Wanted {
+    std::string after;
+    uint64_t wait_ms = 0;
+};
+
+Result<Wanted, jsonrpc::Cause> decode_wanted(jsonrpc::Value value) {
+    if (!value.is_object()) {
+        return Err(
+            jsonrpc::Cause{"want an object such as {\"after\": REVISION, \"waitMs\": 20000}"});
+    }
+    Wanted out;
+    if (const auto after = value.find("after"); after && !after->is_null()) {
+        TRY(out.after, jsonrpc::decode_text(*after));
+    }
+    if (const auto wait = value.find("waitMs"); wait && !wait->is_null()) {
+        TRY(out.wait_ms, jsonrpc::decode_number64(*wait, "want milliseconds"));
+    }
+    return out;
+}
+
+void otento_members(Context& context, const Params& params, Reply reply) {
+    const auto wanted = params.optional(0, decode_wanted);
+    if (!wanted) {
+        reply(Err(wanted.error()));
+        return;
+    }
+    const auto answer = [reply = std::move(reply)](const MemberView& view) {
+        reply("{\"revision\":\"" + view.revision + "\",\"members\":" + view.members + "}");
+    };
+    const Wanted how = wanted->value_or(Wanted{});
+    if (how.after.empty()) {
+        answer(view_members(context.backend));
+        return;
+    }
+    const uint64_t wait_ms = std::min(how.wait_ms == 0 ? WAIT_MS_MAX : how.wait_ms, WAIT_MS_MAX);
+    const uint64_t deadline_ns = context.clock.monotonic_ns() + wait_ms * 1'000'000;
+    if (!context.member_waits.add(how.after, deadline_ns, answer)) {
+        answer(view_members(context.backend));  // Too many wait: this one has to ask again.
+    }
+}
+
+}  // namespace
+
+void add_member_methods(std::vector<Method>& out) {
+    out.push_back({.name = "otento_members",
+                   .signature = "[change] -> revision and members; {after: revision, waitMs} waits "
+                                "until they are others",
+                   .async = otento_members});
+}
+
+}  // namespace otento::rpc

@@ -1,0 +1,32 @@
+#include <server/rpc/operator_guard.hpp>
+
+#include <fmt/core.h>
+
+namespace otento::rpc {
+namespace {
+
+bool is_loopback_address(std::string_view address) {
+    return address.starts_with("127.") || address.starts_with("::ffff:127.") || address == "::1";
+}
+
+}  // namespace
+
+std::optional<jsonrpc::Error> OperatorGuard::check(std::string_view method,
+                                                   const net::Credentials& client) const {
+    const bool browser = !client.origin.empty();
+    const bool untrusted =
+        client.token_required || (remote_clients && !is_loopback_address(client.remote));
+    if (!verify || (!browser && !untrusted)) {
+        return std::nullopt;
+    }
+    const std::string cause = verify(client.authorization);
+    if (cause.empty()) {
+        return std::nullopt;
+    }
+    return jsonrpc::Error{
+        .code = UNAUTHORIZED,
+        .message = fmt::format("{} changes the cluster, so {} need the operator's token: {}",
+                               method, browser ? "web pages" : "clients of this address", cause)};
+}
+
+}  // namespace otento::rpc

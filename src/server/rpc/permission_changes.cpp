@@ -1,0 +1,314 @@
+// quorumPermission_*: what changes organisations, roles, accounts and nodes
+// (docs/reference/permission-contracts.md#rpc-methods). Each is a transaction to the contracts,
+// signed by an account of this node, and is answered once a block has it, with what came of it.
+#include <common/base/hex.hpp>
+#include <ledger/config/enode.hpp>
+#include <ledger/permission/call_data.hpp>
+#include <server/rpc/call_scene.hpp>
+#include <server/rpc/errors.hpp>
+#include <server/rpc/permissions.hpp>
+#include <server/rpc/signing.hpp>
+
+#include <fmt/core.h>
+
+#include <utility>
+
+namespace otento::rpc {
+namespace {
+
+using permission::Argument;
+
+enum class ParameterKind : char {
+    text = 't',
+    node = 'n',
+    address = 'a',
+    number = 'u',
+    truth = 'b',
+};
+
+struct Change {
+    std::string_view method;
+    std::string_view signature;
+    std::string_view function;  ///< Of the contract.
+    std::string_view kinds;     ///< Of the parameters, by ParameterKind.
+    bool swapped = false;       ///< The contract takes the second one first.
+    bool of_known = false;      ///< The account, which comes first, must have a role.
+};
+
+/// GoQuorum's. An estimate would be too low: what votes write depends on the time of their block.
+constexpr uint64_t DEFAULT_GAS = 4'712'384;
+constexpr char DONE[] = "\"Action completed successfully\"";
+
+constexpr Change CHANGES[] = {
+    {"quorumPermission_addOrg", "organisation, enode, account, [sender] -> done", "addOrg", "tna"},
+    {"quorumPermission_approveOrg", "organisation, enode, account, [sender] -> done", "approveOrg",
+     "tna"},
+    {"quorumPermission_updateOrgStatus", "organisation, action, [sender] -> done",
+     "updateOrgStatus", "tu"},
+    {"quorumPermission_approveOrgStatus", "organisation, action, [sender] -> done",
+     "approveOrgStatus", "tu"},
+    {"quorumPermission_assignAdminRole", "organisation, account, role, [sender] -> done",
+     "assignAdminRole", "tat"},
+    {"quorumPermission_approveAdminRole", "organisation, account, [sender] -> done",
+     "approveAdminRole", "ta"},
+    {"quorumPermission_recoverBlackListedNode", "organisation, enode, [sender] -> done",
+     "startBlacklistedNodeRecovery", "tn"},
+    {"quorumPermission_approveBlackListedNodeRecovery", "organisation, enode, [sender] -> done",
+     "approveBlacklistedNodeRecovery", "tn"},
+    {"quorumPermission_recoverBlackListedAccount", "organisation, account, [sender] -> done",
+     "startBlacklistedAccountRecovery", "ta"},
+    {"quorumPermission_approveBlackListedAccountRecovery",
+     "organisation, account, [sender] -> done", "approveBlacklistedAccountRecovery", "ta"},
+    {"quorumPermission_addSubOrg", "parent, organisation, enode, [sender] -> done", "addSubOrg",
+     "ttn"},
+    {"quorumPermission_addNode", "organisation, enode, [sender] -> done", "addNode", "tn"},
+    {"quorumPermission_updateNodeStatus", "organisation, enode, action, [sender] -> done",
+     "updateNodeStatus", "tnu"},
+    {"quorumPermission_addNewRole",
+     "organisation, role, access, isVoter, isAdmin, [sender] -> done", "addNewRole", "ttubb", true},
+    {"quorumPermission_removeRole", "organisation, role, [sender] -> done", "removeRole", "tt",
+     true},
+    {"quorumPermission_addAccountToOrg", "account, organisation, role, [sender] -> done",
+     "assignAccountRole", "att"},
+    {"quorumPermission_changeAccountRole", "account, organisation, role, [sender] -> done",
+     "assignAccountRole", "att", false, true},
+    {"quorumPermission_updateAccountStatus", "organisation, account, action, [sender] -> done",
+     "updateAccountStatus", "tau"},
+    {"quorumPermission_withdrawPendingOp", "[sender] -> done; what waits for approval is given up",
+     "withdrawPendingOp", ""},
+};
+
+/// Libraries send these as text, too.
+Result<uint64_t, jsonrpc::Cause> decode_code(jsonrpc::Value value) {
+    const std::string_view text = value.text();
+    if (value.is_string() && text.size() == 1 && text[0] >= '0' && text[0] <= '9') {
+        return static_cast<uint64_t>(text[0] - '0');
+    }
+    return jsonrpc::decode_number64(value, "want a number");
+}
+
+/// Arguments with their types; a node is four of them since v2.
+struct Arguments {
+    std::vector<Argument> values;
+    std::vector<std::string_view> types;
+
+    void add(std::string_view type, Argument value) {
+        types.push_back(type);
+        values.push_back(std::move(value));
+    }
+    /// "string,uint256"
+    [[nodiscard]] std::string signature() const {
+        std::string out;
+        for (const std::string_view type : types) {
+            out.append(out.empty() ? "" : ",").append(type);
+        }
+        return out;
+    }
+};
+
+Result<void, Error> add_node(Arguments& out, const std::string& url, PermissionRules::Model model) {
+    if (model == PermissionRules::Model::v1) {
+        out.add("string", url);
+        return {};
+    }
+    config::Enode node;
+    if (!url.empty()) {
+        const auto read = config::parse_enode(url);
+        if (!read) {
+            return Err(server_error("Invalid enode id: " + read.error().message));
+        }
+        node = *read;
+    }
+    out.add("string", url.empty() ? "" : to_hex(node.node_id));
+    out.add("string", node.host);
+    out.add("uint16", uint256{node.tcp_port});
+    out.add("uint16", uint256{node.raft_port.value_or(0)});
+    return {};
+}
+
+Result<Bytes, Error> call_data(const Change& change, const Params& params,
+                               PermissionRules::Model model) {
+    Arguments out;
+    for (size_t i = 0; i < change.kinds.size(); ++i) {
+        switch (ParameterKind{change.kinds[i]}) {
+            case ParameterKind::text: {
+                TRY(auto text, params.required(i, jsonrpc::decode_text));
+                out.add("string", std::move(text));
+                break;
+            }
+            case ParameterKind::node: {
+                TRY(const auto url, params.required(i, jsonrpc::decode_text));
+                TRY_VOID(add_node(out, url, model));
+                break;
+            }
+            case ParameterKind::address: {
+                TRY(const auto address, params.required(i, jsonrpc::decode_address));
+                out.add("address", uint256::from(address));
+                break;
+            }
+            case ParameterKind::number: {
+                TRY(const auto number, params.required(i, decode_code));
+                out.add("uint256", uint256{number});
+                break;
+            }
+            case ParameterKind::truth: {
+                TRY(const auto truth, params.required(i, jsonrpc::decode_bool));
+                out.add("bool", uint256{truth ? 1u : 0u});
+                break;
+            }
+        }
+    }
+    if (change.swapped) {
+        std::swap(out.values[0], out.values[1]);
+        std::swap(out.types[0], out.types[1]);
+    }
+    return permission::encode_call(fmt::format("{}({})", change.function, out.signature()),
+                                   out.values);
+}
+
+/// The transaction, with what its sender says of it.
+std::string describe(const Address& from, const Address& to, const Bytes& data,
+                     const jsonrpc::CallObject& wishes) {
+    Writer out;
+    out.begin_array().begin_object();
+    out.member("from", from);
+    out.member("to", to);
+    out.member("input", data);
+    out.member("gas", wishes.gas.value_or(DEFAULT_GAS));
+    if (wishes.gas_price) {
+        out.member("gasPrice", *wishes.gas_price);
+    }
+    if (wishes.nonce) {
+        out.member("nonce", *wishes.nonce);
+    }
+    return out.end_object().end_array().take();
+}
+
+/// Runs it once without consequences: what the contracts would refuse is never sent.
+Result<void, Error> try_out(const Context& context, const Params& params) {
+    TRY(auto call, params.required(0, jsonrpc::decode_call));
+    TRY(const auto scene, make_scene(context, jsonrpc::BlockParam{}));
+    const uint64_t gas = call_gas(context, call.gas);
+    TRY(auto request, make_request(std::move(call), *scene));
+    request.tx.gas_limit = gas;
+    TRY(const auto result, scene->run([&](const state::StateView& state) {
+        return execution::call(state, scene->rules, scene->block, request);
+    }));
+    if (!result) {
+        return Err(call_refused(result.error(), gas));
+    }
+    if (result->status != evm::Status::success) {
+        return Err(server_error(
+            revert_reason(result->output).value_or(std::string(failure_text(result->status)))));
+    }
+    return {};
+}
+
+/// What has become of it.
+Outcome outcome_of(const Backend& backend, const Hash& hash) {
+    const auto view = backend.view();
+    TRY(const auto mined, find_mined(*view, hash));
+    if (!mined) {
+        return Err(server_error(fmt::format(
+            "no block has the transaction {} yet: ask for its receipt later", to_hex0x(hash))));
+    }
+    // Something else came first: what was allowed a moment ago is not any more.
+    return mined->block->receipts[mined->index].success
+               ? Outcome(DONE)
+               : Err(server_error(fmt::format("failed to execute permissions action: the "
+                                              "contracts refused the transaction {}",
+                                              to_hex0x(hash))));
+}
+
+/// The accounts that may have been meant: the one that is named, or those that are unlocked, as
+/// some libraries name none.
+Result<std::vector<Address>, Error> senders_of(const Context& context,
+                                               const std::optional<Address>& named) {
+    const keystore::Accounts& keys = context.backend.local_accounts().keys;
+    std::vector<Address> out;
+    for (const keystore::StoredKey& key : keys.list()) {
+        if (named ? key.address == *named : keys.secret(key.address).has_value()) {
+            out.push_back(key.address);
+        }
+    }
+    if (!out.empty()) {
+        return out;
+    }
+    return Err(server_error(named ? "Invalid account id"
+                                  : "Invalid account id: no account of this node is unlocked, and "
+                                    "none is named as {\"from\": ADDRESS} behind the others"));
+}
+
+/// The transaction, by the first sender of whom the contracts would take it.
+Result<jsonrpc::Document, Error> prepare(const Context& context, const Change& change,
+                                         const Params& params) {
+    const auto contracts = permission_rules(context);
+    const auto model = contracts ? (*contracts)->model : PermissionRules::Model::v2;
+    TRY(const Bytes data, call_data(change, params, model));
+    TRY(const auto given, params.optional(change.kinds.size(), jsonrpc::decode_call));
+    TRY(const PermissionRules* rules, contracts);
+    if (change.of_known) {
+        TRY(const auto account, params.required(0, jsonrpc::decode_address));
+        TRY(const bool known, read_registry(context, *rules, [&](const auto& registry) {
+                return registry.account(account).has_value();
+            }));
+        if (!known) {
+            return Err(server_error("Account does not exists"));
+        }
+    }
+    const auto wishes = given.value_or(jsonrpc::CallObject{});
+    TRY(const auto senders, senders_of(context, wishes.from));
+    std::optional<Error> refusal;
+    for (const Address& from : senders) {
+        auto document = jsonrpc::parse(describe(from, rules->facade, data, wishes));
+        ASSERT(document.has_value());
+        auto tried = try_out(context, Params(document->root()));
+        if (tried) {
+            return *std::move(document);
+        }
+        refusal = refusal ? refusal : std::move(tried).error();
+    }
+    return Err(*refusal);
+}
+
+template <size_t WHICH>
+void carry_out(Context& context, const Params& params, Reply reply) {
+    const auto document = prepare(context, CHANGES[WHICH], params);
+    if (!document) {
+        reply(Err(document.error()));
+        return;
+    }
+    const uint64_t deadline_ns =
+        context.clock.monotonic_ns() + context.options.sync_timeout_ms * NS_PER_MS;
+    send_transaction(
+        context, Params(document->root()), unlocked_key,
+        [&backend = context.backend, deadline_ns, reply = std::move(reply)](Outcome sent) {
+            const auto hash =
+                sent ? fixed_from_hex<32>(std::string_view(*sent).substr(1, 66)) : std::nullopt;
+            if (!hash) {
+                reply(std::move(sent));
+                return;
+            }
+            backend.await_block(*hash, deadline_ns, [&backend, hash = *hash, reply] {
+                reply(outcome_of(backend, hash));
+            });
+        });
+}
+
+template <size_t... I>
+void add_all(std::vector<Method>& out, std::index_sequence<I...>) {
+    (out.push_back({.name = CHANGES[I].method,
+                    .signature = CHANGES[I].signature,
+                    .async = carry_out<I>,
+                    .slow = true,
+                    .changes_cluster = true}),
+     ...);
+}
+
+}  // namespace
+
+void add_permission_change_methods(std::vector<Method>& out) {
+    add_all(out, std::make_index_sequence<std::size(CHANGES)>{});
+}
+
+}  // namespace otento::rpc

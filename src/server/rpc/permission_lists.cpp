@@ -1,0 +1,296 @@
+// quorumPermission_*: organisations, roles, accounts and nodes as the ledger has them, in
+// GoQuorum's shapes (docs/reference/permission-contracts.md#rpc-methods); otento_permissions: all
+// at once, with what waits for approval.
+#include <common/base/hex.hpp>
+#include <ledger/permission/admission.hpp>
+#include <ledger/permission/words.hpp>
+#include <server/rpc/errors.hpp>
+#include <server/rpc/fill.hpp>
+#include <server/rpc/permissions.hpp>
+
+#include <fmt/core.h>
+
+namespace otento::rpc {
+namespace {
+
+using Answer = Result<void, Error>;
+using permission::Registry;
+
+void write_texts(Writer& out, const std::vector<std::string>& texts) {
+    out.begin_array();
+    for (const std::string& text : texts) {
+        out.string(text);
+    }
+    out.end_array();
+}
+
+void write_fields(Writer& out, const permission::Organisation& one) {
+    out.key("fullOrgId").string(one.full_id);
+    out.key("orgId").string(one.id);
+    out.key("parentOrgId").string(one.parent);
+    out.key("ultimateParent").string(one.whole);
+    out.key("level").number(one.level);
+    write_texts(out.key("subOrgList"), one.parts);
+    out.key("status").number(one.status);
+}
+
+void write_fields(Writer& out, const permission::Role& one) {
+    out.key("roleId").string(one.id);
+    out.key("orgId").string(one.organisation);
+    out.key("access").number(one.access);
+    out.key("isVoter").boolean(one.is_voter);
+    out.key("isAdmin").boolean(one.is_admin);
+    out.key("active").boolean(one.is_active);
+}
+
+void write_fields(Writer& out, const permission::Holder& one) {
+    out.key("acctId").data(one.address);
+    out.key("orgId").string(one.organisation);
+    out.key("roleId").string(one.role);
+    out.key("isOrgAdmin").boolean(one.is_admin);
+    out.key("status").number(one.status);
+}
+
+void write_fields(Writer& out, const permission::Node& one) {
+    out.key("orgId").string(one.organisation);
+    out.key("url").string(one.url);
+    out.key("status").number(one.status);
+}
+
+template <typename T>
+void write_list(Writer& out, const std::vector<T>& list) {
+    out.begin_array();
+    for (const T& one : list) {
+        out.begin_object();
+        write_fields(out, one);
+        out.end_object();
+    }
+    out.end_array();
+}
+
+/// The same for people: with what the numbers mean.
+template <typename T>
+void write_told(Writer& out, std::string_view key, const std::vector<T>& list,
+                std::string_view name, const auto& word_of) {
+    out.key(key).begin_array();
+    for (const T& one : list) {
+        out.begin_object();
+        write_fields(out, one);
+        out.key(name).string(word_of(one));
+        out.end_object();
+    }
+    out.end_array();
+}
+
+/// Which call approves of what waits.
+void write_approval(Writer& out, const permission::Proposal& waits,
+                    const std::vector<permission::Node>& nodes) {
+    const auto node = std::ranges::find_if(nodes, [&](const permission::Node& one) {
+        return !waits.node.empty() && (one.key == waits.node || one.url == waits.node);
+    });
+    const std::string url = node == nodes.end() ? waits.node : node->url;
+    const std::string account = to_hex0x(waits.account);
+    struct Approval {
+        std::string_view method;
+        std::vector<std::string> texts;
+        uint64_t action = 0;
+    };
+    const Approval approvals[] = {
+        {"", {}},
+        {"approveOrg", {waits.organisation, url, account}},
+        {"approveOrgStatus", {waits.organisation}, 1},
+        {"approveOrgStatus", {waits.organisation}, 2},
+        {"approveAdminRole", {waits.organisation, account}},
+        {"approveBlackListedNodeRecovery", {waits.organisation, url}},
+        {"approveBlackListedAccountRecovery", {waits.organisation, account}},
+    };
+    const Approval& approval = approvals[waits.kind < std::size(approvals) ? waits.kind : 0];
+    out.key("method").string(approval.method);
+    out.key("params").begin_array();
+    for (const std::string& text : approval.texts) {
+        out.string(text);
+    }
+    if (approval.action != 0) {
+        out.number(approval.action);
+    }
+    out.end_array();
+}
+
+template <auto LIST>
+Answer answer_list(Context& context, const Params&, Writer& out) {
+    TRY(const PermissionRules* rules, permission_rules(context));
+    TRY(const auto list, read_registry(context, *rules, [](const Registry& registry) {
+            return (registry.*LIST)();
+        }));
+    write_list(out, list);
+    return {};
+}
+
+/// Those of one organisation; null instead of an empty list, as there.
+template <typename T>
+void write_own(Writer& out, std::string_view key, std::vector<T> list,
+               const std::string& organisation) {
+    std::erase_if(list, [&](const T& one) { return one.organisation != organisation; });
+    out.key(key);
+    list.empty() ? static_cast<void>(out.null()) : write_list(out, list);
+}
+
+Answer get_org_details(Context& context, const Params& params, Writer& out) {
+    TRY(const auto wanted, params.required(0, jsonrpc::decode_text));
+    TRY(const PermissionRules* rules, permission_rules(context));
+    struct All {
+        std::vector<permission::Organisation> organisations;
+        std::vector<permission::Role> roles;
+        std::vector<permission::Holder> accounts;
+        std::vector<permission::Node> nodes;
+    };
+    TRY(auto all, read_registry(context, *rules, [](const Registry& registry) {
+            return All{registry.organisations(), registry.roles(), registry.accounts(),
+                       registry.nodes()};
+        }));
+    const auto found =
+        std::ranges::find(all.organisations, wanted, &permission::Organisation::full_id);
+    if (found == all.organisations.end()) {
+        return Err(server_error("org does not exist"));
+    }
+    out.begin_object();
+    write_own(out, "nodeList", std::move(all.nodes), wanted);
+    write_own(out, "roleList", std::move(all.roles), wanted);
+    write_own(out, "acctList", std::move(all.accounts), wanted);
+    out.key("subOrgList");
+    found->parts.empty() ? static_cast<void>(out.null()) : write_texts(out, found->parts);
+    out.end_object();
+    return {};
+}
+
+Answer transaction_allowed(Context& context, const Params& params, Writer& out) {
+    TRY(auto call, params.required(0, jsonrpc::decode_call));
+    TRY_VOID(permission_rules(context));
+    types::Transaction tx;
+    tx.to = call.to;
+    tx.value = call.value.value_or(uint256{});
+    tx.data = call.input ? *std::move(call.input) : std::move(call.data).value_or(Bytes{});
+    if (call.authorization_list) {
+        tx.authorization_list = *std::move(call.authorization_list);
+    }
+    TRY(const uint8_t acts, next_acts(*context.view, call.from.value_or(Address{})));
+    out.boolean(permission::may_submit(tx, acts));
+    return {};
+}
+
+/// By the key alone: nodes of ours prove it, wherever they are.
+Answer connection_allowed(Context& context, const Params& params, Writer& out) {
+    TRY(const auto key, params.required(0, jsonrpc::decode_text));
+    TRY(const PermissionRules* rules, permission_rules(context));
+    TRY(const bool approved, read_registry(context, *rules, [&](const Registry& registry) {
+            return registry.is_approved_node(key);
+        }));
+    out.boolean(approved);
+    return {};
+}
+
+/// Null where nobody needs any permission.
+Answer otento_permissions(Context& context, const Params&, Writer& out) {
+    const auto rules = permission_rules(context);
+    if (!rules) {
+        out.null();
+        return {};
+    }
+    const auto written = read_registry(context, **rules, [&](const Registry& registry) {
+        const auto nodes = registry.nodes();
+        out.begin_object();
+        out.key("administrators").string((*rules)->admin_organisation);
+        write_told(out, "organisations", registry.organisations(), "state", [](const auto& one) {
+            return permission::word_of(permission::ORGANISATION_STATES, one.status);
+        });
+        write_told(out, "roles", registry.roles(), "allows", [&](const auto& one) {
+            return permission::access_word((*rules)->model, one.access);
+        });
+        write_told(out, "accounts", registry.accounts(), "state", [](const auto& one) {
+            return permission::word_of(permission::ACCOUNT_STATES, one.status);
+        });
+        write_told(out, "nodes", nodes, "state", [](const auto& one) {
+            return permission::word_of(permission::NODE_STATES, one.status);
+        });
+        const permission::Proposal waits = registry.proposal();
+        out.key("pending");
+        if (waits.kind == 0) {
+            out.null();
+        } else {
+            out.begin_object();
+            out.key("kind").number(waits.kind);
+            out.key("what").string(permission::word_of(permission::PROPOSALS, waits.kind));
+            out.key("orgId").string(waits.organisation);
+            out.key("votes").number(waits.votes);
+            out.key("voters").number(waits.voters);
+            write_approval(out, waits, nodes);
+            out.end_object();
+        }
+        out.end_object();
+        return true;
+    });
+    return written ? Answer{} : Err(written.error());
+}
+
+}  // namespace
+
+Result<const PermissionRules*, Error> permission_rules(const Context& context) {
+    const auto& rules = context.view->config().permissions;
+    if (!rules) {
+        return Err(Error{.code = jsonrpc::METHOD_NOT_FOUND,
+                         .message = "quorumPermission is not available: this ledger has no "
+                                    "permission contracts"});
+    }
+    return rules.get();
+}
+
+Result<uint8_t, Error> next_acts(const chain::ChainView& view, const Address& account) {
+    const auto& rules = view.config().permissions;
+    if (!rules || view.head_number() + 1 < rules->from_block) {
+        return permission::ALL_ACTS;
+    }
+    TRY(const StateAt at, find_state(view, jsonrpc::BlockParam{}));
+    return available(at.state.read([&](const state::StateView& state) {
+        return permission::acts_of(account, *rules, state);
+    }));
+}
+
+void add_permission_list_methods(std::vector<Method>& out) {
+    const Method methods[] = {
+        {.name = "quorumPermission_orgList",
+         .signature = "-> organisations",
+         .sync = answer_list<&Registry::organisations>,
+         .slow = true},
+        {.name = "quorumPermission_roleList",
+         .signature = "-> roles",
+         .sync = answer_list<&Registry::roles>,
+         .slow = true},
+        {.name = "quorumPermission_acctList",
+         .signature = "-> accounts that have a role",
+         .sync = answer_list<&Registry::accounts>,
+         .slow = true},
+        {.name = "quorumPermission_nodeList",
+         .signature = "-> nodes of the organisations",
+         .sync = answer_list<&Registry::nodes>,
+         .slow = true},
+        {.name = "quorumPermission_getOrgDetails",
+         .signature = "organisation -> its nodes, roles, accounts and parts",
+         .sync = get_org_details,
+         .slow = true},
+        {.name = "quorumPermission_transactionAllowed",
+         .signature = "call -> whether its sender may send it",
+         .sync = transaction_allowed},
+        {.name = "quorumPermission_connectionAllowed",
+         .signature = "node id, [host], [port], [raftPort] -> whether it may connect",
+         .sync = connection_allowed,
+         .slow = true},
+        {.name = "otento_permissions",
+         .signature = "-> organisations, roles, accounts, nodes and what waits for approval; null "
+                      "where the ledger has no permission contracts",
+         .sync = otento_permissions,
+         .slow = true},
+    };
+    out.insert(out.end(), std::begin(methods), std::end(methods));
+}
+
+}  // namespace otento::rpc

@@ -1,0 +1,232 @@
+// raft_*: who leads and who belongs to the cluster, in GoQuorum's words and shapes
+// (docs/reference/goquorum-network.md#raft-methods).
+#include <common/base/hex.hpp>
+#include <common/jsonrpc/decode.hpp>
+#include <server/rpc/cluster_form.hpp>
+#include <server/rpc/errors.hpp>
+#include <server/rpc/freshness.hpp>
+#include <server/rpc/method.hpp>
+
+namespace otento::rpc {
+namespace {
+
+using Answer = Result<void, Error>;
+
+Answer raft_role(Context& context, const Params&, Writer& out) {
+    out.string(context.backend.raft_role());
+    return {};
+}
+
+Answer raft_leader(Context& context, const Params&, Writer& out) {
+    const auto leader = context.backend.raft_leader();
+    if (!leader) {
+        return Err(server_error("no leader is currently elected"));
+    }
+    out.string(*leader);
+    return {};
+}
+
+Answer raft_cluster(Context& context, const Params&, Writer& out) {
+    write_cluster(out, context.backend.raft_cluster());
+    return {};
+}
+
+/// By node id; unlike GoQuorum's, our own enode has an answer too.
+Answer raft_get_raft_id(Context& context, const Params& params, Writer& out) {
+    TRY(const auto enode, params.required(0, jsonrpc::decode_text));
+    constexpr std::string_view SCHEME = "enode://";
+    const std::string_view text = enode;
+    const size_t at = text.find('@');
+    if (!text.starts_with(SCHEME) || at == std::string_view::npos) {
+        return Err(server_error("invalid URL scheme, want \"enode\""));
+    }
+    const auto node_id = text.substr(SCHEME.size(), at - SCHEME.size());
+    for (const auto& member : context.backend.raft_cluster()) {
+        if (member.node_id == node_id) {
+            out.number(member.raft_id);
+            return {};
+        }
+    }
+    return Err(server_error("node not found in the cluster: " + enode));
+}
+
+// --- Changes of the membership, answered after commit
+
+using Action = MembershipCall::Action;
+
+/// `print` turns the answer's raft id into the result.
+void change(Context& context, MembershipCall call, Reply reply, std::string (*print)(uint64_t)) {
+    context.backend.change_membership(
+        std::move(call), [reply = std::move(reply), print](const MembershipAnswer& answer) {
+            if (answer.done) {
+                reply(print(answer.raft_id));
+            } else {
+                reply(Err(server_error(answer.error)));
+            }
+        });
+}
+
+std::string print_id(uint64_t id) {
+    return std::to_string(id);
+}
+std::string print_true(uint64_t) {
+    return "true";
+}
+std::string print_null(uint64_t) {
+    return "null";
+}
+
+void add(Context& context, const Params& params, Reply reply, Action action) {
+    auto enode = params.required(0, jsonrpc::decode_text);
+    if (!enode) {
+        reply(Err(enode.error()));
+        return;
+    }
+    change(context, {.action = action, .enode = *std::move(enode)}, std::move(reply), print_id);
+}
+
+void raft_add_peer(Context& context, const Params& params, Reply reply) {
+    add(context, params, std::move(reply), Action::add_peer);
+}
+
+void raft_add_learner(Context& context, const Params& params, Reply reply) {
+    add(context, params, std::move(reply), Action::add_learner);
+}
+
+void raft_promote_to_peer(Context& context, const Params& params, Reply reply) {
+    const auto id = params.required(0, jsonrpc::decode_raft_id);
+    const auto force = params.optional(1, jsonrpc::decode_bool);
+    if (!id || !force) {
+        reply(Err(id ? force.error() : id.error()));
+        return;
+    }
+    change(
+        context,
+        {.action = Action::promote, .enode = {}, .raft_id = *id, .force = force->value_or(false)},
+        std::move(reply), print_true);
+}
+
+void raft_remove_peer(Context& context, const Params& params, Reply reply) {
+    const auto id = params.required(0, jsonrpc::decode_raft_id);
+    if (!id) {
+        reply(Err(id.error()));
+        return;
+    }
+    change(context, {.action = Action::remove, .enode = {}, .raft_id = *id}, std::move(reply),
+           print_null);
+}
+
+void otento_transfer_leadership(Context& context, const Params& params, Reply reply) {
+    const auto id = params.optional(0, jsonrpc::decode_raft_id);
+    if (!id) {
+        reply(Err(id.error()));
+        return;
+    }
+    change(context, {.action = Action::hand_over, .enode = {}, .raft_id = id->value_or(0)},
+           std::move(reply), print_true);
+}
+
+/// All of the node in one answer, for people and scripts: {version, raftId, role, leader, number,
+/// missingBlocks, ready, reason, generation, rules}. `leader` is a node id, or null; missingBlocks
+/// counts old blocks that a node that has joined still fetches.
+Answer otento_status(Context& context, const Params&, Writer& out) {
+    const Backend& backend = context.backend;
+    const Readiness readiness = backend.readiness();
+    out.begin_object();
+    out.key("version").string(backend.client_version());
+    out.key("raftId").number(backend.raft_id());
+    out.key("role").string(backend.raft_role());
+    if (const auto leader = backend.raft_leader()) {
+        out.key("leader").string(*leader);
+    } else {
+        out.key("leader").null();
+    }
+    out.key("number").number(backend.view()->head_number());
+    out.key("missingBlocks").number(chain::missing_blocks(*backend.view()));
+    out.key("ready").boolean(readiness.ready);
+    out.key("reason").string(readiness.reason);
+    const NodeInfo info = backend.node_info();
+    if (backend.raft_id() != 0) {  // A joining node does not know its generation yet.
+        out.key("generation").number(info.generation);
+    }
+    out.key("rules").string(to_hex0x(info.rules));
+    out.end_object();
+    return {};
+}
+
+Result<uint64_t, jsonrpc::Cause> decode_wait(jsonrpc::Value value) {
+    return jsonrpc::decode_number64(value, "want milliseconds");
+}
+
+/// The same as the headers of HTTP ask for (freshness.hpp), for those who have a connection; with a
+/// time also for a block that nobody has minted yet.
+void otento_await_block(Context& context, const Params& params, Reply reply) {
+    const auto number = params.optional(0, jsonrpc::decode_quantity64);
+    const auto wait_ms = params.optional(1, decode_wait);
+    if (!number || !wait_ms) {
+        reply(Err(number ? wait_ms.error() : number.error()));
+        return;
+    }
+    if (*number && *wait_ms) {
+        const uint64_t deadline_ns =
+            context.clock.monotonic_ns() + std::min(**wait_ms, WAIT_MS_MAX) * 1'000'000;
+        const auto tell = [reply](uint64_t head) { reply('"' + to_quantity(head) + '"'); };
+        if (!context.block_waits.add(**number, deadline_ns, tell)) {
+            tell(context.view->head_number());  // Too many wait: this one has to ask again.
+        }
+        return;
+    }
+    const Freshness wanted{.min_block = number->value_or(0), .linearizable = !*number};
+    await_freshness(
+        context.backend, wanted,
+        [&backend = context.backend, reply = std::move(reply)](std::string problem) {
+            if (problem.empty()) {
+                reply('"' + to_quantity(backend.view()->head_number()) + '"');
+            } else {
+                reply(Err(Error{.code = jsonrpc::TIMED_OUT, .message = std::move(problem)}));
+            }
+        });
+}
+
+}  // namespace
+
+void add_raft_methods(std::vector<Method>& out) {
+    const Method methods[] = {
+        {.name = "raft_role",
+         .signature = "-> minter, verifier, learner, or nothing",
+         .sync = raft_role},
+        {.name = "raft_leader", .signature = "-> node id of the minter", .sync = raft_leader},
+        {.name = "raft_cluster", .signature = "-> members", .sync = raft_cluster},
+        {.name = "raft_getRaftId", .signature = "enode -> raft id", .sync = raft_get_raft_id},
+        {.name = "raft_addPeer",
+         .signature = "enode -> raft id of the new member",
+         .async = raft_add_peer,
+         .changes_cluster = true},
+        {.name = "raft_addLearner",
+         .signature = "enode -> raft id of the new learner",
+         .async = raft_add_learner,
+         .changes_cluster = true},
+        {.name = "raft_promoteToPeer",
+         .signature = "raftId, [force] -> true",
+         .async = raft_promote_to_peer,
+         .changes_cluster = true},
+        {.name = "raft_removePeer",
+         .signature = "raftId -> null",
+         .async = raft_remove_peer,
+         .changes_cluster = true},
+        {.name = "otento_transferLeadership",
+         .signature = "[raftId] -> true",
+         .async = otento_transfer_leadership,
+         .changes_cluster = true},
+        {.name = "otento_awaitBlock",
+         .signature = "[number], [waitMs] -> newest block, once it is that, or all that is "
+                      "committed by now; with a time the newest one when that is over",
+         .async = otento_await_block},
+        {.name = "otento_status",
+         .signature = "-> what this node is and whether it is ready",
+         .sync = otento_status},
+    };
+    out.insert(out.end(), std::begin(methods), std::end(methods));
+}
+
+}  // namespace otento::rpc

@@ -1,0 +1,18 @@
+// Ids that nobody guesses, for filters and subscriptions.
+#pragma once
+
+#include <common/base/hex.hpp>
+#include <common/base/random.hpp>
+
+#include <array>
+#include <string>
+
+namespace otento::rpc {
+
+[[nodiscard]] inline std::string random_id() {
+    std::array<uint8_t, 16> bytes{};
+    secure_random(bytes);
+    return "0x" + to_hex(bytes);
+}
+
+}  // namespace otento::rpc

@@ -1,0 +1,325 @@
+#include <server/rpc/subscriptions.hpp>
+
+#include <common/jsonrpc/forms.hpp>
+#include <server/rpc/cluster_form.hpp>
+#include <server/rpc/log_filter.hpp>
+#include <server/rpc/lookup.hpp>
+#include <server/rpc/random_id.hpp>
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace otento::rpc {
+
+using jsonrpc::Error;
+using jsonrpc::Writer;
+
+namespace {
+
+using std::chrono::milliseconds;
+
+// How often things are looked at that nobody wakes us for, and only while somebody listens.
+constexpr milliseconds ARRIVALS_EVERY{20};
+constexpr milliseconds CHANGES_EVERY{250};
+constexpr milliseconds NEVER = std::chrono::hours(1);
+
+/// A block as its subscribers are told of it: each form is made once, when the first one asks.
+class BlockNews {
+  public:
+    BlockNews(const chain::ExecutedBlock& block, const jsonrpc::BlockTime& time)
+        : block_(block), time_(time) {}
+
+    [[nodiscard]] uint64_t number() const { return block_.block->header.number; }
+    [[nodiscard]] const types::Bloom& bloom() const { return block_.block->header.logs_bloom; }
+    [[nodiscard]] const chain::ExecutedBlock& block() const { return block_; }
+
+    [[nodiscard]] const std::string& header() {
+        if (header_.empty()) {
+            Writer out;
+            jsonrpc::write_header(out, block_.block->header, block_.hash, time_);
+            header_ = out.take();
+        }
+        return header_;
+    }
+    [[nodiscard]] const std::string& log(const chain::LogAt& at) {
+        if (logs_.size() <= at.log_index) {
+            logs_.resize(at.log_index + 1);
+        }
+        std::string& text = logs_[at.log_index];
+        if (text.empty()) {
+            Writer out;
+            write_log_at(
+                out, {.hash = block_.hash, .number = number(), .timestamp = time_.timestamp}, at);
+            text = out.take();
+        }
+        return text;
+    }
+
+  private:
+    const chain::ExecutedBlock& block_;
+    const jsonrpc::BlockTime time_;
+    std::string header_;
+    std::vector<std::string> logs_;
+};
+
+}  // namespace
+
+class Subscriptions::Subscription {
+  public:
+    Subscription(const std::shared_ptr<net::MessagePeer>& peer, std::string_view id,
+                 Interest interest, uint64_t next)
+        : interest_(std::move(interest)),
+          query_(interest_.filter.addresses, interest_.filter.topics),
+          prefix_(fmt::format(R"({{"jsonrpc":"2.0","method":"eth_subscription",)"
+                              R"("params":{{"subscription":"{}","result":)",
+                              id)),
+          peer_(peer),
+          next_(next) {}
+
+    [[nodiscard]] const Interest& interest() const { return interest_; }
+    [[nodiscard]] bool connected() const { return !peer_.expired(); }
+    [[nodiscard]] bool started() const {
+        return phase_.with([](Phase phase) { return phase == Phase::started; });
+    }
+    void start() {
+        phase_.with([](Phase& phase) {
+            if (phase == Phase::held) {
+                phase = Phase::started;
+            }
+        });
+    }
+    void end() {
+        phase_.with([](Phase& phase) { phase = Phase::ended; });
+    }
+
+    [[nodiscard]] bool follows_blocks() const {
+        return interest_.topic == Topic::new_heads || interest_.topic == Topic::logs;
+    }
+    /// Number of the first block, or arrival, that it has not been told of.
+    [[nodiscard]] uint64_t next() const { return next_; }
+    void tell(BlockNews& news) {
+        if (next_ != news.number()) {
+            return;
+        }
+        ++next_;
+        if (interest_.topic == Topic::new_heads) {
+            push(news.header());
+        } else if (query_.may_match(news.bloom())) {
+            chain::for_each_match(news.block(), query_,
+                                  [&](const chain::LogAt& at) { push(news.log(at)); });
+        }
+    }
+    void tell_arrival(uint64_t number, std::string_view result) {
+        if (next_ <= number) {
+            next_ = number + 1;
+            push(result);
+        }
+    }
+    void push(std::string_view result) {
+        const auto peer = peer_.lock();
+        if (!peer) {
+            return;
+        }
+        auto message = std::make_shared<std::string>();
+        message->reserve(prefix_.size() + result.size() + 2);
+        message->append(prefix_).append(result).append("}}");
+        phase_.with([&](Phase phase) {
+            if (phase == Phase::started) {
+                peer->push(
+                    std::move(message));  // One that is cut off takes its subscriptions along.
+            }
+        });
+    }
+
+  private:
+    enum class Phase : uint8_t { held, started, ended };
+
+    const Interest interest_;
+    const chain::LogQuery query_;
+    const std::string prefix_;
+    const std::weak_ptr<net::MessagePeer> peer_;
+    Guarded<Phase> phase_;
+    uint64_t next_;  ///< Of announce().
+};
+
+namespace {
+
+constexpr auto next_of = [](const auto& subscription) { return subscription->next(); };
+
+}  // namespace
+
+Subscriptions::Subscriptions(const Backend& backend, Confirmations& waiting,
+                             std::function<void()> wake)
+    : backend_(backend), waiting_(waiting), wake_(std::move(wake)) {}
+
+Subscriptions::~Subscriptions() = default;
+
+Result<std::string, Error> Subscriptions::add(const std::shared_ptr<net::MessagePeer>& peer,
+                                              Interest interest, uint64_t head) {
+    std::string id = random_id();
+    const uint64_t next = interest.topic == Topic::pending_transactions
+                              ? backend_.pool_arrivals(UINT64_MAX).next
+                              : head + 1;
+    const auto added = std::make_shared<Subscription>(peer, id, std::move(interest), next);
+    const bool fits = registry_.with([&](Registry& registry) {
+        if (registry.all.size() >= registry.cleaned_at) {
+            std::erase_if(registry.all,
+                          [](const auto& entry) { return !entry.second->connected(); });
+            registry.cleaned_at = std::max<size_t>(64, 2 * registry.all.size());
+        }
+        const auto first = registry.all.lower_bound({peer.get(), ""});
+        size_t count = 0;
+        for (auto at = first; at != registry.all.end() && at->first.first == peer.get(); ++at) {
+            ++count;
+        }
+        return count < PER_CONNECTION_MAX &&
+               registry.all.emplace(Key{peer.get(), id}, added).second;
+    });
+    if (!fits) {
+        return Err(Error{.code = jsonrpc::LIMIT_EXCEEDED,
+                         .message = fmt::format("more than {} subscriptions on one connection",
+                                                PER_CONNECTION_MAX)});
+    }
+    return id;
+}
+
+std::shared_ptr<Subscriptions::Subscription> Subscriptions::find(const net::MessagePeer& peer,
+                                                                 const std::string& id) const {
+    return registry_.with([&](const Registry& registry) {
+        const auto found = registry.all.find({&peer, id});
+        return found == registry.all.end() ? nullptr : found->second;
+    });
+}
+
+void Subscriptions::start(const net::MessagePeer& peer, const std::string& id) {
+    if (const auto found = find(peer, id)) {
+        found->start();
+        wake_();
+    }
+}
+
+bool Subscriptions::remove(const net::MessagePeer& peer, const std::string& id) {
+    const auto found = find(peer, id);
+    if (!found) {
+        return false;
+    }
+    found->end();
+    registry_.with([&](Registry& registry) { registry.all.erase({&peer, id}); });
+    return true;
+}
+
+Subscriptions::Snapshot Subscriptions::started() const {
+    Snapshot out;
+    registry_.with([&](const Registry& registry) {
+        out.reserve(registry.all.size());
+        for (const auto& [key, subscription] : registry.all) {
+            out.push_back(subscription);
+        }
+    });
+    std::erase_if(out, [](const auto& one) { return !one->started() || !one->connected(); });
+    return out;
+}
+
+milliseconds Subscriptions::announce() {
+    const Snapshot all = started();
+    const auto wanted = [&all](Topic topic) {
+        return std::ranges::any_of(
+            all, [topic](const auto& one) { return one->interest().topic == topic; });
+    };
+    waiting_.set_followed(wanted(Topic::new_heads));
+    announce_blocks(all);
+    milliseconds next = NEVER;
+    if (wanted(Topic::syncing)) {
+        announce_changes(all, Topic::syncing, syncing(), syncing_told_);
+        next = CHANGES_EVERY;
+    } else {
+        syncing_told_.clear();
+    }
+    if (wanted(Topic::members)) {
+        announce_changes(all, Topic::members, members(), members_told_);
+        next = CHANGES_EVERY;
+    } else {
+        members_told_.clear();
+    }
+    if (wanted(Topic::pending_transactions)) {
+        announce_arrivals(all);
+        next = ARRIVALS_EVERY;
+    }
+    return next;
+}
+
+void Subscriptions::announce_blocks(Snapshot all) const {
+    std::erase_if(all, [](const auto& one) { return !one->follows_blocks(); });
+    if (all.empty()) {
+        return;
+    }
+    const auto view = backend_.view();
+    uint64_t next = (*std::ranges::min_element(all, {}, next_of))->next();
+    for (; next <= view->head_number(); ++next) {
+        const auto block = view->block(next);
+        if (!block || !*block) {
+            return;  // Those who wait for it are told as soon as it can be read.
+        }
+        BlockNews news(**block, backend_.time_of((*block)->block->header));
+        for (const auto& one : all) {
+            one->tell(news);
+        }
+    }
+}
+
+void Subscriptions::announce_arrivals(Snapshot all) const {
+    std::erase_if(
+        all, [](const auto& one) { return one->interest().topic != Topic::pending_transactions; });
+    const txpool::Arrivals arrivals =
+        backend_.pool_arrivals((*std::ranges::min_element(all, {}, next_of))->next());
+    uint64_t number = arrivals.next - arrivals.hashes.size();
+    for (const Hash& hash : arrivals.hashes) {
+        Writer brief;
+        brief.data(hash);
+        std::string full;
+        for (const auto& one : all) {
+            if (one->interest().full && full.empty()) {
+                full = arrived_transaction(backend_, hash);
+            }
+            one->tell_arrival(number, one->interest().full ? full : brief.view());
+        }
+        ++number;
+    }
+}
+
+void Subscriptions::announce_changes(const Snapshot& all, Topic topic, std::string now,
+                                     std::string& told) {
+    // Without anything told before, the present state is no news but where changes start from.
+    const bool changed = !told.empty() && told != now;
+    told = std::move(now);
+    for (const auto& one : all) {
+        if (changed && one->interest().topic == topic) {
+            one->push(told);
+        }
+    }
+}
+
+std::string Subscriptions::syncing() const {
+    Writer out;
+    if (const auto progress = sync_progress(backend_, *backend_.view())) {
+        out.begin_object();
+        out.key("syncing").boolean(true);
+        out.key("status");
+        write_sync_progress(out, *progress);
+        out.end_object();
+    } else {
+        out.boolean(false);
+    }
+    return out.take();
+}
+
+std::string Subscriptions::members() const {
+    Writer out;
+    write_cluster(out, backend_.raft_cluster());
+    return out.take();
+}
+
+}  // namespace otento::rpc

@@ -1,0 +1,219 @@
+// otento_whyPending: why a transaction is not in a block yet, for people (`reason`) and programs
+// (`cause` and the members that go with it).
+#include <ledger/execution/validate.hpp>
+#include <ledger/permission/admission.hpp>
+#include <server/rpc/errors.hpp>
+#include <server/rpc/permissions.hpp>
+
+#include <fmt/core.h>
+
+namespace otento::rpc {
+namespace {
+
+using types::RecoveredTransaction;
+
+/// Opens an answer; members may follow before end_object().
+Writer begin(std::string_view cause, std::string_view reason) {
+    Writer out;
+    out.begin_object();
+    out.key("cause").string(cause);
+    out.key("reason").string(reason);
+    return out;
+}
+
+std::string end(Writer out) {
+    out.end_object();
+    return out.take();
+}
+
+/// What the next block offers a sender.
+struct Offer {
+    uint64_t nonce = 0;
+    uint256 balance;
+    uint64_t gas_limit = 0;
+    uint256 base_fee;
+    execution::Rules rules;
+    uint8_t acts = permission::ALL_ACTS;  ///< That it may do.
+};
+
+Result<Offer, Error> offer_to(const chain::ChainView& view, const Address& sender) {
+    TRY(const auto at, find_state(view, {}));
+    TRY(const auto found, available(at.state.account(sender)));
+    const auto account = found.value_or(state::Account{});
+    TRY(const uint8_t acts, next_acts(view, sender));
+    return Offer{.nonce = account.nonce,
+                 .balance = account.balance,
+                 .gas_limit = view.head()->block->header.gas_limit,
+                 .base_fee = next_base_fee(view),
+                 .rules = execution::rules_at(view.config(), view.head_number() + 1,
+                                              view.head()->block->header.timestamp),
+                 .acts = acts};
+}
+
+/// Why no block can take a transaction although its turn has come; empty if one can.
+/// @param what  The subject of the sentence.
+std::optional<Writer> find_obstacle(const types::Transaction& tx, const Offer& offer,
+                                    const std::string& what) {
+    if (!permission::may_submit(tx, offer.acts)) {
+        return begin("permission", fmt::format("{} is not allowed any more: its sender lacks the "
+                                               "permission on this ledger.",
+                                               what));
+    }
+    if (tx.gas_limit > offer.gas_limit) {
+        Writer out = begin("gasLimit", fmt::format("{} asks for {} gas, and a block has {}.", what,
+                                                   tx.gas_limit, offer.gas_limit));
+        out.member("gas", tx.gas_limit);
+        out.member("blockGasLimit", offer.gas_limit);
+        return out;
+    }
+    const uint256 cost = execution::cost_max(tx, offer.rules).value_or(~uint256{});
+    if (cost > offer.balance) {
+        Writer out = begin("funds", fmt::format("{} may cost {} wei, and its sender has {}.", what,
+                                                cost.to_decimal(), offer.balance.to_decimal()));
+        out.member("cost", cost);
+        out.member("balance", offer.balance);
+        return out;
+    }
+    if (tx.max_fee_per_gas < offer.base_fee) {
+        Writer out =
+            begin("price",
+                  fmt::format("{} offers {} wei for each unit of gas, and the base fee is {}.",
+                              what, tx.max_fee_per_gas.to_decimal(), offer.base_fee.to_decimal()));
+        out.member("maxFeePerGas", tx.max_fee_per_gas);
+        out.member("baseFee", offer.base_fee);
+        return out;
+    }
+    return std::nullopt;
+}
+
+using Entries = std::vector<txpool::PoolIndex::Entry>;
+
+/// What keeps the account's transactions up to this one: a gap, the first of them, or this one.
+/// @param own  All of its sender, by nonce.
+std::optional<Writer> find_own_cause(const RecoveredTransaction& tx, const Entries& own,
+                                     const Offer& offer) {
+    uint64_t next = offer.nonce;
+    const RecoveredTransaction* first = nullptr;
+    for (const auto& entry : own) {
+        if (entry.tx->tx.nonce == next) {
+            first = first == nullptr ? entry.tx.get() : first;
+            ++next;
+        }
+    }
+    if (next < tx.tx.nonce) {
+        Writer out =
+            begin("nonceGap", fmt::format("It has nonce {}, and no transaction of its sender with "
+                                          "nonce {} is here: send that one.",
+                                          tx.tx.nonce, next));
+        out.member("missingNonce", next);
+        return out;
+    }
+    if (first != nullptr && first->hash != tx.hash) {
+        auto obstacle = find_obstacle(
+            first->tx, offer,
+            fmt::format("It waits for its sender's transaction with nonce {}, which cannot go into "
+                        "a block: that",
+                        first->tx.nonce));
+        if (obstacle) {
+            obstacle->member("waitsFor", first->hash);
+            return obstacle;
+        }
+    }
+    return find_obstacle(tx.tx, offer, "It");
+}
+
+/// Where the transaction is as good as any other.
+Writer find_common_cause(const Backend& backend) {
+    const Readiness readiness = backend.readiness();
+    if (!backend.raft_leader()) {
+        return begin("noLeader",
+                     "No leader is elected, so nobody makes blocks: a majority of the members must "
+                     "be up and reach each other.");
+    }
+    if (!readiness.ready) {
+        return begin("notReady", fmt::format("This node is not ready: {}.", readiness.reason));
+    }
+    return begin("none", "Nothing holds it up: it is on its way into a block.");
+}
+
+Outcome explain_pooled(const Context& context, const RecoveredTransaction& tx, const Entries& own) {
+    TRY(const Offer offer, offer_to(*context.view, tx.sender));
+    auto cause = find_own_cause(tx, own, offer);
+    Writer out = cause ? *std::move(cause) : find_common_cause(context.backend);
+    out.member("from", tx.sender);
+    out.member("nonce", tx.tx.nonce);
+    out.member("nextNonce", offer.nonce);
+    return end(std::move(out));
+}
+
+/// Empty if no block has it.
+Result<std::optional<std::string>, Error> explain_mined(const chain::ChainView& view,
+                                                        const Hash& hash) {
+    TRY(const auto mined, find_mined(view, hash));
+    if (!mined) {
+        return std::optional<std::string>();
+    }
+    const uint64_t number = mined->block->block->header.number;
+    Writer out = begin("mined", fmt::format("It is in block {}.", number));
+    out.member("blockNumber", number);
+    out.member("blockHash", mined->block->hash);
+    return std::optional(end(std::move(out)));
+}
+
+std::string explain_absent(std::optional<uint64_t> keeps_for) {
+    if (!keeps_for) {
+        return end(begin("unknown",
+                         "This node does not know it: ask the node it was sent to, and send it "
+                         "again if that one does not know it either."));
+    }
+    Writer out = begin(
+        "otherPool",
+        fmt::format("It is in the pool of {}, for which this node keeps a copy: ask there.",
+                    *keeps_for == 0 ? "another member" : fmt::format("member {}", *keeps_for)));
+    out.member("raftId", *keeps_for);
+    return end(std::move(out));
+}
+
+/// Mined, or in the pool; empty: neither.
+Result<std::optional<std::string>, Error> explain_present(Context& context, const Hash& hash) {
+    const auto pooled = context.backend.pool_transaction(hash);
+    const Entries own = pooled ? context.backend.pool_content(pooled->sender) : Entries{};
+    // Newer than the pool: what has left that for a block must not look like a gap.
+    context.view = context.backend.view();
+    TRY(auto mined, explain_mined(*context.view, hash));
+    if (mined || pooled == nullptr) {
+        return mined;
+    }
+    TRY(auto out, explain_pooled(context, *pooled, own));
+    return std::optional(std::move(out));
+}
+
+void otento_why_pending(Context& context, const Params& params, Reply reply) {
+    const auto hash = params.required(0, jsonrpc::decode_hash);
+    if (!hash) {
+        reply(Err(hash.error()));
+        return;
+    }
+    auto present = explain_present(context, *hash);
+    if (!present) {
+        reply(Err(present.error()));
+    } else if (*present) {
+        reply(**std::move(present));
+    } else {
+        context.backend.find_copy(*hash,
+                                  [reply = std::move(reply)](std::optional<uint64_t> keeps_for) {
+                                      reply(explain_absent(keeps_for));
+                                  });
+    }
+}
+
+}  // namespace
+
+void add_why_pending_methods(std::vector<Method>& out) {
+    out.push_back({.name = "otento_whyPending",
+                   .signature = "transactionHash -> cause and reason, if it is not in a block",
+                   .async = otento_why_pending,
+                   .slow = true});
+}
+
+}  // namespace otento::rpc

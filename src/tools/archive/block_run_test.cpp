@@ -1,0 +1,54 @@
+#include <ledger/trie/ordered_root.hpp>
+#include <tools/archive/block_run.hpp>
+#include <tools/archive/testing/blocks.hpp>
+
+#include <gtest/gtest.h>
+
+namespace otento::archive {
+namespace {
+
+std::string problem(BytesView run, uint64_t first, const std::optional<Hash>& parent = {}) {
+    const auto checked =
+        check_run(run, first, parent, [](const CheckedBlock&, BytesView) { return true; });
+    return checked ? std::string() : checked.error();
+}
+
+types::Block decoded(BytesView block) {
+    return *types::decode_block(block);
+}
+
+TEST(BlockRun, takes_blocks_that_hang_together) {
+    const auto blocks = testing::make_blocks(10);
+    Bytes run;
+    for (size_t number = 3; number < 10; ++number) {
+        append(run, blocks[number]);
+    }
+    EXPECT_EQ(problem(run, 3, testing::hash_of(blocks[2])), "");
+    EXPECT_EQ(problem(run, 3), "");
+    EXPECT_EQ(problem(run, 4), "block 3 is where block 4 should be");
+    EXPECT_NE(problem(run, 3, Hash{}).find("block 3 names the parent 0x"), std::string::npos);
+    run.pop_back();
+    EXPECT_NE(problem(run, 3).find("no block 9 can be read"), std::string::npos);
+}
+
+TEST(BlockRun, compares_what_a_header_says_of_its_block) {
+    const auto blocks = testing::make_blocks(2);
+    types::Block block = decoded(blocks[1]);
+    std::swap(block.transactions[0], block.transactions[1]);
+    EXPECT_EQ(check_block(types::encode_block(block)).error(),
+              "has other transactions than its header says");
+    block = decoded(blocks[1]);
+    block.ommers.push_back(block.header);
+    EXPECT_EQ(check_block(types::encode_block(block)).error(),
+              "has other uncles than its header says");
+    block = decoded(blocks[1]);
+    block.withdrawals->push_back({});
+    EXPECT_EQ(check_block(types::encode_block(block)).error(),
+              "has other withdrawals than its header says");
+    block.header.withdrawals_root = std::nullopt;
+    block.withdrawals = std::nullopt;
+    EXPECT_TRUE(check_block(types::encode_block(block)).has_value()) << "before Shanghai";
+}
+
+}  // namespace
+}  // namespace otento::archive

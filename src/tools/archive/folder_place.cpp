@@ -1,0 +1,182 @@
+#include <cluster/storage/durable_file.hpp>
+#include <tools/archive/place.hpp>
+
+#include <fmt/core.h>
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+
+namespace otento::archive {
+namespace {
+
+namespace fs = std::filesystem;
+
+/// Of files that are being written. Those that a crash has left are nobody's.
+constexpr std::string_view UNFINISHED = ".unfinished-";
+constexpr size_t READ_BYTES = size_t{1} << 20;
+
+PlaceFailure failure(const std::string& path, int error) {
+    const bool temporary = error == ENOSPC || error == EDQUOT || error == EIO || error == ESTALE ||
+                           error == EMFILE || error == ENFILE;
+    return {.text = fmt::format("{}: {}", path, std::strerror(error)), .temporary = temporary};
+}
+
+class FolderPlace final : public Place {
+  public:
+    explicit FolderPlace(const std::string& folder) : folder_(folder) {}
+
+    [[nodiscard]] const std::string& name() const noexcept override { return folder_; }
+
+    [[nodiscard]] PlaceResult<std::optional<Bytes>> read(const std::string& file) override {
+        const std::string path = path_of(file);
+        const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+        if (descriptor < 0) {
+            return errno == ENOENT || errno == ENOTDIR
+                       ? PlaceResult<std::optional<Bytes>>(std::nullopt)
+                       : Err(failure(path, errno));
+        }
+        Bytes out;
+        ssize_t got = 0;
+        do {
+            const size_t have = out.size();
+            out.resize(have + READ_BYTES);
+            got = ::read(descriptor, out.data() + have, READ_BYTES);
+            out.resize(have + static_cast<size_t>(std::max<ssize_t>(got, 0)));
+        } while (got > 0 || (got < 0 && errno == EINTR));
+        const int error = errno;
+        ::close(descriptor);
+        if (got < 0) {
+            return Err(failure(path, error));
+        }
+        return std::optional(std::move(out));
+    }
+
+    [[nodiscard]] PlaceResult<bool> create(const std::string& file, BytesView content) override {
+        const std::string path = path_of(file);
+        TRY(const std::string beside, write_beside(path, content));
+        // Unlike a rename it replaces nothing.
+        const int linked = ::link(beside.c_str(), path.c_str());
+        const int error = linked == 0 ? 0 : errno;
+        if (error == EPERM || error == EOPNOTSUPP) {  // A file system without links.
+            if (::access(path.c_str(), F_OK) == 0) {
+                ::unlink(beside.c_str());
+                return false;
+            }
+            TRY_VOID(take_place(beside, path));
+            return true;
+        }
+        ::unlink(beside.c_str());
+        if (error != 0 && error != EEXIST) {
+            return Err(failure(path, error));
+        }
+        TRY_VOID(sync_folder_of(path));
+        return error == 0;
+    }
+
+    [[nodiscard]] PlaceResult<void> replace(const std::string& file, BytesView content) override {
+        const std::string path = path_of(file);
+        TRY(const std::string beside, write_beside(path, content));
+        return take_place(beside, path);
+    }
+
+    [[nodiscard]] PlaceResult<std::vector<StoredFile>> list(const std::string& folder) override {
+        std::vector<StoredFile> out;
+        const std::string path = path_of(folder);
+        std::error_code error;
+        for (fs::directory_iterator at(path, error), end; !error && at != end;
+             at.increment(error)) {
+            const std::string name = at->path().filename().string();
+            std::error_code gone;
+            const uint64_t bytes = at->file_size(gone);
+            if (!gone && !name.starts_with(UNFINISHED)) {
+                out.push_back({.name = folder + "/" + name, .bytes = bytes});
+            }
+        }
+        if (error && error != std::errc::no_such_file_or_directory) {
+            return Err(failure(path, error.value()));
+        }
+        std::ranges::sort(out, {}, &StoredFile::name);
+        return out;
+    }
+
+    [[nodiscard]] PlaceResult<void> remove(const std::string& file) override {
+        const std::string path = path_of(file);
+        if (::unlink(path.c_str()) != 0 && errno != ENOENT) {
+            return Err(failure(path, errno));
+        }
+        return {};
+    }
+
+  private:
+    [[nodiscard]] std::string path_of(const std::string& file) const {
+        return folder_ + "/" + file;
+    }
+
+    /// The content in a file that nobody else writes.
+    [[nodiscard]] static PlaceResult<std::string> write_beside(const std::string& path,
+                                                               BytesView content) {
+        const fs::path folder = fs::path(path).parent_path();
+        std::error_code error;
+        fs::create_directories(folder, error);
+        if (error) {
+            return Err(failure(folder.string(), error.value()));
+        }
+        std::string beside = (folder / (std::string(UNFINISHED) + "XXXXXX")).string();
+        const int descriptor = ::mkostemp(beside.data(), O_CLOEXEC);
+        if (descriptor < 0) {
+            return Err(failure(beside, errno));
+        }
+        int problem = 0;
+        while (!content.empty() && problem == 0) {
+            const ssize_t written = ::write(descriptor, content.data(), content.size());
+            if (written >= 0) {
+                content = content.subspan(static_cast<size_t>(written));
+            } else if (errno != EINTR) {
+                problem = errno;
+            }
+        }
+        constexpr mode_t READABLE = 0644;  // As a backup that others fetch; mkostemp gives 0600.
+        if (problem == 0 && (::fchmod(descriptor, READABLE) != 0 || ::fsync(descriptor) != 0)) {
+            problem = errno;
+        }
+        ::close(descriptor);
+        if (problem != 0) {
+            ::unlink(beside.c_str());
+            return Err(failure(path, problem));
+        }
+        return beside;
+    }
+
+    [[nodiscard]] static PlaceResult<void> take_place(const std::string& beside,
+                                                      const std::string& path) {
+        if (::rename(beside.c_str(), path.c_str()) != 0) {
+            const int error = errno;
+            ::unlink(beside.c_str());
+            return Err(failure(path, error));
+        }
+        return sync_folder_of(path);
+    }
+
+    [[nodiscard]] static PlaceResult<void> sync_folder_of(const std::string& path) {
+        if (const auto synced = storage::sync_folder(fs::path(path).parent_path().string());
+            !synced) {
+            return Err(PlaceFailure{.text = synced.error(), .temporary = true});
+        }
+        return {};
+    }
+
+    const std::string folder_;
+};
+
+}  // namespace
+
+std::unique_ptr<Place> make_folder_place(const std::string& folder) {
+    return std::make_unique<FolderPlace>(folder);
+}
+
+}  // namespace otento::archive

@@ -1,0 +1,165 @@
+#include <tools/archive/manifest.hpp>
+
+#include <common/base/hex.hpp>
+#include <common/jsonrpc/json.hpp>
+#include <common/jsonrpc/writer.hpp>
+
+#include <fmt/core.h>
+
+#include <charconv>
+
+namespace otento::archive {
+namespace {
+
+using jsonrpc::Document;
+using jsonrpc::Value;
+
+/// A hundred thousand files.
+constexpr jsonrpc::ParseLimits LIMITS{
+    .depth_max = 8, .values_max = 1U << 21, .bytes_max = size_t{64} << 20};
+constexpr size_t MEMBERS_MAX = 10'000;
+
+std::optional<uint64_t> number_member(Value object, const char* name) {
+    const auto member = object.find(name);
+    const std::string_view text =
+        member && member->kind() == jsonrpc::Kind::number ? member->text() : std::string_view();
+    uint64_t out = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
+    return error == std::errc() && end == text.data() + text.size() ? std::optional(out)
+                                                                    : std::nullopt;
+}
+
+template <size_t N>
+std::optional<FixedBytes<N>> hex_member(Value object, const char* name) {
+    const auto member = object.find(name);
+    return member && member->is_string() ? fixed_from_hex<N>(member->text()) : std::nullopt;
+}
+
+Result<Document, std::string> parse_document(std::string_view json) {
+    auto document = jsonrpc::parse(std::string(json), LIMITS);
+    if (!document) {
+        return Err(fmt::format("is no JSON that can be read: {}", to_string(document.error())));
+    }
+    const auto format = number_member(document->root(), "format");
+    if (!format) {
+        return Err(std::string("does not say its format"));
+    }
+    if (*format != FORMAT) {
+        return Err(fmt::format("has format {}, and this program knows {}: take a newer one",
+                               *format, FORMAT));
+    }
+    return *std::move(document);
+}
+
+std::optional<ListedPiece> parse_entry(Value entry) {
+    const auto name = entry.find("name");
+    const auto bytes = number_member(entry, "bytes");
+    const auto sha256 = hex_member<32>(entry, "sha256");
+    const auto hash = hex_member<32>(entry, "hash");
+    const auto piece =
+        name && name->is_string() && bytes ? parse_piece(name->text(), *bytes) : std::nullopt;
+    if (!piece || !sha256 || !hash || number_member(entry, "first") != piece->first ||
+        number_member(entry, "last") != piece->last ||
+        !equal(BytesView(*hash).first(piece->tip.size()), piece->tip)) {
+        return std::nullopt;
+    }
+    return ListedPiece{.piece = *piece, .sha256 = *sha256, .hash = *hash};
+}
+
+}  // namespace
+
+bool has_newer_format(std::string_view json) {
+    const auto document = jsonrpc::parse(std::string(json), LIMITS);
+    return document && number_member(document->root(), "format").value_or(0) > FORMAT;
+}
+
+Result<Mark, std::string> parse_mark(std::string_view json) {
+    TRY(const auto document, parse_document(json));
+    const auto chain_id = number_member(document.root(), "chainId");
+    const auto genesis = hex_member<32>(document.root(), "genesis");
+    if (!chain_id || !genesis) {
+        return Err(std::string("lacks chainId or genesis"));
+    }
+    return Mark{.chain_id = *chain_id, .genesis = *genesis};
+}
+
+std::string print_mark(const Mark& mark) {
+    return fmt::format("{{\"format\": {}, \"chainId\": {}, \"genesis\": \"{}\"}}\n", FORMAT,
+                       mark.chain_id, to_hex0x(mark.genesis));
+}
+
+Result<Manifest, std::string> parse_manifest(std::string_view json) {
+    TRY(const auto document, parse_document(json));
+    Manifest out;
+    const auto genesis = document.root().find("genesis");
+    const auto genesis_sha256 = genesis ? hex_member<32>(*genesis, "sha256") : std::nullopt;
+    const auto files = document.root().find("files");
+    if (!genesis_sha256 || !files || !files->is_array()) {
+        return Err(std::string("lacks genesis or files"));
+    }
+    out.genesis_sha256 = *genesis_sha256;
+    for (const Value entry : *files) {
+        const auto piece = parse_entry(entry);
+        const uint64_t next = out.pieces.empty() ? 0 : out.pieces.back().piece.last + 1;
+        if (!piece || piece->piece.first > next || piece->piece.last < next) {
+            return Err(fmt::format("is damaged at file {}", out.pieces.size() + 1));
+        }
+        out.pieces.push_back(*piece);
+    }
+    const auto members = document.root().find("members");
+    if (members && members->is_array() && members->size() <= MEMBERS_MAX) {
+        for (const Value member : *members) {
+            const auto key = fixed_from_hex<NodeKey::SIZE>(member.text());
+            if (!key) {
+                return Err(std::string("names a member that has no key"));
+            }
+            out.members.push_back(*key);
+        }
+    }
+    if (document.root().find("generation")) {
+        const auto generation = number_member(document.root(), "generation");
+        if (!generation || *generation > GENERATION_MAX) {
+            return Err(std::string("has an invalid generation"));
+        }
+        out.generation = *generation;
+    }
+    return out;
+}
+
+std::string print_manifest(const Manifest& manifest) {
+    jsonrpc::Writer out;
+    out.begin_object();
+    out.key("format").number(FORMAT);
+    out.key("genesis").begin_object();
+    out.key("file").string(GENESIS_FILE);
+    out.key("sha256").string(to_hex(manifest.genesis_sha256));
+    out.end_object();
+    if (!manifest.pieces.empty()) {
+        out.key("head").begin_object();
+        out.key("number").number(manifest.pieces.back().piece.last);
+        out.key("hash").data(manifest.pieces.back().hash);
+        out.end_object();
+    }
+    out.key("files").begin_array();
+    for (const ListedPiece& listed : manifest.pieces) {
+        out.begin_object();
+        out.key("name").string(listed.piece.name());
+        out.key("first").number(listed.piece.first);
+        out.key("last").number(listed.piece.last);
+        out.key("bytes").number(listed.piece.bytes);
+        out.key("sha256").string(to_hex(listed.sha256));
+        out.key("hash").data(listed.hash);
+        out.end_object();
+    }
+    out.end_array();
+    out.key("members").begin_array();
+    for (const NodeKey& member : manifest.members) {
+        out.string(to_hex(member));
+    }
+    out.end_array();
+    out.key("generation").number(manifest.generation);
+    out.end_object();
+    return out.take() + "\n";
+}
+
+}  // namespace otento::archive

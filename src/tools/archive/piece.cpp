@@ -1,0 +1,134 @@
+#include <tools/archive/piece.hpp>
+
+#include <common/base/hex.hpp>
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <bit>
+#include <charconv>
+
+namespace otento::archive {
+namespace {
+
+constexpr std::string_view FOLDER = "blocks/";
+constexpr std::string_view ENDING = ".rlp";
+constexpr size_t NUMBER_DIGITS = 12;
+constexpr size_t TIP_DIGITS = 16;
+constexpr unsigned WINDOW_LEVEL = std::countr_zero(WINDOW_BLOCKS);
+constexpr unsigned LEVELS_PER_MERGE = 4;
+
+std::optional<uint64_t> to_number(std::string_view text) noexcept {
+    uint64_t out = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
+    return error == std::errc() && end == text.data() + text.size() ? std::optional(out)
+                                                                    : std::nullopt;
+}
+
+/// Looks for a range to merge among those of 2^level blocks and below.
+class MergeSearch {
+  public:
+    explicit MergeSearch(std::span<const Piece> pieces) noexcept
+        : pieces_(pieces), end_(pieces.back().last + 1) {}
+
+    [[nodiscard]] std::optional<BlockRange> run() const {
+        return visit(0, static_cast<unsigned>(std::bit_width(end_ - 1)), false);
+    }
+
+  private:
+    /// @param closed  Twice the range is too large for a file: this is as large as it gets.
+    [[nodiscard]] std::optional<BlockRange> visit(uint64_t first, unsigned level,
+                                                  bool closed) const {
+        const uint64_t last = first + (uint64_t{1} << level) - 1;
+        // Those that reach into the range.
+        const auto begin = std::ranges::lower_bound(pieces_, first, {}, &Piece::last);
+        const auto end = std::ranges::upper_bound(begin, pieces_.end(), last, {}, &Piece::first);
+        if (end - begin < 2 || level < WINDOW_LEVEL) {
+            return std::nullopt;
+        }
+        uint64_t bytes = 0;
+        for (auto at = begin; at != end; ++at) {
+            bytes += at->bytes;
+        }
+        const bool fits = bytes <= PIECE_BYTES_MAX;
+        if (last < end_ && fits && (closed || level % LEVELS_PER_MERGE == 0)) {
+            return BlockRange{.first = first, .last = last};
+        }
+        if (level == WINDOW_LEVEL) {
+            return std::nullopt;
+        }
+        const uint64_t half = uint64_t{1} << (level - 1);
+        const auto left = visit(first, level - 1, !fits);
+        return left ? left : visit(first + half, level - 1, !fits);
+    }
+
+    std::span<const Piece> pieces_;
+    uint64_t end_;  ///< Number of the first block that is not there.
+};
+
+}  // namespace
+
+std::string Piece::name() const {
+    return fmt::format("{}{:012}-{:012}-{}{}", FOLDER, first, last, to_hex(tip), ENDING);
+}
+
+std::optional<Piece> parse_piece(std::string_view name, uint64_t bytes) noexcept {
+    constexpr size_t SIZE =
+        FOLDER.size() + NUMBER_DIGITS + 1 + NUMBER_DIGITS + 1 + TIP_DIGITS + ENDING.size();
+    if (name.size() != SIZE || !name.starts_with(FOLDER) || !name.ends_with(ENDING)) {
+        return std::nullopt;
+    }
+    name.remove_prefix(FOLDER.size());
+    const auto first = to_number(name.substr(0, NUMBER_DIGITS));
+    const auto last = to_number(name.substr(NUMBER_DIGITS + 1, NUMBER_DIGITS));
+    const auto tip = fixed_from_hex<8>(name.substr(2 * (NUMBER_DIGITS + 1), TIP_DIGITS));
+    if (!first || !last || !tip || *first > *last) {
+        return std::nullopt;
+    }
+    const Piece out{.first = *first, .last = *last, .tip = *tip, .bytes = bytes};
+    return out.name().substr(FOLDER.size()) == name ? std::optional(out) : std::nullopt;
+}
+
+std::vector<Piece> arrange(std::vector<Piece> pieces) {
+    std::ranges::sort(pieces, {}, &Piece::first);
+    std::vector<Piece> out;
+    uint64_t next = 0;
+    for (auto at = pieces.begin(); at != pieces.end();) {
+        const Piece* best = nullptr;
+        for (; at != pieces.end() && at->first <= next; ++at) {
+            if (at->last >= next && (best == nullptr || at->last > best->last)) {
+                best = &*at;
+            }
+        }
+        if (best == nullptr) {
+            break;
+        }
+        next = best->last + 1;
+        out.push_back(*best);
+    }
+    return out;
+}
+
+std::optional<BlockRange> next_merge(std::span<const Piece> pieces) {
+    return pieces.empty() ? std::nullopt : MergeSearch(pieces).run();
+}
+
+size_t piece_length(uint64_t first, std::span<const uint64_t> ends) {
+    // A whole range, as large as it fits.
+    size_t out = 0;
+    for (uint64_t blocks = WINDOW_BLOCKS;
+         blocks <= ends.size() && first % blocks == 0 && ends[blocks - 1] <= PIECE_BYTES_MAX;
+         blocks *= 2) {
+        out = blocks;
+    }
+    if (out != 0) {
+        return out;
+    }
+    // Else no further than to the end of the window, and at least one block.
+    const uint64_t left = WINDOW_BLOCKS - first % WINDOW_BLOCKS;
+    const auto within = ends.first(std::min<size_t>(left, ends.size()));
+    const auto fit = std::ranges::upper_bound(within, PIECE_BYTES_MAX);
+    return std::max<size_t>(static_cast<size_t>(fit - within.begin()), 1);
+}
+
+}  // namespace otento::archive

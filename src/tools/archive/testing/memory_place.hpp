@@ -1,0 +1,66 @@
+// A place in memory, which fails when the test wants it to.
+#pragma once
+
+#include <tools/archive/place.hpp>
+
+#include <functional>
+#include <map>
+#include <string>
+
+namespace otento::archive::testing {
+
+class MemoryPlace final : public Place {
+  public:
+    [[nodiscard]] const std::string& name() const noexcept override { return name_; }
+
+    [[nodiscard]] PlaceResult<std::optional<Bytes>> read(const std::string& file) override {
+        TRY_VOID(begin("read " + file));
+        const auto found = files.find(file);
+        return found == files.end() ? std::optional<Bytes>() : std::optional(found->second);
+    }
+    [[nodiscard]] PlaceResult<bool> create(const std::string& file, BytesView content) override {
+        TRY_VOID(begin("create " + file));
+        bytes_written += content.size();
+        return files.try_emplace(file, to_bytes(content)).second;
+    }
+    [[nodiscard]] PlaceResult<void> replace(const std::string& file, BytesView content) override {
+        TRY_VOID(begin("replace " + file));
+        bytes_written += content.size();
+        files[file] = to_bytes(content);
+        return {};
+    }
+    [[nodiscard]] PlaceResult<std::vector<StoredFile>> list(const std::string& folder) override {
+        TRY_VOID(begin("list " + folder));
+        std::vector<StoredFile> out;
+        for (const auto& [file, content] : files) {
+            if (file.starts_with(folder + "/")) {
+                out.push_back({.name = file, .bytes = content.size()});
+            }
+        }
+        return out;
+    }
+    [[nodiscard]] PlaceResult<void> remove(const std::string& file) override {
+        TRY_VOID(begin("remove " + file));
+        files.erase(file);
+        return {};
+    }
+
+    std::map<std::string, Bytes> files;
+    uint64_t bytes_written = 0;
+    uint64_t operations = 0;
+    /// Asked before each operation ("read manifest.json"); true: it fails, and nothing happens.
+    std::function<bool(const std::string& operation)> fails;
+
+  private:
+    PlaceResult<void> begin(const std::string& operation) {
+        ++operations;
+        if (fails && fails(operation)) {
+            return Err(PlaceFailure{.text = "no luck: " + operation, .temporary = true});
+        }
+        return {};
+    }
+
+    const std::string name_ = "memory";
+};
+
+}  // namespace otento::archive::testing

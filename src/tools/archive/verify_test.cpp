@@ -1,0 +1,85 @@
+#include <tools/archive/testing/blocks.hpp>
+#include <tools/archive/verify.hpp>
+
+#include <gtest/gtest.h>
+
+namespace otento::archive {
+namespace {
+
+class VerifyTest : public ::testing::Test {
+  protected:
+    VerifyTest() { testing::fill(place, blocks, {{0, 9}, {10, 19}}); }
+
+    std::string problem() {
+        const auto verified = verify(place);
+        return verified ? std::string() : verified.error().text;
+    }
+    static std::string with_remedy(const std::string& problem) {
+        return "memory: " + problem +
+               "; to repair the archive from running nodes, run 'otento archive --repair --from "
+               "URL --to memory'";
+    }
+    Bytes& file_of(uint64_t first) {
+        const auto found = std::ranges::find_if(place.files, [first](const auto& file) {
+            const auto piece = parse_piece(file.first, 0);
+            return piece && piece->first == first;
+        });
+        return found->second;
+    }
+
+    const std::vector<Bytes> blocks = testing::make_blocks(40);
+    testing::MemoryPlace place;
+};
+
+TEST_F(VerifyTest, finds_a_whole_archive_whole) {
+    testing::store(place, blocks, 20, 24);
+    testing::store(place, blocks, 23, 29);  // By a second archiver.
+    testing::store(place, blocks, 3, 7);    // Left over from a merge.
+    const auto verified = verify(place);
+    ASSERT_TRUE(verified.has_value()) << verified.error().text;
+    EXPECT_EQ(verified->head, 29);
+    EXPECT_EQ(verified->hash, testing::hash_of(blocks[29]));
+    EXPECT_EQ(verified->files, 4);
+}
+
+TEST_F(VerifyTest, names_what_is_damaged) {
+    file_of(10)[5] ^= 1;
+    EXPECT_NE(problem().find("blocks/000000000010-000000000019-"), std::string::npos);
+    EXPECT_NE(problem().find("the file is damaged: its SHA-256"), std::string::npos);
+    file_of(10)[5] ^= 1;
+    testing::store(place, blocks, 20, 24);  // Not in the manifest.
+    Bytes& newest = file_of(20);
+    newest[newest.size() - 10] ^= 1;
+    EXPECT_NE(problem().find("block 24 "), std::string::npos) << problem();
+    newest.resize(newest.size() - blocks[24].size());
+    EXPECT_NE(problem().find("does not end with the block that its name says"), std::string::npos);
+}
+
+TEST_F(VerifyTest, names_what_is_missing) {
+    const auto without = [this](const std::string& file) {
+        const auto node = place.files.extract(file);
+        const std::string text = problem();
+        place.files[node.key()] = node.mapped();
+        return text;
+    };
+    const auto last = place.files.rbegin();  // manifest.json
+    EXPECT_EQ(without(last->first), with_remedy("manifest.json is missing"));
+    EXPECT_EQ(without(GENESIS_FILE), with_remedy("genesis.json is missing"));
+    EXPECT_EQ(without(MARK_FILE), with_remedy("ledger.json is missing"));
+    const std::string second = testing::store(place, blocks, 10, 19).piece.name();
+    EXPECT_EQ(without(second), with_remedy("blocks 10 to 19 are missing"));
+    testing::store(place, blocks, 22, 25);
+    EXPECT_EQ(problem(), with_remedy("blocks 20 to 21 are missing"));
+    testing::store(place, blocks, 30, 31);
+    EXPECT_EQ(problem(), with_remedy("blocks 20 to 21, 26 to 29 are missing"));
+    place.files.clear();
+    EXPECT_EQ(problem(), "memory: there is no archive here");
+}
+
+TEST_F(VerifyTest, knows_whose_ledger_it_is) {
+    place.files[MARK_FILE] = to_bytes(bytes_of(print_mark({.chain_id = 1337, .genesis = {}})));
+    EXPECT_NE(problem().find("the genesis block is 0x"), std::string::npos);
+}
+
+}  // namespace
+}  // namespace otento::archive

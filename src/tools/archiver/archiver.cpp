@@ -1,0 +1,509 @@
+#include <tools/archiver/archiver.hpp>
+
+#include <common/base/clock.hpp>
+#include <common/base/hex.hpp>
+#include <common/base/logger.hpp>
+#include <tools/archive/damage.hpp>
+#include <tools/archiver/genesis_document.hpp>
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+namespace otento::archiver {
+namespace {
+
+using archive::PlaceFailure;
+using follow::SourceError;
+using follow::SourceFailure;
+
+/// New blocks are gathered for so long: each write to S3 costs money, each lost block more.
+constexpr uint64_t FLUSH_EVERY_MS = 1'000;
+constexpr size_t FLUSH_BYTES = size_t{16} << 20;
+/// Fewer blocks behind than this is as good as none.
+constexpr uint64_t NEAR_BLOCKS = archive::WINDOW_BLOCKS;
+constexpr size_t BATCH_BLOCKS_MAX = 64;
+/// How long a source may be silent before another one is asked whether there is news.
+constexpr uint32_t WAIT_MS = 5'000;
+constexpr uint64_t MEMBERS_EVERY_MS = 60'000;
+constexpr uint32_t RIVAL_MS = 5'000;  ///< Patience with another archiver.
+
+/// Returns how many archived blocks have a higher number than `head`.
+uint64_t blocks_above(std::optional<uint64_t> archived, uint64_t head) noexcept {
+    return archived > head ? *archived - head : 0;
+}
+
+}  // namespace
+
+std::string_view to_string(State state) noexcept {
+    switch (state) {
+        case State::copying:
+            return "copying";
+        case State::following:
+            return "following";
+        case State::standby:
+            return "standby";
+        case State::unreachable:
+            return "unreachable";
+        case State::stuck:
+            return "stuck";
+        case State::done:
+            return "done";
+        case State::lie:
+            return "lie";
+        case State::failed:
+            return "failed";
+    }
+    return "unknown";
+}
+
+Archiver::Archiver(archive::Place& place, std::vector<std::unique_ptr<follow::Source>> sources,
+                   const Clock& clock, ArchiverOptions options)
+    : place_(place),
+      sources_(std::move(sources), clock, options.pause),
+      clock_(clock),
+      options_(std::move(options)),
+      batch_blocks_max_(BATCH_BLOCKS_MAX) {}
+
+const Status& Archiver::end(State state, std::string text) {
+    // Whatever else goes well: the place is stuck until it has taken something.
+    const bool stuck = !trouble_.empty() && (state == State::copying || state == State::following);
+    status_.state = stuck ? State::stuck : state;
+    status_.text = stuck ? trouble_ : std::move(text);
+    status_.source = sources_.current().endpoint();
+    if (writer_) {
+        status_.number = writer_->written();
+        status_.bytes_written = writer_->bytes_written();
+    }
+    std::optional<uint64_t> oldest_ns;  // Of what has just been archived, else of what waits.
+    while (!heard_.empty() && status_.number && heard_.front().head <= *status_.number) {
+        oldest_ns = oldest_ns.value_or(heard_.front().at_ns);
+        heard_.pop_front();
+    }
+    if (!oldest_ns && !heard_.empty()) {
+        oldest_ns = heard_.front().at_ns;
+    }
+    if (oldest_ns) {
+        status_.delay_ms = (clock_.monotonic_ns() - *oldest_ns) / NS_PER_MS;
+    }
+    return status_;
+}
+
+void Archiver::set_head(uint64_t head) {
+    if (options_.once) {
+        until_ = until_.value_or(head);
+        head = std::min(head, *until_);
+    }
+    if (heard_.empty() || heard_.back().head < head) {
+        heard_.push_back({.head = head, .at_ns = clock_.monotonic_ns()});
+    }
+    status_.source_head = std::max(status_.source_head, head);
+}
+
+const Status& Archiver::fail(const PlaceFailure& failure) {
+    trouble_ = failure.temporary ? failure.text : "";
+    return end(failure.temporary ? State::stuck : State::failed, failure.text);
+}
+
+const Status& Archiver::leave_source(const SourceFailure& failure) {
+    if (options_.stop && options_.stop()) {
+        return end(status_.state);  // It has not failed, we have.
+    }
+    if (failure.error == SourceError::too_much && batch_blocks_ > 1) {
+        batch_blocks_max_ = batch_blocks_ = batch_blocks_ / 2;
+        return end(State::copying);
+    }
+    // A bit may flip on the way; a source that is wrong again has every other one against it.
+    const bool wrong = failure.error == SourceError::wrong_block;
+    if (wrong && ++suspicions_ > sources_.size()) {
+        return end(State::lie, failure.text);
+    }
+    same_ledger_ = false;  // What comes back may be another.
+    const std::string who = sources_.current().endpoint();
+    if (sources_.go_on() || wrong) {
+        logger::warn("archive", "{}: {}; going on with {}", who, failure.text,
+                     sources_.current().endpoint());
+        return end(status_.state == State::unreachable ? State::copying : status_.state);
+    }
+    // Whoever refuses will do so tomorrow.
+    const bool hopeless = sources_.size() == 1 && failure.error == SourceError::refused;
+    return end(hopeless ? State::failed : State::unreachable, failure.text);
+}
+
+const Status& Archiver::reject_source(const std::string& reason) {
+    same_ledger_ = false;
+    // The rejected source's head is not a target for the next source.
+    status_.source_head = std::min(status_.source_head, std::max<uint64_t>(next_number(), 1) - 1);
+    heard_.clear();
+    until_.reset();
+    if (sources_.go_on()) {
+        logger::warn("archive", "{}; switching to {}", reason, sources_.current().endpoint());
+        return end(status_.state);
+    }
+    return end(options_.once ? State::failed : State::unreachable, reason);
+}
+
+const Status& Archiver::step() {
+    if (!writer_) {
+        return open();
+    }
+    if ((generation_due_ || !same_ledger_) && !check_generation()) {
+        // Blocks that were fetched before the cluster failed may be the last copy.
+        const bool last_copy =
+            status_.state == State::unreachable && writer_->waiting_blocks() != 0;
+        return last_copy ? flush() : status_;
+    }
+    if (!same_ledger_) {
+        if (const auto problem = compare_with_source()) {
+            return status_;
+        }
+        same_ledger_ = true;
+        if (members_asked_ns_ == 0) {
+            ask_for_members();
+        }
+    }
+    if (standing_by_) {
+        return stand_by();
+    }
+    if (std::exchange(rules_due_, false) && !update_rules()) {
+        const bool last_copy =
+            status_.state == State::unreachable && writer_->waiting_blocks() != 0;
+        rules_due_ = true;
+        return last_copy ? flush() : status_;
+    }
+    const uint64_t next = next_number();
+    const bool more = next <= status_.source_head;
+    if (writer_->waiting_blocks() != 0 && flush_in_ms() == 0) {
+        return flush();
+    }
+    if (more) {
+        return copy(next);
+    }
+    const auto tidied = writer_->tidy();
+    if (!tidied) {
+        return fail(tidied.error());
+    }
+    if (writer_->waiting_blocks() == 0) {
+        trouble_.clear();
+    }
+    if (*tidied) {
+        return await_block(next, 0);  // Merging must not keep new blocks waiting.
+    }
+    if (until_) {
+        return finish();
+    }
+    // What waits to be written bounds the wait.
+    return await_block(next, options_.once                    ? 0
+                             : writer_->waiting_blocks() != 0 ? std::min(flush_in_ms(), WAIT_MS)
+                                                              : WAIT_MS);
+}
+
+const Status& Archiver::finish() {
+    if (!writer_ || standing_by_) {
+        return status_;  // The other one does it.
+    }
+    if (writer_->waiting_blocks() != 0) {
+        flush();
+        if (writer_->waiting_blocks() != 0 || !status_.text.empty()) {
+            return status_;
+        }
+    }
+    if (const auto written = writer_->write_manifest(); !written) {
+        return fail(written.error());
+    }
+    return end(State::done);
+}
+
+const Status& Archiver::open() {
+    follow::Source& source = sources_.current();
+    const auto first = source.header(0);
+    if (!first) {
+        return leave_source(first.error());
+    }
+    if (!*first) {
+        return leave_source(
+            {.error = SourceError::unreachable,
+             .text = fmt::format("{} has no genesis block yet", source.endpoint())});
+    }
+    genesis_ = (*first)->hash;
+    auto mark = archive::read_mark(place_);
+    if (!mark) {
+        return fail(mark.error());
+    }
+    std::optional<std::string> document;
+    archive::Mark wanted = mark->value_or(archive::Mark{});
+    wanted.genesis = genesis_;
+    if (!*mark) {
+        auto found = find_genesis(genesis_, wanted);
+        if (!found) {
+            return end(State::failed, found.error());
+        }
+        document = *std::move(found);
+    }
+    auto writer = archive::Writer::open(place_, wanted, document);
+    if (!writer) {
+        return fail(writer.error());
+    }
+    writer_ = *std::move(writer);
+    return end(State::copying);
+}
+
+Result<std::string, std::string> Archiver::find_genesis(const Hash& wanted, archive::Mark& mark) {
+    follow::Source& source = sources_.current();
+    std::string text = options_.genesis;
+    std::string name = "the document of --genesis";
+    if (text.empty()) {
+        auto told = source.genesis_document();
+        if (!told || !*told) {
+            return Err(fmt::format(
+                "{} does not give its genesis document, and nothing can be restored without it: "
+                "name the file with --genesis{}",
+                source.endpoint(), told ? "" : " (" + told.error().text + ")"));
+        }
+        text = **std::move(told);
+        name = "the genesis document of " + source.endpoint();
+    }
+    TRY(auto document, read_genesis_document(text, name));
+    if (document.mark.genesis != wanted) {
+        return Err(fmt::format(
+            "{} makes the genesis block {}, but that of {} is {}: it is the "
+            "document of another ledger",
+            name, to_hex0x(document.mark.genesis), source.endpoint(), to_hex0x(wanted)));
+    }
+    mark = document.mark;
+    return std::move(document.text);
+}
+
+std::optional<std::string> Archiver::compare_with_source() {
+    follow::Source& source = sources_.current();
+    const auto first = source.header(0);
+    if (!first) {
+        return leave_source(first.error()).text;
+    }
+    if (!*first || (*first)->hash != genesis_) {
+        return end(State::failed,
+                   fmt::format("{} has another genesis block ({}) than the archive ({})",
+                               source.endpoint(), *first ? to_hex0x((*first)->hash) : "none",
+                               to_hex0x(genesis_)))
+            .text;
+    }
+    if (auto problem = compare_across_gap()) {
+        return problem;
+    }
+    status_.ahead = 0;
+    if (!writer_->tip()) {
+        return std::nullopt;
+    }
+    const archive::Tip tip = *writer_->tip();
+    const auto named = source.header(tip.number);
+    if (!named) {
+        return leave_source(named.error()).text;
+    }
+    if (*named && (*named)->hash != tip.hash) {
+        return end(State::lie,
+                   fmt::format(
+                       "block {} is {} in {}, but {} calls it {}: one of the two is not the "
+                       "chain that was archived; if the source is right, archive it to a new "
+                       "place",
+                       tip.number, to_hex0x(tip.hash), place_.name(), source.endpoint(),
+                       to_hex0x((*named)->hash)))
+            .text;
+    }
+    return *named ? std::nullopt : compare_with_shorter_source();
+}
+
+std::optional<std::string> Archiver::compare_across_gap() {
+    const archive::Catalog& catalog = writer_->catalog();
+    if (catalog.missing_blocks().empty()) {
+        return std::nullopt;
+    }
+    follow::Source& source = sources_.current();
+    const archive::Piece newest = *catalog.newest_file();
+    const auto named = source.header(newest.last);
+    if (!named) {
+        return leave_source(named.error()).text;
+    }
+    if (*named && newest.ends_with((*named)->hash)) {
+        return std::nullopt;
+    }
+    return reject_source(
+               fmt::format("{} cannot supply the archive's missing blocks because it {} block {}. "
+                           "If the ledger was restored to an earlier block, archive it to a new "
+                           "place. {}",
+                           source.endpoint(), *named ? "has a different" : "does not have",
+                           newest.last, archive::check_file_list(place_, catalog).error().text))
+        .text;
+}
+
+// It lags, which shows when news is awaited; or its ledger was restored to an earlier block and
+// goes another way since.
+std::optional<std::string> Archiver::compare_with_shorter_source() {
+    follow::Source& source = sources_.current();
+    const auto head = source.head_number();
+    const auto named =
+        head ? source.header(*head)
+             : Result<std::optional<follow::SourceHead>, SourceFailure>(Err(head.error()));
+    if (!named) {
+        return leave_source(named.error()).text;
+    }
+    const auto ours = writer_->hash_of(*head);
+    if (!ours) {
+        return fail(ours.error()).text;
+    }
+    if (*named && *ours && (*named)->hash != **ours) {
+        return end(State::lie,
+                   fmt::format(
+                       "block {} is {} in {}, but {} at {}, which ends there: a ledger that "
+                       "was restored to an earlier block needs a new place",
+                       *head, to_hex0x(**ours), place_.name(), to_hex0x((*named)->hash),
+                       source.endpoint()))
+            .text;
+    }
+    status_.ahead = blocks_above(writer_->written(), *head);
+    return std::nullopt;
+}
+
+const Status& Archiver::await_block(uint64_t next, uint32_t wait_ms) {
+    const auto head = sources_.await_head(next, wait_ms);
+    if (!head) {
+        return leave_source(head.error());
+    }
+    set_head(*head);
+    // A source without otento_awaitBlock seems to be at `next - 1` whenever it lacks `next`.
+    const bool shorter = *head + 1 < next || (*head < next && status_.ahead != 0);
+    if (*head + 1 != next) {
+        status_.ahead = blocks_above(writer_->written(), *head);
+    }
+    if (*head < next && wait_ms == WAIT_MS) {
+        same_ledger_ = !sources_.find_block(next) && !shorter;
+        generation_due_ = true;
+    }
+    return end(State::following);
+}
+
+const Status& Archiver::copy(uint64_t next) {
+    const uint64_t left = status_.source_head + 1 - next;
+    const size_t count = static_cast<size_t>(std::min<uint64_t>(left, batch_blocks_));
+    const auto blocks = sources_.current().blocks(next, count);
+    if (!blocks) {
+        return leave_source(blocks.error());
+    }
+    for (const follow::SourceBlock& block : *blocks) {
+        const uint64_t number = next_number();
+        if (const auto problem = take(block, number)) {
+            return leave_source({.error = SourceError::wrong_block,
+                                 .text = fmt::format("block {} {}", number, *problem),
+                                 .number = number});
+        }
+        waiting_generation_ = source_generation_;
+        ++status_.copied;
+        suspicions_ = 0;
+    }
+    batch_blocks_ = std::min(batch_blocks_ * 2, batch_blocks_max_);
+    return end(left > NEAR_BLOCKS ? State::copying : State::following);
+}
+
+std::optional<std::string> Archiver::take(const follow::SourceBlock& block, uint64_t number) {
+    const auto checked = archive::check_block(*block.encoded);
+    if (!checked) {
+        return checked.error();
+    }
+    if (checked->hash != block.hash) {
+        return fmt::format("is named {}, but its bytes hash to {}", to_hex0x(block.hash),
+                           to_hex0x(checked->hash));
+    }
+    if (checked->header.number != number) {
+        return fmt::format("says that it is number {}", checked->header.number);
+    }
+    const Hash parent = writer_->tip() ? writer_->tip()->hash : Hash{};
+    if (number == 0 ? checked->hash != genesis_ : checked->header.parent_hash != parent) {
+        return number == 0 ? fmt::format("is not the genesis block {}", to_hex0x(genesis_))
+                           : fmt::format("has the parent {}, but block {} is {}",
+                                         to_hex0x(checked->header.parent_hash), number - 1,
+                                         to_hex0x(parent));
+    }
+    writer_->add(*checked, *block.encoded);
+    return std::nullopt;
+}
+
+uint32_t Archiver::flush_in_ms() const noexcept {
+    const uint64_t since_ms = (clock_.monotonic_ns() - flushed_ns_) / NS_PER_MS;
+    const bool near = status_.source_head + 1 < next_number() + NEAR_BLOCKS;
+    if (writer_->waiting_bytes() >= FLUSH_BYTES || (near && since_ms >= FLUSH_EVERY_MS)) {
+        return 0;
+    }
+    return near ? static_cast<uint32_t>(FLUSH_EVERY_MS - since_ms) : UINT32_MAX;
+}
+
+const Status& Archiver::flush() {
+    flushed_ns_ = clock_.monotonic_ns();
+    generation_due_ = true;
+    if (!check_generation_before_write()) {
+        return status_;
+    }
+    const archive::Tip tip = *writer_->tip();
+    if (const auto dissent = sources_.find_dissent(tip.number, tip.hash)) {
+        return end(State::lie,
+                   fmt::format("block {} is {} at {}, but {} at {}: one of the two is "
+                               "not of this ledger, or lies; it is not archived",
+                               tip.number, to_hex0x(tip.hash), sources_.current().endpoint(),
+                               to_hex0x(dissent->hash), dissent->endpoint));
+    }
+    if (flushed_ns_ - members_asked_ns_ >= MEMBERS_EVERY_MS * NS_PER_MS) {
+        ask_for_members();
+    }
+    if (const auto flushed = writer_->flush(); !flushed) {
+        return fail(flushed.error());
+    }
+    trouble_.clear();
+    // Once may have been this archiver itself, whose write went through though the answer was lost.
+    rival_writes_ = writer_->met_rival() ? rival_writes_ + 1 : 0;
+    if (rival_writes_ > 1) {
+        logger::info("archive", "another archiver is at work on {}: standing by", place_.name());
+        standing_by_ = true;
+    }
+    const bool near = status_.source_head < tip.number + NEAR_BLOCKS;
+    return end(near ? State::following : State::copying);
+}
+
+const Status& Archiver::stand_by() {
+    generation_due_ = true;
+    const uint64_t next = writer_->written() ? *writer_->written() + 1 : 0;
+    const auto head = sources_.await_head(next, WAIT_MS);
+    if (!head) {
+        return leave_source(head.error());
+    }
+    set_head(*head);
+    if (*head < next) {
+        return end(options_.once ? State::done : State::standby);
+    }
+    // There is a block for the other one to archive.
+    if (!options_.pause(RIVAL_MS)) {
+        return end(State::standby);
+    }
+    if (const auto looked = writer_->look_again(); !looked) {
+        return fail(looked.error());
+    }
+    const uint64_t now = writer_->written() ? *writer_->written() + 1 : 0;
+    if (now <= next) {
+        logger::info("archive", "the other archiver has added nothing for {} s: taking over",
+                     RIVAL_MS / 1000);
+        standing_by_ = false;
+        rival_writes_ = 0;
+        return end(State::following);
+    }
+    return end(State::standby);
+}
+
+void Archiver::ask_for_members() {
+    if (source_generation_.value_or(writer_->generation()) != writer_->generation()) {
+        return;  // The manifest lists the members of its own generation only.
+    }
+    members_asked_ns_ = clock_.monotonic_ns();
+    auto members = sources_.current().members();
+    if (members && *members && !(*members)->empty()) {
+        writer_->set_members(**std::move(members));
+    }
+}
+
+}  // namespace otento::archiver

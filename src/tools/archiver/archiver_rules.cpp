@@ -1,0 +1,85 @@
+// How the archiver keeps the ledger's current chain rules in rules.json, so that a restore knows
+// the forks that were scheduled after the archive was created.
+#include <tools/archiver/archiver.hpp>
+
+#include <common/base/logger.hpp>
+#include <tools/archive/rules_file.hpp>
+#include <tools/archiver/genesis_document.hpp>
+
+namespace otento::archiver {
+namespace {
+
+/// How often the genesis document is fetched from a source that reports no digest of its rules.
+constexpr uint64_t RULES_POLL_INTERVAL_NS = 600 * NS_PER_SECOND;
+
+}  // namespace
+
+bool Archiver::update_rules() {
+    const uint64_t now_ns = clock_.monotonic_ns();
+    if (checked_rules_ == source_rules_ &&
+        (!source_rules_.empty() || now_ns - rules_checked_ns_ < RULES_POLL_INTERVAL_NS)) {
+        return true;
+    }
+    follow::Source& source = sources_.current();
+    if (const auto& tip = writer_->tip()) {
+        const auto header = source.header(tip->number);
+        if (!header) {
+            leave_source(header.error());
+            return false;
+        }
+        if (!*header || (*header)->hash != tip->hash) {
+            return true;  // The source may have halted because its rules are out of date.
+        }
+    }
+    const auto served = source.genesis_document();
+    if (!served && served.error().error == follow::SourceError::unreachable) {
+        leave_source(served.error());
+        return false;
+    }
+    const bool serves_none =
+        served ? !*served : served.error().error == follow::SourceError::refused;
+    bool recorded = true;
+    if (served && *served) {
+        recorded = record_rules(**served, "the genesis document of " + source.endpoint());
+    } else if (serves_none && !options_.genesis.empty()) {
+        recorded = record_rules(options_.genesis, "the document of --genesis");
+    } else if (checked_rules_ != source_rules_) {
+        logger::warn("archive",
+                     "the chain rules are not recorded, because {} does not serve its genesis "
+                     "document; add otento to its --http.api, or name the file with --genesis",
+                     source.endpoint());
+    }
+    if (!recorded) {
+        return false;
+    }
+    checked_rules_ = source_rules_;
+    rules_checked_ns_ = now_ns;
+    return true;
+}
+
+bool Archiver::record_rules(std::string_view text, const std::string& name) {
+    const auto document = read_genesis_document(text, name);
+    if (!document || document->mark != writer_->catalog().mark) {
+        logger::warn("archive", "the chain rules are not recorded: {}",
+                     document ? name + " belongs to another ledger" : document.error());
+        return true;
+    }
+    const auto stored = archive::read_rules_file(place_);
+    if (!stored && !stored.error().damaged) {
+        fail(stored.error());
+        return false;
+    }
+    if (stored && *stored == document->rules) {
+        return true;
+    }
+    const auto written =
+        place_.replace(archive::RULES_FILE, bytes_of(archive::print_rules_file(document->rules)));
+    if (!written) {
+        fail(written.error());
+        return false;
+    }
+    logger::info("archive", "recorded the chain rules from {}", name);
+    return true;
+}
+
+}  // namespace otento::archiver

@@ -1,0 +1,459 @@
+#include <ledger/chain/genesis_block.hpp>
+#include <ledger/chain/testing/fixture.hpp>
+#include <ledger/config/genesis.hpp>
+#include <ledger/state/genesis_state.hpp>
+#include <tools/archive/rules_file.hpp>
+#include <tools/archive/testing/blocks.hpp>
+#include <tools/archive/verify.hpp>
+#include <tools/archiver/archiver.hpp>
+#include <tools/archiver/genesis_document.hpp>
+#include <tools/archiver/testing/node.hpp>
+
+#include <gtest/gtest.h>
+
+namespace otento::archiver {
+namespace {
+
+using archive::testing::MemoryPlace;
+using testing::NodeScript;
+
+/// Time passes when somebody waits.
+class WaitingClock final : public Clock {
+  public:
+    [[nodiscard]] uint64_t monotonic_ns() const noexcept override { return now_ms * 1'000'000; }
+    [[nodiscard]] uint64_t unix_ns() const noexcept override { return monotonic_ns(); }
+
+    uint64_t now_ms = 1'000'000;
+};
+
+class ArchiverTest : public ::testing::Test {
+  protected:
+    ArchiverTest() {
+        const types::Genesis genesis = chain::testing::genesis();
+        const types::Block first = chain::genesis_block(genesis, state::genesis_root(genesis));
+        for (NodeScript* const node : {&one, &two}) {
+            node->blocks = archive::testing::make_blocks(600, types::encode_block(first));
+            node->genesis = config::print_genesis(genesis);
+            node->head = 300;
+        }
+    }
+
+    Archiver open(std::vector<NodeScript*> nodes, bool once = false) {
+        std::vector<std::unique_ptr<follow::Source>> sources;
+        const char* const names[] = {"one", "two"};
+        for (NodeScript* const node : nodes) {
+            sources.push_back(std::make_unique<follow::Source>(
+                std::make_unique<testing::NodeTransport>(names[node == &two ? 1 : 0], *node)));
+        }
+        return {place,
+                std::move(sources),
+                clock,
+                {.once = once, .genesis = {}, .pause = [this](uint32_t ms) {
+                     clock.now_ms += ms;
+                     return true;
+                 }}};
+    }
+    /// Until block `number` is archived, or nothing goes on.
+    const Status& run(Archiver& archiver, uint64_t number) {
+        for (int i = 0; i < 5'000; ++i) {
+            const Status& status = archiver.step();
+            clock.now_ms += 50;  // What a step may take, and what a node makes one wait.
+            const bool ended = status.state == State::done || status.state == State::lie ||
+                               status.state == State::failed;
+            if (ended || status.number >= number) {
+                return status;
+            }
+        }
+        return archiver.status();
+    }
+    std::string problem() {
+        const auto verified = archive::verify(place);
+        return verified ? std::string() : verified.error().text;
+    }
+
+    archive::Manifest manifest() { return *(*archive::read_catalog(place))->manifest; }
+    /// Takes enough steps for the archiver to finish whatever it has to do.
+    const Status& settle(Archiver& archiver) {
+        for (int i = 0; i < 100; ++i) {
+            archiver.step();
+            clock.now_ms += 50;
+        }
+        return archiver.status();
+    }
+
+    NodeScript one;
+    NodeScript two;
+    MemoryPlace place;
+    WaitingClock clock;
+};
+
+TEST_F(ArchiverTest, copies_to_the_head_and_ends) {
+    Archiver archiver = open({&one}, true);
+    const Status& status = run(archiver, UINT64_MAX);
+    EXPECT_EQ(status.state, State::done) << status.text;
+    EXPECT_EQ(status.number, 300);
+    EXPECT_EQ(status.copied, 301);
+    EXPECT_EQ(problem(), "");
+    const auto ledger = archive::find_ledger(place);
+    EXPECT_EQ((*ledger)->head, 300);
+    EXPECT_EQ((*ledger)->members.size(), 1);
+    EXPECT_EQ(as_text(place.files[archive::GENESIS_FILE]), one.genesis);
+}
+
+class ArchiverRulesTest : public ArchiverTest {
+  protected:
+    static constexpr uint64_t FORK_TIME = 4'000'000'000;
+
+    static void schedule_fork(NodeScript& node) {
+        types::Genesis genesis = chain::testing::genesis();
+        genesis.config.forks.osaka_time = FORK_TIME;
+        node.genesis = config::print_genesis(genesis);
+    }
+    /// Returns the genesis document that a restore would use.
+    std::string restored_genesis() {
+        const auto rules = archive::read_rules_file(place);
+        if (!rules || !*rules) {
+            return "no rules";
+        }
+        const auto document = with_rules(as_text(place.files[archive::GENESIS_FILE]), **rules);
+        return document ? document->text : document.error();
+    }
+};
+
+TEST_F(ArchiverRulesTest, fetches_the_rules_only_when_their_digest_changes) {
+    one.generation = 0;
+    one.rules = "0x01";
+    Archiver archiver = open({&one});
+    run(archiver, 300);
+    EXPECT_EQ(restored_genesis(), one.genesis);
+    one.calls.clear();
+    clock.now_ms += 3'600'000;
+    settle(archiver);
+    EXPECT_EQ(one.calls["otento_genesis"], 0);
+
+    schedule_fork(one);
+    one.rules = "0x02";
+    settle(archiver);
+    EXPECT_EQ(restored_genesis(), one.genesis);
+    EXPECT_EQ(as_text(place.files[archive::GENESIS_FILE]), two.genesis);
+    EXPECT_EQ(problem(), "");
+}
+
+TEST_F(ArchiverRulesTest, polls_a_source_that_reports_no_digest) {
+    Archiver archiver = open({&one});
+    run(archiver, 300);
+    schedule_fork(one);
+    clock.now_ms += 600'000;
+    settle(archiver);
+    EXPECT_EQ(restored_genesis(), one.genesis);
+}
+
+TEST_F(ArchiverRulesTest, ignores_the_rules_of_a_source_that_lacks_the_newest_block) {
+    schedule_fork(one);
+    Archiver current = open({&one}, true);
+    run(current, UINT64_MAX);
+    two.head = 200;
+    Archiver halted = open({&two});
+    settle(halted);
+    EXPECT_EQ(restored_genesis(), one.genesis);
+}
+
+TEST_F(ArchiverRulesTest, verify_reports_damaged_rules_and_the_archiver_rewrites_them) {
+    Archiver first = open({&one}, true);
+    run(first, UINT64_MAX);
+    Bytes& file = place.files[archive::RULES_FILE];
+    file.at(as_text(file).find("1337")) = '2';
+    EXPECT_NE(problem().find("rules.json is damaged"), std::string::npos) << problem();
+    Archiver second = open({&one}, true);
+    run(second, UINT64_MAX);
+    EXPECT_EQ(problem(), "");
+    EXPECT_EQ(restored_genesis(), one.genesis);
+}
+
+TEST_F(ArchiverTest, gathers_new_blocks_and_writes_nothing_without) {
+    Archiver archiver = open({&one, &two});
+    EXPECT_EQ(run(archiver, 300).lag(), 0);
+    for (int i = 0; i < 200; ++i) {
+        archiver.step();
+    }
+    place.operations = 0;
+    one.calls.clear();
+    for (int i = 0; i < 50; ++i) {
+        archiver.step();
+    }
+    EXPECT_EQ(place.operations, 0);
+    EXPECT_LE(one.calls["otento_awaitBlock"], 50);
+    EXPECT_EQ(one.calls["eth_blockNumber"], 0) << "that looks like a client who wants more blocks";
+    one.head = two.head = 320;
+    const Status& status = run(archiver, 320);
+    EXPECT_EQ(status.number, 320);
+    EXPECT_LE(status.delay_ms, 1'500);
+    EXPECT_EQ(problem(), "");
+}
+
+TEST_F(ArchiverTest, goes_on_with_another_source_when_one_is_away_or_lags) {
+    Archiver archiver = open({&one, &two});
+    EXPECT_EQ(run(archiver, 300).source, "one");
+    one.down = true;
+    two.head = 310;
+    EXPECT_EQ(run(archiver, 310).source, "two");
+    one.down = false;
+    one.head = 330;  // The second one stands still.
+    EXPECT_EQ(run(archiver, 330).source, "one");
+    one.down = two.down = true;
+    while (archiver.step().state != State::unreachable) {
+    }
+    EXPECT_NE(archiver.status().text.find("is down"), std::string::npos);
+    clock.now_ms += 60'000;
+    two.down = false;
+    two.head = 340;
+    EXPECT_EQ(run(archiver, 340).source, "two");
+    EXPECT_EQ(problem(), "");
+}
+
+TEST_F(ArchiverTest, asks_without_the_module_otento_too) {
+    one.otento = false;
+    Archiver unhelped = open({&one}, true);
+    EXPECT_EQ(run(unhelped, 300).state, State::failed);
+    EXPECT_NE(unhelped.status().text.find("--genesis"), std::string::npos);
+    EXPECT_TRUE(place.files.empty());
+    one.otento = true;
+    Archiver first = open({&one}, true);
+    run(first, UINT64_MAX);
+    one.otento = false;
+    Archiver archiver = open({&one});
+    one.head = 350;
+    EXPECT_EQ(run(archiver, 350).number, 350) << "the document is there";
+}
+
+TEST_F(ArchiverTest, takes_no_wrong_block_and_names_who_disagrees) {
+    Archiver archiver = open({&one, &two});
+    run(archiver, 300);
+    // Wrong in itself: the other one is asked.
+    one.lies[301] = one.blocks[302];
+    one.head = two.head = 305;
+    EXPECT_EQ(run(archiver, 305).source, "two") << archiver.status().text;
+    // Sound in itself, but not what the other one has.
+    Bytes other = two.blocks[306];
+    types::Block block = *types::decode_block(other);
+    block.header.timestamp += 1;
+    two.lies[306] = types::encode_block(block);
+    one.head = two.head = 306;
+    one.lies.clear();
+    clock.now_ms += 10'000;  // The first one is asked again.
+    const Status& status = run(archiver, 306);
+    EXPECT_EQ(status.state, State::lie);
+    EXPECT_NE(status.text.find("block 306 is 0x"), std::string::npos) << status.text;
+    EXPECT_NE(status.text.find("at two, but 0x"), std::string::npos) << status.text;
+    EXPECT_EQ(status.number, 305) << "it is not archived";
+    EXPECT_EQ(problem(), "");
+}
+
+TEST_F(ArchiverTest, notices_a_ledger_that_was_restored_to_an_earlier_block) {
+    Archiver archiver = open({&one});
+    run(archiver, 300);
+    one.head = 200;
+    for (int i = 0; i < 20; ++i) {
+        EXPECT_EQ(archiver.step().state, State::following) << "it may lag";
+    }
+    types::Block block = *types::decode_block(one.blocks[201]);
+    block.header.timestamp += 1;
+    one.lies[201] = types::encode_block(block);
+    one.head = 201;
+    const Status& status = run(archiver, 301);
+    EXPECT_EQ(status.state, State::lie);
+    EXPECT_NE(status.text.find("restored to an earlier block needs a new place"), std::string::npos)
+        << status.text;
+}
+
+TEST_F(ArchiverTest, ends_where_every_source_is_wrong) {
+    one.lies[150] = one.blocks[151];
+    Archiver archiver = open({&one});
+    const Status& status = run(archiver, 300);
+    EXPECT_EQ(status.state, State::lie);
+    EXPECT_NE(status.text.find("block 150 "), std::string::npos) << status.text;
+}
+
+TEST_F(ArchiverTest, keeps_to_one_ledger) {
+    Archiver archiver = open({&one}, true);
+    run(archiver, UINT64_MAX);
+    two.blocks = archive::testing::make_blocks(400);
+    const auto files = place.files;
+    Archiver other = open({&two});
+    EXPECT_EQ(run(other, 300).state, State::failed);
+    EXPECT_NE(other.status().text.find("has the archive of another ledger"), std::string::npos);
+    Archiver mixed = open({&one, &two});
+    one.head = 310;
+    run(mixed, 310);
+    one.down = true;
+    EXPECT_EQ(run(mixed, 320).state, State::failed);
+    EXPECT_NE(mixed.status().text.find("two has another genesis block"), std::string::npos);
+    // One that answers with another document than its own.
+    place.files.clear();
+    two.blocks = one.blocks;
+    two.genesis.replace(two.genesis.find("1337"), 4, "1338");
+    two.genesis.replace(two.genesis.find("gasLimit"), 13, "gasLimit\": \"0x");
+    Archiver wrong = open({&two});
+    EXPECT_EQ(run(wrong, 300).state, State::failed);
+    EXPECT_TRUE(place.files.empty());
+}
+
+TEST_F(ArchiverTest, waits_for_a_place_that_is_stuck) {
+    Archiver archiver = open({&one});
+    run(archiver, 300);
+    place.fails = [](const std::string&) { return true; };
+    one.head = 310;
+    while (archiver.step().state != State::stuck) {
+        clock.now_ms += 50;
+    }
+    EXPECT_EQ(archiver.status().lag(), 10);
+    one.head = 320;
+    for (int i = 0; i < 50; ++i) {
+        clock.now_ms += 1'000;
+        ASSERT_EQ(archiver.step().state, State::stuck) << "whatever else goes well";
+    }
+    place.fails = {};
+    EXPECT_EQ(run(archiver, 320).number, 320);
+    EXPECT_EQ(archiver.status().state, State::following);
+    EXPECT_EQ(problem(), "");
+}
+
+TEST_F(ArchiverTest, stands_by_where_another_is_at_work_and_takes_over) {
+    Archiver first = open({&one});
+    Archiver second = open({&one});
+    run(first, 300);
+    run(second, 300);
+    uint64_t standby = 0;
+    for (uint64_t head = 301; head <= 400; ++head) {
+        one.head = head;
+        run(first, head);
+        place.bytes_written = 0;
+        clock.now_ms += 1'000;
+        standby += second.step().state == State::standby && place.bytes_written == 0 ? 1 : 0;
+    }
+    EXPECT_GE(standby, 90);
+    one.head = 410;
+    EXPECT_EQ(run(second, 410).number, 410) << "the first one is gone";
+    EXPECT_EQ(problem(), "");
+}
+
+TEST_F(ArchiverTest, reports_a_source_that_is_behind_the_archive) {
+    Archiver first = open({&one}, true);
+    EXPECT_EQ(run(first, UINT64_MAX).ahead, 0);
+    for (const bool otento : {true, false}) {
+        one.otento = otento;
+        one.head = 200;
+        Archiver archiver = open({&one});
+        EXPECT_EQ(settle(archiver).ahead, 100);
+        one.head = 300;
+        EXPECT_EQ(settle(archiver).ahead, 0);
+    }
+}
+
+TEST_F(ArchiverTest, fills_a_gap_only_with_blocks_of_the_archived_chain) {
+    Archiver first = open({&one}, true);
+    run(first, UINT64_MAX);
+    place.files.erase(manifest().pieces.back().piece.name());
+    const auto damaged = place.files;
+    two.blocks = archive::testing::fork_blocks(two.blocks, 290);
+    for (const uint64_t head : {uint64_t{295}, uint64_t{310}}) {
+        two.head = head;
+        Archiver other = open({&two}, true);
+        EXPECT_EQ(run(other, UINT64_MAX).state, State::failed);
+        EXPECT_NE(other.status().text.find("--repair"), std::string::npos) << other.status().text;
+        EXPECT_EQ(place.files, damaged);
+    }
+    Archiver both = open({&two, &one}, true);
+    EXPECT_EQ(run(both, UINT64_MAX).state, State::done) << both.status().text;
+    EXPECT_EQ(problem(), "");
+}
+
+TEST_F(ArchiverTest, writes_fetched_blocks_when_all_sources_have_failed) {
+    Archiver archiver = open({&one});
+    run(archiver, 300);
+    one.head = 301;
+    while (archiver.step().copied < 302) {
+    }
+    ASSERT_EQ(archiver.status().number, 300);
+    one.down = true;
+    EXPECT_EQ(settle(archiver).number, 301);
+}
+
+TEST_F(ArchiverTest, records_a_higher_generation_and_its_members_without_new_blocks) {
+    one.raft = false;
+    Archiver archiver = open({&one});
+    run(archiver, 300);
+    settle(archiver);
+    EXPECT_EQ(manifest().generation, 0);
+    one.generation = 5;
+    one.member = 'b';
+    settle(archiver);
+    EXPECT_EQ(manifest().generation, 5);
+    EXPECT_EQ(manifest().members.at(0)[0], 0xbb);
+    EXPECT_EQ(problem(), "");
+}
+
+TEST_F(ArchiverTest, records_no_generation_of_a_source_without_the_archived_head) {
+    Archiver first = open({&one}, true);
+    run(first, UINT64_MAX);
+    two.generation = 5;
+    two.member = 'b';
+    two.head = 200;
+    Archiver shorter = open({&two}, true);
+    EXPECT_EQ(run(shorter, UINT64_MAX).state, State::done);
+    two.blocks = archive::testing::fork_blocks(two.blocks, 250);
+    two.head = 310;
+    Archiver forked = open({&two}, true);
+    EXPECT_EQ(run(forked, UINT64_MAX).state, State::lie);
+    EXPECT_EQ(manifest().generation, 0);
+    EXPECT_EQ(manifest().members.at(0)[0], 0xaa);
+    EXPECT_EQ((*archive::find_ledger(place))->head, 300);
+}
+
+TEST_F(ArchiverTest, archives_nothing_from_a_lower_generation) {
+    one.generation = 5;
+    Archiver first = open({&one}, true);
+    run(first, UINT64_MAX);
+    const auto files = place.files;
+    two.generation = 4;
+    two.blocks = archive::testing::fork_blocks(two.blocks, 301);
+    two.head = 320;
+    Archiver once = open({&two}, true);
+    EXPECT_EQ(run(once, UINT64_MAX).state, State::failed);
+    EXPECT_NE(
+        once.status().text.find("two has generation 4, but the archive memory has generation 5"),
+        std::string::npos)
+        << once.status().text;
+    Archiver service = open({&two});
+    EXPECT_EQ(settle(service).state, State::unreachable);
+    EXPECT_EQ(place.files, files);
+
+    one.head = 310;
+    Archiver both = open({&two, &one}, true);
+    EXPECT_EQ(run(both, UINT64_MAX).state, State::done) << both.status().text;
+    EXPECT_EQ(both.status().number, 310);
+
+    one.generation.reset();  // An older release does not report one.
+    one.head = 315;
+    Archiver unknown = open({&one}, true);
+    EXPECT_EQ(run(unknown, UINT64_MAX).number, 315);
+    EXPECT_EQ(manifest().generation, 5);
+}
+
+TEST_F(ArchiverTest, stops_when_another_archiver_records_a_higher_generation) {
+    one.generation = 1;
+    Archiver old_cluster = open({&one});
+    run(old_cluster, 300);
+    settle(old_cluster);
+    two.generation = 2;
+    Archiver new_cluster = open({&two}, true);
+    run(new_cluster, UINT64_MAX);
+    one.head = 310;
+    EXPECT_EQ(settle(old_cluster).state, State::unreachable);
+    old_cluster.finish();
+    EXPECT_EQ((*archive::find_ledger(place))->head, 300);
+    EXPECT_EQ(manifest().generation, 2);
+}
+
+}  // namespace
+}  // namespace otento::archiver

@@ -1,0 +1,28 @@
+// Fetches blocks that an archive once had, and accepts only those of the archived chain.
+#pragma once
+
+#include <tools/archive/piece.hpp>
+#include <tools/follow/source.hpp>
+
+#include <span>
+#include <string>
+#include <vector>
+
+namespace otento::archiver {
+
+/// Consecutive blocks whose bodies and parent hashes have been checked.
+struct FetchedBlocks {
+    Bytes encoded;
+    std::vector<uint64_t> ends;  ///< Offset in `encoded` at which each block ends.
+    std::vector<Hash> hashes;
+    Hash parent;  ///< Parent hash of the first block.
+};
+
+/// Returns the blocks of `range` from the first source whose last block has the expected hash. The
+/// parent hashes then prove all earlier blocks. The error names each source's problem.
+/// @param last_hash  The hash of block `range.last`, or a prefix of it.
+[[nodiscard]] Result<FetchedBlocks, std::string> fetch_blocks(
+    std::span<follow::Source* const> sources, const archive::BlockRange& range,
+    BytesView last_hash);
+
+}  // namespace otento::archiver

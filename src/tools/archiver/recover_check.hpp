@@ -1,0 +1,38 @@
+// Decides whether `otento recover` would discard blocks that an archive has.
+#pragma once
+
+#include <tools/archive/place.hpp>
+
+#include <functional>
+#include <optional>
+#include <string>
+
+namespace otento::archiver {
+
+/// The chain that a recovered cluster would continue.
+struct SurvivorChain {
+    Hash genesis;
+    uint64_t head = 0;  ///< Includes blocks in the Raft log that the node has not applied yet.
+    uint64_t generation = 0;
+    /// Returns the hash of a block up to `head`, or nothing if the node cannot read that block.
+    std::function<std::optional<Hash>(uint64_t number)> hash_of = {};
+};
+
+enum class RecoverObjection {
+    none,
+    unreadable,        ///< The archive is absent, damaged or cannot be compared.
+    other_ledger,      ///< The archive has another genesis block.
+    later_generation,  ///< The ledger has already been restored or recovered without this node.
+    blocks_lost,       ///< The archive has blocks that the survivor lacks or has replaced.
+};
+
+struct RecoverCheck {
+    RecoverObjection objection = RecoverObjection::none;
+    std::string text = {};    ///< The result in one sentence, without a remedy for lost blocks.
+    uint64_t generation = 0;  ///< The archive's generation; 0 if it is unknown.
+};
+
+/// Compares the archive's generation and newest block with the survivor's.
+[[nodiscard]] RecoverCheck check_recovery(archive::Place& place, const SurvivorChain& survivor);
+
+}  // namespace otento::archiver

@@ -1,0 +1,69 @@
+// Compares survivors with an archive of blocks 0 to 29.
+#include <tools/archive/testing/blocks.hpp>
+#include <tools/archiver/recover_check.hpp>
+
+#include <gmock/gmock.h>
+
+namespace otento::archiver {
+namespace {
+
+class RecoverCheckTest : public ::testing::Test {
+  protected:
+    RecoverCheckTest() { archive::testing::fill(place, blocks, {{0, 9}, {10, 19}, {20, 29}}); }
+
+    RecoverCheck check(const std::vector<Bytes>& own, uint64_t head, uint64_t generation = 0) {
+        return check_recovery(
+            place, {.genesis = archive::testing::hash_of(own[0]),
+                    .head = head,
+                    .generation = generation,
+                    .hash_of = [&own](uint64_t number) {
+                        return own[number].empty()
+                                   ? std::nullopt
+                                   : std::optional(archive::testing::hash_of(own[number]));
+                    }});
+    }
+
+    const std::vector<Bytes> blocks = archive::testing::make_blocks(40);
+    archive::testing::MemoryPlace place;
+};
+
+TEST_F(RecoverCheckTest, accepts_a_survivor_that_has_every_archived_block) {
+    EXPECT_EQ(check(blocks, 29).objection, RecoverObjection::none);
+    EXPECT_EQ(check(blocks, 39).objection, RecoverObjection::none);
+}
+
+TEST_F(RecoverCheckTest, names_the_blocks_that_would_be_lost) {
+    const RecoverCheck shorter = check(blocks, 28);
+    EXPECT_EQ(shorter.objection, RecoverObjection::blocks_lost);
+    EXPECT_THAT(shorter.text, ::testing::HasSubstr("blocks 29 to 29 would be lost"));
+    for (const uint64_t head : {uint64_t{13}, uint64_t{29}, uint64_t{39}}) {
+        const RecoverCheck forked = check(archive::testing::fork_blocks(blocks, 13), head);
+        EXPECT_EQ(forked.objection, RecoverObjection::blocks_lost);
+        EXPECT_THAT(forked.text, ::testing::HasSubstr("blocks 13 to 29 would be lost"));
+    }
+}
+
+TEST_F(RecoverCheckTest, rejects_a_survivor_of_an_earlier_generation) {
+    archive::testing::set_generation(place, 7);
+    EXPECT_EQ(check(blocks, 29, 6).objection, RecoverObjection::later_generation);
+    EXPECT_EQ(check(blocks, 29, 6).generation, 7);
+    EXPECT_EQ(check(blocks, 29, 7).objection, RecoverObjection::none);
+}
+
+TEST_F(RecoverCheckTest, rejects_what_it_cannot_compare) {
+    std::vector<Bytes> own = blocks;
+    own[29].clear();
+    EXPECT_EQ(check(own, 39).objection, RecoverObjection::unreadable);
+    own[0] = blocks[1];
+    EXPECT_EQ(check(own, 39).objection, RecoverObjection::other_ledger);
+    place.files.erase(archive::testing::store(place, blocks, 10, 19).piece.name());
+    EXPECT_EQ(check(blocks, 39).objection, RecoverObjection::unreadable);
+    EXPECT_THAT(check(blocks, 15).text, ::testing::HasSubstr("blocks 16 to 29 would be lost"));
+    place.files.clear();
+    EXPECT_EQ(check(blocks, 39).objection, RecoverObjection::unreadable);
+    place.fails = [](const std::string&) { return true; };
+    EXPECT_EQ(check(blocks, 39).objection, RecoverObjection::unreadable);
+}
+
+}  // namespace
+}  // namespace otento::archiver

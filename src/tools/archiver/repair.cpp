@@ -1,0 +1,411 @@
+#include <tools/archiver/repair.hpp>
+
+#include <common/crypto/precompiles.hpp>
+#include <tools/archive/damage.hpp>
+#include <tools/archive/rules_file.hpp>
+#include <tools/archive/run_reader.hpp>
+#include <tools/archiver/block_fetcher.hpp>
+#include <tools/archiver/genesis_document.hpp>
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <map>
+
+namespace otento::archiver {
+namespace {
+
+using archive::Catalog;
+using archive::ListedPiece;
+using archive::Piece;
+using archive::PlaceResult;
+
+Err<archive::PlaceFailure> cannot_repair(const archive::Place& place, std::string_view reason) {
+    return Err(
+        archive::PlaceFailure{.text = fmt::format("cannot repair {}: {}", place.name(), reason)});
+}
+
+/// Returns the source's genesis hash if the source has the archive's newest block.
+Result<Hash, std::string> match_source(follow::Source& source, const Catalog& catalog) {
+    const auto newest = catalog.newest_file();
+    const uint64_t number = newest ? newest->last : 0;
+    const auto first = source.header(0);
+    const auto last = first ? source.header(number) : first;
+    if (!last) {
+        return Err(last.error().text);
+    }
+    if (!*first || !*last) {
+        return Err(fmt::format("{} does not have block {}", source.endpoint(), number));
+    }
+    if (newest ? !newest->ends_with((*last)->hash) : (*last)->hash != catalog.mark.genesis) {
+        return Err(fmt::format("{} has a different block {}", source.endpoint(), number));
+    }
+    return (*first)->hash;
+}
+
+/// One run of repair().
+class Repair {
+  public:
+    Repair(archive::Place& place, const RepairOptions& options)
+        : place_(place), options_(options) {}
+
+    PlaceResult<void> run(std::span<const std::unique_ptr<follow::Source>> sources) {
+        TRY_VOID(open());
+        TRY_VOID(choose_sources(sources));
+        TRY_VOID(repair_named_files());
+        TRY_VOID(fill_gaps());
+        TRY(const Hash genesis_sha256, repair_genesis_and_mark());
+        TRY_VOID(repair_rules());
+        return repair_manifest(genesis_sha256);
+    }
+
+  private:
+    struct IntactFile {
+        ListedPiece listed;
+        Hash parent;  ///< Parent hash of its first block.
+    };
+
+    PlaceResult<void> open() {
+        const auto mark = archive::read_mark(place_);
+        if (!mark && !mark.error().damaged) {
+            return Err(mark.error());
+        }
+        mark_ = mark.value_or(std::nullopt);
+        TRY_VOID(rescan());
+        if (!mark_ && !catalog_.newest_file()) {
+            return cannot_repair(place_,
+                                 "there is no archive here; run the command without "
+                                 "--repair to create one");
+        }
+        return {};
+    }
+
+    PlaceResult<void> rescan() {
+        TRY(catalog_, archive::scan_files(place_, mark_.value_or(archive::Mark{})));
+        return {};
+    }
+
+    PlaceResult<void> choose_sources(std::span<const std::unique_ptr<follow::Source>> all) {
+        std::string errors;
+        for (const auto& source : all) {
+            const auto genesis = match_source(*source, catalog_);
+            if (genesis) {
+                genesis_hash_ = *genesis;
+                sources_.push_back(source.get());
+            } else {
+                errors += (errors.empty() ? "" : "; ") + genesis.error();
+            }
+        }
+        if (sources_.empty()) {
+            return cannot_repair(place_,
+                                 fmt::format("no source has the archived chain ({}); name an "
+                                             "up-to-date node of this ledger with --from",
+                                             errors));
+        }
+        return {};
+    }
+
+    PlaceResult<void> check_stop() const {
+        if (options_.stop && options_.stop()) {
+            return cannot_repair(place_, "interrupted; run the same command again to continue");
+        }
+        return {};
+    }
+
+    PlaceResult<void> write(const std::string& file, BytesView content) {
+        TRY_VOID(place_.replace(file, content));
+        if (options_.repaired) {
+            options_.repaired(file);
+        }
+        return {};
+    }
+
+    PlaceResult<FetchedBlocks> fetch(const archive::BlockRange& range, BytesView last_hash) {
+        TRY_VOID(check_stop());
+        auto blocks = fetch_blocks(sources_, range, last_hash);
+        if (!blocks) {
+            return cannot_repair(place_, blocks.error());
+        }
+        return *std::move(blocks);
+    }
+
+    /// Writes `count` blocks of `blocks`, starting at `index`, as one file.
+    /// @param first  Number of the first block in `blocks`.
+    PlaceResult<void> write_blocks(const FetchedBlocks& blocks, uint64_t first, size_t index,
+                                   size_t count) {
+        const uint64_t begin = index == 0 ? 0 : blocks.ends[index - 1];
+        const size_t last = index + count - 1;
+        const BytesView content =
+            BytesView(blocks.encoded).subspan(begin, blocks.ends[last] - begin);
+        const Piece piece{.first = first + index,
+                          .last = first + last,
+                          .tip = FixedBytes<8>::from(BytesView(blocks.hashes[last]).first(8)),
+                          .bytes = content.size()};
+        TRY_VOID(write(piece.name(), content));
+        intact_[piece.name()] = {.listed = {.piece = piece,
+                                            .sha256 = crypto::sha256(content),
+                                            .hash = blocks.hashes[last]},
+                                 .parent = index == 0 ? blocks.parent : blocks.hashes[index - 1]};
+        return {};
+    }
+
+    /// Writes a file again under its old name, which a running archiver may still refer to.
+    PlaceResult<void> refetch(const Piece& piece) {
+        TRY(const auto blocks, fetch({.first = piece.first, .last = piece.last}, piece.tip));
+        return write_blocks(blocks, piece.first, 0, blocks.hashes.size());
+    }
+
+    /// Reads a file and replaces it if it is damaged. The file's content decides, because the
+    /// manifest's checksum may itself be damaged. Returns null if an archiver has just merged the
+    /// file into another one.
+    PlaceResult<const IntactFile*> ensure_intact(const Piece& piece) {
+        const std::string name = piece.name();
+        if (intact_.contains(name)) {
+            return &intact_.at(name);
+        }
+        TRY_VOID(check_stop());
+        TRY(auto content, place_.read(name));
+        if (!content) {
+            return nullptr;
+        }
+        IntactFile file{.listed = {.piece = piece, .sha256 = crypto::sha256(*content), .hash = {}},
+                        .parent = {}};
+        file.listed.piece.bytes = content->size();
+        const auto checked =
+            archive::check_piece(piece, *std::move(content), piece.first, {},
+                                 [&](const archive::CheckedBlock& block, BytesView) {
+                                     if (block.header.number == piece.first) {
+                                         file.parent = block.header.parent_hash;
+                                     }
+                                     return true;
+                                 });
+        if (checked) {
+            file.listed.hash = checked->hash;
+            intact_[name] = file;
+        } else {
+            TRY_VOID(refetch(piece));
+        }
+        return &intact_.at(name);
+    }
+
+    /// Repairs the files that exist, and the missing files that the manifest lists.
+    PlaceResult<void> repair_named_files() {
+        for (const auto* const files : {&catalog_.pieces, &catalog_.others}) {
+            for (const Piece& piece : *files) {
+                TRY_VOID(ensure_intact(piece));
+            }
+        }
+        if (!catalog_.manifest) {
+            return {};
+        }
+        const auto gaps = catalog_.missing_blocks();
+        for (const ListedPiece& listed : catalog_.manifest->pieces) {
+            const auto overlaps = [&listed](const archive::BlockRange& gap) {
+                return gap.first <= listed.piece.last && listed.piece.first <= gap.last;
+            };
+            if (std::ranges::any_of(gaps, overlaps)) {
+                TRY_VOID(refetch(listed.piece));
+            }
+        }
+        return {};
+    }
+
+    /// Fetches the missing blocks that the manifest does not list. Each gap is filled from its end,
+    /// so that the following block proves every batch before the batch is written.
+    PlaceResult<void> fill_gaps() {
+        TRY_VOID(rescan());
+        for (const archive::BlockRange& gap : catalog_.missing_blocks()) {
+            const auto following = std::ranges::find(catalog_.others, gap.last + 1, &Piece::first);
+            TRY(const IntactFile* const file, following == catalog_.others.end()
+                                                  ? PlaceResult<const IntactFile*>(nullptr)
+                                                  : ensure_intact(*following));
+            if (file == nullptr) {
+                return files_changed();
+            }
+            Hash expected = file->parent;
+            for (uint64_t end = gap.last + 1; end > gap.first;) {
+                const uint64_t last = end - 1;
+                const uint64_t first = std::max(gap.first, last - last % archive::WINDOW_BLOCKS);
+                TRY(const auto blocks, fetch({.first = first, .last = last}, expected));
+                TRY_VOID(write_window(blocks, first));
+                expected = blocks.parent;
+                end = first;
+            }
+        }
+        return {};
+    }
+
+    /// Writes blocks of one window in files of the usual size.
+    PlaceResult<void> write_window(const FetchedBlocks& blocks, uint64_t first) {
+        for (size_t index = 0; index < blocks.ends.size();) {
+            const uint64_t begin = index == 0 ? 0 : blocks.ends[index - 1];
+            std::vector<uint64_t> ends;
+            for (const uint64_t end : std::span(blocks.ends).subspan(index)) {
+                ends.push_back(end - begin);
+            }
+            const size_t count = archive::piece_length(first + index, ends);
+            TRY_VOID(write_blocks(blocks, first, index, count));
+            index += count;
+        }
+        return {};
+    }
+
+    Err<archive::PlaceFailure> files_changed() const {
+        return cannot_repair(place_,
+                             "its files changed during the repair; stop the archiver and "
+                             "run the same command again");
+    }
+
+    /// Parses a genesis document. Returns nothing unless it produces the chain's genesis block.
+    std::optional<GenesisDocument> accept_genesis(std::string_view text) const {
+        auto document = read_genesis_document(text, archive::GENESIS_FILE);
+        return document && document->mark.genesis == genesis_hash_
+                   ? std::optional(*std::move(document))
+                   : std::nullopt;
+    }
+
+    /// Returns the genesis document of --genesis, or else that of a source.
+    PlaceResult<std::optional<GenesisDocument>> replacement_genesis() const {
+        if (!options_.genesis.empty()) {
+            auto document = accept_genesis(options_.genesis);
+            // The genesis hash does not cover the chain ID.
+            if (!document ||
+                (mark_ && mark_->genesis == genesis_hash_ && *mark_ != document->mark)) {
+                return cannot_repair(place_,
+                                     "the file named by --genesis is not this ledger's "
+                                     "genesis document; use geth/genesis.json of a node");
+            }
+            return document;
+        }
+        for (follow::Source* const source : sources_) {
+            const auto text = source->genesis_document();
+            if (auto document = text && *text ? accept_genesis(**text) : std::nullopt) {
+                return document;
+            }
+        }
+        return std::optional<GenesisDocument>();
+    }
+
+    /// Returns the SHA-256 of the intact genesis document.
+    PlaceResult<Hash> repair_genesis_and_mark() {
+        const auto stored = archive::read_genesis_file(place_, catalog_);
+        if (!stored && !stored.error().damaged) {
+            return Err(stored.error());
+        }
+        auto document = stored ? accept_genesis(as_text(*stored)) : std::nullopt;
+        Bytes content = document ? *stored : Bytes{};
+        // Without the manifest's checksum, damage to the fork schedule would go unnoticed.
+        if (!document || !catalog_.manifest) {
+            TRY(auto replacement, replacement_genesis());
+            if (replacement && replacement->text != as_text(content)) {
+                document = std::move(replacement);
+                content = to_bytes(bytes_of(document->text));
+                TRY_VOID(write(archive::GENESIS_FILE, content));
+            }
+        }
+        if (!document) {
+            return cannot_repair(
+                place_, fmt::format("{} is damaged and no source serves the genesis document; "
+                                    "name a node's geth/genesis.json with --genesis",
+                                    archive::GENESIS_FILE));
+        }
+        if (mark_ != document->mark) {
+            TRY_VOID(write(archive::MARK_FILE, bytes_of(archive::print_mark(document->mark))));
+        }
+        return crypto::sha256(content);
+    }
+
+    /// Rewrites a damaged rules.json. A missing one is not damage, because older archives have
+    /// none.
+    PlaceResult<void> repair_rules() {
+        const auto stored = archive::read_rules_file(place_);
+        if (stored) {
+            return {};
+        }
+        if (!stored.error().damaged) {
+            return Err(stored.error());
+        }
+        TRY(const auto document, replacement_genesis());
+        if (!document) {
+            return cannot_repair(
+                place_, fmt::format("{} is damaged and no source serves the genesis document; "
+                                    "name a node's geth/genesis.json with --genesis",
+                                    archive::RULES_FILE));
+        }
+        return write(archive::RULES_FILE, bytes_of(archive::print_rules_file(document->rules)));
+    }
+
+    /// Sets the generation and members from the source with the highest generation.
+    PlaceResult<void> ask_generation(archive::Manifest& manifest) const {
+        for (follow::Source* const source : sources_) {
+            const auto reported = source->identity();
+            if (!reported) {
+                return cannot_repair(place_, reported.error().text);
+            }
+            const uint64_t generation =
+                std::min(reported->generation.value_or(0), archive::GENERATION_MAX);
+            if (generation > manifest.generation ||
+                (generation == manifest.generation && manifest.members.empty())) {
+                manifest.generation = generation;
+                manifest.members = source->members()
+                                       .value_or(std::nullopt)
+                                       .value_or(std::vector<archive::NodeKey>{});
+            }
+        }
+        return {};
+    }
+
+    PlaceResult<void> repair_manifest(const Hash& genesis_sha256) {
+        TRY_VOID(rescan());
+        const auto is_correct = [this](const ListedPiece& listed) {
+            const auto file = intact_.find(listed.piece.name());
+            return file == intact_.end() || file->second.listed == listed;
+        };
+        const std::optional<archive::Manifest>& old = catalog_.manifest;
+        if (old && old->genesis_sha256 == genesis_sha256 &&
+            std::ranges::all_of(old->pieces, is_correct)) {
+            return {};
+        }
+        if (!catalog_.missing_blocks().empty()) {
+            return files_changed();
+        }
+        archive::Manifest manifest = old.value_or(archive::Manifest{});
+        manifest.genesis_sha256 = genesis_sha256;
+        manifest.pieces.clear();
+        for (const Piece& piece : catalog_.pieces) {
+            TRY(const IntactFile* const file, ensure_intact(piece));
+            if (file == nullptr) {
+                return files_changed();
+            }
+            manifest.pieces.push_back(file->listed);
+        }
+        TRY_VOID(ask_generation(manifest));
+        return write(archive::MANIFEST_FILE, bytes_of(archive::print_manifest(manifest)));
+    }
+
+    archive::Place& place_;
+    const RepairOptions& options_;
+    std::optional<archive::Mark> mark_;  ///< Empty if the file is missing or damaged.
+    Catalog catalog_;
+    std::vector<follow::Source*> sources_;  ///< Those that have the archived chain.
+    Hash genesis_hash_;
+    std::map<std::string, IntactFile> intact_;  ///< By file name.
+};
+
+}  // namespace
+
+PlaceResult<archive::VerifyReport> repair(archive::Place& place,
+                                          std::span<const std::unique_ptr<follow::Source>> sources,
+                                          const RepairOptions& options) {
+    TRY_VOID(Repair(place, options).run(sources));
+    auto report = archive::verify(place);
+    if (!report && report.error().damaged) {
+        return cannot_repair(
+            place, fmt::format("it holds intact files of different chains, and a repair never "
+                               "replaces those. Remove the file of the wrong chain first. {}",
+                               report.error().text));
+    }
+    return report;
+}
+
+}  // namespace otento::archiver

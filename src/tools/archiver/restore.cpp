@@ -1,0 +1,139 @@
+#include <tools/archiver/restore.hpp>
+
+#include <cluster/consensus/seal.hpp>
+#include <common/base/clock.hpp>
+#include <tools/archive/run_reader.hpp>
+#include <tools/archiver/restore_plan.hpp>
+#include <tools/migrate/block_file.hpp>
+
+#include <fmt/core.h>
+
+#include <unistd.h>
+
+namespace otento::archiver {
+namespace {
+
+using migrate::ImportFailure;
+using migrate::ImportProgress;
+using migrate::ImportReport;
+
+/// Blocks of one file that are wanted.
+struct Wanted {
+    size_t bytes = 0;
+    bool last = false;  ///< None behind them is.
+};
+
+/// Adds up what the imports of single files tell.
+class Total {
+  public:
+    Total(const archive::Catalog& catalog, uint64_t next, const RestoreOptions& options,
+          const Clock& clock)
+        : options_(options), clock_(clock), started_ns_(clock.monotonic_ns()) {
+        for (const archive::Piece& piece : catalog.pieces) {
+            if (piece.last >= next && piece.first <= options.to_block) {
+                bytes_total_ += piece.bytes;
+            }
+        }
+    }
+
+    [[nodiscard]] ImportProgress with(const ImportProgress& file) const {
+        return {.imported = before_.imported + file.imported,
+                .skipped = before_.skipped + file.skipped,
+                .transactions = before_.transactions + file.transactions,
+                .gas = before_.gas + file.gas,
+                .head = file.head,
+                .elapsed_ns = clock_.monotonic_ns() - started_ns_,
+                .bytes_read = before_.bytes_read + file.bytes_read,
+                .bytes_total = bytes_total_};
+    }
+    void add(const ImportProgress& file) { before_ = with(file); }
+    void tell(const ImportProgress& file) {
+        const uint64_t now_ns = clock_.monotonic_ns();
+        if (options_.import.progress && now_ns - told_ns_ >= options_.import.progress_ns) {
+            told_ns_ = now_ns;
+            options_.import.progress(with(file));
+        }
+    }
+
+  private:
+    const RestoreOptions& options_;
+    const Clock& clock_;
+    const uint64_t started_ns_;
+    uint64_t told_ns_ = 0;
+    uint64_t bytes_total_ = 0;
+    ImportProgress before_;
+};
+
+Result<void, std::string> write_file(const std::string& path, BytesView blocks) {
+    TRY(const auto writer, migrate::BlockFileWriter::open(path, false));
+    TRY_VOID(writer->write(blocks));
+    return writer->finish();
+}
+
+}  // namespace
+
+uint64_t block_time_ns(const types::Header& header) noexcept {
+    constexpr uint64_t SECONDS_MAX = 1'000'000'000'000;  // GoQuorum's Raft counts nanoseconds.
+    if (const auto seal = consensus::read_seal(header)) {
+        return seal->timestamp_ns;
+    }
+    return header.timestamp > SECONDS_MAX ? header.timestamp : header.timestamp * NS_PER_SECOND;
+}
+
+Result<ImportReport, ImportFailure> restore(archive::Place& place, archive::Catalog catalog,
+                                            chain::Chain& chain, Executor& executor, Clock& clock,
+                                            const RestoreOptions& options) {
+    const uint64_t next = chain.head_number() + 1;
+    Total total(catalog, next, options, clock);
+    ImportReport out;
+    out.progress.head = chain.head_number();
+    const auto failed = [&](std::string text) {
+        return Err(ImportFailure{.message = std::move(text), .progress = out.progress});
+    };
+
+    migrate::ImportOptions import = options.import;
+    import.files = {options.scratch};
+    import.progress = [&total](const ImportProgress& file) { total.tell(file); };
+    import.check_last_seal = false;  // The archive has its hash twice.
+    archive::RunReader reader(place, catalog, next, chain.head()->hash);
+    // A damaged file after the last wanted block must not fail the restore.
+    for (Wanted wanted; !wanted.last && !out.stopped && chain.head_number() < options.to_block;) {
+        wanted = {};
+        const auto run = reader.read([&](const archive::CheckedBlock& block, BytesView encoded) {
+            wanted.last = wanted.last || block.header.number > options.to_block ||
+                          block_time_ns(block.header) > options.to_time_ns;
+            wanted.bytes += wanted.last ? 0 : encoded.size();
+            return true;
+        });
+        if (!run && run.error().damaged) {
+            return failed(fmt::format("{}; {}", run.error().text,
+                                      partial_restore_advice(chain.head_number())));
+        }
+        if (!run) {
+            return failed(run.error().text);
+        }
+        if (!*run) {
+            break;
+        }
+        if (wanted.bytes == 0) {
+            break;
+        }
+        if (const auto written = write_file(options.scratch, (*run)->blocks().first(wanted.bytes));
+            !written) {
+            return failed(fmt::format("{} {}", options.scratch, written.error()));
+        }
+        const auto imported = migrate::import_files(chain, executor, clock, import);
+        ::unlink(options.scratch.c_str());
+        out.progress = total.with(imported ? imported->progress : imported.error().progress);
+        if (!imported) {
+            return Err(ImportFailure{.message = imported.error().message,
+                                     .progress = out.progress,
+                                     .block_rejected = imported.error().block_rejected});
+        }
+        total.add(imported->progress);
+        out.stopped = imported->stopped;
+    }
+    return out;
+}
+
+}  // namespace otento::archiver

@@ -1,0 +1,90 @@
+// From an archive in memory into a real chain.
+#include <ledger/chain/testing/fixture.hpp>
+#include <tools/archive/testing/blocks.hpp>
+#include <tools/archiver/restore.hpp>
+
+#include <gtest/gtest.h>
+
+#include <filesystem>
+
+namespace otento::archiver {
+namespace {
+
+class RestoreTest : public ::testing::Test {
+  protected:
+    static constexpr uint64_t BLOCKS = 30;
+    static constexpr uint64_t BEGIN_S = 1'795'330'293;
+
+    void SetUp() override {
+        original = chain::testing::open_chain(folder.path("original"), chain::testing::genesis());
+        blocks.push_back(types::encode_block(*original->head()->block));
+        for (uint64_t i = 0; i < BLOCKS; ++i) {
+            const auto built = chain::testing::build(
+                *original, nullptr,
+                {chain::testing::transfer(chain::testing::key(1), i, chain::testing::key(2).address,
+                                          uint256(i))},
+                BEGIN_S + 10 * i);
+            ASSERT_TRUE(original->commit(built, 0).has_value());
+            blocks.push_back(types::encode_block(*original->head()->block));
+        }
+        archive::testing::fill(place, blocks, {{0, 9}, {10, 19}});
+        archive::testing::store(place, blocks, 18, BLOCKS);
+        copy = chain::testing::open_chain(folder.path("copy"), chain::testing::genesis());
+    }
+
+    std::string restore_to(uint64_t block, uint64_t time_ns = UINT64_MAX) {
+        InlineExecutor executor;
+        SystemClock clock;
+        const auto restored =
+            restore(place, **archive::read_catalog(place), *copy, executor, clock,
+                    {.to_block = block, .to_time_ns = time_ns, .scratch = folder.path("scratch")});
+        EXPECT_FALSE(std::filesystem::exists(folder.path("scratch")));
+        return restored ? std::string() : restored.error().message;
+    }
+
+    chain::testing::TempFolder folder;
+    std::unique_ptr<chain::Chain> original;
+    std::unique_ptr<chain::Chain> copy;
+    std::vector<Bytes> blocks;
+    archive::testing::MemoryPlace place;
+};
+
+TEST_F(RestoreTest, goes_to_a_height_to_a_moment_and_to_the_head) {
+    EXPECT_EQ(restore_to(5), "");
+    EXPECT_EQ(copy->head_number(), 5);
+    EXPECT_EQ(restore_to(UINT64_MAX, (BEGIN_S + 120) * 1'000'000'000), "");
+    EXPECT_EQ(copy->head_number(), 13) << "the block of that very second is the last one";
+    EXPECT_EQ(restore_to(UINT64_MAX), "");
+    EXPECT_EQ(copy->head()->hash, original->head()->hash);
+    EXPECT_EQ(copy->head()->block->header.state_root, original->head()->block->header.state_root);
+    EXPECT_EQ(restore_to(UINT64_MAX), "") << "there is nothing more to do";
+}
+
+TEST_F(RestoreTest, keeps_what_it_has_when_a_file_is_damaged) {
+    for (auto& [name, content] : place.files) {
+        if (name.find("000000000010-") != std::string::npos) {
+            content[content.size() / 2] ^= 1;
+        }
+    }
+    const std::string problem = restore_to(UINT64_MAX);
+    EXPECT_NE(problem.find("the file is damaged"), std::string::npos) << problem;
+    EXPECT_NE(problem.find("otento archive --repair"), std::string::npos) << problem;
+    EXPECT_NE(problem.find("--to-block 9 "), std::string::npos) << problem;
+    EXPECT_EQ(copy->head_number(), 9);
+    EXPECT_EQ(restore_to(9), "");
+}
+
+TEST_F(RestoreTest, does_not_read_a_damaged_file_after_the_last_wanted_block) {
+    place.files[archive::testing::store(place, blocks, 10, 19).piece.name()].resize(10);
+    EXPECT_EQ(restore_to(9), "");
+    EXPECT_EQ(copy->head_number(), 9);
+}
+
+TEST_F(RestoreTest, does_not_need_the_manifest) {
+    place.files[archive::MANIFEST_FILE].resize(10);
+    EXPECT_EQ(restore_to(UINT64_MAX), "");
+    EXPECT_EQ(copy->head()->hash, original->head()->hash);
+}
+
+}  // namespace
+}  // namespace otento::archiver

@@ -1,0 +1,118 @@
+#include <tools/archiver/sources.hpp>
+
+#include <common/base/clock.hpp>
+#include <common/base/logger.hpp>
+
+#include <algorithm>
+
+namespace otento::archiver {
+namespace {
+
+using follow::SourceFailure;
+
+constexpr uint64_t AWAY_NS = 5'000 * NS_PER_MS;  ///< Before one that failed is asked again.
+constexpr unsigned DOUBLINGS_MAX = 6;            ///< Of that.
+constexpr uint32_t POLL_MS = 250;                ///< Of those that cannot wait.
+constexpr uint32_t PATIENCE_MS = 1'000;          ///< With one that lacks what another has.
+
+}  // namespace
+
+Sources::Sources(std::vector<std::unique_ptr<follow::Source>> all, const Clock& clock,
+                 std::function<bool(uint32_t ms)> pause)
+    : clock_(clock), pause_(std::move(pause)) {
+    for (auto& source : all) {
+        all_.push_back({.source = std::move(source)});
+    }
+}
+
+void Sources::note_failure(Entry& entry) const noexcept {
+    entry.away_until_ns =
+        clock_.monotonic_ns() + (AWAY_NS << std::min(entry.failures, DOUBLINGS_MAX));
+    ++entry.failures;
+}
+
+bool Sources::go_on() {
+    note_failure(all_[at_]);
+    all_[at_].cannot_wait = false;  // What comes back may be another version.
+    for (size_t step = 1; step < all_.size(); ++step) {
+        const size_t next = (at_ + step) % all_.size();
+        if (!is_away(next)) {
+            at_ = next;
+            return true;
+        }
+    }
+    const auto first = std::ranges::min_element(all_, {}, &Entry::away_until_ns);
+    at_ = static_cast<size_t>(first - all_.begin());
+    return false;
+}
+
+Result<uint64_t, SourceFailure> Sources::await_head(uint64_t number, uint32_t wait_ms) {
+    Entry& entry = all_[at_];
+    if (!entry.cannot_wait) {
+        TRY(const auto head, entry.source->await_head(number, wait_ms));
+        entry.failures = 0;
+        if (head) {
+            return *head;
+        }
+        entry.cannot_wait = true;
+        logger::info("archive",
+                     "{} does not serve the module otento: it is asked for news {} times a second",
+                     entry.source->endpoint(), 1000 / POLL_MS);
+    }
+    // Not for the newest block: that would look like a client who waits for confirmations.
+    const uint64_t deadline_ns = clock_.monotonic_ns() + wait_ms * NS_PER_MS;
+    for (;;) {
+        TRY(const auto header, entry.source->header(number));
+        if (header) {
+            return entry.source->head_number();
+        }
+        if (clock_.monotonic_ns() >= deadline_ns || !pause_(POLL_MS)) {
+            return number == 0 ? 0 : number - 1;
+        }
+    }
+}
+
+bool Sources::find_block(uint64_t number) {
+    for (size_t step = 1; step < all_.size(); ++step) {
+        const size_t other = (at_ + step) % all_.size();
+        if (is_away(other)) {
+            continue;
+        }
+        const auto header = all_[other].source->header(number);
+        if (!header) {
+            note_failure(all_[other]);
+        } else if (*header) {
+            const auto late = await_head(number, PATIENCE_MS);
+            if (late && *late >= number) {
+                return false;
+            }
+            logger::warn("archive", "{} lags: it lacks block {}, which {} has; going on with that",
+                         current().endpoint(), number, all_[other].source->endpoint());
+            at_ = other;
+            return true;
+        }
+    }
+    return false;
+}
+
+std::optional<Dissent> Sources::find_dissent(uint64_t number, const Hash& hash) {
+    witness_ = (witness_ + 1) % all_.size();
+    if (witness_ == at_) {
+        witness_ = (witness_ + 1) % all_.size();
+    }
+    if (witness_ == at_ || is_away(witness_)) {
+        return std::nullopt;
+    }
+    Entry& witness = all_[witness_];
+    const auto header = witness.source->header(number);
+    if (!header) {
+        note_failure(witness);
+        return std::nullopt;
+    }
+    witness.failures = 0;
+    return *header && (*header)->hash != hash
+               ? std::optional(Dissent{witness.source->endpoint(), (*header)->hash})
+               : std::nullopt;
+}
+
+}  // namespace otento::archiver

@@ -1,0 +1,152 @@
+#include <wallet/coin/coin.hpp>
+
+#include <common/base/hex.hpp>
+#include <wallet/coin/artifact.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace otento::coin {
+namespace {
+
+uint256 word(const Address& address) {
+    return uint256::from(address);
+}
+uint256 word(const Hash& hash) {
+    return uint256::from(hash);
+}
+
+std::string shown(const uint256& value, unsigned places) {
+    std::string out = value.to_decimal();
+    if (places != 0) {
+        out.insert(0, out.size() <= places ? places + 1 - out.size() : 0, '0');
+        out.insert(out.size() - places, ".");
+    }
+    return out;
+}
+
+}  // namespace
+
+Bytes creation_code(std::string_view name, std::string_view symbol, unsigned places) {
+    Bytes out = from_hex(bytecode_hex()).value_or(Bytes{});
+    append(out, encode_arguments({name, symbol, uint256(places)}));
+    return out;
+}
+
+Bytes transfer(const Address& to, const uint256& value, const Hash& ref) {
+    return encode_call("transferWithRef(address,uint256,bytes32)", {word(to), value, word(ref)});
+}
+
+Bytes give_bonus(const Address& to, const uint256& value, const Hash& category,
+                 const Hash& message_hash) {
+    return encode_call("giveBonus(address,uint256,bytes32,bytes32)",
+                       {word(to), value, word(category), word(message_hash)});
+}
+
+Bytes mint(const Address& to, const uint256& value, const Hash& ref) {
+    return encode_call("mint(address,uint256,bytes32)", {word(to), value, word(ref)});
+}
+
+Bytes burn(const Address& from, const uint256& value, const Hash& ref) {
+    return encode_call("burn(address,uint256,bytes32)", {word(from), value, word(ref)});
+}
+
+Bytes grant_allowances(const std::vector<Address>& givers, const std::vector<uint256>& values) {
+    Words addresses;
+    std::ranges::transform(givers, std::back_inserter(addresses),
+                           [](const Address& address) { return word(address); });
+    return encode_call("grantAllowances(address[],uint256[])", {addresses, values});
+}
+
+Bytes begin_period() {
+    return encode_call("beginPeriod()", {});
+}
+
+Bytes pause(bool on) {
+    return encode_call(on ? "pause()" : "unpause()", {});
+}
+
+Bytes balance_of(const Address& who) {
+    return encode_call("balanceOf(address)", {word(who)});
+}
+
+Bytes bonus_allowance(const Address& who) {
+    return encode_call("bonusAllowance(address)", {word(who)});
+}
+
+Bytes total_supply() {
+    return encode_call("totalSupply()", {});
+}
+
+Bytes paused() {
+    return encode_call("paused()", {});
+}
+
+Hash short_text(std::string_view text) {
+    Hash out;
+    std::copy_n(text.begin(), std::min(text.size(), out.size()), out.bytes.begin());
+    return out;
+}
+
+std::string to_text(const Hash& word) {
+    return std::string(word.begin(), std::find(word.begin(), word.end(), 0));
+}
+
+std::optional<Event> read_event(const std::vector<Hash>& topics, BytesView data) {
+    static const Hash TRANSFER = topic_of("Transfer(address,address,uint256)");
+    static const Hash BONUS = topic_of("Bonus(address,address,bytes32,uint256,bytes32)");
+    const auto value = word_at(data, 0);
+    if (topics.size() < 3 || !value || (topics[0] != TRANSFER && topics[0] != BONUS)) {
+        return std::nullopt;
+    }
+    Event out{.from = uint256::from(topics[1]).to_address(),
+              .to = uint256::from(topics[2]).to_address(),
+              .value = *value};
+    if (topics[0] == BONUS) {
+        const auto message = word_at(data, 1);
+        if (topics.size() != 4 || !message) {
+            return std::nullopt;
+        }
+        out.kind = Event::Kind::bonus;
+        out.category = topics[3];
+        out.message_hash = message->to_be();
+    }
+    return out;
+}
+
+std::string read_refusal(BytesView data, unsigned places) {
+    const BytesView arguments = data.subspan(std::min<size_t>(4, data.size()));
+    const auto argument = [&](size_t index) {
+        return shown(word_at(arguments, index).value_or(uint256{}), places);
+    };
+    const auto is = [&](std::string_view signature) {
+        return data.size() >= 4 && std::ranges::equal(data.first(4), selector_of(signature));
+    };
+    if (is("ERC20InsufficientBalance(address,uint256,uint256)")) {
+        return fmt::format("there are {} coins, {} are needed", argument(1), argument(2));
+    }
+    if (is("AllowanceExceeded(address,uint256,uint256)")) {
+        return fmt::format("{} coins are left to give away, {} are needed", argument(1),
+                           argument(2));
+    }
+    if (is("ReferenceUsed(bytes32)")) {
+        return "this has been done already";
+    }
+    if (is("BonusToOneself(address)")) {
+        return "a bonus is for somebody else";
+    }
+    if (is("EnforcedPause()")) {
+        return "the coin is paused: nothing moves until an official lets it";
+    }
+    if (is("ExpectedPause()")) {
+        return "the coin is not paused";
+    }
+    if (is("AccessControlUnauthorizedAccount(address,bytes32)")) {
+        return "the official's key has no right to this";
+    }
+    return data.empty() ? "the ledger refused it without a reason"
+                        : fmt::format("the contract refused it: {}", to_hex0x(data));
+}
+
+}  // namespace otento::coin

@@ -1,0 +1,71 @@
+#include <wallet/coin/coin.hpp>
+
+#include <common/base/hex.hpp>
+#include <wallet/coin/artifact.hpp>
+
+#include <gtest/gtest.h>
+
+namespace otento::coin {
+namespace {
+
+using namespace literals;
+
+constexpr auto hex = [](const Bytes& data) { return to_hex(data); };
+
+// Words and selectors as ethers.js 6 encodes them.
+TEST(Abi, encodes_as_others_do) {
+    const Address who = "0x1111111111111111111111111111111111111111"_address;
+    EXPECT_EQ(hex(balance_of(who)),
+              "70a082310000000000000000000000001111111111111111111111111111111111111111");
+    EXPECT_EQ(hex(grant_allowances({who}, {uint256(5)})).substr(8),
+              "0000000000000000000000000000000000000000000000000000000000000040"
+              "0000000000000000000000000000000000000000000000000000000000000080"
+              "0000000000000000000000000000000000000000000000000000000000000001"
+              "0000000000000000000000001111111111111111111111111111111111111111"
+              "0000000000000000000000000000000000000000000000000000000000000001"
+              "0000000000000000000000000000000000000000000000000000000000000005");
+    EXPECT_EQ(hex(encode_arguments({std::string_view("Sun"), uint256(2)})),
+              "0000000000000000000000000000000000000000000000000000000000000040"
+              "0000000000000000000000000000000000000000000000000000000000000002"
+              "0000000000000000000000000000000000000000000000000000000000000003"
+              "53756e0000000000000000000000000000000000000000000000000000000000");
+}
+
+TEST(Coin, is_compiled) {
+    EXPECT_GT(creation_code("Sun", "SUN", 2).size(), 4'000u);
+    EXPECT_NE(abi_json().find("giveBonus"), std::string_view::npos);
+}
+
+TEST(Coin, reads_what_moved) {
+    const Hash from = "0x0000000000000000000000001111111111111111111111111111111111111111"_hash;
+    const Hash to = "0x0000000000000000000000002222222222222222222222222222222222222222"_hash;
+    const Bytes five = encode_arguments({uint256(5), uint256(9)});
+    const auto moved = read_event({topic_of("Transfer(address,address,uint256)"), from, to}, five);
+    ASSERT_TRUE(moved);
+    EXPECT_EQ(moved->to, "0x2222222222222222222222222222222222222222"_address);
+    EXPECT_EQ(moved->value, uint256(5));
+    const auto bonus = read_event({topic_of("Bonus(address,address,bytes32,uint256,bytes32)"), from,
+                                   to, short_text("teamwork")},
+                                  five);
+    ASSERT_TRUE(bonus);
+    EXPECT_EQ(bonus->kind, Event::Kind::bonus);
+    EXPECT_EQ(to_text(bonus->category), "teamwork");
+    EXPECT_EQ(bonus->message_hash, uint256(9).to_be());
+    EXPECT_FALSE(read_event({topic_of("Paused(address)")}, five));
+    EXPECT_FALSE(read_event({topic_of("Transfer(address,address,uint256)"), from, to}, {}));
+    EXPECT_FALSE(read_event({}, {}));
+}
+
+TEST(Coin, says_why_it_refuses) {
+    const Bytes poor = encode_call("ERC20InsufficientBalance(address,uint256,uint256)",
+                                   {uint256(1), uint256(150), uint256(20'000)});
+    EXPECT_EQ(read_refusal(poor, 2), "there are 1.50 coins, 200.00 are needed");
+    EXPECT_EQ(read_refusal(encode_call("EnforcedPause()", {}), 2),
+              "the coin is paused: nothing moves until an official lets it");
+    EXPECT_EQ(read_refusal({}, 2), "the ledger refused it without a reason");
+    EXPECT_EQ(read_refusal(Bytes{1, 2}, 2), "the contract refused it: 0x0102");
+    EXPECT_NE(read_refusal(selector_of("AllowanceExceeded(address,uint256,uint256)"), 2), "");
+}
+
+}  // namespace
+}  // namespace otento::coin

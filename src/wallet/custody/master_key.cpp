@@ -1,0 +1,48 @@
+#include <wallet/custody/master_key.hpp>
+
+#include <common/base/hex.hpp>
+#include <common/base/random.hpp>
+#include <ledger/config/text_file.hpp>
+#include <wallet/custody/device_key.hpp>
+
+#include <fmt/format.h>
+
+namespace otento::custody {
+
+Result<std::string, std::string> make_master_key(const std::string& guard) {
+    Hash key;
+    secure_random(key.bytes);
+    if (guard.empty()) {
+        return to_hex(key);
+    }
+    TRY(const auto device, open_device_key(guard));
+    TRY_VOID(device->prepare(DeviceKey::Use::seal));
+    TRY(const Bytes sealed, device->seal(key));
+    return fmt::format("{} {}", guard, to_hex(sealed));
+}
+
+Result<Hash, std::string> read_master_key(const std::string& path) {
+    const auto line = config::read_first_line(path);
+    if (!line) {
+        return Err(std::string(line.error().message));
+    }
+    if (const auto key = fixed_from_hex<32>(*line)) {
+        return *key;
+    }
+    const size_t space = line->find(' ');
+    const auto sealed = space == std::string::npos
+                            ? std::nullopt
+                            : from_hex(std::string_view(*line).substr(space + 1));
+    if (!sealed) {
+        return Err(
+            fmt::format("{} must hold 64 hexadecimal digits, or the name of a device's key "
+                        "and what that has sealed",
+                        path));
+    }
+    TRY(const auto device, open_device_key(line->substr(0, space)));
+    TRY(const Bytes key, device->open(*sealed));
+    return key.size() == Hash::SIZE ? Result<Hash, std::string>(Hash::from(key))
+                                    : Err(fmt::format("{} is damaged", path));
+}
+
+}  // namespace otento::custody

@@ -1,0 +1,69 @@
+#include <wallet/custody/vault.hpp>
+
+#include <common/base/hex.hpp>
+#include <common/base/random.hpp>
+
+#include <openssl/evp.h>
+
+#include <memory>
+
+namespace otento::custody {
+namespace {
+
+constexpr size_t IV_BYTES = 12;
+constexpr size_t TAG_BYTES = 16;
+
+using Context = std::unique_ptr<EVP_CIPHER_CTX, decltype(&EVP_CIPHER_CTX_free)>;
+
+Context begin(const Hash& master, BytesView iv, std::string_view owner, int encrypt) {
+    Context out(EVP_CIPHER_CTX_new(), EVP_CIPHER_CTX_free);
+    int size = 0;
+    const bool ready = out &&
+                       EVP_CipherInit_ex(out.get(), EVP_aes_256_gcm(), nullptr, master.data(),
+                                         iv.data(), encrypt) == 1 &&
+                       EVP_CipherUpdate(out.get(), nullptr, &size,
+                                        reinterpret_cast<const unsigned char*>(owner.data()),
+                                        static_cast<int>(owner.size())) == 1;
+    ASSERT(ready);
+    return out;
+}
+
+}  // namespace
+
+std::string Vault::seal(const Hash& key, std::string_view owner) const {
+    Bytes out(IV_BYTES + key.size() + TAG_BYTES);
+    const std::span<uint8_t> all(out);
+    secure_random(all.first(IV_BYTES));
+    const Context context = begin(master_, all.first(IV_BYTES), owner, 1);
+    int size = 0;
+    const bool sealed =
+        EVP_CipherUpdate(context.get(), &out[IV_BYTES], &size, key.data(),
+                         static_cast<int>(key.size())) == 1 &&
+        EVP_CipherFinal_ex(context.get(), &out[IV_BYTES + key.size()], &size) == 1 &&
+        EVP_CIPHER_CTX_ctrl(context.get(), EVP_CTRL_GCM_GET_TAG, TAG_BYTES,
+                            &out[IV_BYTES + key.size()]) == 1;
+    ASSERT(sealed);
+    return to_hex(out);
+}
+
+Result<Hash, std::string> Vault::open(std::string_view sealed, std::string_view owner) const {
+    auto bytes = from_hex(sealed);
+    Hash key;
+    if (!bytes || bytes->size() != IV_BYTES + key.size() + TAG_BYTES) {
+        return Err(std::string("a key in the database is damaged"));
+    }
+    const BytesView all(*bytes);
+    const Context context = begin(master_, all.first(IV_BYTES), owner, 0);
+    int size = 0;
+    const bool opened =
+        EVP_CipherUpdate(context.get(), key.data(), &size, all.subspan(IV_BYTES).data(),
+                         static_cast<int>(key.size())) == 1 &&
+        EVP_CIPHER_CTX_ctrl(context.get(), EVP_CTRL_GCM_SET_TAG, TAG_BYTES,
+                            bytes->data() + IV_BYTES + key.size()) == 1 &&
+        EVP_CipherFinal_ex(context.get(), key.data() + key.size(), &size) == 1;
+    return opened ? Result<Hash, std::string>(key)
+                  : Err(std::string("a key in the database does not open: the master key is "
+                                    "another one, or the key belongs to somebody else"));
+}
+
+}  // namespace otento::custody

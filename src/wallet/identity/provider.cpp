@@ -1,0 +1,172 @@
+#include <wallet/identity/provider.hpp>
+
+#include <common/base/base64.hpp>
+#include <common/jsonrpc/answer.hpp>
+#include <common/jwt/sign.hpp>
+#include <common/jwt/token.hpp>
+#include <common/net/fetch.hpp>
+
+#include <fmt/format.h>
+#include <openssl/sha.h>
+
+#include <algorithm>
+
+namespace otento::identity {
+namespace {
+
+using jsonrpc::elements_of;
+using jsonrpc::text_of;
+using jsonrpc::Value;
+
+std::string derived(const std::string& secret, std::string_view use) {
+    return to_base64url(jwt::hmac_sha256(bytes_of(secret), bytes_of(use)));
+}
+
+/// What a provider gives back for the code proves itself by this (RFC 7636).
+std::string verifier_of(const std::string& secret) {
+    return derived(secret, "verifier");
+}
+std::string challenge_of(const std::string& secret) {
+    const std::string verifier = verifier_of(secret);
+    Bytes hash(SHA256_DIGEST_LENGTH);
+    SHA256(reinterpret_cast<const unsigned char*>(verifier.data()), verifier.size(), hash.data());
+    return to_base64url(hash);
+}
+/// Binds an ID token to one log-in.
+std::string nonce_of(const std::string& secret) {
+    return derived(secret, "nonce");
+}
+
+}  // namespace
+
+std::string escaped(std::string_view text) {
+    std::string out;
+    for (const char c : text) {
+        const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
+                           (c >= '0' && c <= '9') ||
+                           std::string_view("-._~").find(c) != std::string_view::npos;
+        out += plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<uint8_t>(c));
+    }
+    return out;
+}
+
+Result<Identity, std::string> read_identity_claims(const std::string& payload,
+                                                   const std::string& groups_claim) {
+    const auto claims = jsonrpc::parse(payload);
+    if (!claims || text_of(claims->root(), "sub").empty()) {
+        return Err(std::string("the ID token names nobody"));
+    }
+    const Value root = claims->root();
+    Identity out{.issuer = std::string(text_of(root, "iss")),
+                 .subject = std::string(text_of(root, "sub")),
+                 .name = std::string(text_of(root, "name")),
+                 .email = std::string(text_of(root, "email")),
+                 .email_is_proven = text_of(root, "email_verified") == "true"};
+    for (const Value group : elements_of(root, groups_claim)) {
+        out.groups.emplace_back(group.text());
+    }
+    if (out.name.empty()) {
+        out.name = out.email.empty() ? out.subject : out.email;
+    }
+    return out;
+}
+
+Result<std::shared_ptr<Provider::Metadata>, std::string> Provider::metadata() {
+    auto known = metadata_.with([](const auto& metadata) { return metadata; });
+    if (known) {
+        return known;
+    }
+    std::string base = options.issuer;
+    while (base.ends_with('/')) {
+        base.pop_back();
+    }
+    TRY(std::string text,
+        net::fetch(options.discovery.empty() ? base + "/.well-known/openid-configuration"
+                                             : options.discovery));
+    const auto document = jsonrpc::parse(std::move(text));
+    if (!document || text_of(document->root(), "issuer") != options.issuer) {
+        return Err(fmt::format("{} names itself {}: use that name", options.issuer,
+                               document ? text_of(document->root(), "issuer") : "nothing"));
+    }
+    auto out = std::make_shared<Metadata>();
+    out->log_in = text_of(document->root(), "authorization_endpoint");
+    out->token = text_of(document->root(), "token_endpoint");
+    out->user_info = text_of(document->root(), "userinfo_endpoint");
+    const std::string keys(text_of(document->root(), "jwks_uri"));
+    out->authorizer = std::make_unique<jwt::Authorizer>(
+        [keys]() -> Result<jwt::Keys, std::string> {
+            TRY(const std::string published, net::fetch(keys));
+            return jwt::Keys::published(published);
+        },
+        jwt::Rules{.issuer = options.issuer, .audience = options.client}, clock_);
+    if (const std::string trouble = out->authorizer->trouble(); !trouble.empty()) {
+        return Err(trouble);
+    }
+    metadata_.with([&](auto& metadata) { metadata = out; });
+    return out;
+}
+
+Result<std::string, std::string> Provider::log_in_url(const std::string& state,
+                                                      const std::string& secret) {
+    TRY(const auto provider, metadata());
+    return fmt::format(
+        "{}{}response_type=code&client_id={}&redirect_uri={}&scope={}&state={}&nonce={}&"
+        "code_challenge={}&code_challenge_method=S256",
+        provider->log_in, provider->log_in.find('?') == std::string::npos ? "?" : "&",
+        escaped(options.client), escaped(options.ours + "/callback"),
+        escaped("openid profile email"), escaped(state), nonce_of(secret), challenge_of(secret));
+}
+
+Result<Identity, std::string> Provider::redeem(const std::string& code, const std::string& secret) {
+    TRY(const auto provider, metadata());
+    std::string form = fmt::format(
+        "grant_type=authorization_code&code={}&redirect_uri={}&client_id={}&code_verifier={}",
+        escaped(code), escaped(options.ours + "/callback"), escaped(options.client),
+        verifier_of(secret));
+    if (!options.secret.empty()) {
+        form += "&client_secret=" + escaped(options.secret);
+    }
+    TRY(std::string answer, net::fetch(provider->token, {.form = std::move(form)}));
+    const auto document = jsonrpc::parse(std::move(answer));
+    const std::string token =
+        document ? std::string(text_of(document->root(), "id_token")) : std::string();
+    if (const std::string refusal = provider->authorizer->refusal("Bearer " + token);
+        !refusal.empty()) {
+        return Err(refusal);
+    }
+    TRY(const jwt::Token read, jwt::read_token(token));
+    const auto claims = jsonrpc::parse(read.payload);
+    if (!claims || text_of(claims->root(), "nonce") != nonce_of(secret)) {
+        return Err(std::string("the ID token is of another log-in"));
+    }
+    TRY(Identity who, read_identity_claims(read.payload, options.groups_claim));
+    if (who.email.empty() && !provider->user_info.empty()) {
+        TRY_VOID(complete(who, provider->user_info,
+                          std::string(text_of(document->root(), "access_token"))));
+    }
+    return who;
+}
+
+Result<Identity, std::string> Provider::identify(const std::string& token) {
+    TRY(const auto provider, metadata());
+    if (std::string refusal = provider->authorizer->refusal("Bearer " + token); !refusal.empty()) {
+        return Err(std::move(refusal));
+    }
+    TRY(const jwt::Token read, jwt::read_token(token));
+    return read_identity_claims(read.payload, options.groups_claim);
+}
+
+Result<void, std::string> Provider::complete(Identity& who, const std::string& url,
+                                             const std::string& access_token) const {
+    TRY(const std::string answer, net::fetch(url, {.bearer = access_token}));
+    TRY(Identity more, read_identity_claims(answer, options.groups_claim));
+    if (more.subject != who.subject) {
+        return Err(std::string("the provider tells of somebody else"));
+    }
+    more.issuer = who.issuer;
+    more.groups = more.groups.empty() ? who.groups : more.groups;
+    who = std::move(more);
+    return {};
+}
+
+}  // namespace otento::identity

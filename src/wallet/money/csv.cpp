@@ -1,0 +1,141 @@
+#include <wallet/money/csv.hpp>
+
+#include <ledger/config/text_file.hpp>
+
+#include <fmt/format.h>
+#include <iconv.h>
+
+#include <algorithm>
+
+namespace otento::money {
+namespace {
+
+constexpr size_t CSV_BYTES_MAX = size_t{16} << 20;
+constexpr std::string_view UTF8_MARK = "\xef\xbb\xbf";
+
+/// Empty if it is no Shift_JIS, in Microsoft's form.
+std::string from_shift_jis(std::string_view bytes) {
+    const iconv_t converter = iconv_open("UTF-8", "CP932");
+    std::string in(bytes);
+    std::string out(3 * bytes.size() + 4, '\0');
+    char* from = in.data();
+    char* to = out.data();
+    size_t rest = in.size();
+    size_t room = out.size();
+    const bool read = converter != reinterpret_cast<iconv_t>(-1) &&
+                      iconv(converter, &from, &rest, &to, &room) != static_cast<size_t>(-1);
+    if (converter != reinterpret_cast<iconv_t>(-1)) {
+        iconv_close(converter);
+    }
+    out.resize(read ? out.size() - room : 0);
+    return out;
+}
+
+/// What stands between cells: that of these which the first line has most often.
+char separator_of(std::string_view text) {
+    const std::string_view line = text.substr(0, text.find('\n'));
+    char best = ',';
+    for (const char candidate : {';', '\t'}) {
+        best =
+            std::ranges::count(line, candidate) > std::ranges::count(line, best) ? candidate : best;
+    }
+    return best;
+}
+
+class Reader {
+  public:
+    explicit Reader(std::string_view text) : text_(text), separator_(separator_of(text)) {}
+
+    Result<Table, std::string> rows() {
+        Table out;
+        std::vector<std::string> row;
+        while (at_ < text_.size()) {
+            TRY(row.emplace_back(), cell());
+            const bool more = at_ < text_.size() && text_[at_] == separator_;
+            ++at_;  // Behind the separator, or the line's end.
+            if (!more) {
+                ++line_;
+                if (row.size() > 1 || !row[0].empty()) {
+                    out.push_back(row);
+                }
+                row.clear();
+            } else if (at_ == text_.size()) {
+                row.emplace_back();
+                out.push_back(row);
+            }
+        }
+        return out;
+    }
+
+  private:
+    Result<std::string, std::string> cell() {
+        if (text_[at_] != '"') {
+            const size_t end = std::min(text_.find(separator_, at_),
+                                        std::min(text_.find('\n', at_), text_.size()));
+            std::string out(text_.substr(at_, end - at_));
+            at_ = end;
+            return out;
+        }
+        std::string out;
+        const size_t began = line_;
+        for (++at_; at_ < text_.size(); ++at_) {
+            if (text_[at_] != '"') {
+                line_ += text_[at_] == '\n' ? 1 : 0;
+                out.push_back(text_[at_]);
+            } else if (text_.substr(at_ + 1, 1) == "\"") {
+                out.push_back('"');
+                ++at_;
+            } else {
+                ++at_;
+                if (at_ < text_.size() && text_[at_] != separator_ && text_[at_] != '\n') {
+                    return Err(fmt::format("line {}: text behind a closing quotation mark", line_));
+                }
+                return out;
+            }
+        }
+        return Err(fmt::format("line {}: a quotation mark is never closed", began));
+    }
+
+    std::string_view text_;
+    char separator_;
+    size_t at_ = 0;
+    size_t line_ = 1;
+};
+
+}  // namespace
+
+Result<Table, std::string> read_csv(std::string_view bytes) {
+    if (bytes.size() > CSV_BYTES_MAX) {
+        return Err(fmt::format("the table is larger than {} MB", CSV_BYTES_MAX >> 20));
+    }
+    const auto decoded = config::decode_text(bytes, "the table");
+    std::string text = decoded ? *decoded : from_shift_jis(bytes);
+    if (text.empty() && !bytes.empty() && !decoded) {
+        return Err(decoded.error().message);
+    }
+    std::erase(text, '\r');
+    return Reader(text).rows();
+}
+
+std::string write_csv(const Table& table) {
+    std::string out(UTF8_MARK);
+    for (const auto& row : table) {
+        for (size_t i = 0; i < row.size(); ++i) {
+            std::string cell = row[i];
+            if (!cell.empty() && std::string_view("=+-@\t\r").find(cell[0]) != std::string::npos) {
+                cell.insert(0, "'");
+            }
+            if (cell.find_first_of(",;\t\"\r\n") != std::string::npos) {
+                for (size_t at = 0; (at = cell.find('"', at)) != std::string::npos; at += 2) {
+                    cell.insert(at, 1, '"');
+                }
+                cell = '"' + cell + '"';
+            }
+            out += (i == 0 ? "" : ",") + cell;
+        }
+        out += "\r\n";
+    }
+    return out;
+}
+
+}  // namespace otento::money

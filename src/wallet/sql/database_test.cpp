@@ -1,0 +1,89 @@
+#include <wallet/sql/pool.hpp>
+
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <thread>
+
+namespace otento::sql {
+namespace {
+
+class DatabaseTest : public ::testing::Test {
+  protected:
+    DatabaseTest() {
+        std::string pattern = std::filesystem::temp_directory_path() / "otento-sql-XXXXXX";
+        folder = mkdtemp(pattern.data());
+        place = folder + "/wallet.db";
+        database = *open_database(place);
+        EXPECT_TRUE(database->run("CREATE TABLE sums(name TEXT PRIMARY KEY, sum BIGINT NOT NULL)"));
+    }
+    ~DatabaseTest() override {
+        database.reset();
+        std::filesystem::remove_all(folder);
+    }
+    int64_t sum(const std::string& name) {
+        const auto rows = *database->run("SELECT sum FROM sums WHERE name = $1", {name});
+        return rows.empty() ? -1 : rows[0].number(0);
+    }
+
+    std::string folder;
+    std::string place;
+    std::unique_ptr<Database> database;
+};
+
+TEST_F(DatabaseTest, keeps_values_as_they_are) {
+    const std::string hostile = "'); DROP TABLE sums; -- 山田\n\0x";
+    ASSERT_TRUE(database->run("INSERT INTO sums VALUES ($1, $2)", {hostile, int64_t{-7}}));
+    EXPECT_EQ(sum(hostile), -7);
+    ASSERT_TRUE(database->run("UPDATE sums SET sum = $2 WHERE name = $1", {hostile, int64_t{-8}}));
+    EXPECT_EQ(sum(hostile), -8) << "values go by their numbers, not by their places";
+    const auto again = database->run("INSERT INTO sums VALUES ($1, $2)", {hostile, int64_t{1}});
+    ASSERT_FALSE(again);
+    EXPECT_TRUE(again.error().exists);
+    const auto wrong = database->run("SELECT nothing FROM nowhere");
+    EXPECT_FALSE(wrong.error().exists);
+}
+
+TEST_F(DatabaseTest, does_all_or_nothing) {
+    const auto insert = [&](const char* name, bool fail) {
+        return transact(*database, [&]() -> Answer<void> {
+            TRY_VOID(database->run("INSERT INTO sums VALUES ($1, 1)", {std::string(name)}));
+            return fail ? Answer<void>(Err(Failure{.text = "no"})) : Answer<void>{};
+        });
+    };
+    EXPECT_FALSE(insert("a", true));
+    EXPECT_TRUE(insert("b", false));
+    EXPECT_EQ(sum("a"), -1);
+    EXPECT_EQ(sum("b"), 1);
+}
+
+TEST_F(DatabaseTest, lets_many_write_at_once) {
+    ASSERT_TRUE(database->run("INSERT INTO sums VALUES ('x', 0)"));
+    Pool pool(place);
+    std::vector<std::thread> writers;
+    for (int i = 0; i < 4; ++i) {
+        writers.emplace_back([&] {
+            for (int turn = 0; turn < 25; ++turn) {
+                const auto lease = pool.take();
+                EXPECT_TRUE(transact(**lease, [&]() -> Answer<void> {
+                    TRY(const auto rows, (*lease)->run("SELECT sum FROM sums WHERE name = 'x'"));
+                    TRY_VOID((*lease)->run("UPDATE sums SET sum = $1 WHERE name = 'x'",
+                                           {rows[0].number(0) + 1}));
+                    return {};
+                }));
+            }
+        });
+    }
+    for (std::thread& writer : writers) {
+        writer.join();
+    }
+    EXPECT_EQ(sum("x"), 100);
+}
+
+TEST_F(DatabaseTest, says_what_cannot_be_opened) {
+    EXPECT_NE(open_database("/no/such/folder/x.db").error().find("/no/such/folder/x.db"),
+              std::string::npos);
+}
+
+}  // namespace
+}  // namespace otento::sql

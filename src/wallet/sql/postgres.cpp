@@ -1,0 +1,116 @@
+// The only file that includes libpq.
+#include <wallet/sql/postgres.hpp>
+
+#include <fmt/format.h>
+#include <libpq-fe.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+
+namespace otento::sql {
+namespace {
+
+// unique_violation, duplicate_table, duplicate_object. CREATE TABLE IF NOT EXISTS meets each of
+// them when another connection makes the table at the same time.
+constexpr std::array<std::string_view, 3> EXISTS{"23505", "42P07", "42710"};
+constexpr std::array<Oid, 3> NUMBERS{20, 21, 23};  // int8, int2, int4 in the server's catalogue.
+
+using Answered = std::unique_ptr<PGresult, decltype(&PQclear)>;
+
+class Postgres final : public Database {
+  public:
+    explicit Postgres(PGconn* connection) : connection_(connection) {}
+    ~Postgres() override { PQfinish(connection_); }
+
+    Answer<std::vector<Row>> run(std::string_view text, std::vector<Value> values) override {
+        std::vector<std::string> texts;
+        for (const Value& value : values) {
+            const auto* number = std::get_if<int64_t>(&value);
+            texts.push_back(number == nullptr ? std::get<std::string>(value)
+                                              : std::to_string(*number));
+        }
+        // A server may have been started anew since the last time; what a transaction had done then
+        // is gone, and so is the transaction.
+        if (!in_transaction_ && PQstatus(connection_) != CONNECTION_OK) {
+            PQreset(connection_);
+        }
+        std::vector<const char*> pointers;
+        for (const std::string& one : texts) {
+            // A text ends at its first zero there, and no other text may pass for it.
+            if (one.find('\0') != std::string::npos) {
+                return Err(Failure{.text = "the database takes no text with a zero byte"});
+            }
+            pointers.push_back(one.c_str());
+        }
+        const Answered answer(
+            PQexecParams(connection_, std::string(text).c_str(), static_cast<int>(pointers.size()),
+                         nullptr, pointers.data(), nullptr, nullptr, 0),
+            PQclear);
+        const ExecStatusType status = PQresultStatus(answer.get());
+        if (status != PGRES_TUPLES_OK && status != PGRES_COMMAND_OK) {
+            const char* const code = PQresultErrorField(answer.get(), PG_DIAG_SQLSTATE);
+            return Err(Failure{.text = fmt::format("the database: {}", PQerrorMessage(connection_)),
+                               .exists = code != nullptr && std::ranges::count(EXISTS, code) != 0});
+        }
+        std::vector<Row> out;
+        for (int row = 0; row < PQntuples(answer.get()); ++row) {
+            out.push_back(row_of(answer.get(), row));
+        }
+        return out;
+    }
+    Answer<void> begin() override {
+        TRY_VOID(run("BEGIN", {}));
+        in_transaction_ = true;
+        return {};
+    }
+    Answer<void> commit() override {
+        TRY_VOID(run("COMMIT", {}));
+        in_transaction_ = false;
+        return {};
+    }
+    void roll_back() override {
+        static_cast<void>(run("ROLLBACK", {}).has_value());
+        in_transaction_ = false;
+    }
+
+  private:
+    static Row row_of(const PGresult* answer, int row) {
+        std::vector<Value> out;
+        for (int column = 0; column < PQnfields(answer); ++column) {
+            const std::string_view text(PQgetvalue(answer, row, column),
+                                        static_cast<size_t>(PQgetlength(answer, row, column)));
+            int64_t number = 0;
+            if (std::ranges::find(NUMBERS, PQftype(answer, column)) != NUMBERS.end() &&
+                std::from_chars(text.data(), text.data() + text.size(), number).ec == std::errc()) {
+                out.emplace_back(number);
+            } else {
+                out.emplace_back(std::string(text));
+            }
+        }
+        return Row(std::move(out));
+    }
+
+    PGconn* connection_;
+    bool in_transaction_ = false;
+};
+
+}  // namespace
+
+bool is_postgres(std::string_view place) noexcept {
+    return place.starts_with("postgres://") || place.starts_with("postgresql://");
+}
+
+Result<std::unique_ptr<Database>, std::string> open_postgres(const std::string& url) {
+    PGconn* const connection = PQconnectdb(url.c_str());
+    auto out = std::make_unique<Postgres>(connection);
+    if (PQstatus(connection) != CONNECTION_OK) {
+        std::string why = PQerrorMessage(connection);
+        std::ranges::replace(why, '\n', ' ');
+        return Err("the database cannot be reached: " + why);
+    }
+    PQsetNoticeProcessor(connection, [](void*, const char*) {}, nullptr);  // "exists, skipping"
+    return std::unique_ptr<Database>(std::move(out));
+}
+
+}  // namespace otento::sql

@@ -1,0 +1,25 @@
+// Any bytes as what a fleet hears and finds: HAProxy's table, a node's answers, its own files, what
+// ECS and load balancers say.
+#include <fleet/cloud/node_task.hpp>
+#include <fleet/cloud/target_group.hpp>
+#include <fleet/haproxy/haproxy.hpp>
+#include <fleet/machine/former_cluster.hpp>
+#include <fleet/roster/roster.hpp>
+
+extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
+    using namespace otento;
+    const std::string text(reinterpret_cast<const char*>(data), size);
+    if (const auto servers = haproxy::read_stat(text)) {
+        ASSERT(servers->size() <= size);
+    }
+    static_cast<void>(roster::read_word(text));
+    static_cast<void>(machine::from_former_json(text));
+    if (const auto fleet = machine::from_json(text)) {
+        ASSERT(*machine::from_json(machine::to_json(*fleet)) == *fleet);
+    }
+    if (const auto identity = cloud::read_identity(text)) {
+        ASSERT(!identity->host.empty());
+    }
+    static_cast<void>(cloud::read_target_health(bytes_of(text)));
+    return 0;
+}

@@ -1,0 +1,14 @@
+// Any XML as an answer of an object store.
+#include <common/aws/s3_answer.hpp>
+
+extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
+    using namespace otento;
+    const BytesView input(data, size);
+    if (const auto list = aws::parse_list(input)) {
+        for (const aws::S3Object& object : list->objects) {
+            ASSERT(!object.key.empty());
+        }
+        ASSERT(!aws::parse_trouble(input).has_value());
+    }
+    return 0;
+}

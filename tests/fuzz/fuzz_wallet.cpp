@@ -1,0 +1,51 @@
+// Any bytes as what people type and upload, and as what a ledger, a browser, an identity provider
+// and a wallet's own processes send.
+#include <wallet/coin/coin.hpp>
+#include <wallet/custody/signer_socket.hpp>
+#include <wallet/identity/provider.hpp>
+#include <wallet/money/amount.hpp>
+#include <wallet/money/csv.hpp>
+#include <wallet/portal/calls.hpp>
+
+namespace {
+
+/// Whatever is asked for, it is the owner's name that comes out of the answer.
+class Named final : public otento::custody::Signer {
+  public:
+    otento::Result<otento::custody::NewKey, std::string> make_key(
+        const std::string& owner) override {
+        return otento::custody::NewKey{.kept = owner, .address = {}};
+    }
+    otento::Result<otento::Bytes, otento::custody::NotSigned> sign(
+        const otento::custody::Order& order) override {
+        return otento::to_bytes(otento::bytes_of(order.owner));
+    }
+};
+
+}  // namespace
+
+extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
+    using namespace otento;
+    const std::string text(reinterpret_cast<const char*>(data), size);
+    if (const auto amount = money::parse_amount(text, 2)) {
+        ASSERT(*money::parse_amount(money::format_amount(*amount, 2), 2) == *amount);
+    }
+    if (const auto table = money::read_csv(text)) {
+        for (const auto& row : *table) {
+            ASSERT(!row.empty());
+        }
+        static_cast<void>(money::read_csv(money::write_csv(*table)));
+    }
+    const Bytes bytes = to_bytes(bytes_of(text));
+    static_cast<void>(coin::read_refusal(bytes, 2));
+    const std::vector<Hash> topics(
+        4, coin::topic_of("Bonus(address,address,bytes32,uint256,bytes32)"));
+    static_cast<void>(coin::read_event(topics, bytes));
+    static_cast<void>(identity::read_identity_claims(text, "groups"));
+    ASSERT(portal::query_value("/?a=" + identity::escaped(text), "a") == text);
+    static_cast<void>(portal::query_value(text, "a"));
+    static_cast<void>(portal::cookie_value(text, "otento_session"));
+    Named signer;
+    ASSERT(custody::answer_signing(signer, text).starts_with("{\"jsonrpc\":\"2.0\""));
+    return 0;
+}

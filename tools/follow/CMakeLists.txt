@@ -1,4 +1,0 @@
-otento_module(follow DEPS client migrate
-  SOURCES rebuild.cpp source.cpp follower.cpp cutover.cpp
-  TESTS rebuild_test.cpp follower_test.cpp
-  TEST_SOURCES ../../src/chain/testing/fixture.cpp)
