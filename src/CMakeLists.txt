@@ -1,5 +1,6 @@
 # All modules, from low to high. A module may use what its DEPS name, and what those name; docs/ARCHITECTURE.md draws it.
 add_subdirectory(common/base)
+add_subdirectory(common/text)
 add_subdirectory(common/cli)
 add_subdirectory(common/crypto)
 add_subdirectory(common/net)

@@ -11,8 +11,8 @@
 #include <common/base/logger.hpp>
 #include <common/cli/flag_values.hpp>
 #include <common/jsonrpc/writer.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/genesis.hpp>
-#include <ledger/config/text_file.hpp>
 #include <tools/archiver/archiver.hpp>
 #include <tools/archiver/repair.hpp>
 
@@ -193,7 +193,7 @@ int run_archive(const config::CommandLine& line) {
     listen_to_stop_signals();
     std::string genesis;
     if (!line.options.genesis.empty()) {
-        auto text = config::read_text_file(line.options.genesis, config::GENESIS_BYTES_MAX);
+        auto text = text::read_text_file(line.options.genesis, config::GENESIS_BYTES_MAX);
         if (!text) {
             return fail(text.error().message);
         }

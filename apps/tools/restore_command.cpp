@@ -9,8 +9,8 @@
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
 #include <common/base/utc_time.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/genesis.hpp>
-#include <ledger/config/text_file.hpp>
 #include <server/node/datadir.hpp>
 #include <server/node/thread_pool.hpp>
 #include <tools/archive/damage.hpp>
@@ -52,7 +52,7 @@ Result<void, std::string> check_datadir(const config::NodeOptions& options, cons
                          datadir.root)))
                    : Result<void, std::string>();
     }
-    const auto text = config::read_text_file(datadir.genesis(), config::GENESIS_BYTES_MAX);
+    const auto text = text::read_text_file(datadir.genesis(), config::GENESIS_BYTES_MAX);
     if (!text) {
         return Err(text.error().message);
     }

@@ -4,7 +4,7 @@
 
 #include <common/base/hex.hpp>
 #include <common/base/printable.hpp>
-#include <ledger/config/text_file.hpp>
+#include <common/text/text_file.hpp>
 #include <wallet/bank/clerk.hpp>
 #include <wallet/coin/coin.hpp>
 #include <wallet/custody/keys.hpp>
@@ -184,7 +184,7 @@ class Founder {
 /// too, for wallets on other machines and on new disks.
 Done prepare_master_key(const WalletOptions& options, sql::Database& database) {
     const std::string path = master_key_of(options);
-    if (config::file_exists(path)) {
+    if (text::file_exists(path)) {
         return {};
     }
     TRY(std::string line, plain(bank::read_mark(database, MASTER_KEY)));
@@ -200,7 +200,7 @@ Done prepare_master_key(const WalletOptions& options, sql::Database& database) {
             TRY(line, plain(bank::keep_mark(database, MASTER_KEY, line)));
         }
     }
-    const auto written = config::write_text_file(path, line + "\n", true);
+    const auto written = text::write_text_file(path, line + "\n", true);
     return written ? Done{} : Err(std::string(written.error().message));
 }
 

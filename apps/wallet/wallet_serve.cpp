@@ -5,7 +5,7 @@
 
 #include <common/base/hex.hpp>
 #include <common/base/printable.hpp>
-#include <ledger/config/text_file.hpp>
+#include <common/text/text_file.hpp>
 #include <wallet/custody/device_key.hpp>
 #include <wallet/custody/signer_socket.hpp>
 #include <wallet/money/amount.hpp>
@@ -25,7 +25,7 @@ Result<std::string, std::string> secret_in(const std::string& path) {
     if (path.empty()) {
         return std::string();
     }
-    auto line = config::read_first_line(path);
+    auto line = text::read_first_line(path);
     return line ? Result<std::string, std::string>(*std::move(line))
                 : Err(std::string(line.error().message));
 }
@@ -97,7 +97,7 @@ Done serve_wallet(const WalletOptions& options) {
     if (options.init) {
         TRY_VOID(ensure_wallet(options));
     }
-    if (options.database.empty() && !config::file_exists(database_of(options))) {
+    if (options.database.empty() && !text::file_exists(database_of(options))) {
         return Err(fmt::format("there is no wallet in {}: 'otento-wallet init' makes one",
                                options.folder));
     }

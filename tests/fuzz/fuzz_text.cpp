@@ -1,8 +1,8 @@
 // A text file as somebody may have saved it: decoded alike in one piece and in two, and what JSON's
 // parser refuses has a fault that can be named.
+#include <common/text/text_decoder.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/json_input.hpp>
-#include <ledger/config/text_decoder.hpp>
-#include <ledger/config/text_file.hpp>
 
 namespace {
 
@@ -10,7 +10,7 @@ using namespace otento;
 
 /// Empty if the bytes are no text.
 std::optional<std::string> in_two(std::string_view bytes, size_t cut) {
-    config::TextDecoder decoder;
+    text::TextDecoder decoder;
     std::string out;
     const bool good = decoder.feed(bytes.substr(0, cut), false, out) &&
                       decoder.feed(bytes.substr(cut), false, out) && decoder.feed({}, true, out);
@@ -24,7 +24,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
         return 0;
     }
     const std::string_view bytes(reinterpret_cast<const char*>(data) + 1, size - 1);
-    const auto text = config::decode_text(bytes, "f");
+    const auto text = text::decode_text(bytes, "f");
     const auto pieces = in_two(bytes, std::min(bytes.size(), size_t{data[0]}));
     ASSERT(text.has_value() == pieces.has_value());
     if (!text) {

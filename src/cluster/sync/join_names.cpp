@@ -1,8 +1,8 @@
 #include <cluster/sync/join_names.hpp>
 
 #include <cluster/sync/service_records.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/enode.hpp>
-#include <ledger/config/text_file.hpp>
 
 #include <fmt/core.h>
 #include <netdb.h>
@@ -99,7 +99,7 @@ void resolve_one(const std::string& text, JoinNames::Found& out) {
 }
 
 void read_file(const std::string& path, JoinNames::Found& out) {
-    const auto text = config::read_text_file(path);
+    const auto text = text::read_text_file(path);
     if (!text) {
         out.problem = text.error().message;
         return;

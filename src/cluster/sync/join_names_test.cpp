@@ -1,6 +1,6 @@
 #include <cluster/sync/join_names.hpp>
-#include <ledger/config/testing/temporary_folder.hpp>
-#include <ledger/config/text_file.hpp>
+#include <common/text/testing/temporary_folder.hpp>
+#include <common/text/text_file.hpp>
 
 #include <gtest/gtest.h>
 
@@ -23,15 +23,15 @@ TEST(JoinNames, stand_for_themselves_or_for_every_address_of_a_name) {
 }
 
 TEST(JoinNames, of_a_file_are_read_each_time) {
-    const config::testing::TemporaryFolder folder;
+    const text::testing::TemporaryFolder folder;
     const std::string path = folder.path() + "/members";
     const auto names = JoinNames::parse({"file:" + path});
     ASSERT_TRUE(names);
     EXPECT_NE(names->resolve().problem.find(path), std::string::npos) << "it may come later";
-    ASSERT_TRUE(config::write_text_file(path, "# ours\r\n a:1 \r\n\r\n[::1]:2\r\na:1", false));
+    ASSERT_TRUE(text::write_text_file(path, "# ours\r\n a:1 \r\n\r\n[::1]:2\r\na:1", false));
     EXPECT_EQ(names->resolve().targets,
               (Targets{{.host = "a", .p2p_port = 1}, {.host = "::1", .p2p_port = 2}}));
-    ASSERT_TRUE(config::write_text_file(path, "b:3", false));
+    ASSERT_TRUE(text::write_text_file(path, "b:3", false));
     EXPECT_EQ(names->resolve().targets, (Targets{{.host = "b", .p2p_port = 3}}));
 }
 

@@ -1,7 +1,7 @@
 #include <ledger/config/command_line.hpp>
 
-#include <ledger/config/testing/temporary_folder.hpp>
-#include <ledger/config/text_file.hpp>
+#include <common/text/testing/temporary_folder.hpp>
+#include <common/text/text_file.hpp>
 
 #include <gtest/gtest.h>
 
@@ -153,9 +153,9 @@ TEST(CommandLine, wrong_values_name_the_flag) {
 }
 
 TEST(CommandLine, file_is_read_first_wherever_its_flag_stands) {
-    const testing::TemporaryFolder folder;
+    const text::testing::TemporaryFolder folder;
     const std::string path = folder.path() + "/node.toml";
-    ASSERT_TRUE(write_text_file(path, "networkid = 5\nport = 7\n", false));
+    ASSERT_TRUE(text::write_text_file(path, "networkid = 5\nport = 7\n", false));
     const auto line = parse_line("--networkid 6 --config " + path);
     ASSERT_TRUE(line) << line.error().message;
     EXPECT_EQ(line->options.network_id, 6u);

@@ -1,18 +1,10 @@
-// Why a file or a flag of the operator was refused. Callers do nothing but show it, so it is a
-// text.
+// Settings are read from text files, and share their error type.
 #pragma once
 
-#include <string>
+#include <common/text/error.hpp>
 
 namespace otento::config {
 
-/// One sentence that names the file, field or flag at fault.
-struct Error {
-    std::string message;
-};
-
-[[nodiscard]] inline const std::string& to_string(const Error& error) noexcept {
-    return error.message;
-}
+using Error = text::Error;
 
 }  // namespace otento::config

@@ -1,10 +1,10 @@
 #include <ledger/config/genesis.hpp>
 
 #include <common/base/ascii.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/genesis_alloc.hpp>
 #include <ledger/config/genesis_config.hpp>
 #include <ledger/config/genesis_split.hpp>
-#include <ledger/config/text_file.hpp>
 
 #include <fmt/core.h>
 
@@ -174,11 +174,11 @@ Result<Genesis, Error> load(const std::string& path, Accounts accounts,
     }
     Reader reader(path, accounts, notices);
     const size_t bytes_max = accounts == Accounts::read ? GENESIS_BYTES_MAX : SIZE_MAX;
-    TRY_VOID(
-        read_text_pieces(path, bytes_max, [&](std::string_view piece) { reader.feed(piece); }));
+    TRY_VOID(text::read_text_pieces(path, bytes_max,
+                                    [&](std::string_view piece) { reader.feed(piece); }));
     auto genesis = reader.finish();
     if (!genesis && std::filesystem::is_regular_file(path, error)) {  // A pipe is read only once.
-        const auto text = read_text_file(path, GENESIS_BYTES_MAX);
+        const auto text = text::read_text_file(path, GENESIS_BYTES_MAX);
         return Err(text ? first_cause(*text, path, genesis.error()) : genesis.error());
     }
     return genesis;

@@ -1,8 +1,8 @@
 #include <ledger/config/genesis_outline.hpp>
 
 #include <common/crypto/keccak.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/genesis.hpp>
-#include <ledger/config/text_file.hpp>
 
 #include <fmt/core.h>
 
@@ -65,7 +65,8 @@ Result<GenesisOutline, Error> load_genesis_outline(const std::string& path, bool
         return Err(Error{fmt::format("{}: {}", path, valid.error().message)});
     }
     DocumentDigest digest;
-    TRY_VOID(read_text_pieces(path, SIZE_MAX, [&](std::string_view text) { digest.feed(text); }));
+    TRY_VOID(
+        text::read_text_pieces(path, SIZE_MAX, [&](std::string_view text) { digest.feed(text); }));
     return GenesisOutline{.config = genesis.config, .digest = digest.finish()};
 }
 

@@ -1,7 +1,7 @@
 // What a start reads of a genesis document.
+#include <common/text/testing/temporary_folder.hpp>
 #include <ledger/config/genesis.hpp>
 #include <ledger/config/genesis_outline.hpp>
-#include <ledger/config/testing/temporary_folder.hpp>
 
 #include <gtest/gtest.h>
 
@@ -19,7 +19,7 @@ const std::string DOCUMENT = R"({
 })";
 
 TEST(GenesisOutline, has_the_configuration_of_the_whole) {
-    const testing::TemporaryFolder folder;
+    const text::testing::TemporaryFolder folder;
     const std::string path = folder.path() + "/genesis.json";
     const auto whole = parse_genesis(DOCUMENT);
     ASSERT_TRUE(whole) << whole.error().message;

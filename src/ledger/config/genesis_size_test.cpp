@@ -1,7 +1,7 @@
 // Many accounts: whole, without them, and wrong in the middle.
+#include <common/text/testing/temporary_folder.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/genesis.hpp>
-#include <ledger/config/testing/temporary_folder.hpp>
-#include <ledger/config/text_file.hpp>
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>
@@ -22,9 +22,9 @@ std::string document(size_t wrong = ACCOUNTS) {
 }
 
 TEST(GenesisSize, accounts_are_the_same_in_pieces) {
-    const testing::TemporaryFolder folder;
+    const text::testing::TemporaryFolder folder;
     const std::string path = folder.path() + "/genesis.json";
-    ASSERT_TRUE(write_text_file(path, document(), false));
+    ASSERT_TRUE(text::write_text_file(path, document(), false));
     const auto genesis = load_genesis(path);
     ASSERT_TRUE(genesis) << genesis.error().message;
     EXPECT_EQ(genesis->alloc.size(), ACCOUNTS);
@@ -37,9 +37,9 @@ TEST(GenesisSize, accounts_are_the_same_in_pieces) {
 }
 
 TEST(GenesisSize, all_but_the_accounts_can_be_read_alone) {
-    const testing::TemporaryFolder folder;
+    const text::testing::TemporaryFolder folder;
     const std::string path = folder.path() + "/genesis.json";
-    ASSERT_TRUE(write_text_file(path, document(), false));
+    ASSERT_TRUE(text::write_text_file(path, document(), false));
     const auto genesis = load_genesis_config(path);
     ASSERT_TRUE(genesis) << genesis.error().message;
     EXPECT_TRUE(genesis->alloc.empty());
@@ -48,9 +48,9 @@ TEST(GenesisSize, all_but_the_accounts_can_be_read_alone) {
 }
 
 TEST(GenesisSize, one_wrong_account_among_many_is_named) {
-    const testing::TemporaryFolder folder;
+    const text::testing::TemporaryFolder folder;
     const std::string path = folder.path() + "/genesis.json";
-    ASSERT_TRUE(write_text_file(path, document(3'000), false));
+    ASSERT_TRUE(text::write_text_file(path, document(3'000), false));
     const auto genesis = load_genesis(path);
     ASSERT_FALSE(genesis);
     EXPECT_TRUE(genesis.error().message.starts_with(path + ": line 3002, column 59: alloc.0x"))

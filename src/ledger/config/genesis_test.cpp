@@ -1,7 +1,7 @@
 #include <common/base/hex.hpp>
 #include <common/base/testing/data_paths.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/genesis.hpp>
-#include <ledger/config/text_file.hpp>
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>

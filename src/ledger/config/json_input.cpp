@@ -71,7 +71,7 @@ std::optional<Error> json_fault(std::string_view text, const JsonOrigin& origin)
 }
 
 Result<JsonDocument, Error> read_json_file(const std::string& path, size_t bytes_max) {
-    TRY(auto text, read_text_file(path, bytes_max));
+    TRY(auto text, text::read_text_file(path, bytes_max));
     return parse_json(std::move(text), {.name = path});
 }
 

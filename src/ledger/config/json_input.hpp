@@ -5,9 +5,9 @@
 
 #include <common/base/result.hpp>
 #include <common/jsonrpc/json.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/error.hpp>
 #include <ledger/config/json_place.hpp>
-#include <ledger/config/text_file.hpp>
 
 #include <memory>
 #include <optional>
@@ -114,9 +114,9 @@ class JsonDocument {
 /// The first fault of a text that parse_json refuses; empty if it is JSON.
 [[nodiscard]] std::optional<Error> json_fault(std::string_view text, const JsonOrigin& origin);
 
-/// The document in a file, in any encoding that read_text_file understands.
-[[nodiscard]] Result<JsonDocument, Error> read_json_file(const std::string& path,
-                                                         size_t bytes_max = TEXT_FILE_BYTES_MAX);
+/// The document in a file, in any encoding that text::read_text_file understands.
+[[nodiscard]] Result<JsonDocument, Error> read_json_file(
+    const std::string& path, size_t bytes_max = text::TEXT_FILE_BYTES_MAX);
 
 /// What kind of value it is, in words for messages ("an object", "a string", …).
 [[nodiscard]] std::string_view describe(JsonKind kind) noexcept;

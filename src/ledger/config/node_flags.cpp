@@ -1,6 +1,6 @@
 // What the node itself can be told.
+#include <common/text/text_file.hpp>
 #include <ledger/config/flags.hpp>
-#include <ledger/config/text_file.hpp>
 
 #include <algorithm>
 #include <iterator>
@@ -28,7 +28,7 @@ Wrong set_secret(std::string& out, std::string_view value) {
         out = value;
         return {};
     }
-    auto line = read_first_line(std::string(value.substr(FILE_PREFIX.size())));
+    auto line = text::read_first_line(std::string(value.substr(FILE_PREFIX.size())));
     if (!line) {
         return "cannot be read: " + line.error().message;
     }

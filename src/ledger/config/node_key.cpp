@@ -1,8 +1,8 @@
 #include <ledger/config/node_key.hpp>
 
 #include <common/base/hex.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/spelling.hpp>
-#include <ledger/config/text_file.hpp>
 
 #include <fmt/core.h>
 
@@ -21,7 +21,7 @@ Result<Hash, Error> parse_node_key(std::string_view text) {
 }
 
 Result<Hash, Error> read_node_key(const std::string& path) {
-    TRY(const auto text, read_text_file(path));
+    TRY(const auto text, text::read_text_file(path));
     auto key = parse_node_key(text);
     if (!key) {
         return Err(Error{fmt::format("{}: {}", path, key.error().message)});
@@ -32,11 +32,11 @@ Result<Hash, Error> read_node_key(const std::string& path) {
 std::string node_key_path(const std::string& datadir) {
     const std::string usual = datadir + "/geth/nodekey";
     const std::string other = datadir + "/nodekey";
-    return !file_exists(usual) && file_exists(other) ? other : usual;
+    return !text::file_exists(usual) && text::file_exists(other) ? other : usual;
 }
 
 Result<void, Error> write_node_key(const std::string& path, const Hash& secret_key) {
-    return write_text_file(path, to_hex(secret_key), true);
+    return text::write_text_file(path, to_hex(secret_key), true);
 }
 
 }  // namespace otento::config

@@ -1,7 +1,7 @@
 #include <common/base/hex.hpp>
+#include <common/text/testing/temporary_folder.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/node_key.hpp>
-#include <ledger/config/testing/temporary_folder.hpp>
-#include <ledger/config/text_file.hpp>
 
 #include <gtest/gtest.h>
 
@@ -25,7 +25,7 @@ TEST(NodeKey, is_64_hex_digits_with_space_around) {
 }
 
 TEST(NodeKey, is_read_however_the_file_was_saved) {
-    const testing::TemporaryFolder folder;
+    const text::testing::TemporaryFolder folder;
     const std::string path = folder.path() + "/nodekey";
     const std::string digits = std::string(62, '0') + "1A";
     std::string wide = "\xff\xfe";
@@ -34,19 +34,19 @@ TEST(NodeKey, is_read_however_the_file_was_saved) {
         wide += '\0';
     }
     for (const std::string& text : {digits, "\xef\xbb\xbf" + digits + "\r\n", wide}) {
-        ASSERT_TRUE(write_text_file(path, text, true));
+        ASSERT_TRUE(text::write_text_file(path, text, true));
         const auto key = read_node_key(path);
         ASSERT_TRUE(key) << key.error().message;
         EXPECT_EQ((*key)[31], 0x1a);
     }
-    ASSERT_TRUE(write_text_file(path, std::string(63, '0') + "７", true));
+    ASSERT_TRUE(text::write_text_file(path, std::string(63, '0') + "７", true));
     EXPECT_EQ(
         read_node_key(path).error().message,
         path + ": node key: want 64 hexadecimal digits (it has '７', the full-width form of '7')");
 }
 
 TEST(NodeKey, lies_in_the_geth_folder_unless_only_the_other_place_has_one) {
-    const testing::TemporaryFolder folder;
+    const text::testing::TemporaryFolder folder;
     const std::string datadir = folder.path();
     EXPECT_EQ(node_key_path(datadir), datadir + "/geth/nodekey");
     ASSERT_TRUE(write_node_key(datadir + "/nodekey", Hash{}));
@@ -57,7 +57,7 @@ TEST(NodeKey, lies_in_the_geth_folder_unless_only_the_other_place_has_one) {
 }
 
 TEST(NodeKey, file_is_for_the_owner_only_and_reads_back) {
-    const testing::TemporaryFolder folder;
+    const text::testing::TemporaryFolder folder;
     const std::string path = folder.path() + "/nodekey";
     Hash key;
     key[0] = 0x12;
@@ -69,7 +69,7 @@ TEST(NodeKey, file_is_for_the_owner_only_and_reads_back) {
     ASSERT_TRUE(again);
     EXPECT_EQ(*again, key);
     EXPECT_FALSE(read_node_key(folder.path() + "/absent"));
-    ASSERT_TRUE(write_text_file(path, "zz", false));
+    ASSERT_TRUE(text::write_text_file(path, "zz", false));
     const auto broken = read_node_key(path);
     ASSERT_FALSE(broken);
     EXPECT_TRUE(broken.error().message.starts_with(path));

@@ -1,8 +1,8 @@
 #include <ledger/config/permission_rules.hpp>
 
+#include <common/text/testing/temporary_folder.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/genesis.hpp>
-#include <ledger/config/testing/temporary_folder.hpp>
-#include <ledger/config/text_file.hpp>
 
 #include <gtest/gtest.h>
 
@@ -68,11 +68,11 @@ class PermissionConfig : public ::testing::Test {
             text.replace(at + 1, 1, "_");
         }
         const std::string path = folder_.path() + "/permission-config.json";
-        EXPECT_TRUE(write_text_file(path, text + more + "}", false));
+        EXPECT_TRUE(text::write_text_file(path, text + more + "}", false));
         return load_permission_config(path);
     }
 
-    testing::TemporaryFolder folder_;
+    text::testing::TemporaryFolder folder_;
 };
 
 TEST_F(PermissionConfig, is_read_as_goquorum_wrote_it) {

@@ -1,8 +1,8 @@
 #include <ledger/config/static_nodes.hpp>
 
 #include <common/base/hex.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/json_input.hpp>
-#include <ledger/config/text_file.hpp>
 
 #include <fmt/core.h>
 
@@ -58,14 +58,14 @@ Result<std::vector<Enode>, Error> parse_static_nodes(std::string json, const std
 }
 
 Result<std::vector<Enode>, Error> read_static_nodes(const std::string& path) {
-    TRY(auto text, read_text_file(path));
+    TRY(auto text, text::read_text_file(path));
     return parse_static_nodes(std::move(text), path);
 }
 
 Result<std::vector<Enode>, Error> load_static_nodes(const std::string& datadir) {
     for (const char* place : {"/static-nodes.json", "/geth/static-nodes.json"}) {
         const std::string path = datadir + place;
-        if (file_exists(path)) {
+        if (text::file_exists(path)) {
             return read_static_nodes(path);
         }
     }

@@ -1,8 +1,8 @@
 #include <common/base/hex.hpp>
 #include <common/base/testing/data_paths.hpp>
+#include <common/text/testing/temporary_folder.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/static_nodes.hpp>
-#include <ledger/config/testing/temporary_folder.hpp>
-#include <ledger/config/text_file.hpp>
 
 #include <gtest/gtest.h>
 
@@ -83,23 +83,23 @@ TEST(StaticNodes, of_a_list_of_keys_all_that_can_be_read_counts) {
 }
 
 TEST(StaticNodes, datadir_wins_over_its_geth_folder) {
-    const testing::TemporaryFolder folder;
+    const text::testing::TemporaryFolder folder;
     const std::string datadir = folder.path();
     const auto none = load_static_nodes(datadir);
     ASSERT_TRUE(none);
     EXPECT_TRUE(none->empty());
     std::filesystem::create_directory(datadir + "/geth");
-    ASSERT_TRUE(
-        write_text_file(datadir + "/geth/static-nodes.json", "[\"" + url('2', 2) + "\"]", false));
+    ASSERT_TRUE(text::write_text_file(datadir + "/geth/static-nodes.json",
+                                      "[\"" + url('2', 2) + "\"]", false));
     auto nodes = load_static_nodes(datadir);
     ASSERT_TRUE(nodes);
     EXPECT_EQ(nodes->at(0).node_id, id('2'));
     ASSERT_TRUE(
-        write_text_file(datadir + "/static-nodes.json", "[\"" + url('1', 1) + "\"]", false));
+        text::write_text_file(datadir + "/static-nodes.json", "[\"" + url('1', 1) + "\"]", false));
     nodes = load_static_nodes(datadir);
     ASSERT_TRUE(nodes);
     EXPECT_EQ(nodes->at(0).node_id, id('1'));
-    ASSERT_TRUE(write_text_file(datadir + "/static-nodes.json", "[", false));
+    ASSERT_TRUE(text::write_text_file(datadir + "/static-nodes.json", "[", false));
     const auto broken = load_static_nodes(datadir);
     ASSERT_FALSE(broken);
     EXPECT_TRUE(broken.error().message.starts_with(datadir + "/static-nodes.json: line 1, "));
@@ -115,7 +115,7 @@ TEST(StaticNodes, prints_what_it_reads) {
 
 TEST(StaticNodes, reads_the_list_of_a_quorum_cluster) {
     const std::string path = test_data_path("quorum24-chain-a/identity/static-nodes.json");
-    const auto text = read_text_file(path);
+    const auto text = text::read_text_file(path);
     ASSERT_TRUE(text);
     const auto nodes = parse_static_nodes(*text);
     ASSERT_TRUE(nodes);

@@ -1,8 +1,8 @@
 // The only place that sees toml++, which throws; nothing of it leaves this file.
 #include <common/base/printable.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/flags.hpp>
 #include <ledger/config/settings_file.hpp>
-#include <ledger/config/text_file.hpp>
 
 #include <fmt/core.h>
 #include <toml++/toml.h>
@@ -130,7 +130,7 @@ Result<void, Error> apply_settings(const SettingsReader& reader, std::string_vie
 }
 
 Result<void, Error> apply_settings_file(const SettingsReader& reader, const std::string& path) {
-    TRY(const auto text, read_text_file(path));
+    TRY(const auto text, text::read_text_file(path));
     if (auto applied = apply_settings(reader, text); !applied) {
         return Err(Error{fmt::format("{}: {}", path, applied.error().message)});
     }

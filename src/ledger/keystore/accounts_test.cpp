@@ -1,7 +1,7 @@
 #include <common/base/hex.hpp>
 
 #include <common/base/clock.hpp>
-#include <ledger/config/testing/temporary_folder.hpp>
+#include <common/text/testing/temporary_folder.hpp>
 #include <ledger/keystore/accounts.hpp>
 
 #include <gtest/gtest.h>
@@ -20,7 +20,7 @@ class StandingClock final : public Clock {
 
 class AccountsTest : public ::testing::Test {
   protected:
-    config::testing::TemporaryFolder folder;
+    text::testing::TemporaryFolder folder;
     StandingClock clock;
     Accounts accounts{folder.path() + "/keystore", LIGHT_SCRYPT, clock};
 };

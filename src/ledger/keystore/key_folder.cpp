@@ -5,7 +5,7 @@
 #include <common/base/hex.hpp>
 #include <common/cli/flag_values.hpp>
 #include <common/crypto/secp256k1.hpp>
-#include <ledger/config/text_file.hpp>
+#include <common/text/text_file.hpp>
 
 #include <fmt/core.h>
 
@@ -30,7 +30,7 @@ std::string file_name(const Address& address, uint64_t unix_ns) {
 }
 
 Result<void, std::string> write_key(const std::string& path, const std::string& content) {
-    if (const auto written = config::write_text_file(path, content, true); !written) {
+    if (const auto written = text::write_text_file(path, content, true); !written) {
         return Err(written.error().message);
     }
     return {};
@@ -45,7 +45,7 @@ bool may_be_key(const fs::directory_entry& entry) {
 }
 
 Result<Address, std::string> address_in(const std::string& path) {
-    const auto content = config::read_text_file(path);
+    const auto content = text::read_text_file(path);
     if (!content) {
         return Err(content.error().message);
     }
@@ -146,7 +146,7 @@ Result<StoredKey, std::string> store_key(const std::string& folder, const Hash& 
 }
 
 Result<Hash, std::string> unlock_key(const StoredKey& key, std::string_view password) {
-    const auto content = config::read_text_file(key.path);
+    const auto content = text::read_text_file(key.path);
     if (!content) {
         return Err(content.error().message);
     }

@@ -1,8 +1,8 @@
 #include <common/base/hex.hpp>
 #include <common/base/testing/data_paths.hpp>
 #include <common/crypto/secp256k1.hpp>
-#include <ledger/config/testing/temporary_folder.hpp>
-#include <ledger/config/text_file.hpp>
+#include <common/text/testing/temporary_folder.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/keystore/key_folder.hpp>
 
 #include <fmt/core.h>
@@ -103,7 +103,7 @@ TEST(KeyFile, names_the_field_at_fault) {
 }
 
 TEST(KeyFolder, stores_lists_and_changes_keys) {
-    const config::testing::TemporaryFolder temporary;
+    const text::testing::TemporaryFolder temporary;
     const std::string folder = temporary.path() + "/keystore";
     EXPECT_TRUE(list_keys(folder).empty());
     const auto stored = store_key(folder, VECTOR_KEY, "one", LIGHT_SCRYPT, 1795329016869943110);
@@ -116,7 +116,7 @@ TEST(KeyFolder, stores_lists_and_changes_keys) {
     EXPECT_EQ(info.st_mode & 0777U, 0600U);
     EXPECT_EQ(store_key(folder, VECTOR_KEY, "x", LIGHT_SCRYPT, 1).error(),
               "account already exists");
-    ASSERT_TRUE(config::write_text_file(folder + "/README", "no key", false));
+    ASSERT_TRUE(text::write_text_file(folder + "/README", "no key", false));
     ASSERT_EQ(list_keys(folder).size(), 1U);
     ASSERT_TRUE(change_password(*stored, unlock_key(*stored, "one").value(), "two", LIGHT_SCRYPT));
     EXPECT_EQ(unlock_key(*stored, "one").error(), "could not decrypt key with given passphrase");
@@ -130,23 +130,22 @@ TEST(KeyFolder, stores_lists_and_changes_keys) {
 }
 
 TEST(KeyFolder, a_key_is_found_however_its_file_was_saved_or_the_fault_is_named) {
-    const config::testing::TemporaryFolder temporary;
+    const text::testing::TemporaryFolder temporary;
     const std::string folder = temporary.path();
     const auto stored = store_key(folder, VECTOR_KEY, "one", LIGHT_SCRYPT, 1);
     ASSERT_TRUE(stored) << stored.error();
-    const std::string json = config::read_text_file(stored->path).value();
+    const std::string json = text::read_text_file(stored->path).value();
     std::string wide = "\xff\xfe";
     for (const char c : json + "\r\n") {
         wide += c;
         wide += '\0';
     }
     for (const std::string& text : {"\xef\xbb\xbf" + json, wide}) {
-        ASSERT_TRUE(config::write_text_file(stored->path, text, true));
+        ASSERT_TRUE(text::write_text_file(stored->path, text, true));
         ASSERT_EQ(list_keys(folder).size(), 1U);
         EXPECT_EQ(unlock_key(*stored, "one").value(), VECTOR_KEY);
     }
-    ASSERT_TRUE(
-        config::write_text_file(stored->path, json.substr(0, json.size() - 1) + ",}", true));
+    ASSERT_TRUE(text::write_text_file(stored->path, json.substr(0, json.size() - 1) + ",}", true));
     EXPECT_TRUE(list_keys(folder).empty());
     const auto missing = find_key(folder, "0x008aeeda4d805471df9b2a5b0f38a0c3bcba786b");
     ASSERT_FALSE(missing);
@@ -158,8 +157,8 @@ TEST(KeyFolder, a_key_is_found_however_its_file_was_saved_or_the_fault_is_named)
 
 TEST(KeyFolder, opens_the_keys_of_a_real_network) {
     const std::string identity = test_data_path("quorum24-chain-a/identity");
-    const auto password = config::read_text_file(identity + "/keystore-password.txt");
-    const auto accounts = config::read_text_file(identity + "/accounts.json");
+    const auto password = text::read_text_file(identity + "/keystore-password.txt");
+    const auto accounts = text::read_text_file(identity + "/accounts.json");
     ASSERT_TRUE(password && accounts);
     const std::string line = password->substr(0, password->find('\n'));
     const auto keys = list_keys(identity + "/keystore");

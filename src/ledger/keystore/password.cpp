@@ -1,6 +1,6 @@
 #include <ledger/keystore/password.hpp>
 
-#include <ledger/config/text_file.hpp>
+#include <common/text/text_file.hpp>
 
 #include <fmt/core.h>
 
@@ -38,7 +38,7 @@ std::string password_hint(std::string_view password) {
 }
 
 Result<std::vector<Password>, std::string> read_passwords(const std::string& path) {
-    const auto bytes = config::read_file_bytes(path);
+    const auto bytes = text::read_file_bytes(path);
     if (!bytes) {
         return Err(
             fmt::format("Failed to read password file: {}; --password names a file with "
@@ -46,7 +46,7 @@ Result<std::vector<Password>, std::string> read_passwords(const std::string& pat
                         bytes.error().message));
     }
     const std::vector<std::string> saved = lines_of(*bytes);
-    const auto text = config::decode_text(*bytes, path);
+    const auto text = text::decode_text(*bytes, path);
     std::vector<Password> out;
     if (!text) {
         for (const std::string& line : saved) {

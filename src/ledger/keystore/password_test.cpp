@@ -1,5 +1,5 @@
-#include <ledger/config/testing/temporary_folder.hpp>
-#include <ledger/config/text_file.hpp>
+#include <common/text/testing/temporary_folder.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/keystore/key_folder.hpp>
 #include <ledger/keystore/password.hpp>
 
@@ -11,7 +11,7 @@ namespace {
 class PasswordTest : public ::testing::Test {
   protected:
     std::vector<Password> read(const std::string& bytes) const {
-        EXPECT_TRUE(config::write_text_file(path, bytes, true));
+        EXPECT_TRUE(text::write_text_file(path, bytes, true));
         auto passwords = read_passwords(path);
         EXPECT_TRUE(passwords);
         return *std::move(passwords);
@@ -25,7 +25,7 @@ class PasswordTest : public ::testing::Test {
         return out;
     }
 
-    config::testing::TemporaryFolder folder;
+    text::testing::TemporaryFolder folder;
     const std::string path = folder.path() + "/password.txt";
 };
 

@@ -2,13 +2,13 @@
 
 #include <common/base/logger.hpp>
 #include <common/crypto/secp256k1.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/charter/administrators.hpp>
 #include <ledger/charter/charter.hpp>
 #include <ledger/config/genesis.hpp>
 #include <ledger/config/genesis_outline.hpp>
 #include <ledger/config/node_key.hpp>
 #include <ledger/config/permission_rules.hpp>
-#include <ledger/config/text_file.hpp>
 
 #include <fmt/core.h>
 
@@ -311,7 +311,7 @@ Result<void, std::string> keep_genesis(const Datadir& datadir, const types::Gene
 Result<void, std::string> keep_document(const Datadir& datadir, const std::string& text) {
     // A new file in the old one's place, so that a crash leaves one of them whole.
     const std::string next = datadir.genesis() + ".new";
-    if (const auto written = config::write_text_file(next, text, false); !written) {
+    if (const auto written = text::write_text_file(next, text, false); !written) {
         return Err(written.error().message);
     }
     std::error_code error;

@@ -4,7 +4,7 @@
 #include <common/base/logger.hpp>
 #include <common/base/random.hpp>
 #include <common/net/fetch.hpp>
-#include <ledger/config/text_file.hpp>
+#include <common/text/text_file.hpp>
 
 #include <fmt/format.h>
 
@@ -30,7 +30,7 @@ bool is_safe_url(std::string_view url) {
 }
 
 Result<std::string, std::string> read_text(const std::string& path) {
-    auto text = config::read_text_file(path);
+    auto text = text::read_text_file(path);
     return text ? Result<std::string, std::string>(*std::move(text)) : Err(text.error().message);
 }
 
@@ -50,12 +50,12 @@ Result<jwt::Keys, std::string> read_secret(const std::string& path) {
 }
 
 Result<void, std::string> make_secret(const std::string& path) {
-    if (config::file_exists(path)) {
+    if (text::file_exists(path)) {
         return {};
     }
     Hash secret;
     secure_random(secret.bytes);
-    if (const auto written = config::write_text_file(path, to_hex(secret) + "\n", true); !written) {
+    if (const auto written = text::write_text_file(path, to_hex(secret) + "\n", true); !written) {
         return Err(written.error().message);
     }
     return {};

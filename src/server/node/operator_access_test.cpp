@@ -1,7 +1,7 @@
 #include <server/node/operator_access.hpp>
 
-#include <ledger/config/testing/temporary_folder.hpp>
-#include <ledger/config/text_file.hpp>
+#include <common/text/testing/temporary_folder.hpp>
+#include <common/text/text_file.hpp>
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>
@@ -17,7 +17,7 @@ struct OperatorAccessTest : ::testing::Test {
         return access ? "opened" : access.error();
     }
 
-    const config::testing::TemporaryFolder temporary;
+    const text::testing::TemporaryFolder temporary;
     const std::string folder = temporary.path();
     const std::string secret = folder + "/jwtsecret";
     SystemClock clock;
@@ -28,11 +28,11 @@ TEST_F(OperatorAccessTest, makes_a_secret_once_and_only_for_its_owner) {
     struct stat info{};
     ASSERT_EQ(::stat(secret.c_str(), &info), 0);
     EXPECT_EQ(info.st_mode & 0777u, 0600u);
-    const std::string made = config::read_text_file(secret).value();
+    const std::string made = text::read_text_file(secret).value();
     EXPECT_EQ(made.size(), 65u);
     EXPECT_EQ(error({}), "opened");
-    EXPECT_EQ(config::read_text_file(secret).value(), made);
-    ASSERT_TRUE(config::write_text_file(secret, "short", true));
+    EXPECT_EQ(text::read_text_file(secret).value(), made);
+    ASSERT_TRUE(text::write_text_file(secret, "short", true));
     EXPECT_EQ(error({}), "--authrpc.jwtsecret: " + secret + ": want 64 hexadecimal digits");
 }
 

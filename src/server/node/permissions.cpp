@@ -2,8 +2,8 @@
 
 #include <common/base/clock.hpp>
 #include <common/base/logger.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/static_nodes.hpp>
-#include <ledger/config/text_file.hpp>
 
 #include <sys/stat.h>
 #include <filesystem>
@@ -53,7 +53,7 @@ void Permissions::refresh(List& list) {
         hold(list, list.path + (stamp == Stamp{} ? " is missing" : " is not a file"));
         return;
     }
-    auto text = config::read_text_file(list.path);
+    auto text = text::read_text_file(list.path);
     if (!text) {
         hold(list, text.error().message);
     } else if (*text != list.text) {

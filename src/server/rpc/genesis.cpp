@@ -1,7 +1,7 @@
 // otento_genesis: the genesis document that this node was made with, for those who make another one
 // of the same ledger.
+#include <common/text/text_file.hpp>
 #include <ledger/config/datadir.hpp>
-#include <ledger/config/text_file.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/method.hpp>
 
@@ -21,7 +21,7 @@ Result<uint64_t, jsonrpc::Cause> decode_offset(jsonrpc::Value value) {
 Result<void, Error> otento_genesis(Context& context, const Params& params, Writer& out) {
     TRY(const auto given, params.optional(0, decode_offset));
     const config::Datadir datadir{.root = context.backend.node_info().datadir};
-    const auto document = config::read_file_bytes(datadir.genesis(), DOCUMENT_BYTES_MAX);
+    const auto document = text::read_file_bytes(datadir.genesis(), DOCUMENT_BYTES_MAX);
     if (!document) {
         return Err(server_error(
             "this node has no genesis document in its data directory: it was started with "

@@ -23,7 +23,7 @@ class GenesisTest : public testing::RpcTest {
     }
 
   private:
-    const config::testing::TemporaryFolder folder_;
+    const text::testing::TemporaryFolder folder_;
 };
 
 TEST_F(GenesisTest, comes_as_it_lies_in_the_data_directory_piece_by_piece) {

@@ -2,8 +2,8 @@
 #include <cluster/consensus/seal.hpp>
 #include <common/base/hex.hpp>
 #include <common/base/testing/data_paths.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/config/static_nodes.hpp>
-#include <ledger/config/text_file.hpp>
 #include <tools/migrate/audit.hpp>
 #include <tools/migrate/testing/chain_files.hpp>
 
@@ -222,7 +222,7 @@ TEST(SealAudit, finds_the_minters_of_a_real_chain) {
     types::ChainConfig config;
     config.rule_set = types::RuleSet::classic;
     std::vector<crypto::PublicKey> members;
-    const auto list = config::read_text_file(folder + "/identity/static-nodes.json");
+    const auto list = text::read_text_file(folder + "/identity/static-nodes.json");
     ASSERT_TRUE(list);
     const auto nodes = config::parse_static_nodes(*list);
     ASSERT_TRUE(nodes);

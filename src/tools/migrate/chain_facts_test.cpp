@@ -5,9 +5,9 @@
 #include <common/base/testing/data_paths.hpp>
 #include <common/crypto/keccak.hpp>
 #include <common/crypto/precompiles.hpp>
+#include <common/text/text_file.hpp>
 #include <ledger/chain/testing/fixture.hpp>
 #include <ledger/config/genesis.hpp>
-#include <ledger/config/text_file.hpp>
 #include <tools/migrate/export.hpp>
 #include <tools/migrate/testing/chain_files.hpp>
 
@@ -164,7 +164,7 @@ TEST(ChainFacts, the_export_of_chain_a_is_the_file_it_came_from) {
     const auto view = world.chain->view();
     ASSERT_TRUE(export_blocks(*view, out, {.first = 0, .last = 341}, false));
     const std::string original = testing::gunzip(file);
-    EXPECT_EQ(*config::read_file_bytes(out), original);
+    EXPECT_EQ(*text::read_file_bytes(out), original);
     // Two ranges one after another are the whole; packed ones, too.
     const std::string parts = world.folder.path("parts.rlp.gz");
     ASSERT_TRUE(export_blocks(*view, parts, {.first = 0, .last = 100}, true));

@@ -1,7 +1,7 @@
 // What an import does with files that are not as they should be.
 #include <common/base/hex.hpp>
 #include <common/base/random.hpp>
-#include <ledger/config/text_file.hpp>
+#include <common/text/text_file.hpp>
 #include <tools/migrate/block_file.hpp>
 #include <tools/migrate/rule_search.hpp>
 #include <tools/migrate/testing/chain_files.hpp>

@@ -2,7 +2,7 @@
 
 #include <common/base/hex.hpp>
 #include <common/base/random.hpp>
-#include <ledger/config/text_file.hpp>
+#include <common/text/text_file.hpp>
 #include <wallet/custody/device_key.hpp>
 
 #include <fmt/format.h>
@@ -22,7 +22,7 @@ Result<std::string, std::string> make_master_key(const std::string& guard) {
 }
 
 Result<Hash, std::string> read_master_key(const std::string& path) {
-    const auto line = config::read_first_line(path);
+    const auto line = text::read_first_line(path);
     if (!line) {
         return Err(std::string(line.error().message));
     }

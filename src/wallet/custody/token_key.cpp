@@ -3,7 +3,7 @@
 #include <wallet/custody/device_key.hpp>
 
 #include <common/base/random.hpp>
-#include <ledger/config/text_file.hpp>
+#include <common/text/text_file.hpp>
 
 #include <fmt/format.h>
 #include <p11-kit/p11-kit.h>
@@ -68,7 +68,7 @@ Result<std::string, std::string> pin_of(const P11KitUri* uri) {
     }
     std::string_view path(source);
     path.remove_prefix(path.starts_with("file:") ? 5 : 0);
-    auto pin = config::read_first_line(std::string(path));
+    auto pin = text::read_first_line(std::string(path));
     return pin ? Result<std::string, std::string>(*std::move(pin))
                : Err(std::string(pin.error().message));
 }

@@ -1,6 +1,6 @@
 #include <wallet/money/csv.hpp>
 
-#include <ledger/config/text_file.hpp>
+#include <common/text/text_file.hpp>
 
 #include <fmt/format.h>
 #include <iconv.h>
@@ -108,7 +108,7 @@ Result<Table, std::string> read_csv(std::string_view bytes) {
     if (bytes.size() > CSV_BYTES_MAX) {
         return Err(fmt::format("the table is larger than {} MB", CSV_BYTES_MAX >> 20));
     }
-    const auto decoded = config::decode_text(bytes, "the table");
+    const auto decoded = text::decode_text(bytes, "the table");
     std::string text = decoded ? *decoded : from_shift_jis(bytes);
     if (text.empty() && !bytes.empty() && !decoded) {
         return Err(decoded.error().message);

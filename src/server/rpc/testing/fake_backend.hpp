@@ -1,7 +1,7 @@
 // A node for tests: answers are what the test sets.
 #pragma once
 
-#include <ledger/config/testing/temporary_folder.hpp>
+#include <common/text/testing/temporary_folder.hpp>
 #include <server/rpc/backend.hpp>
 #include <server/rpc/testing/fake_chain.hpp>
 
@@ -141,7 +141,7 @@ class FakeBackend final : public Backend {
     }
 
     std::shared_ptr<FakeChain> chain;
-    config::testing::TemporaryFolder folder;
+    text::testing::TemporaryFolder folder;
     FakeClock clock;
     LocalAccounts accounts{folder.path() + "/keystore", keystore::LIGHT_SCRYPT, clock};
     mutable size_t views_taken = 0;

@@ -4,13 +4,13 @@
 #pragma once
 
 #include <common/base/result.hpp>
-#include <ledger/config/error.hpp>
+#include <common/text/error.hpp>
 
 #include <functional>
 #include <string>
 #include <string_view>
 
-namespace otento::config {
+namespace otento::text {
 
 /// Largest file that is read unless the caller says otherwise: lists, keys and settings are far
 /// smaller.
@@ -42,4 +42,4 @@ inline constexpr size_t TEXT_FILE_BYTES_MAX = 16u << 20;
 [[nodiscard]] Result<void, Error> write_text_file(const std::string& path, const std::string& text,
                                                   bool only_owner);
 
-}  // namespace otento::config
+}  // namespace otento::text

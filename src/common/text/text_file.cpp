@@ -1,6 +1,6 @@
-#include <ledger/config/text_file.hpp>
+#include <common/text/text_file.hpp>
 
-#include <ledger/config/text_decoder.hpp>
+#include <common/text/text_decoder.hpp>
 
 #include <fmt/core.h>
 
@@ -12,7 +12,7 @@
 #include <cstring>
 #include <vector>
 
-namespace otento::config {
+namespace otento::text {
 namespace {
 
 constexpr size_t READ_BYTES = size_t{1} << 17;
@@ -172,4 +172,4 @@ Result<void, Error> write_text_file(const std::string& path, const std::string& 
     return {};
 }
 
-}  // namespace otento::config
+}  // namespace otento::text

@@ -7,7 +7,7 @@
 #include <filesystem>
 #include <string>
 
-namespace otento::config::testing {
+namespace otento::text::testing {
 
 class TemporaryFolder {
   public:
@@ -29,4 +29,4 @@ class TemporaryFolder {
     std::string path_;
 };
 
-}  // namespace otento::config::testing
+}  // namespace otento::text::testing

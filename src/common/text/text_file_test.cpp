@@ -1,13 +1,13 @@
-#include <ledger/config/testing/temporary_folder.hpp>
-#include <ledger/config/text_decoder.hpp>
-#include <ledger/config/text_file.hpp>
+#include <common/text/testing/temporary_folder.hpp>
+#include <common/text/text_decoder.hpp>
+#include <common/text/text_file.hpp>
 
 #include <gtest/gtest.h>
 
 #include <filesystem>
 #include <fstream>
 
-namespace otento::config {
+namespace otento::text {
 namespace {
 
 using namespace std::string_literals;
@@ -106,4 +106,4 @@ TEST(TextFile, what_is_written_reads_back) {
 }
 
 }  // namespace
-}  // namespace otento::config
+}  // namespace otento::text

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace otento::config {
+namespace otento::text {
 
 /// Finds out the encoding by itself: UTF-8 or UTF-16, with a byte-order mark or without. All others
 /// cannot be told from each other and are refused.
@@ -34,4 +34,4 @@ class TextDecoder {
     std::string trouble_;
 };
 
-}  // namespace otento::config
+}  // namespace otento::text

@@ -1,4 +1,4 @@
-#include <ledger/config/text_decoder.hpp>
+#include <common/text/text_decoder.hpp>
 
 #include <common/base/utf8.hpp>
 
@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <cstring>
 
-namespace otento::config {
+namespace otento::text {
 namespace {
 
 constexpr size_t CHARACTER_BYTES_MAX = 4;
@@ -160,4 +160,4 @@ void TextDecoder::append_lines(std::string_view text, std::string& out) {
     }
 }
 
-}  // namespace otento::config
+}  // namespace otento::text
