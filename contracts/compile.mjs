@@ -2,7 +2,7 @@
 //   compile.mjs              prints the coin's artifact {abi, bytecode}
 //   compile.mjs FILE         writes the coin's as C++ for src/wallet/coin
 //   compile.mjs --permission prints [{name, abi, code}] of the permission contracts, code as it lies on the chain
-//   compile.mjs --permission FILE writes them as C++ for src/ledger/charter
+//   compile.mjs --permission FILE writes them as C++ for src/ledger/permission_genesis
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
@@ -86,15 +86,15 @@ ${literal(code)};
     }
 `);
     writeFileSync(out, `// Made by contracts/compile.mjs.
-#include <ledger/charter/artifact.hpp>
+#include <ledger/permission_genesis/artifact.hpp>
 
-namespace otento::charter {
+namespace otento::permission_genesis {
 
 std::string_view code_hex(std::string_view contract) noexcept {
 ${functions.join('')}    return {};
 }
 
-}  // namespace otento::charter
+}  // namespace otento::permission_genesis
 `);
 }
 

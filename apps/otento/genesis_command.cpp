@@ -2,7 +2,7 @@
 #include <apps/shared/commands.hpp>
 
 #include <common/jsonrpc/decode.hpp>
-#include <ledger/charter/administrators.hpp>
+#include <ledger/permission_genesis/administrators.hpp>
 #include <server/node/devnet.hpp>
 
 #include <fmt/core.h>
@@ -50,7 +50,7 @@ int run_genesis(const config::CommandLine& line) {
         }
         administrators->push_back(funded->front());
     }
-    if (const auto warning = charter::administrators_warning(*administrators)) {
+    if (const auto warning = permission_genesis::administrators_warning(*administrators)) {
         fmt::print(stderr, "warning: {}\n", *warning);
     }
     fmt::print("{}",

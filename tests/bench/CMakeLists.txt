@@ -6,7 +6,7 @@ if(OTENTO_BENCH)
   otento_program(import_bench SOURCES import_bench.cpp ../../src/tools/migrate/testing/chain_files.cpp
     ../../src/ledger/chain/testing/fixture.cpp DEPS migrate config node LIBS fmt::fmt GTest::gtest mimalloc)
   otento_program(permission_bench SOURCES permission_bench.cpp ../../src/ledger/chain/testing/fixture.cpp
-    DEPS chain charter LIBS fmt::fmt mimalloc)
+    DEPS chain permission_genesis LIBS fmt::fmt mimalloc)
   otento_program(state_bench SOURCES state_bench.cpp DEPS cli state LIBS fmt::fmt mimalloc)
   otento_program(state_micro SOURCES state_micro.cpp DEPS state
     LIBS benchmark::benchmark benchmark::benchmark_main fmt::fmt mimalloc)

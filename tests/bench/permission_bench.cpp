@@ -2,7 +2,7 @@
 // organisations with 10,000 accounts: the first time after a block that changed the contracts, and
 // from then on.
 #include <ledger/chain/testing/fixture.hpp>
-#include <ledger/charter/testing/office.hpp>
+#include <ledger/permission_genesis/testing/test_chain.hpp>
 
 #include <fmt/core.h>
 
@@ -11,7 +11,7 @@
 namespace {
 
 using namespace otento;
-using charter::testing::account;
+using permission_genesis::testing::account;
 
 constexpr uint64_t ORGANISATIONS = 1'000;
 constexpr uint64_t ACCOUNTS = 10'000;
@@ -20,7 +20,7 @@ std::string name_of(uint64_t organisation) {
     return fmt::format("ORG{}", organisation);
 }
 
-void fill(charter::testing::Office& office) {
+void fill(permission_genesis::testing::TestChain& office) {
     const auto must = [](const std::string& refusal) {
         if (!refusal.empty()) {
             fmt::print(stderr, "{}\n", refusal);
@@ -29,9 +29,9 @@ void fill(charter::testing::Office& office) {
     };
     for (uint64_t i = 0; i < ORGANISATIONS; ++i) {
         const Address admin = account(100 + i);
-        const std::vector<charter::testing::Argument> words{name_of(i), fmt::format("{:0128}", i),
-                                                            "10.0.0.1", uint256{1},
-                                                            uint256{2}, uint256::from(admin)};
+        const std::vector<permission_genesis::testing::Argument> words{
+            name_of(i), fmt::format("{:0128}", i), "10.0.0.1", uint256{1},
+            uint256{2}, uint256::from(admin)};
         must(office.send(account(1), "addOrg(string,string,string,uint16,uint16,address)", words));
         must(office.send(account(1), "approveOrg(string,string,string,uint16,uint16,address)",
                          words));
@@ -64,7 +64,7 @@ double ask_all(permission::Rights& rights, const state::StateView& state) {
 }  // namespace
 
 int main() {
-    charter::testing::Office office({account(1)});
+    permission_genesis::testing::TestChain office({account(1)});
     fill(office);
     types::Genesis genesis = chain::testing::genesis();
     office.add_to(genesis);

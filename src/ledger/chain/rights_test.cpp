@@ -1,6 +1,6 @@
 // Who may do what holds for blocks: the builder leaves out what the verifier would refuse.
 #include <ledger/chain/testing/fixture.hpp>
-#include <ledger/charter/testing/office.hpp>
+#include <ledger/permission_genesis/testing/test_chain.hpp>
 
 #include <gtest/gtest.h>
 
@@ -12,24 +12,24 @@ using testing::key;
 
 class ChainRights : public ::testing::Test {
   protected:
-    ChainRights() : office_({key(1).address}) {
+    ChainRights() : test_chain_({key(1).address}) {
         genesis_ = testing::genesis();
-        office_.add_to(genesis_);
+        test_chain_.add_to(genesis_);
         unlimited_ = testing::open_chain(folder_.path("unlimited"), genesis_);
-        genesis_.config.permissions = office_.rules;
+        genesis_.config.permissions = test_chain_.rules;
         chain_ = testing::open_chain(folder_.path("chain"), genesis_);
     }
     /// The administrator gives somebody a role.
     types::RecoveredPtr grant(uint64_t nonce, const Address& to) const {
         return testing::message(
-            key(1), nonce, office_.rules->facade,
+            key(1), nonce, test_chain_.rules->facade,
             permission::encode_call("assignAccountRole(address,string,string)",
                                     {uint256::from(to), std::string("ACME"), std::string("PAYS")}),
             2'000'000);
     }
     types::RecoveredPtr make_role(uint64_t nonce, uint64_t access = 1) const {
         return testing::message(
-            key(1), nonce, office_.rules->facade,
+            key(1), nonce, test_chain_.rules->facade,
             permission::encode_call("addNewRole(string,string,uint256,bool,bool)",
                                     {std::string("PAYS"), std::string("ACME"), uint256{access},
                                      uint256{0}, uint256{0}}),
@@ -37,7 +37,7 @@ class ChainRights : public ::testing::Test {
     }
 
     testing::TempFolder folder_;
-    charter::testing::Office office_;
+    permission_genesis::testing::TestChain test_chain_;
     types::Genesis genesis_;
     std::unique_ptr<Chain> unlimited_;
     std::unique_ptr<Chain> chain_;

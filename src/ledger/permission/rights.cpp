@@ -56,12 +56,12 @@ uint8_t acts_in(const Registry& registry, const PermissionRules& rules,
 
 uint8_t acts_of(const Address& account, const PermissionRules& rules,
                 const state::StateView& state) {
-    Offices none;
+    RightsByRole none;
     return acts_of(account, rules, state, none);
 }
 
 uint8_t acts_of(const Address& account, const PermissionRules& rules, const state::StateView& state,
-                Offices& known) {
+                RightsByRole& known) {
     const Registry registry(rules, state);
     const auto holder = registry.account(account);
     if (!holder) {
@@ -70,11 +70,11 @@ uint8_t acts_of(const Address& account, const PermissionRules& rules, const stat
     if (holder->status != APPROVED) {
         return 0;
     }
-    auto [office, is_new] = known.try_emplace({holder->organisation, holder->role});
+    auto [entry, is_new] = known.try_emplace({holder->organisation, holder->role});
     if (is_new) {
-        office->second = acts_in(registry, rules, holder->organisation, holder->role);
+        entry->second = acts_in(registry, rules, holder->organisation, holder->role);
     }
-    return office->second;
+    return entry->second;
 }
 
 bool Rights::may(const types::Transaction& tx, const Address& sender,
@@ -83,9 +83,9 @@ bool Rights::may(const types::Transaction& tx, const Address& sender,
     if (const auto known = acts_.find(sender); known != acts_.end()) {
         return (known->second & needed) != 0;
     }
-    const uint8_t acts = acts_of(sender, *rules_, before, offices_);
+    const uint8_t acts = acts_of(sender, *rules_, before, rights_by_role_);
     if (before.failed()) {
-        offices_.clear();  // It may be wrong, and is asked for again.
+        rights_by_role_.clear();  // It may be wrong, and is asked for again.
         return false;
     }
     if (acts_.size() >= REMEMBERED_MAX) {

@@ -28,9 +28,9 @@ inline constexpr uint8_t ALL_ACTS = 7;
                               const state::StateView& state);
 
 /// What roles of organisations allow, by both names: many accounts share them.
-using Offices = std::map<std::pair<std::string, std::string>, uint8_t>;
+using RightsByRole = std::map<std::pair<std::string, std::string>, uint8_t>;
 [[nodiscard]] uint8_t acts_of(const Address& account, const PermissionRules& rules,
-                              const state::StateView& state, Offices& known);
+                              const state::StateView& state, RightsByRole& known);
 
 /// Remembers what accounts may do, for as long as the contracts hold the same: of a run of blocks
 /// that change nothing there. One owner.
@@ -55,7 +55,7 @@ class Rights {
   private:
     std::shared_ptr<const PermissionRules> rules_;
     std::unordered_map<Address, uint8_t> acts_;
-    Offices offices_;
+    RightsByRole rights_by_role_;
 };
 
 }  // namespace otento::permission

@@ -1,6 +1,6 @@
 // The pool on a ledger with permission contracts: what it admits, and what it drops later.
-#include <ledger/charter/testing/office.hpp>
 #include <ledger/permission/admission.hpp>
+#include <ledger/permission_genesis/testing/test_chain.hpp>
 #include <ledger/txpool/tx_pool.hpp>
 
 #include <gtest/gtest.h>
@@ -13,11 +13,12 @@ class PoolPermissionsTest : public ::testing::Test {
     static constexpr uint64_t LIFETIME_MS = 100;
 
     PoolPermissionsTest() {
-        office_->world.put(sender_, 0, 1000, {}, {});
+        test_chain_->world.put(sender_, 0, 1000, {}, {});
         for (uint64_t access = 0; access < 8; ++access) {
-            EXPECT_EQ(office_->send(admin_, "addNewRole(string,string,uint256,bool,bool)",
-                                    {role(access), "ACME", uint256{access}, uint256{}, uint256{}}),
-                      "");
+            EXPECT_EQ(
+                test_chain_->send(admin_, "addNewRole(string,string,uint256,bool,bool)",
+                                  {role(access), "ACME", uint256{access}, uint256{}, uint256{}}),
+                "");
         }
     }
 
@@ -25,17 +26,17 @@ class PoolPermissionsTest : public ::testing::Test {
 
     /// Gives the sender the role with this access, and returns the head after that change.
     PoolHead grant(uint64_t access) {
-        EXPECT_EQ(office_->send(admin_, "assignAccountRole(address,string,string)",
-                                {uint256::from(sender_), "ACME", role(access)}),
+        EXPECT_EQ(test_chain_->send(admin_, "assignAccountRole(address,string,string)",
+                                    {uint256::from(sender_), "ACME", role(access)}),
                   "");
         execution::Rules rules;
         rules.chain_id = 1337;
         rules.evm.fork = evm::Fork::prague;
-        return {.state = std::shared_ptr<const state::StateView>(office_, &office_->world),
+        return {.state = std::shared_ptr<const state::StateView>(test_chain_, &test_chain_->world),
                 .rules = rules,
                 .base_fee = {},
                 .gas_limit = 30'000'000,
-                .rights = std::make_shared<permission::Rights>(office_->rules)};
+                .rights = std::make_shared<permission::Rights>(test_chain_->rules)};
     }
 
     static Transaction make(std::optional<Address> to, uint64_t value, Bytes data) {
@@ -58,14 +59,14 @@ class PoolPermissionsTest : public ::testing::Test {
                         Origin::client, 0);
     }
 
-    std::shared_ptr<charter::testing::Office> office_ =
-        std::make_shared<charter::testing::Office>();
-    Address admin_ = charter::testing::account(1);
-    Address sender_ = charter::testing::account(50);
+    std::shared_ptr<permission_genesis::testing::TestChain> test_chain_ =
+        std::make_shared<permission_genesis::testing::TestChain>();
+    Address admin_ = permission_genesis::testing::account(1);
+    Address sender_ = permission_genesis::testing::account(50);
 };
 
 TEST_F(PoolPermissionsTest, moving_ether_needs_the_right_to_transfer) {
-    const Address contract = office_->rules->facade;
+    const Address contract = test_chain_->rules->facade;
     Transaction delegation = make(sender_, 0, {});
     delegation.type = types::TxType::set_code;
     delegation.authorization_list.emplace_back();
@@ -92,7 +93,7 @@ TEST_F(PoolPermissionsTest, moving_ether_needs_the_right_to_transfer) {
             const auto added = add(pool, one.tx);
             EXPECT_EQ(added ? "ok" : to_string(added.error()),
                       allowed ? "ok" : "account does not have permission for the transaction");
-            EXPECT_EQ(permission::may_submit(one.tx, office_->acts(sender_)), allowed);
+            EXPECT_EQ(permission::may_submit(one.tx, test_chain_->acts(sender_)), allowed);
         }
     }
 }

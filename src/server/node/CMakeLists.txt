@@ -1,5 +1,5 @@
 otento_module(node
-  DEPS sync keystore rpc jwt etcd charter
+  DEPS sync keystore rpc jwt etcd permission_genesis
   LIBS prometheus-cpp::core
   EXCEPTIONS
   SOURCES agreed_clock.cpp announcer.cpp answer_time.cpp archive_watch.cpp backend.cpp block_time_guard.cpp chain_agreement.cpp chain_health.cpp

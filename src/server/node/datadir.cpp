@@ -3,12 +3,12 @@
 #include <common/base/logger.hpp>
 #include <common/crypto/secp256k1.hpp>
 #include <common/text/text_file.hpp>
-#include <ledger/charter/administrators.hpp>
-#include <ledger/charter/charter.hpp>
 #include <ledger/config/genesis.hpp>
 #include <ledger/config/genesis_outline.hpp>
 #include <ledger/config/node_key.hpp>
 #include <ledger/config/permission_rules.hpp>
+#include <ledger/permission_genesis/administrators.hpp>
+#include <ledger/permission_genesis/contracts.hpp>
 
 #include <fmt/core.h>
 
@@ -121,9 +121,9 @@ Result<types::Genesis, std::string> load_whole_genesis(const std::string& path, 
         return Err(fmt::format("{}: {}", path, valid.error().message));
     }
     if (!kept) {
-        charter::warn_of_few_administrators(genesis->config);
+        permission_genesis::warn_of_few_administrators(genesis->config);
     }
-    TRY_VOID(charter::write_contracts(*genesis));
+    TRY_VOID(permission_genesis::write_contracts(*genesis));
     return *std::move(genesis);
 }
 

@@ -2,8 +2,8 @@
 
 #include <common/base/hex.hpp>
 #include <common/crypto/secp256k1.hpp>
-#include <ledger/charter/administrators.hpp>
 #include <ledger/config/static_nodes.hpp>
+#include <ledger/permission_genesis/administrators.hpp>
 
 #include <fmt/core.h>
 
@@ -98,8 +98,8 @@ Result<void, std::string> write_devnet(const DevnetOptions& options) {
     }
     accounts_json = "[\n" + accounts_json + "\n]\n";
 
-    const auto administrators =
-        std::span(accounts).first(std::min(accounts.size(), charter::ADMINISTRATORS_RECOMMENDED));
+    const auto administrators = std::span(accounts).first(
+        std::min(accounts.size(), permission_genesis::ADMINISTRATORS_RECOMMENDED));
     TRY_VOID(write_file(
         root / "genesis.json",
         sample_genesis(options.chain_id, accounts, options.organisation, administrators)));

@@ -3,15 +3,15 @@
 #include <cluster/consensus/member.hpp>
 #include <common/base/hex.hpp>
 #include <ledger/chain/testing/fixture.hpp>
-#include <ledger/charter/testing/office.hpp>
+#include <ledger/permission_genesis/testing/test_chain.hpp>
 
 #include <gtest/gtest.h>
 
 namespace otento::node {
 namespace {
 
-using charter::testing::account;
-using charter::testing::key;
+using permission_genesis::testing::account;
+using permission_genesis::testing::key;
 
 p2p::NodeKey node_key(char digit) {
     return *fixed_from_hex<64>(key(digit));
@@ -33,20 +33,20 @@ class LedgerNodesTest : public ::testing::Test {
   protected:
     void look() {
         types::Genesis genesis = chain::testing::genesis();
-        office_.add_to(genesis);
-        genesis.config.permissions = office_.rules;
+        test_chain_.add_to(genesis);
+        genesis.config.permissions = test_chain_.rules;
         const auto chain =
             chain::testing::open_chain(folder_.path(std::to_string(++looks_)), genesis);
         nodes_.refresh(*chain->view());
     }
     void add(char digit) {
-        ASSERT_EQ(office_.send(account(1), "addNode(string,string,string,uint16,uint16)",
-                               {"ACME", key(digit), "h", uint256{1}, uint256{2}}),
+        ASSERT_EQ(test_chain_.send(account(1), "addNode(string,string,string,uint16,uint16)",
+                                   {"ACME", key(digit), "h", uint256{1}, uint256{2}}),
                   "");
     }
 
     chain::testing::TempFolder folder_;
-    charter::testing::Office office_;
+    permission_genesis::testing::TestChain test_chain_;
     LedgerNodes nodes_;
     int looks_ = 0;
 };
@@ -68,8 +68,8 @@ TEST_F(LedgerNodesTest, count_once_most_voters_are_entered) {
 TEST_F(LedgerNodesTest, tell_who_has_to_leave_and_let_it_stay_until_then) {
     add('2');
     ASSERT_EQ(
-        office_.send(account(1), "updateNodeStatus(string,string,string,uint16,uint16,uint256)",
-                     {"ACME", key('2'), "h", uint256{1}, uint256{2}, uint256{1}}),
+        test_chain_.send(account(1), "updateNodeStatus(string,string,string,uint16,uint16,uint256)",
+                         {"ACME", key('2'), "h", uint256{1}, uint256{2}, uint256{1}}),
         "");
     look();
     EXPECT_EQ(nodes_.unwelcome(cluster_of("12")), std::vector<uint64_t>{2});

@@ -6,11 +6,11 @@
 #include <common/base/logger.hpp>
 #include <common/base/printable.hpp>
 #include <common/base/random.hpp>
-#include <ledger/charter/administrators.hpp>
-#include <ledger/charter/charter.hpp>
 #include <ledger/config/genesis.hpp>
 #include <ledger/config/static_nodes.hpp>
 #include <ledger/keystore/settings.hpp>
+#include <ledger/permission_genesis/administrators.hpp>
+#include <ledger/permission_genesis/contracts.hpp>
 #include <server/node/node_parts.hpp>
 #include <server/node/open_files.hpp>
 #include <server/node/unlock.hpp>
@@ -412,7 +412,7 @@ Result<std::string, std::string> init_datadir(const config::NodeOptions& options
     for (const std::string& notice : notices) {
         logger::warn("init", "{}", notice);
     }
-    TRY_VOID(charter::write_contracts(*genesis));
+    TRY_VOID(permission_genesis::write_contracts(*genesis));
     const std::string document = config::print_genesis(*genesis);
     chain::ChainOptions wanted = chain_options(options, datadir, document_of(*genesis, document));
     wanted.state.flat_cache_bytes = wanted.state.trie_cache_bytes = 1 << 20;  // It ends here.
@@ -437,7 +437,7 @@ Result<std::string, std::string> init_datadir(const config::NodeOptions& options
         }
     }
     if (chain->head_number() == 0) {  // Later blocks may have added administrators.
-        charter::warn_of_few_administrators(genesis->config);
+        permission_genesis::warn_of_few_administrators(genesis->config);
     }
     TRY_VOID(keep_document(datadir, document));
     return to_hex0x(chain->genesis_hash());

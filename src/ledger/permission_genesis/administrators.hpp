@@ -7,7 +7,7 @@
 #include <span>
 #include <string>
 
-namespace otento::charter {
+namespace otento::permission_genesis {
 
 /// A vote needs more than half of all administrators, so two can outvote a lost third.
 inline constexpr size_t ADMINISTRATORS_RECOMMENDED = 3;
@@ -20,4 +20,4 @@ inline constexpr size_t ADMINISTRATORS_RECOMMENDED = 3;
 /// Logs that warning for the administrators of a genesis file, if it applies.
 void warn_of_few_administrators(const types::ChainConfig& config);
 
-}  // namespace otento::charter
+}  // namespace otento::permission_genesis

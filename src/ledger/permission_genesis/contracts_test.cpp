@@ -1,17 +1,17 @@
-#include <ledger/charter/testing/office.hpp>
+#include <ledger/permission_genesis/testing/test_chain.hpp>
 
 #include <gtest/gtest.h>
 
-namespace otento::charter {
+namespace otento::permission_genesis {
 namespace {
 
 using testing::account;
 using testing::key;
 using testing::Registry;
 
-class Charter : public ::testing::Test, public testing::Office {};
+class PermissionGenesis : public ::testing::Test, public testing::TestChain {};
 
-TEST_F(Charter, writes_its_contracts_once) {
+TEST_F(PermissionGenesis, writes_its_contracts_once) {
     types::Genesis genesis;
     genesis.config.permissions = rules;
     genesis.alloc[account(1)].balance = 5;
@@ -24,7 +24,7 @@ TEST_F(Charter, writes_its_contracts_once) {
     EXPECT_EQ(code, genesis.alloc[rules->facade].code);
 }
 
-TEST_F(Charter, begins_with_its_administrators) {
+TEST_F(PermissionGenesis, begins_with_its_administrators) {
     const Registry all = registry();
     ASSERT_EQ(all.organisations().size(), 1u);
     EXPECT_EQ(all.organisations()[0].full_id, "ACME");
@@ -43,7 +43,7 @@ TEST_F(Charter, begins_with_its_administrators) {
               "Incorrect network boot status");
 }
 
-TEST_F(Charter, takes_an_organisation_in_by_a_majority) {
+TEST_F(PermissionGenesis, takes_an_organisation_in_by_a_majority) {
     EXPECT_EQ(add_org(account(9), "SUN", '2', 20),
               "Operation can be performed by network admin only. Account not a network admin.");
     EXPECT_EQ(add_org(account(1), "SUN & CO", '2', 20), "Org id cannot contain special characters");
@@ -68,7 +68,7 @@ TEST_F(Charter, takes_an_organisation_in_by_a_majority) {
     EXPECT_EQ(registry().proposal().kind, 0u);
 }
 
-TEST_F(Charter, gives_each_access_what_it_allows) {
+TEST_F(PermissionGenesis, gives_each_access_what_it_allows) {
     const auto expect = [this](uint64_t access, uint8_t acts) {
         const std::string role = "R" + std::to_string(access);
         ASSERT_EQ(send(account(1), "addNewRole(string,string,uint256,bool,bool)",
@@ -109,7 +109,7 @@ TEST_F(Charter, gives_each_access_what_it_allows) {
     expect(7, CALL | DEPLOY);
 }
 
-TEST_F(Charter, stops_a_suspended_organisation_with_its_parts) {
+TEST_F(PermissionGenesis, stops_a_suspended_organisation_with_its_parts) {
     ASSERT_EQ(add_org(account(1), "SUN", '2', 20), "");
     approve_org(account(1), "SUN", '2', 20);
     approve_org(account(2), "SUN", '2', 20);
@@ -133,7 +133,7 @@ TEST_F(Charter, stops_a_suspended_organisation_with_its_parts) {
     EXPECT_EQ(acts(account(21)), 0);
 }
 
-TEST_F(Charter, cannot_be_locked_up) {
+TEST_F(PermissionGenesis, cannot_be_locked_up) {
     EXPECT_EQ(send(account(1), "updateAccountStatus(string,address,uint256)",
                    {"ACME", uint256::from(account(2)), uint256{1}}),
               "Operation not allowed")
@@ -155,7 +155,7 @@ TEST_F(Charter, cannot_be_locked_up) {
               std::string::npos);
 }
 
-TEST_F(Charter, does_not_wait_for_ever_for_lost_keys) {
+TEST_F(PermissionGenesis, does_not_wait_for_ever_for_lost_keys) {
     constexpr uint64_t DAY = 86'400;
     ASSERT_EQ(add_org(account(1), "SUN", '2', 20), "");
     EXPECT_NE(send(account(2), "withdrawPendingOp()", {}, 1000 + DAY / 2).find("for a day"),
@@ -170,7 +170,7 @@ TEST_F(Charter, does_not_wait_for_ever_for_lost_keys) {
     EXPECT_EQ(acts(account(20)), 7) << "who said nothing for a month agrees";
 }
 
-TEST_F(Charter, remembers_rights_until_a_block_changes_them) {
+TEST_F(PermissionGenesis, remembers_rights_until_a_block_changes_them) {
     auto rights = std::make_shared<permission::Rights>(rules);
     types::Transaction tx;
     tx.to = account(1);
@@ -189,4 +189,4 @@ TEST_F(Charter, remembers_rights_until_a_block_changes_them) {
 }
 
 }  // namespace
-}  // namespace otento::charter
+}  // namespace otento::permission_genesis

@@ -1,4 +1,4 @@
-#include <ledger/charter/administrators.hpp>
+#include <ledger/permission_genesis/administrators.hpp>
 
 #include <common/base/logger.hpp>
 
@@ -6,7 +6,7 @@
 
 #include <set>
 
-namespace otento::charter {
+namespace otento::permission_genesis {
 
 std::optional<std::string> administrators_warning(std::span<const Address> administrators) {
     const size_t count = std::set<Address>(administrators.begin(), administrators.end()).size();
@@ -31,4 +31,4 @@ void warn_of_few_administrators(const types::ChainConfig& config) {
     }
 }
 
-}  // namespace otento::charter
+}  // namespace otento::permission_genesis

@@ -7,7 +7,7 @@ add_custom_command(OUTPUT ${artifact}
   DEPENDS ${sources} ${contracts}/compile.mjs ${contracts}/package-lock.json
   VERBATIM)
 
-otento_module(charter DEPS execution permission
+otento_module(permission_genesis DEPS execution permission
   LIBS fmt::fmt
-  SOURCES administrators.cpp charter.cpp ${artifact}
-  TESTS charter_test.cpp)
+  SOURCES administrators.cpp contracts.cpp ${artifact}
+  TESTS contracts_test.cpp)

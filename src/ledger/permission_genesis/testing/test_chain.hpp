@@ -1,14 +1,14 @@
 // A ledger under the permission contracts, in memory: ACME administers it, by accounts 1, 2 and 3.
 #pragma once
 
-#include <ledger/charter/charter.hpp>
 #include <ledger/execution/call.hpp>
 #include <ledger/execution/failure.hpp>
 #include <ledger/permission/call_data.hpp>
 #include <ledger/permission/rights.hpp>
+#include <ledger/permission_genesis/contracts.hpp>
 #include <ledger/state/memory_state.hpp>
 
-namespace otento::charter::testing {
+namespace otento::permission_genesis::testing {
 
 using permission::Argument;
 using permission::Registry;
@@ -22,10 +22,10 @@ inline std::string key(char digit) {
     return std::string(128, digit);
 }
 
-class Office {
+class TestChain {
   public:
-    explicit Office(const std::vector<Address>& administrators = {account(1), account(2),
-                                                                  account(3)}) {
+    explicit TestChain(const std::vector<Address>& administrators = {account(1), account(2),
+                                                                     account(3)}) {
         PermissionRules made;
         Address PermissionRules::* const addresses[] = {
             &PermissionRules::upgradable,     &PermissionRules::facade,
@@ -114,4 +114,4 @@ class Office {
     }
 };
 
-}  // namespace otento::charter::testing
+}  // namespace otento::permission_genesis::testing

@@ -3,9 +3,9 @@
 
 #include <string_view>
 
-namespace otento::charter {
+namespace otento::permission_genesis {
 
 /// Empty: there is no such contract.
 [[nodiscard]] std::string_view code_hex(std::string_view contract) noexcept;
 
-}  // namespace otento::charter
+}  // namespace otento::permission_genesis

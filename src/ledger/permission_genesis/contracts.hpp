@@ -7,9 +7,9 @@
 
 #include <string>
 
-namespace otento::charter {
+namespace otento::permission_genesis {
 
 /// Adds them to the accounts of a genesis whose rules name administrators, unless they are there.
 [[nodiscard]] Result<void, std::string> write_contracts(types::Genesis& genesis);
 
-}  // namespace otento::charter
+}  // namespace otento::permission_genesis

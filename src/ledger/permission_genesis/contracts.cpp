@@ -1,16 +1,16 @@
-#include <ledger/charter/charter.hpp>
+#include <ledger/permission_genesis/contracts.hpp>
 
 #include <common/base/hex.hpp>
-#include <ledger/charter/artifact.hpp>
 #include <ledger/execution/call.hpp>
 #include <ledger/execution/failure.hpp>
 #include <ledger/execution/rules.hpp>
 #include <ledger/permission/call_data.hpp>
+#include <ledger/permission_genesis/artifact.hpp>
 #include <ledger/state/memory_state.hpp>
 
 #include <fmt/core.h>
 
-namespace otento::charter {
+namespace otento::permission_genesis {
 namespace {
 
 using permission::Argument;
@@ -111,4 +111,4 @@ Result<void, std::string> write_contracts(types::Genesis& genesis) {
     return {};
 }
 
-}  // namespace otento::charter
+}  // namespace otento::permission_genesis
