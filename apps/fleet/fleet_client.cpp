@@ -5,7 +5,7 @@
 
 #include <common/base/printable.hpp>
 #include <common/client/transport.hpp>
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <common/jsonrpc/writer.hpp>
 #include <fleet/machine/control.hpp>
 

@@ -6,7 +6,7 @@
 
 #include <common/base/printable.hpp>
 #include <common/base/utc_time.hpp>
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <fleet/machine/fleet_file.hpp>
 #include <fleet/machine/orphans.hpp>
 #include <fleet/machine/process.hpp>

@@ -7,7 +7,7 @@
 #include <common/base/hex.hpp>
 #include <common/base/printable.hpp>
 #include <common/base/random.hpp>
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <fleet/machine/former_cluster.hpp>
 #include <fleet/machine/host.hpp>
 #include <fleet/machine/node_line.hpp>

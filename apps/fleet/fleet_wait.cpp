@@ -4,7 +4,7 @@
 #include <apps/shared/stop_signal.hpp>
 
 #include <common/base/printable.hpp>
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 
 #include <fmt/format.h>
 

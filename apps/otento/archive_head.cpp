@@ -2,7 +2,7 @@
 
 #include <apps/otento/program_beside.hpp>
 
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 
 #include <charconv>
 #include <vector>

@@ -1,7 +1,7 @@
 // What a subcommand asks a running node.
 #pragma once
 
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <ledger/config/command_line.hpp>
 
 #include <string>

@@ -3,7 +3,7 @@
 #include <apps/shared/commands.hpp>
 
 #include <common/base/printable.hpp>
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <common/jsonrpc/writer.hpp>
 
 #include <fmt/core.h>

@@ -27,7 +27,7 @@ constexpr uint32_t ANSWER_MS = 3'000;
 struct Survivor {
     consensus::MemberAddress address{};
     bool voter = false;
-    std::optional<sync::Standing> standing{};  ///< Empty: silent.
+    std::optional<sync::LogStatus> standing{};  ///< Empty: silent.
     std::string problem{};
 };
 
@@ -81,19 +81,19 @@ Survivor ask(const Ledger& ledger, const raft::Member& member) {
     }
     out.address.raft_id = member.id;
     if (member.id == ledger.log.identity.raft_id) {
-        out.standing = sync::Standing{.raft_id = member.id,
-                                      .epoch = ledger.log.configuration.epoch,
-                                      .last_term = ledger.log.last_term,
-                                      .last_index = ledger.log.last_index,
-                                      .number = ledger.number};
+        out.standing = sync::LogStatus{.raft_id = member.id,
+                                       .epoch = ledger.log.configuration.epoch,
+                                       .last_term = ledger.log.last_term,
+                                       .last_index = ledger.log.last_index,
+                                       .number = ledger.number};
         return out;
     }
     auto conversation = ledger.dialer.dial(out.address.host, out.address.p2p_port);
     const auto answer =
-        conversation ? (*conversation)->ask(sync::encode_request(sync::GetStanding{}), ANSWER_MS)
+        conversation ? (*conversation)->ask(sync::encode_request(sync::GetLogStatus{}), ANSWER_MS)
                      : Result<Bytes, std::string>(Err(conversation.error()));
-    const auto standing = answer ? sync::decode_standing(*answer)
-                                 : Result<sync::Standing, rlp::Error>(Err(rlp::Error::overflow));
+    const auto standing = answer ? sync::decode_log_status(*answer)
+                                 : Result<sync::LogStatus, rlp::Error>(Err(rlp::Error::overflow));
     if (conversation && (*conversation)->peer_key() != out.address.node_key) {
         out.problem = "another node answers there";
     } else if (!standing) {
@@ -122,12 +122,12 @@ void print_survivors(const std::vector<Survivor>& survivors, uint64_t self) {
     std::fflush(stdout);
 }
 
-bool has_more(const sync::Standing& a, const sync::Standing& b) {
+bool has_more(const sync::LogStatus& a, const sync::LogStatus& b) {
     return std::pair(a.last_term, a.last_index) > std::pair(b.last_term, b.last_index);
 }
 
 /// Empty, or why nothing needs to be recovered, or not here.
-std::string objection(const std::vector<Survivor>& survivors, const sync::Standing& own) {
+std::string objection(const std::vector<Survivor>& survivors, const sync::LogStatus& own) {
     const auto voters = std::ranges::count_if(survivors, &Survivor::voter);
     const auto there = std::ranges::count_if(
         survivors, [](const Survivor& one) { return one.voter && one.standing.has_value(); });

@@ -19,8 +19,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
                    stored->entry.payload != nullptr || !stored->parts.empty());
         }
         static_cast<void>(etcd::decode_leader(one));
-        static_cast<void>(etcd::decode_living(one));
-        static_cast<void>(etcd::decode_bringer(one));
+        static_cast<void>(etcd::decode_live_member(one));
+        static_cast<void>(etcd::decode_migrating_member(one));
     }
     return 0;
 }

@@ -24,7 +24,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     if (const auto response = sync::decode_found_response(in)) {
         ASSERT(sync::decode_found_response(sync::encode_found_response(*response)));
     }
-    static_cast<void>(sync::decode_state_piece(in));
+    static_cast<void>(sync::decode_state_chunk(in));
     static_cast<void>(sync::decode_anchor(in));
     if (const auto texts = sync::decode_texts(in)) {
         ASSERT(*sync::decode_texts(sync::encode_texts(*texts)) == *texts);

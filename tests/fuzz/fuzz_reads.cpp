@@ -17,7 +17,7 @@ class Port final : public consensus::ReadPort {
         return lead.role == raft::Role::leader;
     }
     void send_read_request(uint64_t /*to*/, Bytes frame) override { sent = std::move(frame); }
-    void send_read_answer(uint64_t /*to*/, Bytes frame) override { sent = std::move(frame); }
+    void send_read_response(uint64_t /*to*/, Bytes frame) override { sent = std::move(frame); }
 
     ordering::Leadership lead;
     std::vector<uint64_t> asked;

@@ -511,7 +511,7 @@ txpool::PoolHead Ledger::pool_head() const {
     return make_pool_head(parts_.chain, parts_.clock);
 }
 
-Result<void, txpool::Refusal> Ledger::submit(txpool::RecoveredPtr tx) {
+Result<void, txpool::Rejection> Ledger::submit(txpool::RecoveredPtr tx) {
     auto taken = parts_.pool.add(tx, txpool::Origin::client, now_ms());
     if (!taken) {
         parts_.pool.adopt(tx->hash);

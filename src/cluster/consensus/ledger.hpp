@@ -84,7 +84,7 @@ class Ledger {
 
     /// A client's transaction. Taken once flush_accepted() has succeeded, too. One that is known
     /// from another node is this node's to answer for as well from then on.
-    [[nodiscard]] Result<void, txpool::Refusal> submit(txpool::RecoveredPtr tx);
+    [[nodiscard]] Result<void, txpool::Rejection> submit(txpool::RecoveredPtr tx);
     /// Journals what submit() took since the last call. Call once per batch, before anybody hears
     /// of it; after an error none of the batch is here any more.
     [[nodiscard]] Result<void, txpool::TxPool::Unflushed> flush_accepted();

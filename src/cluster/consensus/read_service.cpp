@@ -186,14 +186,14 @@ void ReadService::on_request(uint64_t from, BytesView frame) {
     if (confirming_.size() < CONFIRMING_MAX && port_.read_index(id)) {
         confirming_[id] = {.member = from, .id = *asked};
     } else {
-        port_.send_read_answer(from, encode_read_answer({.id = *asked}));
+        port_.send_read_response(from, encode_read_answer({.id = *asked}));
     }
 }
 
 void ReadService::on_reads(std::span<const raft::ReadState> reads, uint64_t now_ms) {
     for (const raft::ReadState& read : reads) {
         if (const auto asker = confirming_.extract(read.id)) {
-            port_.send_read_answer(
+            port_.send_read_response(
                 asker.mapped().member,
                 encode_read_answer({.id = asker.mapped().id, .ok = read.ok, .index = read.index}));
         } else {

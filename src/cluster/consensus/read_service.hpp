@@ -26,7 +26,7 @@ class ReadPort {
     [[nodiscard]] virtual bool read_index(uint64_t id) = 0;
     /// Both may get lost.
     virtual void send_read_request(uint64_t to, Bytes frame) = 0;
-    virtual void send_read_answer(uint64_t to, Bytes frame) = 0;
+    virtual void send_read_response(uint64_t to, Bytes frame) = 0;
 };
 
 class ReadService {

@@ -32,7 +32,7 @@ class ReadingNode final : public ReadPort {
     void send_read_request(uint64_t to, Bytes frame) override {
         requests.emplace_back(to, std::move(frame));
     }
-    void send_read_answer(uint64_t to, Bytes frame) override {
+    void send_read_response(uint64_t to, Bytes frame) override {
         answers.emplace_back(to, std::move(frame));
     }
 

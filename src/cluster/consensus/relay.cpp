@@ -124,7 +124,7 @@ void Relay::accept(const EncodedTransaction& tx, bool again, Done done) {
     answer_when_safe(*held, {.done = std::move(done), .again = again});
 }
 
-void Relay::refuse(const Hash& hash, txpool::Refusal refusal, const Done& done) {
+void Relay::refuse(const Hash& hash, txpool::Rejection refusal, const Done& done) {
     if (Held* held = find(hash)) {
         answer_when_safe(*held, {.done = done, .again = true});
     } else if (port_.is_committed(hash)) {

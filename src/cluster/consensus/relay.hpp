@@ -9,7 +9,7 @@
 #include <cluster/ordering/orderer.hpp>
 #include <common/base/clock.hpp>
 #include <ledger/txpool/journal.hpp>
-#include <ledger/txpool/refusal.hpp>
+#include <ledger/txpool/rejection.hpp>
 
 #include <deque>
 #include <functional>
@@ -95,7 +95,7 @@ class Relay {
     void accept(const EncodedTransaction& tx, bool again, Done done);
     /// A client has brought it, and it was not taken. Where it is known from before, that is the
     /// answer, and not the refusal.
-    void refuse(const Hash& hash, txpool::Refusal refusal, const Done& done);
+    void refuse(const Hash& hash, txpool::Rejection refusal, const Done& done);
 
     void on_keep(ordering::NodeId from, BytesView frame);
     void on_kept(ordering::NodeId from, BytesView frame);

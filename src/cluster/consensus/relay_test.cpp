@@ -68,7 +68,7 @@ class Member final : public RelayPort {
         relay->accept(tx, again, [this](const txpool::Outcome& outcome) { note(outcome); });
         relay->run();
     }
-    void refuse(const EncodedTransaction& tx, txpool::Refusal refusal) {
+    void refuse(const EncodedTransaction& tx, txpool::Rejection refusal) {
         relay->refuse(tx.hash, std::move(refusal),
                       [this](const txpool::Outcome& outcome) { note(outcome); });
     }

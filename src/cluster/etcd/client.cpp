@@ -1,7 +1,7 @@
 // The only file here that includes libcurl.
 #include <cluster/etcd/client.hpp>
 
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <common/jsonrpc/writer.hpp>
 #include <common/net/curl_once.hpp>
 
@@ -39,7 +39,7 @@ Failure read_failure(const std::string& server, const std::string& body) {
     const Failure::Kind kind = says(said, "database space exceeded")     ? Failure::no_space
                                : says(said, "request is too large")      ? Failure::too_large
                                : says(said, "larger than max")           ? Failure::too_large
-                               : says(said, "requested lease not found") ? Failure::lease_gone
+                               : says(said, "requested lease not found") ? Failure::lease_expired
                                : says(said, "request timed out")         ? Failure::unreachable
                                : says(said, "no leader")                 ? Failure::unreachable
                                : says(said, "leader changed")            ? Failure::unreachable

@@ -14,9 +14,9 @@ struct Failure {
     enum Kind {
         unreachable,  ///< Nobody has answered: what was asked for may have been done or not.
         refused,
-        no_space,    ///< etcd's own limit is reached: its NOSPACE alarm.
-        too_large,   ///< For a request.
-        lease_gone,  ///< It has run out.
+        no_space,       ///< etcd's own limit is reached: its NOSPACE alarm.
+        too_large,      ///< For a request.
+        lease_expired,  ///< It has run out.
     };
     Kind kind = unreachable;
     std::string text{};  ///< A sentence that names the server.

@@ -3,7 +3,7 @@
 #include <common/base/base64.hpp>
 #include <common/base/hex.hpp>
 #include <common/base/random.hpp>
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <common/jsonrpc/writer.hpp>
 
 #include <fmt/core.h>
@@ -339,7 +339,7 @@ Result<void, Failure> LedgerLog::renew_lease(const std::string& lease) {
         client_.call("/v3/lease/keepalive", fmt::format(R"({{"ID":"{}"}})", lease)));
     const auto result = answer.root().find("result");
     if (!result || jsonrpc::number_of<int64_t>(*result, "TTL") <= 0) {
-        return Err(Failure{.kind = Failure::lease_gone, .text = "the lease has run out"});
+        return Err(Failure{.kind = Failure::lease_expired, .text = "the lease has run out"});
     }
     return {};
 }
@@ -381,7 +381,7 @@ Result<void, Failure> LedgerLog::resign(const Leadership& from) {
     return {};
 }
 
-Result<void, Failure> LedgerLog::report(const Living& self, const std::string& lease) {
+Result<void, Failure> LedgerLog::report(const LiveMember& self, const std::string& lease) {
     Bytes value;
     append_be(value, self.applied);
     otento::append(value, self.address);
@@ -391,11 +391,11 @@ Result<void, Failure> LedgerLog::report(const Living& self, const std::string& l
     return {};
 }
 
-Result<std::vector<Living>, Failure> LedgerLog::living() {
+Result<std::vector<LiveMember>, Failure> LedgerLog::living() {
     TRY(const auto found, range(key_of("alive/"), behind(key_of("alive/"))));
-    std::vector<Living> out;
+    std::vector<LiveMember> out;
     for (const KeyValue& one : found) {
-        if (auto living = decode_living(one)) {
+        if (auto living = decode_live_member(one)) {
             out.push_back(*std::move(living));
         }
     }
@@ -404,7 +404,7 @@ Result<std::vector<Living>, Failure> LedgerLog::living() {
 
 // --- Coming from Raft
 
-Result<void, Failure> LedgerLog::offer(const Bringer& self) {
+Result<void, Failure> LedgerLog::offer(const MigratingMember& self) {
     const std::string text = fmt::format("{} {} {}", self.last_term, self.last_index, self.applied);
     Transaction one;
     one.put(key_of("move/" + text_of_index(self.id)), bytes_of(text));
@@ -412,11 +412,11 @@ Result<void, Failure> LedgerLog::offer(const Bringer& self) {
     return {};
 }
 
-Result<std::vector<Bringer>, Failure> LedgerLog::offers() {
+Result<std::vector<MigratingMember>, Failure> LedgerLog::offers() {
     TRY(const auto found, range(key_of("move/"), behind(key_of("move/"))));
-    std::vector<Bringer> out;
+    std::vector<MigratingMember> out;
     for (const KeyValue& one : found) {
-        out.push_back(decode_bringer(one));
+        out.push_back(decode_migrating_member(one));
     }
     return out;
 }
@@ -431,8 +431,8 @@ Result<void, Failure> LedgerLog::bring(std::span<const raft::Entry> entries) {
     return {};
 }
 
-Result<void, Failure> LedgerLog::move_in(const Hash& genesis, Term term, Index last,
-                                         const raft::Configuration& members) {
+Result<void, Failure> LedgerLog::finish_migration(const Hash& genesis, Term term, Index last,
+                                                  const raft::Configuration& members) {
     const std::string ledger = std::string(FORMAT) + to_hex(genesis);
     const std::string term_text = std::to_string(term);
     const std::string last_text = std::to_string(last);

@@ -84,17 +84,17 @@ class LedgerLog {
     [[nodiscard]] Result<std::optional<Leadership>, Failure> campaign(NodeId id,
                                                                       const std::string& lease);
     [[nodiscard]] Result<void, Failure> resign(const Leadership& from);
-    [[nodiscard]] Result<void, Failure> report(const Living& self, const std::string& lease);
-    [[nodiscard]] Result<std::vector<Living>, Failure> living();
+    [[nodiscard]] Result<void, Failure> report(const LiveMember& self, const std::string& lease);
+    [[nodiscard]] Result<std::vector<LiveMember>, Failure> living();
 
     // --- Coming from Raft
 
-    [[nodiscard]] Result<void, Failure> offer(const Bringer& self);
-    [[nodiscard]] Result<std::vector<Bringer>, Failure> offers();
-    /// Writes entries that nobody reads before move_in().
+    [[nodiscard]] Result<void, Failure> offer(const MigratingMember& self);
+    [[nodiscard]] Result<std::vector<MigratingMember>, Failure> offers();
+    /// Writes entries that nobody reads before finish_migration().
     [[nodiscard]] Result<void, Failure> bring(std::span<const raft::Entry> entries);
-    [[nodiscard]] Result<void, Failure> move_in(const Hash& genesis, Term term, Index last,
-                                                const raft::Configuration& members);
+    [[nodiscard]] Result<void, Failure> finish_migration(const Hash& genesis, Term term, Index last,
+                                                         const raft::Configuration& members);
 
   private:
     class Transaction;

@@ -151,14 +151,14 @@ TEST_F(LedgerLogTest, forgets_who_does_not_renew_a_lease) {
     const auto lease = own.grant_lease(1);
     ASSERT_TRUE(*own.campaign(1, *lease));
     ASSERT_TRUE(own.report({.id = 1, .applied = 7, .address = {5}}, *lease));
-    EXPECT_EQ(*own.living(), (std::vector<Living>{{.id = 1, .applied = 7, .address = {5}}}));
+    EXPECT_EQ(*own.living(), (std::vector<LiveMember>{{.id = 1, .applied = 7, .address = {5}}}));
     EXPECT_TRUE(own.renew_lease(*lease));
     for (int tries = 0; tries < 1000 && own.leader()->id != 0; ++tries) {
         std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
     EXPECT_EQ(own.leader()->id, 0u);
     EXPECT_TRUE(own.living()->empty());
-    EXPECT_EQ(own.renew_lease(*lease).error().kind, Failure::lease_gone);
+    EXPECT_EQ(own.renew_lease(*lease).error().kind, Failure::lease_expired);
 }
 
 TEST_F(LedgerLogTest, comes_whole_from_raft) {
@@ -170,7 +170,7 @@ TEST_F(LedgerLogTest, comes_whole_from_raft) {
     EXPECT_EQ((*offers)[0].last_index, 9u);
     EXPECT_EQ((*offers)[0].applied, 8u);
     ASSERT_TRUE(own.bring(std::vector{block(8, 3, {8}), block(9, 3, {9})}));
-    ASSERT_TRUE(own.move_in(Hash{{7}}, 3, 9, {.members = {{.id = 2, .address = {1}}}}));
+    ASSERT_TRUE(own.finish_migration(Hash{{7}}, 3, 9, {.members = {{.id = 2, .address = {1}}}}));
     EXPECT_EQ(*own.genesis(), Hash{{7}});
     EXPECT_EQ(*own.last(), 9u);
     EXPECT_TRUE(own.offers()->empty());
@@ -182,7 +182,7 @@ TEST(Failures, say_what_etcd_says) {
     EXPECT_EQ(kind(R"({"error":"etcdserver: mvcc: database space exceeded","code":8})"),
               Failure::no_space);
     EXPECT_EQ(kind(R"({"error":{"message":"etcdserver: requested lease not found"}})"),
-              Failure::lease_gone);
+              Failure::lease_expired);
     EXPECT_EQ(kind(R"({"error":"etcdserver: no leader","code":14})"), Failure::unreachable);
     EXPECT_EQ(read_failure("http://a:1", "<html>").text, "http://a:1: no etcd answers there");
     std::atomic<bool> stopping{false};

@@ -1,7 +1,7 @@
 #include <cluster/etcd/records.hpp>
 
 #include <common/base/base64.hpp>
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 
 #include <algorithm>
 #include <charconv>
@@ -69,18 +69,18 @@ Leader decode_leader(const KeyValue& found) {
             .lease = found.lease};
 }
 
-std::optional<Living> decode_living(const KeyValue& found) {
+std::optional<LiveMember> decode_live_member(const KeyValue& found) {
     if (found.value.size() < 8) {
         return std::nullopt;
     }
-    return Living{.id = number_of_key(found.key),
-                  .applied = load_be<uint64_t>(found.value.data()),
-                  .address = to_bytes(BytesView(found.value).subspan(8))};
+    return LiveMember{.id = number_of_key(found.key),
+                      .applied = load_be<uint64_t>(found.value.data()),
+                      .address = to_bytes(BytesView(found.value).subspan(8))};
 }
 
-Bringer decode_bringer(const KeyValue& found) {
+MigratingMember decode_migrating_member(const KeyValue& found) {
     std::string_view text = as_text(found.value);
-    Bringer out{.id = number_of_key(found.key)};
+    MigratingMember out{.id = number_of_key(found.key)};
     for (uint64_t* const number : {&out.last_term, &out.last_index, &out.applied}) {
         *number = number_in(text);
         text.remove_prefix(std::min(text.size(), text.find(' ') + 1));

@@ -29,15 +29,15 @@ struct Leader {
     friend bool operator==(const Leader&, const Leader&) = default;
 };
 
-struct Living {
+struct LiveMember {
     NodeId id = 0;
     Index applied = 0;
     Bytes address{};
-    friend bool operator==(const Living&, const Living&) = default;
+    friend bool operator==(const LiveMember&, const LiveMember&) = default;
 };
 
 /// What a member of a Raft cluster brings.
-struct Bringer {
+struct MigratingMember {
     NodeId id = 0;
     Term last_term = 0;
     Index last_index = 0;
@@ -55,8 +55,8 @@ constexpr uint8_t IN_PARTS = 0x80;
 [[nodiscard]] std::optional<std::vector<KeyValue>> decode_range(const jsonrpc::Value& answer);
 [[nodiscard]] std::optional<StoredEntry> decode_entry(const KeyValue& found);
 [[nodiscard]] Leader decode_leader(const KeyValue& found);
-[[nodiscard]] std::optional<Living> decode_living(const KeyValue& found);
-[[nodiscard]] Bringer decode_bringer(const KeyValue& found);
+[[nodiscard]] std::optional<LiveMember> decode_live_member(const KeyValue& found);
+[[nodiscard]] MigratingMember decode_migrating_member(const KeyValue& found);
 
 /// Decimal; 0 if it is no number.
 [[nodiscard]] uint64_t number_in(std::string_view text, int base = 10);

@@ -26,7 +26,7 @@ TEST(EtcdRecords, what_others_have_written_is_no_entry) {
     EXPECT_FALSE(decode_entry(stored({0, 0, 0, 0, 0, 0, 0, 0}, "")));
     EXPECT_FALSE(decode_entry(stored({9, 0, 0, 0, 0, 0, 0, 0, 7}, "block")));
     EXPECT_FALSE(decode_entry(stored({IN_PARTS, 0, 0, 0, 0, 0, 0, 0, 7}, "")));
-    EXPECT_FALSE(decode_living(stored({1, 2, 3}, "")));
+    EXPECT_FALSE(decode_live_member(stored({1, 2, 3}, "")));
     EXPECT_EQ(decode_leader(stored({}, "nobody")), Leader{});
     EXPECT_FALSE(decode_range(jsonrpc::parse(R"({"kvs":[{"key":"?"}]})")->root()));
 }

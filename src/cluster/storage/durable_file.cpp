@@ -85,7 +85,7 @@ Result<void, std::string> append_piece(const std::string& path, BytesView data, 
     return {};
 }
 
-Result<std::optional<Bytes>, std::string> read_whole(const std::string& path) {
+Result<std::optional<Bytes>, std::string> read_file_if_present(const std::string& path) {
     const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
     if (file.get() < 0) {
         return errno == ENOENT ? Result<std::optional<Bytes>, std::string>(std::nullopt)

@@ -12,7 +12,8 @@ namespace otento::storage {
 /// Writes beside `path`, syncs and renames; durable when it returns.
 [[nodiscard]] Result<void, std::string> write_durably(const std::string& path, BytesView content);
 /// Empty if it is absent. At most 64 MiB.
-[[nodiscard]] Result<std::optional<Bytes>, std::string> read_whole(const std::string& path);
+[[nodiscard]] Result<std::optional<Bytes>, std::string> read_file_if_present(
+    const std::string& path);
 
 /// Up to `length` bytes at `offset`; fewer at the end of the file.
 [[nodiscard]] Result<Bytes, std::string> read_piece(const std::string& path, uint64_t offset,

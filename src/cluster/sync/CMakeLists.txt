@@ -1,11 +1,11 @@
 otento_module(sync
   DEPS consensus p2p config
   LIBS resolv
-  SOURCES known_logs.cpp join_response.cpp block_fetch.cpp damaged_chain.cpp dialer.cpp founder.cpp founding.cpp generation.cpp hand_on.cpp join_file.cpp join_names.cpp
-    joiner.cpp log_reach.cpp member_directory.cpp member_discovery.cpp place.cpp requests.cpp service_records.cpp state_fetch.cpp state_renewal.cpp
+  SOURCES known_logs.cpp join_response.cpp block_fetch.cpp damaged_chain.cpp dialer.cpp bootstrapper.cpp founding.cpp generation.cpp handoff.cpp join_file.cpp join_names.cpp
+    joiner.cpp log_reach.cpp member_directory.cpp member_discovery.cpp member_identity.cpp requests.cpp service_records.cpp state_fetch.cpp state_renewal.cpp
     state_server.cpp
-  TESTS known_logs_test.cpp block_fetch_test.cpp damaged_chain_test.cpp founding_test.cpp hand_on_test.cpp join_names_test.cpp join_test.cpp
-    log_reach_test.cpp member_directory_test.cpp member_discovery_test.cpp place_test.cpp service_records_test.cpp state_fetch_test.cpp state_transfer_test.cpp
+  TESTS known_logs_test.cpp block_fetch_test.cpp damaged_chain_test.cpp founding_test.cpp handoff_test.cpp join_names_test.cpp join_test.cpp
+    log_reach_test.cpp member_directory_test.cpp member_discovery_test.cpp member_identity_test.cpp service_records_test.cpp state_fetch_test.cpp state_transfer_test.cpp
   TEST_SOURCES ../../ledger/chain/testing/fixture.cpp ../storage/testing/sim_disk.cpp)
 
 # The founding again with deliberate faults, which its simulation must notice.

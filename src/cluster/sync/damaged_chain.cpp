@@ -43,7 +43,7 @@ Result<void, std::string> mark_damaged(const std::string& chain, const std::stri
 }
 
 std::optional<std::string> damage_of(const std::string& chain) {
-    const auto text = storage::read_whole(chain + DAMAGE_FILE);
+    const auto text = storage::read_file_if_present(chain + DAMAGE_FILE);
     return text && *text ? std::optional(std::string(as_text(**text))) : std::nullopt;
 }
 

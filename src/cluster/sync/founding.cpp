@@ -29,11 +29,11 @@ std::string place_of(const Enode& node) {
     return fmt::format("{}:{}", node.host, node.tcp_port);
 }
 
-bool contains(const Founders& founders, const NodeId& node) {
+bool contains(const InitialMembers& founders, const NodeId& node) {
     return std::ranges::find(founders, node, &Enode::node_id) != founders.end();
 }
 
-Founding::Founding(Enode self, uint64_t expect, Founders founders, ChainHead head)
+Founding::Founding(Enode self, uint64_t expect, InitialMembers founders, ChainHead head)
     : self_(std::move(self)),
       expect_(expect),
       head_(head),
@@ -58,12 +58,12 @@ FoundResponse Founding::answer(const FoundRequest& request, const std::string& s
     askers_[asker.node_id] = {.node = asker, .rounds_left = ASKER_ROUNDS};
     if (!founders_.empty() && !broken(Fault::ledger_is_hidden)) {
         out.formed = written_;
-        out.founders = written_ ? founders_ : Founders{};
+        out.founders = written_ ? founders_ : InitialMembers{};
     } else if (!request.founders.empty()) {
         if (request.ballot == promise_) {
             told_ = request.founders;
             // Whoever is none of them may have to help to found another one, should these be lost.
-            founders_ = contains(told_, self_.node_id) ? told_ : Founders{};
+            founders_ = contains(told_, self_.node_id) ? told_ : InitialMembers{};
         }
     } else if (request.ballot >= promise_) {  // A node with two names is asked twice.
         promise_ = request.ballot;
@@ -73,7 +73,7 @@ FoundResponse Founding::answer(const FoundRequest& request, const std::string& s
     return out;
 }
 
-Founders Founding::take_told() {
+InitialMembers Founding::take_told() {
     return std::exchange(told_, {});
 }
 
@@ -181,7 +181,7 @@ Verdict Founding::found() {
     if (expect_ > 1 && self_.host.empty()) {
         return KeepWaiting{"nobody has told yet at which address this node is; see --advertise"};
     }
-    Founders founders{self_};
+    InitialMembers founders{self_};
     for (const auto& [key, node] : others) {
         if (founders.size() < expect_) {
             founders.push_back(node);

@@ -26,7 +26,7 @@ struct Ballot {
     friend auto operator<=>(const Ballot&, const Ballot&) = default;
 };
 
-using Founders = std::vector<config::Enode>;
+using InitialMembers = std::vector<config::Enode>;
 
 /// The newest block of a node that founds: of the genesis block, or of a chain that was imported or
 /// restored. All founders begin with the same one.
@@ -39,8 +39,8 @@ struct ChainHead {
 struct FoundRequest {
     Ballot ballot{};
     uint64_t expect = 0;
-    config::Enode self{};  ///< Its host may be unknown to the node itself.
-    Founders founders{};   ///< "It is done, these are they", else empty.
+    config::Enode self{};       ///< Its host may be unknown to the node itself.
+    InitialMembers founders{};  ///< "It is done, these are they", else empty.
 };
 
 struct FoundResponse {
@@ -48,10 +48,10 @@ struct FoundResponse {
     uint64_t round = 0;  ///< The latest that was heard of.
     uint64_t expect = 0;
     config::Enode self{};
-    bool formed = false;    ///< There is a ledger.
-    Founders founders{};    ///< Of that ledger, if known.
-    Founders others{};      ///< Nodes that have asked this one of late.
-    std::string seen_host;  ///< From where the asker came.
+    bool formed = false;        ///< There is a ledger.
+    InitialMembers founders{};  ///< Of that ledger, if known.
+    InitialMembers others{};    ///< Nodes that have asked this one of late.
+    std::string seen_host;      ///< From where the asker came.
     ChainHead head{};
 };
 
@@ -61,7 +61,7 @@ struct KeepWaiting {
 };
 /// To be written down, and then told to all.
 struct Founded {
-    Founders founders;
+    InitialMembers founders;
 };
 /// There is a ledger without us: to be joined.
 struct LedgerExists {};
@@ -71,12 +71,13 @@ class Founding {
   public:
     /// @param expect  How many found it together.
     /// @param founders  Of the ledger that this node has; empty: it has none.
-    Founding(config::Enode self, uint64_t expect, Founders founders = {}, ChainHead head = {});
+    Founding(config::Enode self, uint64_t expect, InitialMembers founders = {},
+             ChainHead head = {});
 
     /// Another node asks. It came from `seen_host`.
     [[nodiscard]] FoundResponse answer(const FoundRequest& request, const std::string& seen_host);
     /// Founders that another node has told of, once; they are to be written down.
-    [[nodiscard]] Founders take_told();
+    [[nodiscard]] InitialMembers take_told();
 
     /// Begins a round: the question for everybody. Whom to ask: all that the operator's names stand
     /// for, and places().
@@ -112,13 +113,13 @@ class Founding {
     std::map<std::string, FoundResponse> heard_;
     std::map<config::NodeId, Asker> askers_;
     std::vector<std::string> mentioned_;  ///< Places that the last round has told of.
-    Founders founders_;
+    InitialMembers founders_;
     bool written_ = false;
-    Founders told_;
+    InitialMembers told_;
 };
 
 /// HOST:PORT of its p2p port.
 [[nodiscard]] std::string place_of(const config::Enode& node);
-[[nodiscard]] bool contains(const Founders& founders, const config::NodeId& node);
+[[nodiscard]] bool contains(const InitialMembers& founders, const config::NodeId& node);
 
 }  // namespace otento::sync

@@ -42,7 +42,7 @@ TEST(Founding, needs_as_many_as_are_expected) {
     EXPECT_EQ(reason(round(a, {&b})), "2 of 3 nodes are here");
     const Verdict verdict = round(c, {&a, &b});
     ASSERT_TRUE(std::holds_alternative<Founded>(verdict));
-    EXPECT_EQ(std::get<Founded>(verdict).founders, (Founders{node(1), node(2), node(3)}));
+    EXPECT_EQ(std::get<Founded>(verdict).founders, (InitialMembers{node(1), node(2), node(3)}));
     EXPECT_TRUE(b.answer(c.written(), "node3").founders.empty());
     EXPECT_EQ(b.take_told().size(), 3u);
 }

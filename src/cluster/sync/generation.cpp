@@ -11,7 +11,7 @@ constexpr const char* SUPERSEDED_LOG_FILE = "/superseded";
 
 /// Reads a file with one decimal number and an optional newline. An empty file gives 0.
 Result<std::optional<uint64_t>, std::string> read_number_file(const std::string& path) {
-    TRY(const std::optional<Bytes> content, storage::read_whole(path));
+    TRY(const std::optional<Bytes> content, storage::read_file_if_present(path));
     if (!content) {
         return std::optional<uint64_t>();
     }

@@ -50,7 +50,7 @@ Result<void, std::string> write_joined(const std::string& path, const Joined& jo
 }
 
 Result<std::optional<Joined>, std::string> read_joined(const std::string& path) {
-    TRY(const std::optional<Bytes> bytes, storage::read_whole(path));
+    TRY(const std::optional<Bytes> bytes, storage::read_file_if_present(path));
     if (!bytes) {
         return std::optional<Joined>{};
     }

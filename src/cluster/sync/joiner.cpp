@@ -68,7 +68,7 @@ void Joiner::run() {
             const auto others = options_.others();
             named.targets.insert(named.targets.end(), others.begin(), others.end());
         }
-        if (named.targets.empty() && options_.if_nobody_answers.empty()) {
+        if (named.targets.empty() && options_.advice_if_unreachable.empty()) {
             report("joining: nobody to ask: " + named.problem);
         }
         answered_ = false;
@@ -78,8 +78,8 @@ void Joiner::run() {
                 return;
             }
         }
-        if (!answered_ && !options_.if_nobody_answers.empty()) {
-            report(options_.if_nobody_answers);
+        if (!answered_ && !options_.advice_if_unreachable.empty()) {
+            report(options_.advice_if_unreachable);
         } else if (!answered_ && !failures_.empty()) {
             // While any member responds, its response is more useful than these errors.
             failures_.resize(std::min(failures_.size(), FAILURES_SHOWN_MAX));
@@ -202,7 +202,7 @@ void Joiner::hand_on_accepted(p2p::Conversation& member) {
     if (!options_.unsettled || now < hand_on_at_) {
         return;
     }
-    const auto handed = hand_on(member, *options_.unsettled);
+    const auto handed = hand_off(member, *options_.unsettled);
     if (!handed) {
         logger::warn("join", "the accepted transactions were not handed on: {}", handed.error());
         return;

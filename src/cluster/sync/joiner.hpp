@@ -6,7 +6,7 @@
 #include <cluster/p2p/conversation.hpp>
 #include <cluster/sync/block_fetch.hpp>
 #include <cluster/sync/dialer.hpp>
-#include <cluster/sync/hand_on.hpp>
+#include <cluster/sync/handoff.hpp>
 #include <cluster/sync/join_file.hpp>
 #include <cluster/sync/join_names.hpp>
 #include <cluster/sync/requests.hpp>
@@ -41,11 +41,11 @@ struct JoinOptions {
     std::vector<JoinTarget> targets;  ///< Asked in turn, after those.
     /// More of them, looked up at every try. Null: there are none.
     std::function<std::vector<JoinTarget>()> others{};
-    std::string if_nobody_answers{};  ///< What an operator can do then.
-    consensus::MemberAddress own;     ///< Where this node listens.
-    std::string token;                ///< Empty: an operator has to add us.
-    uint64_t expected_id = 0;         ///< Of --raftjoinexisting; 0: any.
-    uint64_t former_id = 0;           ///< We were that and wait for another one; 0: we were nobody.
+    std::string advice_if_unreachable{};  ///< What an operator can do then.
+    consensus::MemberAddress own;         ///< Where this node listens.
+    std::string token;                    ///< Empty: an operator has to add us.
+    uint64_t expected_id = 0;             ///< Of --raftjoinexisting; 0: any.
+    uint64_t former_id = 0;  ///< We were that and wait for another one; 0: we were nobody.
     std::optional<Unsettled> unsettled{};  ///< What a removed node has to hand on.
     raft::Configuration known{};           ///< Of the cluster that we belonged to.
     /// A member of it has gone on in a later epoch, without us. Called once, on the joiner's

@@ -32,9 +32,9 @@ Bytes encode(const std::map<uint64_t, uint64_t>& births) {
 
 }  // namespace
 
-Result<uint64_t, std::string> load_or_make_birth(const std::string& directory) {
+Result<uint64_t, std::string> load_or_create_log_instance_id(const std::string& directory) {
     const std::string path = directory + "/birth";
-    TRY(const std::optional<Bytes> found, storage::read_whole(path));
+    TRY(const std::optional<Bytes> found, storage::read_file_if_present(path));
     if (found && found->size() == sizeof(uint64_t)) {
         return load_be<uint64_t>(found->data());
     }
@@ -46,7 +46,7 @@ Result<uint64_t, std::string> load_or_make_birth(const std::string& directory) {
 
 Result<KnownLogs, std::string> KnownLogs::open(std::string path) {
     KnownLogs out(std::move(path));
-    TRY(const std::optional<Bytes> found, storage::read_whole(out.path_));
+    TRY(const std::optional<Bytes> found, storage::read_file_if_present(out.path_));
     if (found) {
         auto births = decode_births(*found);
         if (!births) {

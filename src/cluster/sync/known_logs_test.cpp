@@ -25,10 +25,10 @@ TEST(KnownLogs, a_member_with_another_log_is_not_admitted) {
 
 TEST(KnownLogs, a_log_keeps_its_birth_mark_and_a_new_one_has_another) {
     const storage::testing::TemporaryDirectory directory;
-    const uint64_t birth = load_or_make_birth(directory.path()).value();
-    EXPECT_EQ(load_or_make_birth(directory.path()).value(), birth);
+    const uint64_t birth = load_or_create_log_instance_id(directory.path()).value();
+    EXPECT_EQ(load_or_create_log_instance_id(directory.path()).value(), birth);
     std::filesystem::remove(directory.path() + "/birth");
-    EXPECT_NE(load_or_make_birth(directory.path()).value(), birth);
+    EXPECT_NE(load_or_create_log_instance_id(directory.path()).value(), birth);
 }
 
 }  // namespace

@@ -58,11 +58,11 @@ bool is_behind_log(storage::Disk& disk, const std::string& directory, raft::Inde
     if (!begin || begin->base.index <= applied_index) {
         return false;  // As after every ordinary stop.
     }
-    const auto log = look_at_log(disk, directory);
+    const auto log = inspect_log(disk, directory);
     return log && applied_index + 1 < log->first_index;
 }
 
-std::optional<LogReach> look_at_log(storage::Disk& disk, const std::string& directory) {
+std::optional<LogReach> inspect_log(storage::Disk& disk, const std::string& directory) {
     const auto begin = begin_of(disk, directory);
     if (!begin) {
         return std::nullopt;

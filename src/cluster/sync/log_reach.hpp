@@ -23,7 +23,7 @@ struct LogReach {
 };
 
 /// Empty: no replica was ever started there, or what it must never forget is lost, too.
-[[nodiscard]] std::optional<LogReach> look_at_log(storage::Disk& disk,
+[[nodiscard]] std::optional<LogReach> inspect_log(storage::Disk& disk,
                                                   const std::string& directory);
 /// True if a state with the entries up to `applied_index` is too old for the log there.
 [[nodiscard]] bool is_behind_log(storage::Disk& disk, const std::string& directory,

@@ -68,7 +68,7 @@ TEST_F(LogReachTest, a_whole_log_makes_the_chain_again) {
     add(raft::EntryType::configuration, members(3));
     add_block(Hash{});
     write({.configuration = members(1)});
-    const auto reach = look_at_log(*disk, log);
+    const auto reach = inspect_log(*disk, log);
     ASSERT_TRUE(reach);
     EXPECT_TRUE(reach->makes_chain);
     EXPECT_EQ(reach->first_index, 1U);
@@ -83,7 +83,7 @@ TEST_F(LogReachTest, a_log_on_imported_blocks_does_not) {
     imported[0] = 9;
     add_block(imported);
     write({.configuration = members(1)});
-    const auto reach = look_at_log(*disk, log);
+    const auto reach = inspect_log(*disk, log);
     ASSERT_TRUE(reach);
     EXPECT_FALSE(reach->makes_chain);
     EXPECT_TRUE(reach->has_blocks);
@@ -93,7 +93,7 @@ TEST_F(LogReachTest, a_log_on_imported_blocks_does_not) {
 TEST_F(LogReachTest, nor_does_one_without_a_block) {
     add(raft::EntryType::noop, {});
     write({.configuration = members(2)});
-    const auto reach = look_at_log(*disk, log);
+    const auto reach = inspect_log(*disk, log);
     ASSERT_TRUE(reach);
     EXPECT_FALSE(reach->makes_chain) << "nobody knows what it began on";
     EXPECT_FALSE(reach->has_blocks);
@@ -103,7 +103,7 @@ TEST_F(LogReachTest, a_log_that_was_cut_needs_a_state_up_to_its_begin) {
     add_block(genesis, 101);
     add_block(Hash{}, 101);
     write({.index = 100, .term = 1, .configuration = members(2)});
-    const auto reach = look_at_log(*disk, log);
+    const auto reach = inspect_log(*disk, log);
     ASSERT_TRUE(reach);
     EXPECT_FALSE(reach->makes_chain);
     EXPECT_EQ(reach->first_index, 101U);
@@ -113,7 +113,7 @@ TEST_F(LogReachTest, a_log_that_was_cut_needs_a_state_up_to_its_begin) {
 }
 
 TEST_F(LogReachTest, a_folder_without_a_replica_says_nothing) {
-    EXPECT_FALSE(look_at_log(*disk, log));
+    EXPECT_FALSE(inspect_log(*disk, log));
     EXPECT_FALSE(is_behind_log(*disk, log, 0));
 }
 

@@ -9,7 +9,7 @@ enum Kind : uint64_t {
     read_state = 3,
     ask_anchor = 4,
     hold_log = 5,
-    hand_on = 6,
+    handoff = 6,
     ask_blocks = 7,
     found = 8,
     ask_standing = 9,
@@ -42,7 +42,7 @@ Result<config::Enode, rlp::Error> read_node(rlp::Reader& items) {
     return out;
 }
 
-void write_nodes(rlp::Writer& out, const Founders& nodes) {
+void write_nodes(rlp::Writer& out, const InitialMembers& nodes) {
     out.begin_list();
     for (const config::Enode& node : nodes) {
         write_node(out, node);
@@ -50,9 +50,9 @@ void write_nodes(rlp::Writer& out, const Founders& nodes) {
     out.end_list();
 }
 
-Result<Founders, rlp::Error> read_nodes(rlp::Reader& items) {
+Result<InitialMembers, rlp::Error> read_nodes(rlp::Reader& items) {
     TRY(rlp::Reader nodes, items.read_list());
-    Founders out;
+    InitialMembers out;
     while (!nodes.at_end()) {
         if (out.size() == FOUNDERS_MAX) {
             return Err(rlp::Error::overflow);
@@ -85,14 +85,14 @@ struct Write {
         out.uint(uint64_t{ask_anchor}).uint(anchor.index).uint(anchor.number);
     }
     void operator()(const HoldLog& hold) const { out.uint(uint64_t{hold_log}).uint(hold.index); }
-    void operator()(const HandOn& given) const {
-        out.uint(uint64_t{hand_on}).begin_list();
+    void operator()(const HandoffRequest& given) const {
+        out.uint(uint64_t{handoff}).begin_list();
         for (const Bytes& transaction : given.transactions) {
             out.string(transaction);
         }
         out.end_list();
     }
-    void operator()(const GetStanding&) const { out.uint(uint64_t{ask_standing}); }
+    void operator()(const GetLogStatus&) const { out.uint(uint64_t{ask_standing}); }
     void operator()(const FoundRequest& request) const {
         out.uint(uint64_t{found})
             .uint(request.ballot.round)
@@ -143,7 +143,7 @@ Result<Request, rlp::Error> read_anchor_question(rlp::Reader& items) {
 }
 
 Result<Request, rlp::Error> read_hand_on(rlp::Reader& items) {
-    HandOn out;
+    HandoffRequest out;
     TRY(rlp::Reader transactions, items.read_list());
     while (!transactions.at_end()) {
         TRY(const BytesView transaction, transactions.read_string());
@@ -169,7 +169,7 @@ Result<Request, rlp::Error> read_question(uint64_t kind, rlp::Reader& items) {
             TRY(const uint64_t index, items.read_uint64());
             return Request(HoldLog{index});
         }
-        case hand_on:
+        case handoff:
             return read_hand_on(items);
         case ask_blocks: {
             TRY(const uint64_t from, items.read_uint64());
@@ -178,7 +178,7 @@ Result<Request, rlp::Error> read_question(uint64_t kind, rlp::Reader& items) {
         case found:
             return read_found(items);
         case ask_standing:
-            return Request(GetStanding{});
+            return Request(GetLogStatus{});
         default:
             return Err(rlp::Error::overflow);
     }
@@ -291,7 +291,7 @@ Result<JoinResponse, rlp::Error> decode_join_response(BytesView in) {
     return out;
 }
 
-Bytes encode_standing(const Standing& standing) {
+Bytes encode_log_status(const LogStatus& standing) {
     rlp::Writer out;
     out.begin_list()
         .uint(standing.raft_id)
@@ -303,11 +303,11 @@ Bytes encode_standing(const Standing& standing) {
     return out.end_list().take();
 }
 
-Result<Standing, rlp::Error> decode_standing(BytesView in) {
+Result<LogStatus, rlp::Error> decode_log_status(BytesView in) {
     rlp::Reader outer(in);
     TRY(rlp::Reader items, outer.read_list());
     TRY_VOID(outer.finish());
-    Standing out;
+    LogStatus out;
     TRY(out.raft_id, items.read_uint64());
     TRY(out.epoch, items.read_uint64());
     TRY(out.leader, items.read_uint64());
@@ -348,7 +348,7 @@ Result<StateOffer, rlp::Error> decode_state_offer(BytesView in) {
     return out;
 }
 
-Bytes encode_state_piece(const StatePiece& piece) {
+Bytes encode_state_chunk(const StateChunk& piece) {
     rlp::Writer out;
     out.begin_list()
         .uint(uint64_t{piece.ok})
@@ -358,11 +358,11 @@ Bytes encode_state_piece(const StatePiece& piece) {
     return out.take();
 }
 
-Result<StatePiece, rlp::Error> decode_state_piece(BytesView in) {
+Result<StateChunk, rlp::Error> decode_state_chunk(BytesView in) {
     rlp::Reader outer(in);
     TRY(rlp::Reader items, outer.read_list());
     TRY_VOID(outer.finish());
-    StatePiece out;
+    StateChunk out;
     TRY(const uint64_t ok, items.read_uint64());
     TRY(const uint64_t crc32c, items.read_uint64());
     TRY(const BytesView data, items.read_string());

@@ -54,7 +54,7 @@ struct HoldLog {
 /// "Take these over from me": what a node accepted and cannot bring into the ledger any more, since
 /// it was removed. Former members may ask, too. Answered by texts: empty where the member answers
 /// for the transaction from now on or the ledger is past it, else why not.
-struct HandOn {
+struct HandoffRequest {
     std::vector<Bytes> transactions{};  ///< Encoded.
 };
 inline constexpr size_t HAND_ON_COUNT_MAX = 1'000;
@@ -62,10 +62,10 @@ inline constexpr size_t HAND_ON_COUNT_MAX = 1'000;
 inline constexpr size_t REQUEST_BYTES_MAX = size_t{1} << 20;
 
 /// "How far are you?" From members and former ones, when an operator looks for what is left.
-struct GetStanding {};
+struct GetLogStatus {};
 
 using Request = std::variant<JoinRequest, OpenState, ReadState, GetBlocks, GetAnchor, HoldLog,
-                             HandOn, FoundRequest, GetStanding>;
+                             HandoffRequest, FoundRequest, GetLogStatus>;
 
 [[nodiscard]] Bytes encode_request(const Request& question);
 [[nodiscard]] Result<Request, rlp::Error> decode_request(BytesView in);
@@ -92,7 +92,7 @@ struct JoinResponse {
 [[nodiscard]] Result<JoinResponse, rlp::Error> decode_join_response(BytesView in);
 
 /// What a member has, and whether its ledger goes on.
-struct Standing {
+struct LogStatus {
     uint64_t raft_id = 0;
     uint64_t epoch = 0;
     uint64_t leader = 0;  ///< 0: nobody leads.
@@ -100,8 +100,8 @@ struct Standing {
     uint64_t last_index = 0;
     uint64_t number = 0;  ///< Of its newest block.
 };
-[[nodiscard]] Bytes encode_standing(const Standing& standing);
-[[nodiscard]] Result<Standing, rlp::Error> decode_standing(BytesView in);
+[[nodiscard]] Bytes encode_log_status(const LogStatus& standing);
+[[nodiscard]] Result<LogStatus, rlp::Error> decode_log_status(BytesView in);
 
 struct StateFile {
     std::string name;
@@ -121,13 +121,13 @@ struct StateOffer {
 /// Names are those of files in one folder, nothing else.
 [[nodiscard]] Result<StateOffer, rlp::Error> decode_state_offer(BytesView in);
 
-struct StatePiece {
+struct StateChunk {
     bool ok = false;  ///< False: the checkpoint is gone; ask for a new one.
     uint32_t crc32c = 0;
     Bytes data{};
 };
-[[nodiscard]] Bytes encode_state_piece(const StatePiece& piece);
-[[nodiscard]] Result<StatePiece, rlp::Error> decode_state_piece(BytesView in);
+[[nodiscard]] Bytes encode_state_chunk(const StateChunk& piece);
+[[nodiscard]] Result<StateChunk, rlp::Error> decode_state_chunk(BytesView in);
 
 [[nodiscard]] Bytes encode_blocks(const std::vector<chain::StoredBlock>& blocks);
 [[nodiscard]] Result<std::vector<chain::StoredBlock>, rlp::Error> decode_blocks(BytesView in);

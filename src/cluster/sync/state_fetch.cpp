@@ -60,7 +60,7 @@ class Fetch {
 
     /// True if the member still has the checkpoint that we had begun with.
     [[nodiscard]] bool resumes() {
-        const auto saved = storage::read_whole(options_.directory + OFFER_FILE);
+        const auto saved = storage::read_file_if_present(options_.directory + OFFER_FILE);
         if (!saved || !*saved) {
             return false;
         }
@@ -99,7 +99,7 @@ class Fetch {
                 encode_request(ReadState{
                     .handle = offer_.handle, .file = file, .offset = offset, .length = length}),
                 PIECE_MS));
-        auto piece = decode_state_piece(answer);
+        auto piece = decode_state_chunk(answer);
         if (!piece || !piece->ok) {
             return Err(std::string("the member has given up this copy of its state"));
         }

@@ -140,7 +140,7 @@ Bytes StateServer::serve(const OpenState&) {
 }
 
 Bytes StateServer::serve(const ReadState& question) {
-    StatePiece piece;
+    StateChunk piece;
     if (checkpoint_ && checkpoint_->offer.handle == question.handle &&
         question.file < checkpoint_->offer.files.size()) {
         const StateFile& file = checkpoint_->offer.files[question.file];
@@ -154,7 +154,7 @@ Bytes StateServer::serve(const ReadState& question) {
         }
         checkpoint_->used_ms = now_ms();
     }
-    return encode_state_piece(piece);
+    return encode_state_chunk(piece);
 }
 
 Bytes StateServer::serve(const GetBlocks& question) {

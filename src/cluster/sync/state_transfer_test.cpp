@@ -45,7 +45,7 @@ class ToServer final : public p2p::Conversation {
     uint64_t bytes = 0;
     uint64_t opened = 0;
     uint64_t lost_after = UINT64_MAX;  ///< Pieces.
-    std::function<void(StatePiece&)> change;
+    std::function<void(StateChunk&)> change;
 
     Result<Bytes, std::string> ask(Bytes question, uint32_t) override {
         auto decoded = decode_request(question);
@@ -64,13 +64,13 @@ class ToServer final : public p2p::Conversation {
         }
         ++pieces;
         const Bytes answer = answer_of(std::get<ReadState>(*decoded));
-        auto piece = decode_state_piece(answer);
+        auto piece = decode_state_chunk(answer);
         EXPECT_TRUE(piece);
         bytes += piece->data.size();
         if (change) {
             change(*piece);
         }
-        return encode_state_piece(*piece);
+        return encode_state_chunk(*piece);
     }
     [[nodiscard]] const p2p::NodeKey& peer_key() const noexcept override { return key_; }
 
@@ -195,7 +195,7 @@ TEST_F(StateTransferTest, leftovers_of_an_older_attempt_do_not_get_in) {
 
 TEST_F(StateTransferTest, a_damaged_piece_is_noticed) {
     ToServer member(*server);
-    member.change = [](StatePiece& piece) {
+    member.change = [](StateChunk& piece) {
         if (!piece.data.empty()) {
             piece.data.back() ^= 1;
         }
@@ -207,7 +207,7 @@ TEST_F(StateTransferTest, a_damaged_piece_is_noticed) {
 
 TEST_F(StateTransferTest, a_member_that_sends_less_than_it_said_ends_the_attempt) {
     ToServer member(*server);
-    member.change = [](StatePiece& piece) {
+    member.change = [](StateChunk& piece) {
         piece.data.clear();
         piece.crc32c = 0;
     };
@@ -237,7 +237,7 @@ TEST_F(StateTransferTest, several_members_share_a_young_copy_and_an_old_one_is_m
     clock.pass_ms(20'001);
     const StateOffer second = offer();
     EXPECT_NE(second.handle, first.handle);
-    const auto piece = decode_state_piece(
+    const auto piece = decode_state_chunk(
         *member.ask(encode_request(ReadState{.handle = first.handle, .length = 1}), 0));
     EXPECT_FALSE(piece->ok) << "one copy at a time";
 }
@@ -246,7 +246,7 @@ TEST_F(StateTransferTest, what_is_not_in_the_copy_is_not_read) {
     ToServer member(*server);
     const StateOffer offer = *decode_state_offer(*member.ask(encode_request(OpenState{}), 0));
     const auto read = [&](const ReadState& question) {
-        return *decode_state_piece(*member.ask(encode_request(question), 0));
+        return *decode_state_chunk(*member.ask(encode_request(question), 0));
     };
     EXPECT_FALSE(read({.handle = offer.handle + 1, .length = 1}).ok);
     EXPECT_FALSE(read({.handle = offer.handle, .file = offer.files.size(), .length = 1}).ok);

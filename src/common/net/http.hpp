@@ -42,7 +42,7 @@ struct HttpResponse {
     std::vector<std::pair<std::string, std::string>> headers = {};
 };
 
-class TlsDoor;
+class TlsTerminator;
 
 struct HttpOptions {
     std::string host = "127.0.0.1";  ///< Literal or name; served is every address of a name.
@@ -54,7 +54,7 @@ struct HttpOptions {
     /// Paths that are served whatever the virtual host and to everybody: probes, which know
     /// addresses and no names.
     std::vector<std::string> open_paths = {};
-    std::shared_ptr<TlsDoor> door = {};  ///< HTTPS; null: plain HTTP.
+    std::shared_ptr<TlsTerminator> door = {};  ///< HTTPS; null: plain HTTP.
     /// Why a request with this Authorization header is not served (status 401), empty: it is.
     /// Called on the server's threads. Empty: everybody may ask.
     std::function<std::string(std::string_view authorization)> refusal = {};

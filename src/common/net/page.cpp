@@ -12,8 +12,8 @@ constexpr std::string_view POLICY =
 
 }  // namespace
 
-std::optional<HttpResponse> answer_page(std::span<const PageFile> files,
-                                        const HttpRequest& request) {
+std::optional<HttpResponse> serve_page(std::span<const PageFile> files,
+                                       const HttpRequest& request) {
     const std::string_view path =
         std::string_view(request.target).substr(0, request.target.find('?'));
     const auto file = std::ranges::find(files, path, &PageFile::path);

@@ -16,7 +16,7 @@ struct PageFile {
 };
 
 /// @return  Empty: nothing of the page is there, or a program asks and not a browser.
-[[nodiscard]] std::optional<HttpResponse> answer_page(std::span<const PageFile> files,
-                                                      const HttpRequest& request);
+[[nodiscard]] std::optional<HttpResponse> serve_page(std::span<const PageFile> files,
+                                                     const HttpRequest& request);
 
 }  // namespace otento::net

@@ -1,8 +1,8 @@
-// A connection's way through a TlsDoor. Private to net: includes Asio.
+// A connection's way through a TlsTerminator. Private to net: includes Asio.
 #pragma once
 
 #include <common/net/connection.hpp>
-#include <common/net/tls_door.hpp>
+#include <common/net/tls_terminator.hpp>
 
 #include <optional>
 
@@ -11,6 +11,6 @@ namespace otento::net {
 /// Takes over an accepted socket.
 /// @return  What carries its plain bytes, on the same thread; it ends when the client has gone, or
 ///          has not got through. Empty: no file descriptors are left.
-[[nodiscard]] std::optional<TcpSocket> pass(TlsDoor& door, TcpSocket client);
+[[nodiscard]] std::optional<TcpSocket> pass(TlsTerminator& door, TcpSocket client);
 
 }  // namespace otento::net

@@ -88,7 +88,7 @@ Result<void, Error> read_bytes(const std::string& path, size_t bytes_max, const 
 
 }  // namespace
 
-Result<void, Error> read_text_pieces(const std::string& path, size_t bytes_max,
+Result<void, Error> read_text_chunks(const std::string& path, size_t bytes_max,
                                      const std::function<void(std::string_view)>& take) {
     TextDecoder decoder;
     std::string text;
@@ -112,7 +112,7 @@ Result<void, Error> read_text_pieces(const std::string& path, size_t bytes_max,
 
 Result<std::string, Error> read_text_file(const std::string& path, size_t bytes_max) {
     std::string out;
-    TRY_VOID(read_text_pieces(path, bytes_max, [&](std::string_view piece) { out += piece; }));
+    TRY_VOID(read_text_chunks(path, bytes_max, [&](std::string_view piece) { out += piece; }));
     return out;
 }
 

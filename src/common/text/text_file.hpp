@@ -26,7 +26,7 @@ inline constexpr size_t TEXT_FILE_BYTES_MAX = 16u << 20;
 
 /// The text piece by piece, for files that need not lie in memory as a whole. Pieces end between
 /// two characters.
-[[nodiscard]] Result<void, Error> read_text_pieces(
+[[nodiscard]] Result<void, Error> read_text_chunks(
     const std::string& path, size_t bytes_max, const std::function<void(std::string_view)>& take);
 
 /// The bytes of a file as they are, under the same rules but those about text.

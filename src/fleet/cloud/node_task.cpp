@@ -1,6 +1,6 @@
 #include <fleet/cloud/node_task.hpp>
 
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <common/jsonrpc/writer.hpp>
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include <fleet/machine/fleet_file.hpp>
 
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <common/jsonrpc/writer.hpp>
 
 #include <fmt/format.h>

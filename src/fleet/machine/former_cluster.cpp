@@ -1,6 +1,6 @@
 #include <fleet/machine/former_cluster.hpp>
 
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 
 #include <fmt/format.h>
 

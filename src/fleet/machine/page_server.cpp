@@ -16,7 +16,7 @@ constexpr uint32_t PAGE_GRACE_MS = 200;
 
 void answer(Inbox<Order>& orders, const net::HttpRequest& request,
             const net::HttpRespond& respond) {
-    if (auto file = net::answer_page(page_files(), request)) {
+    if (auto file = net::serve_page(page_files(), request)) {
         respond(*std::move(file));
         return;
     }

@@ -1,7 +1,7 @@
 #include <fleet/roster/roster.hpp>
 
 #include <common/client/transport.hpp>
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 
 #include <fmt/format.h>
 

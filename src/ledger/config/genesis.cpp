@@ -174,7 +174,7 @@ Result<Genesis, Error> load(const std::string& path, Accounts accounts,
     }
     Reader reader(path, accounts, notices);
     const size_t bytes_max = accounts == Accounts::read ? GENESIS_BYTES_MAX : SIZE_MAX;
-    TRY_VOID(text::read_text_pieces(path, bytes_max,
+    TRY_VOID(text::read_text_chunks(path, bytes_max,
                                     [&](std::string_view piece) { reader.feed(piece); }));
     auto genesis = reader.finish();
     if (!genesis && std::filesystem::is_regular_file(path, error)) {  // A pipe is read only once.

@@ -66,7 +66,7 @@ Result<GenesisOutline, Error> load_genesis_outline(const std::string& path, bool
     }
     DocumentDigest digest;
     TRY_VOID(
-        text::read_text_pieces(path, SIZE_MAX, [&](std::string_view text) { digest.feed(text); }));
+        text::read_text_chunks(path, SIZE_MAX, [&](std::string_view text) { digest.feed(text); }));
     return GenesisOutline{.config = genesis.config, .digest = digest.finish()};
 }
 

@@ -27,7 +27,7 @@ size_t characters(std::string_view text) noexcept {
         text, [](char c) { return (static_cast<uint8_t>(c) & 0xc0) != 0x80; }));
 }
 
-Error located(const JsonOrigin& origin, std::string_view text, const JsonPlace& place,
+Error located(const JsonOrigin& origin, std::string_view text, const JsonPosition& place,
               std::string_view what) {
     const auto after =
         std::ranges::upper_bound(origin.seams, place.offset, {}, &JsonOrigin::Seam::offset);
@@ -65,7 +65,7 @@ Result<JsonDocument, Error> parse_json(std::string text, JsonOrigin origin) {
 }
 
 std::optional<Error> json_fault(std::string_view text, const JsonOrigin& origin) {
-    const JsonPlace place = find_place(text);
+    const JsonPosition place = find_position(text);
     return place.fault.empty() ? std::nullopt
                                : std::optional(located(origin, text, place, place.fault));
 }
@@ -98,8 +98,8 @@ std::optional<JsonInput> JsonInput::find(std::string_view name) const noexcept {
 }
 
 Error JsonInput::error(std::string_view what) const {
-    return located(document_->origin, document_->text, find_place(document_->text, value_.offset()),
-                   what);
+    return located(document_->origin, document_->text,
+                   find_position(document_->text, value_.offset()), what);
 }
 
 Result<void, Error> JsonInput::want(JsonKind wanted) const {

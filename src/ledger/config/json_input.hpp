@@ -7,7 +7,7 @@
 #include <common/jsonrpc/json.hpp>
 #include <common/text/text_file.hpp>
 #include <ledger/config/error.hpp>
-#include <ledger/config/json_place.hpp>
+#include <ledger/config/json_position.hpp>
 
 #include <memory>
 #include <optional>

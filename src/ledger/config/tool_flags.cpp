@@ -16,14 +16,14 @@ using enum cli::ValueKind;
 using Names = std::vector<std::string_view>;
 
 /// HOST:P2PPORT:RAFTPORT; each part is read as the value of a flag of its own would be.
-Wrong add_member(std::vector<MemberPlace>& members, std::string_view value) {
+Wrong add_member(std::vector<MemberEndpoint>& members, std::string_view value) {
     const size_t raft = value.rfind(':');
     const size_t p2p = raft == std::string_view::npos || raft == 0 ? std::string_view::npos
                                                                    : value.rfind(':', raft - 1);
     if (p2p == std::string_view::npos || p2p == 0) {
         return "must be HOST:P2PPORT:RAFTPORT";
     }
-    MemberPlace member;
+    MemberEndpoint member;
     const auto set = [](cli::ValueKind kind, auto& out, std::string_view part) -> Wrong {
         const auto clean = cli::clean_value(kind, part);
         const Wrong wrong = clean ? cli::assign(out, clean->text) : Wrong(clean.error());

@@ -9,7 +9,7 @@
 namespace otento::config {
 
 /// A member of a cluster for development: HOST:P2PPORT:RAFTPORT.
-struct MemberPlace {
+struct MemberEndpoint {
     std::string host;
     uint16_t p2p_port = 0;
     uint16_t raft_port = 0;
@@ -89,7 +89,7 @@ struct ToolOptions {
 
     // devnet
     std::string folder;
-    std::vector<MemberPlace> members;
+    std::vector<MemberEndpoint> members;
 
     uint32_t jobs = 1;                ///< Of statetest.
     std::vector<std::string> only;    ///< Parts of names of statetest's files; empty: all.

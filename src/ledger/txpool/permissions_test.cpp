@@ -49,7 +49,7 @@ class PoolPermissionsTest : public ::testing::Test {
         return tx;
     }
 
-    Result<void, Refusal> add(TxPool& pool, const Transaction& tx) const {
+    Result<void, Rejection> add(TxPool& pool, const Transaction& tx) const {
         RecoveredTransaction recovered{
             {.encoded = std::make_shared<const Bytes>(types::encode_transaction(tx)),
              .hash = types::transaction_hash(tx)},

@@ -1,7 +1,7 @@
 // Values that go in and out of the transaction pool.
 #pragma once
 
-#include <ledger/txpool/refusal.hpp>
+#include <ledger/txpool/rejection.hpp>
 #include <ledger/types/recovered_transaction.hpp>
 
 #include <algorithm>

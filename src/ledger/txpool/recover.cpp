@@ -11,9 +11,9 @@ using types::RecoveredTransaction;
 namespace {
 
 /// All but the sender.
-Result<std::shared_ptr<RecoveredTransaction>, Refusal> decode(EncodedTransaction encoded,
-                                                              const execution::Rules& rules,
-                                                              size_t bytes_max) {
+Result<std::shared_ptr<RecoveredTransaction>, Rejection> decode(EncodedTransaction encoded,
+                                                                const execution::Rules& rules,
+                                                                size_t bytes_max) {
     if (encoded.encoded->size() > bytes_max) {
         return Err(PoolError::oversized);
     }
@@ -25,10 +25,9 @@ Result<std::shared_ptr<RecoveredTransaction>, Refusal> decode(EncodedTransaction
 
 }  // namespace
 
-std::vector<Result<RecoveredPtr, Refusal>> recover_each(std::span<const EncodedTransaction> encoded,
-                                                        const execution::Rules& rules,
-                                                        size_t bytes_max) {
-    std::vector<Result<std::shared_ptr<RecoveredTransaction>, Refusal>> decoded;
+std::vector<Result<RecoveredPtr, Rejection>> recover_each(
+    std::span<const EncodedTransaction> encoded, const execution::Rules& rules, size_t bytes_max) {
+    std::vector<Result<std::shared_ptr<RecoveredTransaction>, Rejection>> decoded;
     std::vector<const types::Transaction*> txs;
     std::vector<BytesView> unhashed;
     types::SenderHints hints;
@@ -49,7 +48,7 @@ std::vector<Result<RecoveredPtr, Refusal>> recover_each(std::span<const EncodedT
     std::vector<Hash> hashes(unhashed.size());
     crypto::keccak256_many(unhashed.data(), unhashed.size(), hashes.data());
 
-    std::vector<Result<RecoveredPtr, Refusal>> out;
+    std::vector<Result<RecoveredPtr, Rejection>> out;
     out.reserve(encoded.size());
     auto sender = senders.begin();
     auto hint = hints.each.begin();

@@ -3,7 +3,7 @@
 #pragma once
 
 #include <ledger/execution/rules.hpp>
-#include <ledger/txpool/refusal.hpp>
+#include <ledger/txpool/rejection.hpp>
 #include <ledger/types/recovered_transaction.hpp>
 
 #include <span>
@@ -13,7 +13,7 @@ namespace otento::txpool {
 /// Decodes, applies the stateless rules and recovers the senders: of many faster than one by one.
 /// Answers in their order.
 /// @param encoded  Without a hash where that is not known yet.
-[[nodiscard]] std::vector<Result<types::RecoveredPtr, Refusal>> recover_each(
+[[nodiscard]] std::vector<Result<types::RecoveredPtr, Rejection>> recover_each(
     std::span<const types::EncodedTransaction> encoded, const execution::Rules& rules,
     size_t bytes_max);
 /// Those of them that are not refused.

@@ -52,8 +52,8 @@ TEST(Recover, answers_each_in_its_place) {
         EXPECT_EQ(tx.sender, crypto::address_of(*crypto::public_key(secret_of(i + 1))));
         EXPECT_EQ(tx.hash, i == 12 ? secret_of(99) : types::transaction_hash(tx.tx));
     }
-    EXPECT_EQ(answers[3].error(), Refusal(PoolError::oversized));
-    EXPECT_EQ(answers[11].error(), Refusal(TxError::invalid_signature));
+    EXPECT_EQ(answers[3].error(), Rejection(PoolError::oversized));
+    EXPECT_EQ(answers[11].error(), Rejection(TxError::invalid_signature));
     EXPECT_EQ(recover_many(given, rules, BYTES_MAX).size(), given.size() - 3);
 }
 

@@ -22,8 +22,8 @@ constexpr uint64_t JOURNAL_SLACK_BYTES =
 }
 
 /// One that `allowed` is false for is refused.
-[[nodiscard]] Result<void, Refusal> allow_if(bool allowed, PoolError otherwise) {
-    return allowed ? Result<void, Refusal>{} : Err(otherwise);
+[[nodiscard]] Result<void, Rejection> allow_if(bool allowed, PoolError otherwise) {
+    return allowed ? Result<void, Rejection>{} : Err(otherwise);
 }
 
 /// Returns whether the ledger's permissions, if it has any, allow the transaction.
@@ -53,8 +53,8 @@ TxPool::Account TxPool::load_account(const Address& address) const {
     return account;
 }
 
-Result<void, Refusal> TxPool::check_replacement(const RecoveredTransaction& fresh,
-                                                const RecoveredTransaction& old) const {
+Result<void, Rejection> TxPool::check_replacement(const RecoveredTransaction& fresh,
+                                                  const RecoveredTransaction& old) const {
     const auto enough = [&](const uint256& now, const uint256& before) {
         const uint256 bumped = before + before * uint256{limits_.price_bump_percent} / uint256{100};
         return now > before && now >= bumped;
@@ -72,8 +72,8 @@ Result<void, Refusal> TxPool::check_replacement(const RecoveredTransaction& fres
     return allow_if(fresh.accepted_ms >= old.accepted_ms + wait_ms, PoolError::replacement_early);
 }
 
-Result<void, Refusal> TxPool::check(const RecoveredTransaction& fresh,
-                                    const Account& account) const {
+Result<void, Rejection> TxPool::check(const RecoveredTransaction& fresh,
+                                      const Account& account) const {
     const Transaction& tx = fresh.tx;
     TRY_VOID(execution::validate_stateless(tx, head_.rules));
     if (tx.gas_limit > head_.gas_limit) {
@@ -87,8 +87,8 @@ Result<void, Refusal> TxPool::check(const RecoveredTransaction& fresh,
     }
     // What cannot be read looks like an account without rights and funds.
     const auto lacks = [this](TxError what) {
-        return Err(head_.state->failed() ? Refusal(Closed{.why = Closed::Why::unreadable})
-                                         : Refusal(what));
+        return Err(head_.state->failed() ? Rejection(Closed{.why = Closed::Why::unreadable})
+                                         : Rejection(what));
     };
     if (!is_permitted(fresh, head_)) {
         return lacks(TxError::not_permitted);
@@ -109,8 +109,8 @@ Result<void, Refusal> TxPool::check(const RecoveredTransaction& fresh,
     return {};
 }
 
-Result<void, Refusal> TxPool::check_room(const RecoveredTransaction& fresh, Origin origin,
-                                         const Account& account) const {
+Result<void, Rejection> TxPool::check_room(const RecoveredTransaction& fresh, Origin origin,
+                                           const Account& account) const {
     const auto old = account.txs.find(fresh.tx.nonce);
     const size_t given_back = old == account.txs.end() ? 0 : memory_of(*old->second.tx);
     const size_t taken = memory_of(fresh);
@@ -138,7 +138,7 @@ Result<void, Refusal> TxPool::check_room(const RecoveredTransaction& fresh, Orig
     return allow_if(counts_.queued < limits_.queued, PoolError::pool_full);
 }
 
-Result<void, Refusal> TxPool::add(RecoveredPtr tx, Origin origin, uint64_t now_ms) {
+Result<void, Rejection> TxPool::add(RecoveredPtr tx, Origin origin, uint64_t now_ms) {
     if (tx->encoded->size() > limits_.tx_bytes) {
         return Err(PoolError::oversized);
     }

@@ -41,7 +41,7 @@ class TxPool {
 
     /// Checks and takes a transaction. A client's is not safe before flush_journal() has succeeded.
     /// @param now_ms  Monotonic.
-    [[nodiscard]] Result<void, Refusal> add(RecoveredPtr tx, Origin origin, uint64_t now_ms);
+    [[nodiscard]] Result<void, Rejection> add(RecoveredPtr tx, Origin origin, uint64_t now_ms);
     /// Makes what came from a member this node's own, as if a client had sent it here.
     /// @return  False if it is not known, or its own already. Safe as add() says.
     bool adopt(const Hash& hash);
@@ -97,12 +97,12 @@ class TxPool {
     using Place =
         std::pair<uint64_t, uint64_t>;  ///< Turn, and arrival among those of the same turn.
 
-    [[nodiscard]] Result<void, Refusal> check(const RecoveredTransaction& fresh,
-                                              const Account& account) const;
-    [[nodiscard]] Result<void, Refusal> check_room(const RecoveredTransaction& fresh, Origin origin,
-                                                   const Account& account) const;
-    [[nodiscard]] Result<void, Refusal> check_replacement(const RecoveredTransaction& fresh,
-                                                          const RecoveredTransaction& old) const;
+    [[nodiscard]] Result<void, Rejection> check(const RecoveredTransaction& fresh,
+                                                const Account& account) const;
+    [[nodiscard]] Result<void, Rejection> check_room(const RecoveredTransaction& fresh,
+                                                     Origin origin, const Account& account) const;
+    [[nodiscard]] Result<void, Rejection> check_replacement(const RecoveredTransaction& fresh,
+                                                            const RecoveredTransaction& old) const;
     [[nodiscard]] Account load_account(const Address& address) const;
 
     void insert(Account& account, RecoveredPtr tx, Origin origin, uint64_t now_ms);

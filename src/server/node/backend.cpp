@@ -32,9 +32,9 @@ std::string role_word(const raft::Configuration& configuration, raft::NodeId id,
 }
 
 /// Whether a refused transaction is in the pool or in a block.
-bool is_here(const txpool::Refusal& refusal) {
-    return refusal == txpool::Refusal(txpool::PoolError::already_known) ||
-           refusal == txpool::Refusal(txpool::PoolError::already_mined);
+bool is_here(const txpool::Rejection& refusal) {
+    return refusal == txpool::Rejection(txpool::PoolError::already_known) ||
+           refusal == txpool::Rejection(txpool::PoolError::already_mined);
 }
 
 }  // namespace

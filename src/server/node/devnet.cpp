@@ -74,7 +74,7 @@ Result<void, std::string> write_devnet(const DevnetOptions& options) {
     const fs::path root(options.directory);
     std::vector<config::Enode> members;
     std::vector<Hash> node_keys;
-    for (const config::MemberPlace& node : options.nodes) {
+    for (const config::MemberEndpoint& node : options.nodes) {
         const Hash key = crypto::generate_secret_key();
         const auto public_key = crypto::public_key(key);
         ASSERT(public_key.has_value());

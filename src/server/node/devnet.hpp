@@ -22,7 +22,7 @@ namespace otento::node {
 
 struct DevnetOptions {
     std::string directory;
-    std::vector<config::MemberPlace> nodes;
+    std::vector<config::MemberEndpoint> nodes;
     uint64_t chain_id = 1337;
     unsigned accounts = 20;
     std::string organisation{};  ///< If set, the first three accounts administer it.

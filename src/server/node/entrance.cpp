@@ -60,7 +60,7 @@ txpool::Outcome Entrance::look_at_door(std::string outside) const {
 void Entrance::submit(Bytes encoded, std::string outside, Done done) {
     auto admitted = look_at_door(std::move(outside));
     if (admitted) {
-        take_over(std::move(encoded), std::move(done));
+        accept_handoff(std::move(encoded), std::move(done));
         return;
     }
     const Hash hash = crypto::keccak256(encoded);
@@ -74,7 +74,7 @@ bool Entrance::comes_alone() {
     return last_arrival_ns_.exchange(now) + ALONE_NS < now && waiting_ == 0;
 }
 
-void Entrance::take_over(Bytes encoded, Done done) {
+void Entrance::accept_handoff(Bytes encoded, Done done) {
     Arrival arrival{.tx = {.encoded = std::make_shared<const Bytes>(std::move(encoded)),
                            .hash = {},
                            .accepted_ms = parts_.clock.unix_ns() / NS_PER_MS},

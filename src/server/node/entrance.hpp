@@ -32,7 +32,7 @@ class Entrance {
     /// @param outside  Why this node is no member; empty: it is one, or may be.
     void submit(Bytes encoded, std::string outside, Done done);
     /// What a removed member has promised to a client comes in as long as there is room for it.
-    void take_over(Bytes encoded, Done done);
+    void accept_handoff(Bytes encoded, Done done);
     /// Those who wait are let in first. Later ones are on their own.
     void stop();
 

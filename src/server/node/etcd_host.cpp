@@ -149,8 +149,8 @@ void EtcdHost::applied(ordering::Index index) {
 
 void EtcdHost::keep_lease() {
     etcd::LedgerLog log(options_.order, stopping_);
-    std::optional<etcd::Living> told;
-    std::vector<etcd::Living> known;
+    std::optional<etcd::LiveMember> told;
+    std::vector<etcd::LiveMember> known;
     while (!stopping_) {
         const uint64_t began = now_ms();
         std::string id = lease().id;
@@ -158,7 +158,7 @@ void EtcdHost::keep_lease() {
             id = log.grant_lease(LEASE_S).value_or(std::string());
             told.reset();
         } else if (const auto renewed = log.renew_lease(id); !renewed) {
-            id = renewed.error().kind == etcd::Failure::lease_gone ? std::string() : id;
+            id = renewed.error().kind == etcd::Failure::lease_expired ? std::string() : id;
             lease_.with([&](Lease& lease) { lease.id = id; });
             if (id.empty()) {
                 continue;  // Whatever was held by it is gone; a new one at once.
@@ -169,7 +169,7 @@ void EtcdHost::keep_lease() {
             lease_.with([&](Lease& lease) {
                 lease = {.id = id, .until_ms = began + LEASE_S * 1'000 - LEASE_MARGIN_MS};
             });
-            const etcd::Living self{
+            const etcd::LiveMember self{
                 .id = options_.own.id, .applied = reported_, .address = options_.own.address};
             if (told != self && log.report(self, id)) {
                 told = self;
@@ -180,7 +180,7 @@ void EtcdHost::keep_lease() {
             }
             if (all && *all != known) {
                 known = *all;
-                inbox_.push_always(Living{.all = *std::move(all)});
+                inbox_.push_always(LiveMember{.all = *std::move(all)});
             }
         }
         (void)lease_bell_.wait_for(
@@ -282,7 +282,7 @@ void EtcdHost::handle(Message& message) {
                 asking_archive_ = false;
                 archived_.archived(archived.block.value_or(0));
             },
-            [this](Living& living) {
+            [this](LiveMember& living) {
                 heard_ = std::move(living.all);
                 count_living();
             },
@@ -427,9 +427,9 @@ void EtcdHost::look_after_log() {
 
 /// The state behind the log is on the disks of those who live, and its blocks are in the archive;
 /// some length of it saves requests.
-void EtcdHost::cut_log(const std::vector<etcd::Living>& living) {
+void EtcdHost::cut_log(const std::vector<etcd::LiveMember>& living) {
     ordering::Index slowest = now_ms() < held_until_ms_ ? std::min(held_, applied_) : applied_;
-    for (const etcd::Living& one : living) {
+    for (const etcd::LiveMember& one : living) {
         slowest = std::min(slowest, one.applied);
     }
     const uint64_t kept = full_ ? 0 : options_.log_entries_kept;
@@ -463,9 +463,9 @@ void EtcdHost::ask_archive() {
 
 /// Every new disk is a new member, and the list of them must not grow for ever. Whoever comes back
 /// after that gets another id.
-void EtcdHost::forget_absent(const std::vector<etcd::Living>& living) {
+void EtcdHost::forget_absent(const std::vector<etcd::LiveMember>& living) {
     const uint64_t now = now_ms();
-    for (const etcd::Living& one : living) {
+    for (const etcd::LiveMember& one : living) {
         seen_ms_[one.id] = now;
     }
     const auto absent = [&](const raft::Member& member) {
@@ -679,7 +679,7 @@ void EtcdHost::count_living() {
     const uint64_t now = now_ms();
     std::erase_if(presumed_until_ms_, [now](const auto& one) { return now >= one.second; });
     std::map<ordering::NodeId, Bytes> found{{options_.own.id, options_.own.address}};
-    for (const etcd::Living& one : heard_) {
+    for (const etcd::LiveMember& one : heard_) {
         found.try_emplace(one.id, one.address);
     }
     for (const raft::Member& member : everybody_.members) {

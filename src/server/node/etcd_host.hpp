@@ -102,14 +102,14 @@ class EtcdHost final : public OrdererHost {
         bool leader = false;  ///< It has changed.
     };
     struct HandOver {};
-    struct Living {
-        std::vector<etcd::Living> all;
+    struct LiveMember {
+        std::vector<etcd::LiveMember> all;
     };
     struct Archived {
         std::optional<uint64_t> block;
     };
     using Message = std::variant<Proposal, CatchUp, Describe, Hold, Expel, Applied, Bell, HandOver,
-                                 Living, Archived>;
+                                 LiveMember, Archived>;
     struct Lease {
         std::string id{};
         uint64_t until_ms = 0;  ///< By our clock, on the safe side.
@@ -126,7 +126,7 @@ class EtcdHost final : public OrdererHost {
     enum class LogEnd : uint8_t { intact, lost, unknown };
     /// Reads where the log ends. Halts this node and returns `lost` if that is before an entry that
     /// a running node has applied. Returns `unknown` if etcd does not respond.
-    [[nodiscard]] LogEnd check_log_end(const std::vector<etcd::Living>& living);
+    [[nodiscard]] LogEnd check_log_end(const std::vector<etcd::LiveMember>& living);
     [[nodiscard]] bool halted() const noexcept { return !expelled_.empty() || fetching_; }
     void resign();
     void deliver(const std::vector<raft::Entry>& entries);
@@ -138,9 +138,9 @@ class EtcdHost final : public OrdererHost {
     void tell_leadership(const ordering::Leadership& now);
     void answer_reads();
     void look_after_log();
-    void cut_log(const std::vector<etcd::Living>& living);
+    void cut_log(const std::vector<etcd::LiveMember>& living);
     void ask_archive();
-    void forget_absent(const std::vector<etcd::Living>& living);
+    void forget_absent(const std::vector<etcd::LiveMember>& living);
     void check_health();
     void count_living();
     void presume_alive(const raft::Configuration& members);
@@ -170,7 +170,7 @@ class EtcdHost final : public OrdererHost {
     etcd::LedgerLog log_;
     raft::Configuration everybody_;
     raft::Configuration living_;
-    std::vector<etcd::Living> heard_;  ///< As etcd has them.
+    std::vector<etcd::LiveMember> heard_;  ///< As etcd has them.
     /// Whoever has just come, or was there when we came, until etcd could tell.
     std::map<ordering::NodeId, uint64_t> presumed_until_ms_;
     ordering::Leadership leadership_{};

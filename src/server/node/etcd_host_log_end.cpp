@@ -18,9 +18,9 @@ std::string describe_lost_entries(ordering::Index last, ordering::Index applied)
         last, applied);
 }
 
-EtcdHost::LogEnd EtcdHost::check_log_end(const std::vector<etcd::Living>& living) {
+EtcdHost::LogEnd EtcdHost::check_log_end(const std::vector<etcd::LiveMember>& living) {
     ordering::Index newest = delivered_;
-    for (const etcd::Living& one : living) {
+    for (const etcd::LiveMember& one : living) {
         newest = std::max(newest, one.applied);
     }
     // Reads are linearizable, so an intact log has every entry that was applied before this one.

@@ -118,17 +118,17 @@ void FrameRouter::on_question(p2p::Question question) {
         answer(sync::encode_found_response({.formed = true,
                                             .founders = parts_.founders(),
                                             .seen_host = sync::host_of(question.remote)}));
-    } else if (auto* given = std::get_if<sync::HandOn>(&*decoded)) {
+    } else if (auto* given = std::get_if<sync::HandoffRequest>(&*decoded)) {
         if (question.raft_id != 0 || was_member(question.node_key)) {
             answer_hand_on(std::move(*given), answer);
         } else {
             answer(sync::encode_texts({}));
         }
-    } else if (std::holds_alternative<sync::GetStanding>(*decoded)) {
+    } else if (std::holds_alternative<sync::GetLogStatus>(*decoded)) {
         if (question.raft_id != 0 || was_member(question.node_key)) {
             answer_standing(answer);
         } else {
-            answer(sync::encode_standing({}));
+            answer(sync::encode_log_status({}));
         }
     } else if (question.raft_id != 0) {
         answer_member(*decoded, answer);
@@ -234,17 +234,17 @@ bool FrameRouter::was_member(const p2p::NodeKey& node_key) {
 
 void FrameRouter::answer_standing(const Answer& answer) const {
     const auto status = parts_.raft.status();
-    answer(sync::encode_standing({.raft_id = status->self,
-                                  .epoch = status->configuration.epoch,
-                                  .leader = status->leadership.leader,
-                                  .last_term = status->last_term,
-                                  .last_index = status->last_index,
-                                  .number = parts_.chain.view()->head_number()}));
+    answer(sync::encode_log_status({.raft_id = status->self,
+                                    .epoch = status->configuration.epoch,
+                                    .leader = status->leadership.leader,
+                                    .last_term = status->last_term,
+                                    .last_index = status->last_index,
+                                    .number = parts_.chain.view()->head_number()}));
 }
 
-void FrameRouter::answer_hand_on(sync::HandOn given, const Answer& answer) {
+void FrameRouter::answer_hand_on(sync::HandoffRequest given, const Answer& answer) {
     const size_t count = given.transactions.size();
-    const bool taken = parts_.take_over(
+    const bool taken = parts_.accept_handoff(
         std::move(given),
         [answer](const std::vector<std::string>& texts) { answer(sync::encode_texts(texts)); });
     if (!taken) {

@@ -27,9 +27,10 @@ class FrameRouter final : public p2p::NetworkEvents {
         const chain::Chain& chain;
         std::function<void()> maybe_removed;  ///< Somebody says that we are no member.
         /// Takes over what a removed node has accepted; false if it cannot now.
-        std::function<bool(sync::HandOn, std::function<void(std::vector<std::string>)>)> take_over;
+        std::function<bool(sync::HandoffRequest, std::function<void(std::vector<std::string>)>)>
+            accept_handoff;
         /// With whom the ledger was founded, as far as this node knows.
-        std::function<sync::Founders()> founders;
+        std::function<sync::InitialMembers()> founders;
         std::string join_token;    ///< Adds whoever brings it; empty: nobody.
         Permissions& permissions;  ///< The network thread's.
         const LedgerNodes& ledger_nodes;
@@ -61,7 +62,7 @@ class FrameRouter final : public p2p::NetworkEvents {
     [[nodiscard]] bool has_lost_log(uint64_t raft_id) const;
     [[nodiscard]] bool is_evicted(const p2p::NodeKey& node_key) const;
     void answer_standing(const Answer& answer) const;
-    void answer_hand_on(sync::HandOn given, const Answer& answer);
+    void answer_hand_on(sync::HandoffRequest given, const Answer& answer);
     void answer_member(const sync::Request& question, Answer answer);
     void answer_anchor(const sync::GetAnchor& question, Answer answer);
 

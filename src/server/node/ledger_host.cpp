@@ -48,7 +48,7 @@ void LedgerHost::submit(std::vector<Submit> transactions) {
     }
 }
 
-void LedgerHost::refuse(const Hash& hash, txpool::Refusal refusal, txpool::SubmitDone done) {
+void LedgerHost::refuse(const Hash& hash, txpool::Rejection refusal, txpool::SubmitDone done) {
     if (inbox_.closed()) {
         done(Err(txpool::Closed{.why = txpool::Closed::Why::shutting_down}));
         return;
@@ -151,7 +151,8 @@ void LedgerHost::take(Submit& submit) {
     if (taken) {
         taken = ledger_.submit(submit.tx);
     }
-    const bool again = !taken && taken.error() == txpool::Refusal(txpool::PoolError::already_known);
+    const bool again =
+        !taken && taken.error() == txpool::Rejection(txpool::PoolError::already_known);
     if (taken || again) {
         accepted_.push_back({.tx = *submit.tx, .again = again, .done = std::move(submit.done)});
     } else {

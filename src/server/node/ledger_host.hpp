@@ -35,7 +35,7 @@ class LedgerHost final : public ordering::OrdererEvents {
     /// What comes together is journaled in one write.
     void submit(std::vector<Submit> transactions);
     /// Answers for a transaction that is not taken: with `refusal`, unless it is here from before.
-    void refuse(const Hash& hash, txpool::Refusal refusal, txpool::SubmitDone done);
+    void refuse(const Hash& hash, txpool::Rejection refusal, txpool::SubmitDone done);
     /// Accepted by other members.
     void offered(std::vector<types::EncodedTransaction> transactions);
     /// A frame of hints for a block that is on its way.
@@ -55,7 +55,7 @@ class LedgerHost final : public ordering::OrdererEvents {
     /// Behind the requests that came before it, one of which may have brought the same transaction.
     struct Refuse {
         Hash hash;
-        txpool::Refusal refusal;
+        txpool::Rejection refusal;
         txpool::SubmitDone done;
     };
     struct Offered {

@@ -224,7 +224,7 @@ Result<void, std::string> Node::Parts::listen_p2p() {
                                       : datadir.geth() + "/acquaintances-by-etcd"));
     network_options.log_birth = 1;
     if (has_log) {
-        TRY(network_options.log_birth, sync::load_or_make_birth(log_directory()));
+        TRY(network_options.log_birth, sync::load_or_create_log_instance_id(log_directory()));
     }
     // Whose ledger says who may connect needs no file, and one that is there counts until it does.
     std::error_code ignored;
@@ -245,16 +245,16 @@ Result<void, std::string> Node::Parts::listen_p2p() {
         }
     };
     const auto joined_later = [this](const p2p::NodeKey& key) { return joined_after_log(key); };
-    const auto take_over = [this](sync::HandOn given, auto done) {
+    const auto accept_handoff = [this](sync::HandoffRequest given, auto done) {
         return take_over_from_removed(std::move(given), std::move(done));
     };
     const auto founders = [root = datadir.root] {
-        return config::load_static_nodes(root).value_or(sync::Founders{});
+        return config::load_static_nodes(root).value_or(sync::InitialMembers{});
     };
     router = std::make_unique<FrameRouter>(
-        FrameRouter::Parts{*raft, *ledger, *relay, *state_server, *chain, maybe_removed, take_over,
-                           founders, options.accept_join_token, *permissions, ledger_nodes,
-                           on_log_lost, joined_later},
+        FrameRouter::Parts{*raft, *ledger, *relay, *state_server, *chain, maybe_removed,
+                           accept_handoff, founders, options.accept_join_token, *permissions,
+                           ledger_nodes, on_log_lost, joined_later},
         std::move(known_logs));
     auto started = p2p::Network::start(std::move(network_options), endpoints, *router);
     if (!started) {

@@ -32,7 +32,7 @@ struct Substitute {
 Substitute find_substitute(storage::Disk& disk, const std::string& log_directory,
                            const Datadir& datadir) {
     Substitute out;
-    if (const auto log = sync::look_at_log(disk, log_directory)) {
+    if (const auto log = sync::inspect_log(disk, log_directory)) {
         out.replayed = log->makes_chain ? log->last_index : 0;
         out.members = log->others;
     } else if (const auto joined = sync::read_joined(datadir.joined()); joined && *joined) {
@@ -144,7 +144,7 @@ Result<void, std::string> Node::Parts::reach_log() {
     if (fetches || (!empty && !sync::is_behind_log(*disk, log_directory(), applied))) {
         return {};
     }
-    const auto log = sync::look_at_log(*disk, log_directory());
+    const auto log = sync::inspect_log(*disk, log_directory());
     if (!log || (log->first_index == 1 && !log->has_blocks)) {
         return {};  // The chain has only begun.
     }

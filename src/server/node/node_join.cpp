@@ -33,7 +33,7 @@ Result<bool, std::string> Node::Parts::take_place() {
     if (!options.order.empty()) {
         return take_place_in_etcd();
     }
-    TRY(place, sync::find_place(options, datadir, *disk, log_directory(), public_key));
+    TRY(place, sync::find_member_identity(options, datadir, *disk, log_directory(), public_key));
     TRY_VOID(return_to_raft());
     if (place.raft_id == 0 && chain->config().rule_set == types::RuleSet::ethereum) {
         // A chain that was imported to be looked at has no members to wait for.
@@ -141,7 +141,7 @@ Result<void, std::string> Node::Parts::join() {
     }
     if (!options.order.empty()) {
         wanted.others = [this] { return living_by_etcd(); };
-        wanted.if_nobody_answers = fmt::format(
+        wanted.advice_if_unreachable = fmt::format(
             "joining: the log in etcd no longer has what this node lacks, and no node answers that "
             "has its state: start one. If all their disks are gone, end this one and run: otento "
             "restore --from {} --datadir {}",
@@ -194,7 +194,7 @@ std::string Node::Parts::founding_objection() const {
 }
 
 Result<void, std::string> Node::Parts::found_or_join(sync::JoinOptions wanted) {
-    sync::FounderOptions founding;
+    sync::BootstrapOptions founding;
     founding.dialer = wanted.dialer;
     founding.network = own_network();
     founding.advertise_host = options.advertise_host;
@@ -217,8 +217,8 @@ Result<void, std::string> Node::Parts::found_or_join(sync::JoinOptions wanted) {
     if (founding.head.number == 0 && archive_head) {
         founding.objection = [this] { return founding_objection(); };
     }
-    const auto finished = [this, wanted = std::move(wanted)](sync::FounderOutcome outcome) {
-        if (outcome == sync::FounderOutcome::founded) {
+    const auto finished = [this, wanted = std::move(wanted)](sync::BootstrapOutcome outcome) {
+        if (outcome == sync::BootstrapOutcome::founded) {
             restart();
             return;
         }
@@ -228,11 +228,11 @@ Result<void, std::string> Node::Parts::found_or_join(sync::JoinOptions wanted) {
             start_joiner(wanted);
         }));
     };
-    auto started = sync::Founder::start(std::move(founding), finished);
+    auto started = sync::Bootstrapper::start(std::move(founding), finished);
     if (!started) {
         return Err(fmt::format("{}{}", started.error(), OTHER_PORTS));
     }
-    const std::shared_ptr<sync::Founder> made = *std::move(started);
+    const std::shared_ptr<sync::Bootstrapper> made = *std::move(started);
     founder.with([&made](auto& current) { current = made; });
     made->begin();
     return {};
@@ -314,7 +314,7 @@ bool Node::Parts::is_stranger() const {
     return current && current->is_stranger();
 }
 
-bool Node::Parts::take_over_from_removed(sync::HandOn given,
+bool Node::Parts::take_over_from_removed(sync::HandoffRequest given,
                                          std::function<void(std::vector<std::string>)> done) {
     return maintenance.run([this, transactions = std::move(given.transactions),
                             done = std::move(done)]() mutable {
@@ -325,10 +325,10 @@ bool Node::Parts::take_over_from_removed(sync::HandOn given,
             return;
         }
         logger::info("p2p", "taking over {} transactions of a removed node", transactions.size());
-        sync::take_over(
+        sync::accept_handoff(
             std::move(transactions),
             [this](Bytes encoded, txpool::SubmitDone one) {
-                entrance->take_over(
+                entrance->accept_handoff(
                     std::move(encoded),
                     [one = std::move(one)](const Hash&, const txpool::Outcome& outcome) {
                         one(outcome);

@@ -290,7 +290,7 @@ std::vector<sync::JoinTarget> Node::Parts::living_by_etcd() const {
         return {};
     }
     std::vector<sync::JoinTarget> out;
-    for (const etcd::Living& one : *living) {
+    for (const etcd::LiveMember& one : *living) {
         const auto endpoint = sync::to_endpoint({.id = one.id, .address = one.address});
         if (endpoint && one.id != raft_id) {
             out.push_back({.host = endpoint->host, .p2p_port = endpoint->p2p_port});
@@ -374,10 +374,10 @@ Result<void, std::string> Node::Parts::begin_in_etcd(etcd::LedgerLog& log) {
                         "other members repair it",
                         log_directory()));
     }
-    const etcd::Bringer offer{.id = own.identity.raft_id,
-                              .last_term = own.last_term,
-                              .last_index = own.last_index,
-                              .applied = chain->applied_index()};
+    const etcd::MigratingMember offer{.id = own.identity.raft_id,
+                                      .last_term = own.last_term,
+                                      .last_index = own.last_index,
+                                      .applied = chain->applied_index()};
     TRY_VOID(ask_patiently([&] { return log.offer(offer); }));
     auto tell_at = std::chrono::steady_clock::now() + ETCD_PAUSE;
     for (;;) {
@@ -391,13 +391,14 @@ Result<void, std::string> Node::Parts::begin_in_etcd(etcd::LedgerLog& log) {
             const bool expected =
                 std::ranges::find(options.members_gone, member.id) == options.members_gone.end();
             if (expected &&
-                std::ranges::find(offers, member.id, &etcd::Bringer::id) == offers.end()) {
+                std::ranges::find(offers, member.id, &etcd::MigratingMember::id) == offers.end()) {
                 missing += (missing.empty() ? "" : ", ") + std::to_string(member.id);
             }
         }
-        const auto most = std::ranges::max_element(offers, {}, [](const etcd::Bringer& one) {
-            return std::tuple(one.last_term, one.last_index, UINT64_MAX - one.id);
-        });
+        const auto most =
+            std::ranges::max_element(offers, {}, [](const etcd::MigratingMember& one) {
+                return std::tuple(one.last_term, one.last_index, UINT64_MAX - one.id);
+            });
         if (missing.empty() && most != offers.end() && most->id == offer.id) {
             TRY_VOID(bring_log(log, own, offers));
             break;
@@ -424,9 +425,9 @@ Result<void, std::string> Node::Parts::begin_in_etcd(etcd::LedgerLog& log) {
 
 Result<void, std::string> Node::Parts::bring_log(etcd::LedgerLog& log,
                                                  const ordering::LogFacts& own,
-                                                 const std::vector<etcd::Bringer>& offers) {
+                                                 const std::vector<etcd::MigratingMember>& offers) {
     ordering::Index from = own.last_index;
-    for (const etcd::Bringer& one : offers) {
+    for (const etcd::MigratingMember& one : offers) {
         from = std::min(from, one.applied);
     }
     TRY_VOID(ask_patiently([&] { return log.cut(UINT64_MAX); }));  // Of a try that was given up.
@@ -441,7 +442,8 @@ Result<void, std::string> Node::Parts::bring_log(etcd::LedgerLog& log,
         return Err(done.error());
     }
     return ask_patiently([&] {
-        return log.move_in(chain->genesis_hash(), own.last_term, own.last_index, own.configuration);
+        return log.finish_migration(chain->genesis_hash(), own.last_term, own.last_index,
+                                    own.configuration);
     });
 }
 
@@ -475,7 +477,7 @@ Result<void, std::string> Node::Parts::make_raft_base() {
     constexpr uint64_t TERMS = uint64_t{1} << 20;
     std::error_code ignored;
     if (!std::filesystem::exists(datadir.raft_base(), ignored)) {
-        TRY(const auto record, storage::read_whole(datadir.ordered_elsewhere()));
+        TRY(const auto record, storage::read_file_if_present(datadir.ordered_elsewhere()));
         auto base = record ? decode_base(*record) : std::nullopt;
         if (!base) {
             return Err(datadir.ordered_elsewhere() + " is damaged");
@@ -488,7 +490,7 @@ Result<void, std::string> Node::Parts::make_raft_base() {
                      chain->applied_index());
         TRY_VOID(storage::write_durably(datadir.raft_base(), encode_base(*base)));
     }
-    TRY(const auto record, storage::read_whole(datadir.raft_base()));
+    TRY(const auto record, storage::read_file_if_present(datadir.raft_base()));
     const auto base = record ? decode_base(*record) : std::nullopt;
     if (base && chain->applied_index() < base->index) {
         if (const auto skipped = chain->commit_noop(base->index); !skipped) {
@@ -512,7 +514,7 @@ Result<void, std::string> Node::Parts::return_to_raft() {
     if (std::filesystem::exists(datadir.joined(), ignored)) {
         return {};  // It was behind the others, and has their state since.
     }
-    TRY(const auto record, storage::read_whole(datadir.raft_base()));
+    TRY(const auto record, storage::read_file_if_present(datadir.raft_base()));
     auto base = record ? decode_base(*record) : std::nullopt;
     if (base) {
         std::erase_if(base->configuration.members, [this](const raft::Member& member) {

@@ -4,10 +4,10 @@
 #include <cluster/etcd/ledger_log.hpp>
 #include <cluster/ordering/new_epoch.hpp>
 #include <cluster/sync/block_fetch.hpp>
-#include <cluster/sync/founder.hpp>
+#include <cluster/sync/bootstrapper.hpp>
 #include <cluster/sync/joiner.hpp>
 #include <cluster/sync/member_discovery.hpp>
-#include <cluster/sync/place.hpp>
+#include <cluster/sync/member_identity.hpp>
 #include <cluster/sync/state_renewal.hpp>
 #include <cluster/sync/state_server.hpp>
 #include <common/cli/version.hpp>
@@ -66,7 +66,7 @@ struct Node::Parts {
     chain::GenesisDocument genesis;
     uint64_t network_id = 0;
     uint64_t raft_id = 0;
-    sync::Place place;  ///< Who we are, as far as is known before the raft log is open.
+    sync::MemberIdentity place;  ///< Who we are, as far as is known before the raft log is open.
     std::function<void()> wake;
     ArchiveHead archive_head;
     ReadArchivedGeneration archived_generation;
@@ -107,13 +107,13 @@ struct Node::Parts {
     /// While the node is no member: before it is one, and after it was removed.
     Guarded<std::shared_ptr<sync::Joiner>> joiner;
     bool joining = false;
-    std::atomic<bool> leaving = false;                ///< It wants to be removed.
-    std::atomic<bool> superseded = false;             ///< The ledger has gone on without its log.
-    std::atomic<uint64_t> successor = 0;              ///< The generation that did so, if known.
-    std::atomic<bool> log_lost = false;               ///< The members know its ID with another log.
-    Guarded<std::shared_ptr<sync::Founder>> founder;  ///< While there is no ledger.
-    std::unique_ptr<sync::MemberDiscovery> discovery;  ///< Only with Raft.
-    std::unique_ptr<ArchiveWatch> archive_watch;       ///< Only with Raft and --archive.
+    std::atomic<bool> leaving = false;     ///< It wants to be removed.
+    std::atomic<bool> superseded = false;  ///< The ledger has gone on without its log.
+    std::atomic<uint64_t> successor = 0;   ///< The generation that did so, if known.
+    std::atomic<bool> log_lost = false;    ///< The members know its ID with another log.
+    Guarded<std::shared_ptr<sync::Bootstrapper>> founder;  ///< While there is no ledger.
+    std::unique_ptr<sync::MemberDiscovery> discovery;      ///< Only with Raft.
+    std::unique_ptr<ArchiveWatch> archive_watch;           ///< Only with Raft and --archive.
     uint64_t watch_started_ns = 0;
     std::unique_ptr<JoiningBackend> joining_backend;
     rpc::Backend* shown = nullptr;  ///< One of the two.
@@ -176,7 +176,7 @@ struct Node::Parts {
     [[nodiscard]] std::string silence_reason() const;
     [[nodiscard]] bool is_stranger() const;
     [[nodiscard]] std::string stranger_notice() const;
-    [[nodiscard]] bool take_over_from_removed(sync::HandOn given,
+    [[nodiscard]] bool take_over_from_removed(sync::HandoffRequest given,
                                               std::function<void(std::vector<std::string>)> done);
     void hand_on_before_stop() const;
     [[nodiscard]] RaftHooks raft_hooks();
@@ -197,9 +197,9 @@ struct Node::Parts {
                                                              etcd::Index first);
     [[nodiscard]] std::vector<sync::JoinTarget> living_by_etcd() const;
     [[nodiscard]] Result<void, std::string> begin_in_etcd(etcd::LedgerLog& log);
-    [[nodiscard]] Result<void, std::string> bring_log(etcd::LedgerLog& log,
-                                                      const ordering::LogFacts& own,
-                                                      const std::vector<etcd::Bringer>& offers);
+    [[nodiscard]] Result<void, std::string> bring_log(
+        etcd::LedgerLog& log, const ordering::LogFacts& own,
+        const std::vector<etcd::MigratingMember>& offers);
     [[nodiscard]] Result<void, std::string> return_to_raft();
     [[nodiscard]] Result<void, std::string> make_raft_base();
     [[nodiscard]] consensus::MemberAddress own_member(uint64_t id, const etcd::Order& order) const;

@@ -103,20 +103,20 @@ Result<std::unique_ptr<jwt::Authorizer>, std::string> open_secret(const std::str
     return out;
 }
 
-Result<std::shared_ptr<net::TlsDoor>, std::string> open_door(
+Result<std::shared_ptr<net::TlsTerminator>, std::string> open_door(
     const config::OperatorPortOptions& options) {
     if (options.tls_certificate.empty() != options.tls_key.empty()) {
         return Err(std::string("--authrpc.tlscert and --authrpc.tlskey need each other"));
     }
     if (options.tls_certificate.empty()) {
         return options.client_ca.empty()
-                   ? Result<std::shared_ptr<net::TlsDoor>, std::string>(nullptr)
+                   ? Result<std::shared_ptr<net::TlsTerminator>, std::string>(nullptr)
                    : Err(std::string("--authrpc.clientca needs --authrpc.tlscert and "
                                      "--authrpc.tlskey"));
     }
-    return net::TlsDoor::open({.certificate = options.tls_certificate,
-                               .key = options.tls_key,
-                               .client_ca = options.client_ca});
+    return net::TlsTerminator::open({.certificate = options.tls_certificate,
+                                     .key = options.tls_key,
+                                     .client_ca = options.client_ca});
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <common/jwt/authorizer.hpp>
-#include <common/net/tls_door.hpp>
+#include <common/net/tls_terminator.hpp>
 #include <ledger/config/options.hpp>
 #include <server/rpc/operator_guard.hpp>
 
@@ -12,7 +12,7 @@
 namespace otento::node {
 
 struct OperatorAccess {
-    std::shared_ptr<net::TlsDoor> door;           ///< Null: plain HTTP.
+    std::shared_ptr<net::TlsTerminator> door;     ///< Null: plain HTTP.
     std::unique_ptr<jwt::Authorizer> authorizer;  ///< Null: the certificate is enough.
     std::string summary;                          ///< What to bring, for the log.
     bool requires_certificate = false;

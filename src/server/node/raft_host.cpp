@@ -375,7 +375,7 @@ void RaftHost::send_read_request(uint64_t to, Bytes frame) {
     network_->send(to, p2p::Channel::read, std::make_shared<const Bytes>(std::move(frame)));
 }
 
-void RaftHost::send_read_answer(uint64_t to, Bytes frame) {
+void RaftHost::send_read_response(uint64_t to, Bytes frame) {
     network_->send(to, p2p::Channel::read_answer, std::make_shared<const Bytes>(std::move(frame)));
 }
 

@@ -170,7 +170,7 @@ class RaftHost final : public OrdererHost,
     }
     [[nodiscard]] bool read_index(uint64_t id) override;
     void send_read_request(uint64_t to, Bytes frame) override;
-    void send_read_answer(uint64_t to, Bytes frame) override;
+    void send_read_response(uint64_t to, Bytes frame) override;
 
     [[nodiscard]] bool overslept(uint64_t now_ms);
     void run();

@@ -61,7 +61,7 @@ void RelayHost::accept(std::vector<Accepted> batch) {
     }
 }
 
-void RelayHost::refuse(const Hash& hash, txpool::Refusal refusal, consensus::Relay::Done done) {
+void RelayHost::refuse(const Hash& hash, txpool::Rejection refusal, consensus::Relay::Done done) {
     inbox_.push_always(
         Refused{.hash = hash, .refusal = std::move(refusal), .done = std::move(done)});
 }

@@ -41,7 +41,7 @@ class RelayHost final : private consensus::RelayPort {
         consensus::Relay::Done done;
     };
     void accept(std::vector<Accepted> batch);
-    void refuse(const Hash& hash, txpool::Refusal refusal, consensus::Relay::Done done);
+    void refuse(const Hash& hash, txpool::Rejection refusal, consensus::Relay::Done done);
     void committed(std::vector<Hash> hashes);
     void on_leadership(const ordering::Leadership& leadership);
     /// A frame of accepted transactions, or about them, from an authenticated member.
@@ -67,7 +67,7 @@ class RelayHost final : private consensus::RelayPort {
   private:
     struct Refused {
         Hash hash;
-        txpool::Refusal refusal;
+        txpool::Rejection refusal;
         consensus::Relay::Done done;
     };
     struct Committed {

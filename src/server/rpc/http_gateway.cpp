@@ -102,7 +102,7 @@ void HttpGateway::dispatch_fresh(const Freshness& wanted, HttpRequest request,
 }
 
 HttpResponse HttpGateway::answer_get(const HttpRequest& request) const {
-    if (auto part = page_ ? net::answer_page(page_files(), request) : std::nullopt) {
+    if (auto part = page_ ? net::serve_page(page_files(), request) : std::nullopt) {
         return *std::move(part);
     }
     const auto path = path_of(request.target);

@@ -1,8 +1,8 @@
 #include <wallet/coin/ledger.hpp>
 
 #include <common/base/hex.hpp>
-#include <common/jsonrpc/answer.hpp>
 #include <common/jsonrpc/decode.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <common/jsonrpc/writer.hpp>
 #include <wallet/coin/abi.hpp>
 

@@ -3,7 +3,7 @@
 
 #include <common/aws/service.hpp>
 #include <common/base/base64.hpp>
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <common/jsonrpc/writer.hpp>
 
 #include <openssl/bn.h>

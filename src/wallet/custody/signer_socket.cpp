@@ -1,7 +1,7 @@
 #include <wallet/custody/signer_socket.hpp>
 
 #include <common/base/hex.hpp>
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <common/jsonrpc/writer.hpp>
 
 #include <fmt/format.h>

@@ -1,7 +1,7 @@
 #include <wallet/identity/provider.hpp>
 
 #include <common/base/base64.hpp>
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <common/jwt/sign.hpp>
 #include <common/jwt/token.hpp>
 #include <common/net/fetch.hpp>

@@ -1,6 +1,6 @@
 #include <wallet/portal/openapi.hpp>
 
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <wallet/portal/calls.hpp>
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 #include <wallet/portal/portal.hpp>
 
-#include <common/jsonrpc/answer.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <common/net/page.hpp>
 #include <wallet/bank/clerk.hpp>
 #include <wallet/coin/artifact.hpp>
@@ -186,7 +186,7 @@ class Server final : public Portal {
             }
             return;
         }
-        if (auto file = net::answer_page(page_files(), request); file && request.method == "GET") {
+        if (auto file = net::serve_page(page_files(), request); file && request.method == "GET") {
             respond(*std::move(file));
             return;
         }

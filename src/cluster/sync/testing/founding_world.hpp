@@ -57,8 +57,8 @@ class FoundingWorld {
         std::unique_ptr<Founding> engine;  ///< Null: it is down.
         uint64_t life = 0;
         config::NodeId key;
-        Founders disk;
-        Founders writing;  ///< Not yet on the disk.
+        InitialMembers disk;
+        InitialMembers writing;  ///< Not yet on the disk.
         bool outside = false;
         bool in_round = false;
         FoundRequest question;
@@ -153,13 +153,13 @@ class FoundingWorld {
         if (message.response->promised) {
             asked.quiet = random_.below(QUIET_MAX);
         }
-        if (Founders told = asked.engine->take_told(); !told.empty()) {
+        if (InitialMembers told = asked.engine->take_told(); !told.empty()) {
             take(message.to, std::move(told));
         }
         messages_.push_back(std::move(message));
     }
 
-    void take(size_t at, Founders founders) {
+    void take(size_t at, InitialMembers founders) {
         Node& node = nodes_[at];
         node.in_round = false;
         if (contains(founders, node.key)) {

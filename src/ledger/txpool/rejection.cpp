@@ -1,4 +1,4 @@
-#include <ledger/txpool/refusal.hpp>
+#include <ledger/txpool/rejection.hpp>
 
 #include <common/base/overloaded.hpp>
 
@@ -53,7 +53,7 @@ std::string words(const Closed& closed) {
 
 }  // namespace
 
-std::string to_string(const Refusal& refusal) {
+std::string to_string(const Rejection& refusal) {
     return std::visit(
         Overloaded{
             [](types::TxDecodeError error) { return std::string(types::to_string(error)); },

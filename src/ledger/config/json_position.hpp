@@ -10,7 +10,7 @@ namespace otento::config {
 /// Deepest nesting that is read.
 inline constexpr size_t JSON_DEPTH_MAX = 32;
 
-struct JsonPlace {
+struct JsonPosition {
     size_t offset = 0;
     /// Names down to there: `config.chainId`, `transitions[0].block`; `entry 2` in a document that
     /// is a list; empty for the document itself.
@@ -19,6 +19,7 @@ struct JsonPlace {
 };
 
 /// Goes through `text` up to the value that begins at `offset`, or to the first fault before it.
-[[nodiscard]] JsonPlace find_place(std::string_view text, size_t offset = std::string_view::npos);
+[[nodiscard]] JsonPosition find_position(std::string_view text,
+                                         size_t offset = std::string_view::npos);
 
 }  // namespace otento::config

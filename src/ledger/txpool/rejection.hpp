@@ -36,13 +36,13 @@ struct Closed {
     friend bool operator==(const Closed&, const Closed&) = default;
 };
 
-using Refusal = std::variant<types::TxDecodeError, TxError, PoolError, Closed>;
+using Rejection = std::variant<types::TxDecodeError, TxError, PoolError, Closed>;
 
 /// What became of a submitted transaction: it is safe, or nowhere.
-using Outcome = Result<void, Refusal>;
+using Outcome = Result<void, Rejection>;
 using SubmitDone = std::function<void(const Outcome&)>;
 
 /// The words that libraries search for, docs/reference/json-rpc-protocol.md#transaction-errors.
-[[nodiscard]] std::string to_string(const Refusal& refusal);
+[[nodiscard]] std::string to_string(const Rejection& refusal);
 
 }  // namespace otento::txpool

@@ -15,7 +15,7 @@
 
 namespace otento::sync {
 
-struct Place {
+struct MemberIdentity {
     uint64_t raft_id = 0;     ///< 0: not known, the cluster has to be asked.
     bool remembered = false;  ///< The raft log knew it; all else was only checked against it.
     /// Of a cluster that starts for the first time, else empty.
@@ -35,10 +35,8 @@ struct Place {
 
 /// @param log_directory  Of the raft log; may be absent.
 /// @return  One sentence for the operator if files, flags and log contradict each other.
-[[nodiscard]] Result<Place, std::string> find_place(const config::NodeOptions& options,
-                                                    const config::Datadir& datadir,
-                                                    storage::Disk& disk,
-                                                    const std::string& log_directory,
-                                                    const p2p::NodeKey& own_key);
+[[nodiscard]] Result<MemberIdentity, std::string> find_member_identity(
+    const config::NodeOptions& options, const config::Datadir& datadir, storage::Disk& disk,
+    const std::string& log_directory, const p2p::NodeKey& own_key);
 
 }  // namespace otento::sync

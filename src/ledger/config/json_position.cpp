@@ -1,4 +1,4 @@
-#include <ledger/config/json_place.hpp>
+#include <ledger/config/json_position.hpp>
 
 #include <common/base/ascii.hpp>
 #include <common/base/hex.hpp>
@@ -33,7 +33,7 @@ class Walk {
   public:
     Walk(std::string_view text, size_t target) : text_(text), target_(target) {}
 
-    JsonPlace go() {
+    JsonPosition go() {
         skip_space();
         if (at_end() && target_ > at_) {
             return {.offset = 0, .path = {}, .fault = "there is nothing in it"};
@@ -306,12 +306,12 @@ class Walk {
     std::string_view text_;
     size_t target_;
     size_t at_ = 0;
-    JsonPlace place_;
+    JsonPosition place_;
 };
 
 }  // namespace
 
-JsonPlace find_place(std::string_view text, size_t offset) {
+JsonPosition find_position(std::string_view text, size_t offset) {
     return Walk(text, offset).go();
 }
 

@@ -1,4 +1,4 @@
-#include <cluster/sync/hand_on.hpp>
+#include <cluster/sync/handoff.hpp>
 
 #include <gtest/gtest.h>
 
@@ -30,7 +30,7 @@ class TakingMember final : public p2p::Conversation {
     Result<Bytes, std::string> ask(Bytes question, uint32_t) override {
         EXPECT_LE(question.size(), REQUEST_BYTES_MAX);
         const auto decoded = decode_request(question);
-        const auto* given = decoded ? std::get_if<HandOn>(&*decoded) : nullptr;
+        const auto* given = decoded ? std::get_if<HandoffRequest>(&*decoded) : nullptr;
         if (given == nullptr) {
             ADD_FAILURE() << "not a question to hand on";
             return Err(std::string("?"));
@@ -59,7 +59,7 @@ class HandOnTest : public ::testing::Test {
 };
 
 TEST_F(HandOnTest, asks_nothing_when_nothing_waits) {
-    const auto handed = hand_on(member, unsettled);
+    const auto handed = hand_off(member, unsettled);
     ASSERT_TRUE(handed);
     EXPECT_EQ(handed->settled, 0u);
     EXPECT_TRUE(member.asked.empty());
@@ -71,7 +71,7 @@ TEST_F(HandOnTest, settles_what_the_member_takes_and_keeps_the_rest) {
         EXPECT_EQ(given[1], types::encode_transaction(transaction(1)));
         return encode_texts({"", "txpool is full", ""});
     };
-    const auto handed = hand_on(member, unsettled);
+    const auto handed = hand_off(member, unsettled);
     ASSERT_TRUE(handed);
     EXPECT_EQ(handed->settled, 2u);
     EXPECT_EQ(handed->refused, 1u);
@@ -87,7 +87,7 @@ TEST_F(HandOnTest, many_and_large_ones_go_in_several_questions) {
         waiting.push_back(pooled(nonce, 130'000));
     }
     member.answer = [](const std::vector<Bytes>& given) { return all_taken(given.size()); };
-    const auto handed = hand_on(member, unsettled);
+    const auto handed = hand_off(member, unsettled);
     ASSERT_TRUE(handed);
     EXPECT_EQ(handed->settled, waiting.size());
     EXPECT_EQ(member.asked.size(), 5u);
@@ -98,12 +98,12 @@ TEST_F(HandOnTest, a_member_that_answers_something_else_settles_nothing) {
     waiting = {pooled(0), pooled(1)};
     for (const Bytes& nonsense : {Bytes{}, Bytes{1, 2, 3}, all_taken(1), all_taken(3)}) {
         member.answer = [&](const std::vector<Bytes>&) { return nonsense; };
-        EXPECT_FALSE(hand_on(member, unsettled));
+        EXPECT_FALSE(hand_off(member, unsettled));
     }
     member.answer = [](const std::vector<Bytes>&) -> Result<Bytes, std::string> {
         return Err(std::string("gone"));
     };
-    EXPECT_FALSE(hand_on(member, unsettled));
+    EXPECT_FALSE(hand_off(member, unsettled));
     EXPECT_TRUE(settled.empty());
 }
 
@@ -111,7 +111,7 @@ TEST(TakeOver, answers_once_when_all_are_decided_and_in_their_order) {
     std::deque<txpool::SubmitDone> open;
     std::vector<std::string> texts;
     int answers = 0;
-    take_over(
+    accept_handoff(
         {Bytes{1}, Bytes{2}, Bytes{3}, Bytes{4}},
         [&](const Bytes&, txpool::SubmitDone done) { open.push_back(std::move(done)); },
         [&](std::vector<std::string> all) {
@@ -131,7 +131,7 @@ TEST(TakeOver, answers_once_when_all_are_decided_and_in_their_order) {
 
 TEST(TakeOver, answers_an_empty_question_at_once) {
     bool answered = false;
-    take_over(
+    accept_handoff(
         {}, [](const Bytes&, const txpool::SubmitDone&) { FAIL(); },
         [&](const std::vector<std::string>& all) { answered = all.empty(); });
     EXPECT_TRUE(answered);

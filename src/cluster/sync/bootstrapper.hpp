@@ -16,7 +16,7 @@
 
 namespace otento::sync {
 
-struct FounderOptions {
+struct BootstrapOptions {
     Dialer dialer;
     p2p::NetworkOptions network;
     std::string advertise_host;  ///< Empty: others tell where we are.
@@ -28,20 +28,20 @@ struct FounderOptions {
     std::function<std::string()> objection{};
 };
 
-enum class FounderOutcome {
+enum class BootstrapOutcome {
     founded,        ///< The list is written: start as a member.
     ledger_exists,  ///< Without us: join it.
 };
 
-class Founder final : public p2p::NetworkEvents {
+class Bootstrapper final : public p2p::NetworkEvents {
   public:
     /// Listens; asks nobody before begin().
     /// @param finished  Called once, on the founder's thread.
-    [[nodiscard]] static Result<std::unique_ptr<Founder>, std::string> start(
-        FounderOptions options, std::function<void(FounderOutcome)> finished);
-    Founder(const Founder&) = delete;
-    Founder& operator=(const Founder&) = delete;
-    ~Founder() override;
+    [[nodiscard]] static Result<std::unique_ptr<Bootstrapper>, std::string> start(
+        BootstrapOptions options, std::function<void(BootstrapOutcome)> finished);
+    Bootstrapper(const Bootstrapper&) = delete;
+    Bootstrapper& operator=(const Bootstrapper&) = delete;
+    ~Bootstrapper() override;
 
     void begin();
     /// What it waits for, in words; from any thread.
@@ -54,18 +54,19 @@ class Founder final : public p2p::NetworkEvents {
     void on_question(p2p::Question question) override;
 
   private:
-    Founder(FounderOptions options, std::function<void(FounderOutcome)> finished);
+    Bootstrapper(BootstrapOptions options, std::function<void(BootstrapOutcome)> finished);
     void run();
     /// Asks everybody once. True if it is over.
     [[nodiscard]] bool try_once();
     [[nodiscard]] std::string find_objection();
     [[nodiscard]] FoundResponse ask(const JoinTarget& place, const FoundRequest& question,
                                     std::string& problem) const;
-    [[nodiscard]] bool write_down(const Founders& founders, const std::vector<JoinTarget>& others);
+    [[nodiscard]] bool write_down(const InitialMembers& founders,
+                                  const std::vector<JoinTarget>& others);
     void report(const std::string& text);
 
-    const FounderOptions options_;
-    const std::function<void(FounderOutcome)> finished_;
+    const BootstrapOptions options_;
+    const std::function<void(BootstrapOutcome)> finished_;
     Guarded<std::unique_ptr<Founding>> founding_;
     std::atomic<p2p::Network*> answering_{nullptr};
     std::unique_ptr<p2p::Network> network_;

@@ -1,4 +1,4 @@
-#include <cluster/sync/place.hpp>
+#include <cluster/sync/member_identity.hpp>
 
 #include <cluster/storage/hard_state.hpp>
 #include <cluster/sync/generation.hpp>
@@ -95,10 +95,11 @@ std::string contradiction(uint64_t wanted, uint64_t remembered, const std::strin
 
 }  // namespace
 
-Result<Place, std::string> find_place(const config::NodeOptions& options,
-                                      const config::Datadir& datadir, storage::Disk& disk,
-                                      const std::string& log_directory,
-                                      const p2p::NodeKey& own_key) {
+Result<MemberIdentity, std::string> find_member_identity(const config::NodeOptions& options,
+                                                         const config::Datadir& datadir,
+                                                         storage::Disk& disk,
+                                                         const std::string& log_directory,
+                                                         const p2p::NodeKey& own_key) {
     auto stored = storage::HardStateStore::read_identity(disk, log_directory);
     if (!stored) {
         return Err(stored.error().text);
@@ -122,7 +123,7 @@ Result<Place, std::string> find_place(const config::NodeOptions& options,
         TRY_VOID(leave_behind(log_directory, (*stored)->raft_id));
         stored = std::optional<storage::Identity>{};
     }
-    Place out;
+    MemberIdentity out;
     out.listed = others_of(*enodes, own_key);
     const uint64_t listed = position(*enodes, own_key);
     if (*stored) {

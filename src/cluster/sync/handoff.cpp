@@ -1,4 +1,4 @@
-#include <cluster/sync/hand_on.hpp>
+#include <cluster/sync/handoff.hpp>
 
 #include <atomic>
 
@@ -18,19 +18,20 @@ struct Texts {
 /// It is here, and this node's own now, or one of that account and number is committed: nothing is
 /// left to answer for.
 bool is_settled(const txpool::Outcome& outcome) {
-    return outcome || outcome.error() == txpool::Refusal(txpool::PoolError::already_known) ||
-           outcome.error() == txpool::Refusal(txpool::PoolError::already_mined) ||
-           outcome.error() == txpool::Refusal(txpool::TxError::nonce_too_low);
+    return outcome || outcome.error() == txpool::Rejection(txpool::PoolError::already_known) ||
+           outcome.error() == txpool::Rejection(txpool::PoolError::already_mined) ||
+           outcome.error() == txpool::Rejection(txpool::TxError::nonce_too_low);
 }
 
-Result<HandedOn, std::string> offer(p2p::Conversation& member, HandOn question,
-                                    const std::vector<Hash>& hashes, const Unsettled& unsettled) {
+Result<HandoffResult, std::string> offer(p2p::Conversation& member, HandoffRequest question,
+                                         const std::vector<Hash>& hashes,
+                                         const Unsettled& unsettled) {
     TRY(const Bytes answer, member.ask(encode_request(std::move(question)), HAND_ON_ANSWER_MS));
     const auto texts = decode_texts(answer);
     if (!texts || texts->size() != hashes.size()) {
         return Err(std::string("malformed response from a member"));
     }
-    HandedOn out;
+    HandoffResult out;
     std::vector<Hash> settled;
     for (size_t i = 0; i < hashes.size(); ++i) {
         const std::string& refusal = (*texts)[i];
@@ -50,11 +51,11 @@ Result<HandedOn, std::string> offer(p2p::Conversation& member, HandOn question,
 
 }  // namespace
 
-Result<HandedOn, std::string> hand_on(p2p::Conversation& member, const Unsettled& unsettled) {
+Result<HandoffResult, std::string> hand_off(p2p::Conversation& member, const Unsettled& unsettled) {
     const std::vector<types::EncodedTransaction> all = unsettled.list();
-    HandedOn out;
+    HandoffResult out;
     for (size_t i = 0; i < all.size();) {
-        HandOn question;
+        HandoffRequest question;
         std::vector<Hash> hashes;
         size_t bytes = ENVELOPE_BYTES;
         for (; i < all.size() && hashes.size() < HAND_ON_COUNT_MAX; ++i) {
@@ -65,7 +66,7 @@ Result<HandedOn, std::string> hand_on(p2p::Conversation& member, const Unsettled
             question.transactions.push_back(*all[i].encoded);
             hashes.push_back(all[i].hash);
         }
-        TRY(const HandedOn part, offer(member, std::move(question), hashes, unsettled));
+        TRY(const HandoffResult part, offer(member, std::move(question), hashes, unsettled));
         out.settled += part.settled;
         out.refused += part.refused;
         if (out.first_refusal.empty()) {
@@ -75,9 +76,9 @@ Result<HandedOn, std::string> hand_on(p2p::Conversation& member, const Unsettled
     return out;
 }
 
-void take_over(std::vector<Bytes> transactions,
-               const std::function<void(Bytes, txpool::SubmitDone)>& submit,
-               std::function<void(std::vector<std::string>)> done) {
+void accept_handoff(std::vector<Bytes> transactions,
+                    const std::function<void(Bytes, txpool::SubmitDone)>& submit,
+                    std::function<void(std::vector<std::string>)> done) {
     if (transactions.empty()) {
         done({});
         return;

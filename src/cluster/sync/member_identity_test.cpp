@@ -1,4 +1,4 @@
-#include <cluster/sync/place.hpp>
+#include <cluster/sync/member_identity.hpp>
 
 #include <cluster/storage/hard_state.hpp>
 #include <cluster/sync/join_file.hpp>
@@ -43,8 +43,8 @@ class PlaceTest : public ::testing::Test {
         ASSERT_TRUE(storage::HardStateStore::open(
             *disk, log, {.raft_id = raft_id, .node_key = key(n), .cluster = {}}));
     }
-    [[nodiscard]] Result<Place, std::string> find(uint8_t n) const {
-        return find_place(options, datadir, *disk, log, key(n));
+    [[nodiscard]] Result<MemberIdentity, std::string> find(uint8_t n) const {
+        return find_member_identity(options, datadir, *disk, log, key(n));
     }
 
     config::Datadir datadir;

@@ -1,4 +1,4 @@
-#include <common/net/tls_door.hpp>
+#include <common/net/tls_terminator.hpp>
 
 #include <common/base/inbox.hpp>
 #include <common/base/logger.hpp>
@@ -73,7 +73,7 @@ std::array<int64_t, 4> version_of(const std::string& file) {
             info.st_mtim.tv_nsec};
 }
 
-class Door final : public TlsDoor {
+class Door final : public TlsTerminator {
   public:
     Door(TlsFiles files, SslContext context) : files_(std::move(files)) {
         state_.with([&](State& state) {
@@ -239,12 +239,13 @@ class Passage : public std::enable_shared_from_this<Passage> {
 
 }  // namespace
 
-Result<std::shared_ptr<TlsDoor>, std::string> TlsDoor::open(TlsFiles files) {
+Result<std::shared_ptr<TlsTerminator>, std::string> TlsTerminator::open(TlsFiles files) {
     TRY(SslContext context, load(files));
-    return std::shared_ptr<TlsDoor>(std::make_shared<Door>(std::move(files), std::move(context)));
+    return std::shared_ptr<TlsTerminator>(
+        std::make_shared<Door>(std::move(files), std::move(context)));
 }
 
-std::optional<TcpSocket> pass(TlsDoor& door, TcpSocket client) {
+std::optional<TcpSocket> pass(TlsTerminator& door, TcpSocket client) {
     std::array<int, 2> pair{};
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, pair.data()) != 0) {
         return std::nullopt;

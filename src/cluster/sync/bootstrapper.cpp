@@ -1,4 +1,4 @@
-#include <cluster/sync/founder.hpp>
+#include <cluster/sync/bootstrapper.hpp>
 
 #include <cluster/storage/durable_file.hpp>
 #include <cluster/sync/join_response.hpp>
@@ -22,14 +22,14 @@ constexpr uint64_t STAND_BACK_MS = 1'000;
 
 }  // namespace
 
-Founder::Founder(FounderOptions options, std::function<void(FounderOutcome)> finished)
+Bootstrapper::Bootstrapper(BootstrapOptions options, std::function<void(BootstrapOutcome)> finished)
     : options_(std::move(options)), finished_(std::move(finished)) {
     progress_.set(std::make_shared<const std::string>("waiting for other nodes to found a ledger"));
 }
 
-Result<std::unique_ptr<Founder>, std::string> Founder::start(
-    FounderOptions options, std::function<void(FounderOutcome)> finished) {
-    std::unique_ptr<Founder> out(new Founder(std::move(options), std::move(finished)));
+Result<std::unique_ptr<Bootstrapper>, std::string> Bootstrapper::start(
+    BootstrapOptions options, std::function<void(BootstrapOutcome)> finished) {
+    std::unique_ptr<Bootstrapper> out(new Bootstrapper(std::move(options), std::move(finished)));
     const p2p::NetworkOptions& wanted = out->options_.network;
     auto network = p2p::Network::start(wanted, {}, *out);
     if (!network) {
@@ -45,22 +45,22 @@ Result<std::unique_ptr<Founder>, std::string> Founder::start(
     self.discport = 0;
     self.raft_port = out->network_->raft_port();
     out->founding_.with([&](std::unique_ptr<Founding>& founding) {
-        founding = std::make_unique<Founding>(std::move(self), out->options_.expect, Founders{},
-                                              out->options_.head);
+        founding = std::make_unique<Founding>(std::move(self), out->options_.expect,
+                                              InitialMembers{}, out->options_.head);
     });
     out->answering_ = out->network_.get();
     return out;
 }
 
-void Founder::begin() {
+void Bootstrapper::begin() {
     thread_ = std::thread([this] { run(); });
 }
 
-Founder::~Founder() {
+Bootstrapper::~Bootstrapper() {
     stop();
 }
 
-void Founder::stop() {
+void Bootstrapper::stop() {
     stopping_ = true;
     wake_.close();
     if (thread_.joinable()) {
@@ -71,7 +71,7 @@ void Founder::stop() {
     }
 }
 
-void Founder::report(const std::string& text) {
+void Bootstrapper::report(const std::string& text) {
     const auto now = std::chrono::steady_clock::now();
     if (text != *progress_.get() || now >= told_at_ + TELL_EVERY) {
         told_at_ = now;
@@ -80,7 +80,7 @@ void Founder::report(const std::string& text) {
     }
 }
 
-void Founder::on_question(p2p::Question question) {
+void Bootstrapper::on_question(p2p::Question question) {
     p2p::Network* const network = answering_.load();
     const auto decoded = decode_request(question.body);
     if (network == nullptr || !decoded) {
@@ -108,7 +108,7 @@ void Founder::on_question(p2p::Question question) {
     network->answer(question.conversation, std::make_shared<const Bytes>(std::move(answer)));
 }
 
-void Founder::run() {
+void Bootstrapper::run() {
     Random random(random_seed());
     while (!stopping_ && !try_once()) {
         const uint64_t pause_ms = random.between(PAUSE_MIN_MS, PAUSE_MAX_MS) +
@@ -118,8 +118,8 @@ void Founder::run() {
     }
 }
 
-FoundResponse Founder::ask(const JoinTarget& place, const FoundRequest& question,
-                           std::string& problem) const {
+FoundResponse Bootstrapper::ask(const JoinTarget& place, const FoundRequest& question,
+                                std::string& problem) const {
     auto other = options_.dialer.dial(place.host, place.p2p_port);
     if (other && (*other)->peer_key() == options_.dialer.own_key) {
         return {.promised = true,
@@ -142,7 +142,7 @@ FoundResponse Founder::ask(const JoinTarget& place, const FoundRequest& question
 }
 
 /// While there is one, it is looked up now and then only.
-std::string Founder::find_objection() {
+std::string Bootstrapper::find_objection() {
     const auto now = std::chrono::steady_clock::now();
     if (options_.objection && (objection_.empty() || now >= objection_until_)) {
         objection_ = options_.objection();
@@ -151,7 +151,7 @@ std::string Founder::find_objection() {
     return objection_;
 }
 
-bool Founder::try_once() {
+bool Bootstrapper::try_once() {
     JoinNames::Found named = options_.names.resolve();
     const auto [question, told] =
         founding_.with([&named](const std::unique_ptr<Founding>& founding) {
@@ -161,7 +161,7 @@ bool Founder::try_once() {
                     named.targets.push_back(*target);
                 }
             }
-            Founders founders = founding->take_told();
+            InitialMembers founders = founding->take_told();
             return std::pair(founders.empty() ? founding->begin() : FoundRequest{},
                              std::move(founders));
         });
@@ -169,7 +169,7 @@ bool Founder::try_once() {
         if (contains(told, options_.dialer.own_key)) {
             return write_down(told, {});
         }
-        finished_(FounderOutcome::ledger_exists);
+        finished_(BootstrapOutcome::ledger_exists);
         return true;
     }
     std::vector<std::string> places;
@@ -197,7 +197,7 @@ bool Founder::try_once() {
         return write_down(founded->founders, named.targets);
     }
     if (std::holds_alternative<LedgerExists>(verdict)) {
-        finished_(FounderOutcome::ledger_exists);
+        finished_(BootstrapOutcome::ledger_exists);
         return true;
     }
     if (!named.problem.empty()) {
@@ -209,7 +209,8 @@ bool Founder::try_once() {
 }
 
 /// @param others  To be told.
-bool Founder::write_down(const Founders& founders, const std::vector<JoinTarget>& others) {
+bool Bootstrapper::write_down(const InitialMembers& founders,
+                              const std::vector<JoinTarget>& others) {
     const std::string text = config::print_static_nodes(founders);
     if (const auto done = storage::write_durably(options_.list_file, bytes_of(text)); !done) {
         report("the founders of the ledger cannot be written down: " + done.error());
@@ -223,7 +224,7 @@ bool Founder::write_down(const Founders& founders, const std::vector<JoinTarget>
         std::string ignored;  // Whoever misses it asks.
         static_cast<void>(ask(place, news, ignored));
     }
-    finished_(FounderOutcome::founded);
+    finished_(BootstrapOutcome::founded);
     return true;
 }
 

@@ -1,7 +1,7 @@
 // HTTPS over real loopback sockets, with certificates made for the test.
 #include <common/net/http.hpp>
 #include <common/net/testing/certificates.hpp>
-#include <common/net/tls_door.hpp>
+#include <common/net/tls_terminator.hpp>
 
 #include <gtest/gtest.h>
 #include <boost/asio/io_context.hpp>
@@ -39,9 +39,9 @@ struct TlsDoorTest : ::testing::Test {
     void serve(const std::string& client_ca = {}) {
         HttpOptions options;
         options.port = 0;
-        options.door = TlsDoor::open({.certificate = path("server.pem"),
-                                      .key = path("server.key"),
-                                      .client_ca = client_ca})
+        options.door = TlsTerminator::open({.certificate = path("server.pem"),
+                                            .key = path("server.key"),
+                                            .client_ca = client_ca})
                            .value();
         server = HttpServer::start(std::move(options), [this](HttpRequest request,
                                                               const HttpRespond& respond) {
@@ -142,7 +142,7 @@ TEST_F(TlsDoorTest, takes_a_renewed_certificate_without_a_restart) {
 
 TEST_F(TlsDoorTest, says_which_file_is_of_no_use) {
     const auto error = [](TlsFiles files) {
-        const auto door = TlsDoor::open(std::move(files));
+        const auto door = TlsTerminator::open(std::move(files));
         return door ? std::string("opened") : door.error();
     };
     EXPECT_TRUE(error({.certificate = path("none.pem"), .key = path("server.key")})

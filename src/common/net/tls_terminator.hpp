@@ -19,14 +19,14 @@ struct TlsFiles {
 };
 
 /// Thread-safe.
-class TlsDoor {
+class TlsTerminator {
   public:
     /// An error names the file and what is wrong with it.
-    [[nodiscard]] static Result<std::shared_ptr<TlsDoor>, std::string> open(TlsFiles files);
-    TlsDoor() = default;
-    TlsDoor(const TlsDoor&) = delete;
-    TlsDoor& operator=(const TlsDoor&) = delete;
-    virtual ~TlsDoor() = default;
+    [[nodiscard]] static Result<std::shared_ptr<TlsTerminator>, std::string> open(TlsFiles files);
+    TlsTerminator() = default;
+    TlsTerminator(const TlsTerminator&) = delete;
+    TlsTerminator& operator=(const TlsTerminator&) = delete;
+    virtual ~TlsTerminator() = default;
 };
 
 }  // namespace otento::net

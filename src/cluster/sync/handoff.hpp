@@ -4,7 +4,7 @@
 
 #include <cluster/p2p/conversation.hpp>
 #include <cluster/sync/requests.hpp>
-#include <ledger/txpool/refusal.hpp>
+#include <ledger/txpool/rejection.hpp>
 #include <ledger/types/recovered_transaction.hpp>
 
 #include <functional>
@@ -21,19 +21,19 @@ struct Unsettled {
     std::function<void(std::vector<Hash>)> settle;
 };
 
-struct HandedOn {
+struct HandoffResult {
     size_t settled = 0;
     size_t refused = 0;
     std::string first_refusal{};
 };
 /// Offers everything to one member. Blocks; settles what that member takes.
-[[nodiscard]] Result<HandedOn, std::string> hand_on(p2p::Conversation& member,
-                                                    const Unsettled& unsettled);
+[[nodiscard]] Result<HandoffResult, std::string> hand_off(p2p::Conversation& member,
+                                                          const Unsettled& unsettled);
 
 /// The taker's end: submits all of them and answers with one text each, in their order. Empty:
 /// this node answers for it now, or the ledger is past it.
-void take_over(std::vector<Bytes> transactions,
-               const std::function<void(Bytes, txpool::SubmitDone)>& submit,
-               std::function<void(std::vector<std::string>)> done);
+void accept_handoff(std::vector<Bytes> transactions,
+                    const std::function<void(Bytes, txpool::SubmitDone)>& submit,
+                    std::function<void(std::vector<std::string>)> done);
 
 }  // namespace otento::sync
