@@ -2,79 +2,45 @@
 // latency at light load, fail-over after SIGKILL of the leader, memory per node and idle disk growth; and the
 // same transfers against Anvil from npm. Prints a table.
 import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Cluster, ROOT, call, parseOptions, sleep } from '../../e2e/lib.mjs';
 import { Etcd } from '../../e2e/order/etcd.mjs';
 import { percentile, residentMb, run } from './measure.mjs';
+import { cpuTicks, measureThroughput } from './throughput.mjs';
 
 const require = createRequire(join(ROOT, 'examples/first-light/package.json'));
 const { ContractFactory, JsonRpcProvider, Network, Wallet, HDNodeWallet, Mnemonic } = require('ethers');
 
 const options = parseOptions({
-    count: 30_000, connections: 64, kills: 20, vanish: 0, latencySeconds: 20, latencyRate: 20, idleSeconds: 20,
+    count: 30_000, senders: 5000, connections: 64, kills: 20, vanish: 0, latencySeconds: 20, latencyRate: 20, idleSeconds: 20,
     rounds: 1, anvil: false, json: false, load: join(ROOT, 'build/release/bin/otento-load'), nodes: 3, raftblocktime: 50, order: 'raft',
 });
 const figures = {};
 const say = (text) => console.error(text);
 
-const cpuTicks = (pid) => {
-    const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1].split(' ');
-    return Number(fields[11]) + Number(fields[12]);
-};
-
-/// Deploys the example's token from account 0 and gives every account tokens.
-async function deployToken(rpc, accounts, chainId) {
+/// Deploys the example's token from the funder, who then holds all of it.
+async function deployToken({ rpcs: [rpc], funder, chainId }) {
     const { compileToken } = await import('../../../examples/first-light/compile.mjs');
     const { abi, bytecode } = compileToken();
     const provider = new JsonRpcProvider(rpc, Network.from(chainId), { staticNetwork: true, pollingInterval: 50, cacheTimeout: -1 });
-    const wallet = new Wallet(accounts[0].privateKey, provider);
+    const wallet = new Wallet(funder.privateKey, provider);
     const overrides = { gasPrice: 0, type: 0 };
     const token = await new ContractFactory(abi, bytecode, wallet).deploy(10n ** 24n, overrides);
     await token.waitForDeployment();
-    for (const account of accounts.slice(1)) {
-        await (await token.transfer(account.address, 10n ** 20n, overrides)).wait();
-    }
     provider.destroy();
     return token.getAddress();
 }
 
-/// Posts `count` transfers and waits until every sender's nonce says that all are committed.
-async function throughput(name, rpcs, accountsFile, { token = '', chainId }) {
-    const accounts = JSON.parse(readFileSync(accountsFile, 'utf8')).slice(0, 20);
-    // Every sender starts at the same nonce: bring the others up to the highest one with empty transfers.
-    const nonces = await Promise.all(accounts.map((a) => call(rpcs[0], 'eth_getTransactionCount', [a.address, 'latest']).then(Number)));
-    const first = Math.max(...nonces);
-    for (const [i, account] of accounts.entries()) {
-        const wallet = new Wallet(account.privateKey);
-        for (let nonce = nonces[i]; nonce < first; nonce++) {
-            await call(rpcs[0], 'eth_sendRawTransaction', [await wallet.signTransaction({
-                chainId, type: 0, gasPrice: 0, gasLimit: 21_000, nonce, to: account.address, value: 0 })]);
-        }
-    }
-    const count = Math.floor(options.count / accounts.length) * accounts.length;
-    const goal = first + count / accounts.length;
-    const committed = async (nonce) => {
-        for (const account of accounts) {
-            while (Number(await call(rpcs[0], 'eth_getTransactionCount', [account.address, 'latest'], 60_000)) < nonce) await sleep(20);
-        }
-    };
-    await committed(first);
-    const startBlock = Number(await call(rpcs[0], 'eth_blockNumber'));
-    const output = JSON.parse(await run(options.load, [...rpcs.flatMap((r) => ['--rpc', r]), '--accounts', accountsFile,
-        '--count', String(count), '--connections', String(options.connections), '--senders', String(accounts.length),
-        '--chain-id', String(chainId), '--first-nonce', String(first), ...(token ? ['--token', token] : [])]));
-    const posted = Date.now();
-    if (output.accepted !== count) say(`  ${name}: ${count - output.accepted} refused: ${output.first_error}`);
-    else await committed(goal);
-    const drain = (Date.now() - posted) / 1000;
-    const blocks = Number(await call(rpcs[0], 'eth_blockNumber')) - startBlock;
-    const perSecond = output.accepted / (output.seconds + drain);
-    say(`  ${name}: ${output.accepted} committed in ${(output.seconds + drain).toFixed(2)} s = ${perSecond.toFixed(0)}/s ` +
-        `(posting ${output.per_second.toFixed(0)}/s, ${blocks} blocks)`);
-    return perSecond;
+/// Measures one kind of transfer, prints it and stores it as `figures[name]`.
+async function throughput(name, workload) {
+    const { load, count, senders, connections } = options;
+    const { perSecond, blocks, cpuMicroseconds } = await measureThroughput({ load, count, senders, connections, ...workload });
+    say(`  ${workload.token ? 'ERC-20' : 'native'} transfers: ${perSecond.toFixed(0)}/s in ${blocks} blocks`);
+    figures[name] = perSecond;
+    if (workload.pids) figures[`${name}CpuUs`] = cpuMicroseconds;
 }
 
 /// By a client that takes no time worth speaking of: a request by fetch() takes 2 ms.
@@ -140,10 +106,9 @@ async function otento() {
             `${figures.idleCpu.toFixed(1)} % CPU in ${options.idleSeconds} s`);
         await latency(cluster);
         const rpcs = cluster.nodes.map((n) => n.rpc);
-        const file = join(cluster.dir, 'accounts.json');
-        figures.native = await throughput('native transfers', rpcs, file, { chainId: 1337 });
-        const token = await deployToken(rpcs[0], cluster.accounts, 1337);
-        figures.erc20 = await throughput('ERC-20 transfers', rpcs, file, { chainId: 1337, token });
+        const workload = { rpcs, chainId: 1337, funder: cluster.accounts[0], pids: cluster.nodes.map((n) => n.pid) };
+        await throughput('native', workload);
+        await throughput('erc20', { ...workload, token: await deployToken(workload) });
         figures.loadedMb = Math.max(...cluster.nodes.map((n) => residentMb(n.pid)));
         say(`  after the load: ${figures.loadedMb.toFixed(0)} MB a node`);
         if (options.kills > 0) await failover(cluster, 'failover', options.kills, 'SIGKILL');
@@ -172,15 +137,10 @@ async function anvil() {
         }
         say('anvil, one process, no consensus, memory only');
         const mnemonic = Mnemonic.fromPhrase('test test test test test test test test test test test junk');
-        const accounts = Array.from({ length: 20 }, (_, i) => {
-            const wallet = HDNodeWallet.fromMnemonic(mnemonic, `m/44'/60'/0'/0/${i}`);
-            return { address: wallet.address.toLowerCase(), privateKey: wallet.privateKey };
-        });
-        const file = join(ROOT, 'build/anvil-accounts.json');
-        writeFileSync(file, JSON.stringify(accounts, null, 1));
-        figures.anvilNative = await throughput('native transfers', [rpc], file, { chainId: 31337 });
-        const token = await deployToken(rpc, accounts, 31337);
-        figures.anvilErc20 = await throughput('ERC-20 transfers', [rpc], file, { chainId: 31337, token });
+        const { address, privateKey } = HDNodeWallet.fromMnemonic(mnemonic, "m/44'/60'/0'/0/0");
+        const workload = { rpcs: [rpc], chainId: 31337, funder: { address, privateKey } };
+        await throughput('anvilNative', workload);
+        await throughput('anvilErc20', { ...workload, token: await deployToken(workload) });
     } finally {
         process.kill(-child.pid, 'SIGKILL');
     }
@@ -203,6 +163,7 @@ if (options.json) {
 |---|---|---|
 | native transfers/s | ${figures.native.toFixed(0)} | ${ratio(figures.native, figures.anvilNative)} |
 | ERC-20 transfers/s | ${figures.erc20.toFixed(0)} | ${ratio(figures.erc20, figures.anvilErc20)} |
+| CPU time of all nodes per native / ERC-20 transfer | ${figures.nativeCpuUs.toFixed(0)} / ${figures.erc20CpuUs.toFixed(0)} µs | |
 | send to receipt at ${options.latencyRate}/s | p50 ${figures.latencyP50.toFixed(1)} ms, p99 ${figures.latencyP99.toFixed(1)} ms | |
 ${options.kills > 0 ? `| fail-over, ${options.kills} kills | p50 ${figures.failoverP50.toFixed(0)} ms, p99 ${figures.failoverP99.toFixed(0)} ms | |
 ` : ''}${options.vanish > 0 ? `| fail-over, machine gone ${options.vanish} times | p50 ${figures.vanishedP50.toFixed(0)} ms, p99 ${figures.vanishedP99.toFixed(0)} ms | |

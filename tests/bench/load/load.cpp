@@ -276,6 +276,10 @@ int main(int argc, char** argv) {
         {{"recipients"},
          {number, o.recipients, std::identity{}, "must be 1 or more"},
          "Addresses that are sent to, in turn"},
+        {{"recipient-accounts"},
+         {path, o.recipient_accounts},
+         "Send to the accounts of this file instead, in turn"},
+        {{"amount"}, {number, o.amount}, "Wei or token units per transfer"},
         {{"batch"}, {number, o.batch}, "Calls per HTTP request"},
         {{"rate"}, {decimal, o.rate}, "Transactions per second; 0: as fast as they are taken"},
         {{"seconds"}, {decimal, o.seconds}, "Offer nothing new after so many; 0: no limit"},
@@ -292,6 +296,6 @@ int main(int argc, char** argv) {
     if (o.rpc.empty() || o.accounts.empty()) {
         return cli::misused("--rpc and --accounts are needed; see otento-load --help");
     }
-    auto raw = load::sign_all(o, load::read_keys(o));
+    auto raw = load::sign_all(o, load::read_keys(o.accounts, o.senders));
     return o.receipts ? load::measure_receipts(o, raw) : load::Load(o, std::move(raw)).run();
 }

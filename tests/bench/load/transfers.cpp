@@ -47,8 +47,8 @@ int connect_to(const Target& target) {
     return out;
 }
 
-std::vector<Hash> read_keys(const Options& options) {
-    std::ifstream in(options.accounts);
+std::vector<Hash> read_keys(const std::string& path, size_t count) {
+    std::ifstream in(path);
     std::stringstream content;
     content << in.rdbuf();
     const std::string text = content.str();
@@ -58,9 +58,9 @@ std::vector<Hash> read_keys(const Options& options) {
          it != std::sregex_iterator(); ++it) {
         keys.push_back(*fixed_from_hex<32>((*it)[1].str()));
     }
-    keys.resize(std::min<size_t>(keys.size(), options.senders));
+    keys.resize(std::min<size_t>(keys.size(), count));
     if (keys.empty()) {
-        fmt::print(stderr, "error: no private keys in {}\n", options.accounts);
+        fmt::print(stderr, "error: no private keys in {}\n", path);
         std::exit(2);
     }
     return keys;
@@ -76,22 +76,36 @@ Bytes transfer_call(const Address& to, uint64_t amount) {
     return out;
 }
 
+/// Returns the addresses of --recipient-accounts, or nothing if that flag is not given.
+std::vector<Address> listed_recipients(const Options& options) {
+    std::vector<Address> out;
+    if (!options.recipient_accounts.empty()) {
+        for (const Hash& key : read_keys(options.recipient_accounts, SIZE_MAX)) {
+            out.push_back(crypto::address_of(*crypto::public_key(key)));
+        }
+    }
+    return out;
+}
+
 }  // namespace
 
 std::vector<std::string> sign_all(const Options& options, const std::vector<Hash>& keys) {
     std::vector<std::string> out(options.count);
     const auto token = options.token.empty() ? std::nullopt : fixed_from_hex<20>(options.token);
+    const std::vector<Address> listed = listed_recipients(options);
     const auto sign_range = [&](size_t first, size_t step) {
         for (size_t i = first; i < out.size(); i += step) {
             types::Transaction tx;
             tx.chain_id = options.chain_id;
             tx.nonce = options.first_nonce + i / keys.size();
-            const Address to = uint256{0x100000 + i % options.recipients}.to_address();
+            const Address to = listed.empty()
+                                   ? uint256{0x100000 + i % options.recipients}.to_address()
+                                   : listed[i % listed.size()];
             tx.to = token ? *token : to;
             tx.gas_limit = token ? 100'000 : 21'000;
-            tx.value = token ? 0 : 1;
+            tx.value = token ? 0 : options.amount;
             if (token) {
-                tx.data = transfer_call(to, 1);
+                tx.data = transfer_call(to, options.amount);
             }
             types::sign(tx, keys[i % keys.size()]);
             out[i] = to_hex0x(types::encode_transaction(tx));

@@ -14,6 +14,9 @@ struct Options {
     std::vector<std::string> rpc;
     std::string accounts;
     std::string token;
+    /// A second accounts file. If set, the transfers go to its accounts, in turn.
+    std::string recipient_accounts;
+    uint64_t amount = 1;  ///< Wei or token units per transfer.
     uint64_t chain_id = 1337;
     unsigned count = 10'000;
     unsigned connections = 32;
@@ -32,12 +35,13 @@ struct Target {
     std::string host;
 };
 
-/// Ends the program where it is none, as all of these do.
+/// Parses http://IP:PORT. Exits the program if the URL has another form.
 [[nodiscard]] Target parse_url(const std::string& url);
-/// A blocking socket that sends at once; -1 if nobody answers, which it says.
+/// Returns a blocking socket with TCP_NODELAY. Prints an error and returns -1 on failure.
 [[nodiscard]] int connect_to(const Target& target);
-[[nodiscard]] std::vector<Hash> read_keys(const Options& options);
-/// In hex, sender by sender in turn, nonces ascending.
+/// Returns the first `count` private keys of an accounts file. Exits the program if it has none.
+[[nodiscard]] std::vector<Hash> read_keys(const std::string& path, size_t count);
+/// Returns the signed transfers in hex. The senders take turns, and their nonces ascend.
 [[nodiscard]] std::vector<std::string> sign_all(const Options& options,
                                                 const std::vector<Hash>& keys);
 [[nodiscard]] std::string http_request(const Target& target, const std::string& body);
