@@ -6,7 +6,7 @@ if(NOT commit)
   set(commit "unknown, built without a git repository")
 endif()
 file(CONFIGURE OUTPUT ${OUT} CONTENT "// Made by cmake/commit.cmake.
-#include \"commands.hpp\"
+#include <apps/shared/commands.hpp>
 
 std::string_view otento::apps::source_commit() noexcept { return \"@commit@\"; }
 " @ONLY)
