@@ -73,7 +73,7 @@ bool Autopilot::is_ready(const Record& record, const Settings& settings, uint64_
     if (broken(Fault::sync_is_not_awaited)) {
         return true;
     }
-    // An operator's word is carried out at once; what nobody asked for can wait.
+    // A learner that an operator added as a peer is promoted at once. A spare must first be stable.
     return record.in_sync_since_ms != 0 &&
            (!member.spare || now_ms - record.in_sync_since_ms >= settings.stable_ms);
 }
@@ -99,7 +99,7 @@ std::string Autopilot::too_many_forgotten(uint64_t now_ms) const {
     return {};
 }
 
-/// The way out of a voter that is dead or on its way out.
+/// Returns the next step towards removing a voter that has failed or is leaving.
 Decision Autopilot::lose(const Record& lost, const Settings& settings, uint64_t now_ms) const {
     const Member& member = lost.member;
     const size_t left = voters() - 1;
@@ -118,7 +118,8 @@ Decision Autopilot::lose(const Record& lost, const Settings& settings, uint64_t 
                         "is in sync that could take its place: start another node",
                         member.id, left, settings.voters_min));
     }
-    // A living one votes until its successor does; a dead one only raises the quorum.
+    // A reachable voter stays until its replacement is promoted. An unreachable one only raises the
+    // quorum, so it is removed first.
     if (member.answers && !enough && !broken(Fault::living_one_goes_first)) {
         return {.action = Action::promote,
                 .id = spare->member.id,
@@ -138,8 +139,9 @@ Decision Autopilot::lose(const Record& lost, const Settings& settings, uint64_t 
                                      (now_ms - lost.silent_since_ms) / 1000)};
 }
 
-/// Learners that may vote. Spares keep the number of voters odd: an even one bears no more
-/// failures than the odd one below it.
+/// Returns the next promotion of a learner, if any. Spares are promoted so that the number of
+/// voters stays odd, because an even number tolerates no more failures than the odd number below
+/// it.
 Decision Autopilot::fill(const Settings& settings, uint64_t now_ms) const {
     const size_t count = voters();
     size_t ready = 0;

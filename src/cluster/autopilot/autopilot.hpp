@@ -1,6 +1,7 @@
-// Who becomes a voter and who is forgotten, decided from what is seen of the members. Pure: no
-// threads, clock or sockets. Every member watches, so that a new leader knows for how long the
-// others have been in sync; the leader acts. Source: src/cluster/autopilot/README.md#rules.
+// Decides which learners to promote and which members to remove, from observations of the members.
+// It uses no threads, clock or sockets. Every member observes, so that a new leader already knows
+// how long the others have been in sync; only the leader acts. The rules are in
+// src/cluster/autopilot/README.md#rules.
 #pragma once
 
 #include <cluster/autopilot/settings.hpp>
@@ -12,50 +13,58 @@
 
 namespace otento::autopilot {
 
-/// A member as its record in the log and its last words describe it.
+/// One observation of a member: its role in the Raft configuration and its current health.
 struct Member {
     uint64_t id = 0;
     bool voter = false;
-    bool wants_vote = false;  ///< A learner that is to vote, at once or, as a spare, when needed.
+    /// True for a learner that should be promoted: at once, or when needed if it is a spare.
+    bool wants_vote = false;
     bool spare = false;
-    /// Its task has ended for good, or is about to: somebody who knows has said so.
+    /// True if the member was reported as permanently failed, or has announced that it is leaving
+    /// permanently.
     bool gone = false;
     bool answers = false;
-    bool in_sync = false;  ///< Has the newest blocks, and the same ones as we.
+    bool in_sync = false;  ///< True if the member has the newest blocks and they match this node's.
     friend bool operator==(const Member&, const Member&) = default;
 };
 
+/// The next membership change that the autopilot wants, with its reason.
 struct Decision {
     enum class Action : uint8_t {
         none,
         promote,
         remove,
-        keep,  ///< Was said to be gone, and is back: the mark goes.
+        keep,  ///< Clear the failure mark of a member that has become reachable again.
     };
     Action action = Action::none;
     uint64_t id = 0;
-    /// For people: why so, or what stands against doing anything; empty if nothing is wanted.
+    /// For the operator: the reason for the action, or what prevents one. Empty if no change is
+    /// needed.
     std::string why{};
     friend bool operator==(const Decision&, const Decision&) = default;
 };
 [[nodiscard]] std::string_view to_string(Decision::Action action) noexcept;
 
-/// A member as it has been for a while.
+/// The latest observation of a member, and since when its conditions have held (monotonic time).
 struct Record {
     Member member{};
-    uint64_t in_sync_since_ms = 0;  ///< 0: is not.
-    uint64_t silent_since_ms = 0;   ///< 0: answers.
-    bool was_silent = false;        ///< Since it has been marked as gone.
+    uint64_t in_sync_since_ms = 0;  ///< Since when the member has been in sync; 0 if it is not.
+    /// Since when the member has been unreachable; 0 if it is reachable.
+    uint64_t silent_since_ms = 0;
+    /// True if the member has been unreachable at any time since it was marked as failed.
+    bool was_silent = false;
     uint64_t answers_since_ms = 0;
 };
 
 class Autopilot {
   public:
-    /// What is seen now; about once a second. `self` is one of the members.
+    /// Records the current state of all members. Call it about once a second. `self` is this node's
+    /// Raft ID.
     void look(uint64_t self, const std::vector<Member>& members, uint64_t now_ms);
-    /// The one next step, from the last look.
+    /// Returns the next membership change, based on the latest observe().
     [[nodiscard]] Decision decide(const Settings& settings, uint64_t now_ms) const;
-    /// A decision was carried out.
+    /// Records that a decision was carried out, so that removals of unreachable members can be
+    /// rate-limited.
     void done(const Decision& decision, uint64_t now_ms);
 
     [[nodiscard]] const std::map<uint64_t, Record>& records() const noexcept { return records_; }
@@ -65,7 +74,7 @@ class Autopilot {
                                 uint64_t now_ms) const;
     [[nodiscard]] size_t voters() const;
     [[nodiscard]] size_t answering_voters() const;
-    /// A learner that may vote now; null: none.
+    /// Returns a learner that is ready for promotion, or null if there is none.
     [[nodiscard]] const Record* ready_spare(const Settings& settings, uint64_t now_ms) const;
     [[nodiscard]] Decision lose(const Record& lost, const Settings& settings,
                                 uint64_t now_ms) const;
@@ -74,7 +83,8 @@ class Autopilot {
 
     uint64_t self_ = 0;
     std::map<uint64_t, Record> records_;
-    std::deque<uint64_t> forgotten_at_ms_;  // Of those that silence alone made dead.
+    // When members were removed only for being unreachable, within the last hour.
+    std::deque<uint64_t> forgotten_at_ms_;
 };
 
 }  // namespace otento::autopilot

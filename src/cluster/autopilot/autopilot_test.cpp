@@ -1,4 +1,4 @@
-// Each rule by itself, in the words that an operator reads.
+// Tests each autopilot rule separately, including the reason shown to the operator.
 #include <cluster/autopilot/autopilot.hpp>
 
 #include <gtest/gtest.h>
@@ -13,7 +13,7 @@ constexpr Member SPARE{.wants_vote = true, .spare = true, .answers = true, .in_s
 
 class AutopilotTest : public ::testing::Test {
   protected:
-    /// Members 1, 2, … as they are from now on.
+    /// Observes `members` (with IDs 1, 2, …) for `seconds` and returns the resulting decision.
     Decision after(uint64_t seconds, std::vector<Member> members) {
         for (size_t i = 0; i < members.size(); ++i) {
             members[i].id = i + 1;

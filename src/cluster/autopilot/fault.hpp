@@ -1,5 +1,5 @@
-// Deliberate faults of the autopilot, to prove that its simulation would notice them: as
-// raft/mutation.hpp has them.
+// Deliberate faults in the autopilot. A test enables each one to prove that the simulation detects
+// it, in the same way as raft/mutation.hpp.
 #pragma once
 
 #include <cstdint>
@@ -8,12 +8,14 @@ namespace otento::autopilot {
 
 enum class Fault : uint8_t {
     none,
-    quorum_is_not_counted,  ///< Forgets a dead voter though the rest could not decide.
-    silence_is_death,       ///< Forgets whoever does not answer, though nobody chose that.
-    spare_is_not_awaited,   ///< Goes below the least number of voters without a spare.
-    sync_is_not_awaited,    ///< Lets a learner vote that lacks blocks.
-    living_one_goes_first,  ///< Takes a living voter out before its successor votes.
-    return_is_not_noticed,  ///< Forgets a member that was said to be gone and is back.
+    /// Removes a failed voter although the remaining voters have no quorum.
+    quorum_is_not_counted,
+    silence_is_death,       ///< Removes any unreachable member although no timeout is configured.
+    spare_is_not_awaited,   ///< Goes below the minimum number of voters without a spare.
+    sync_is_not_awaited,    ///< Promotes a learner that lacks blocks.
+    living_one_goes_first,  ///< Removes a reachable voter before its replacement is promoted.
+    /// Removes a member that was reported as failed but is reachable again.
+    return_is_not_noticed,
 };
 
 #ifdef OTENTO_MUTATIONS

@@ -1,5 +1,5 @@
-// Goal: the simulation of the autopilot can fail. Method: it is built once more with deliberate
-// faults, each of which must lead to a decision that is wrong.
+// Goal: prove that the autopilot simulation can fail. Method: build it again with deliberate
+// faults, each of which must cause a wrong decision.
 #include <cluster/autopilot/fault.hpp>
 #include <cluster/autopilot/testing/world.hpp>
 

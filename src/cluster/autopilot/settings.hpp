@@ -1,4 +1,5 @@
-// What an operator may choose about the autopilot. The log keeps it, so that every leader has it.
+// The operator's settings for the autopilot. They are stored in the Raft log, so that every leader
+// uses the same ones.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -7,24 +8,29 @@
 namespace otento::autopilot {
 
 struct Settings {
-    bool enabled = true;          ///< False: nothing is decided, only watched.
-    uint64_t voters_min = 3;      ///< Nobody is forgotten if fewer voters would stay.
-    uint64_t voters_max = 5;      ///< Spares beyond these stay spares.
-    uint64_t stable_ms = 10'000;  ///< For how long a spare has been in sync before it votes.
-    /// Silence of this length counts as death; 0: silence alone never does.
+    bool enabled = true;  ///< If false, the autopilot observes the members but changes nothing.
+    /// No voter is removed if fewer than this many would remain and no replacement is ready.
+    uint64_t voters_min = 3;
+    uint64_t voters_max = 5;  ///< Spares are not promoted once the cluster has this many voters.
+    /// How long a spare must have been in sync before it is promoted.
+    uint64_t stable_ms = 10'000;
+    /// A member that is unreachable for this long is treated as permanently failed. 0 disables
+    /// this.
     uint64_t forget_after_ms = 0;
     friend bool operator==(const Settings&, const Settings&) = default;
 };
 
-/// Shorter silences happen to healthy members: a restart, a switch that boots.
+/// The lowest allowed non-zero `forget_after_ms`. Healthy members can be unreachable for shorter
+/// times, for example during a restart or while a network switch boots.
 inline constexpr uint64_t FORGET_AFTER_MS_MIN = 60'000;
 
-/// Empty, or what is wrong with them.
+/// Returns why the settings are invalid, or an empty string if they are valid.
 [[nodiscard]] std::string problem_of(const Settings& settings);
 
-/// RLP list in the order above. Later releases may add to it.
+/// Encodes the settings as an RLP list in the order of their fields. Later releases may append
+/// items.
 [[nodiscard]] Bytes encode_settings(const Settings& settings);
-/// Nothing at all stands for the defaults: nobody has chosen.
+/// Decodes the settings. Empty input means that no operator has set them and gives the defaults.
 [[nodiscard]] Result<Settings, rlp::Error> decode_settings(BytesView in);
 
 }  // namespace otento::autopilot

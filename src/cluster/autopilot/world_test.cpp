@@ -1,5 +1,5 @@
-// Goal: whatever happens to the members, the ledger stays able to decide, and heals. Method: random
-// lives, each decision judged by what is true; then calm.
+// Goal: the cluster keeps its quorum and recovers, whatever happens to its members. Method: run
+// random histories, check each decision against the true state, then stop the faults.
 #include <cluster/autopilot/testing/world.hpp>
 
 #include <gtest/gtest.h>

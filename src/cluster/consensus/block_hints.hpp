@@ -1,5 +1,6 @@
-// Hints for the senders of whole blocks, from the leader to the other members. They travel beside
-// the log and may be late, lost or false: then the senders are recovered. docs/adr/0019.
+// Sender recovery hints for complete blocks, which the leader sends to the other members. They are
+// sent outside the Raft log and may be late, lost or wrong; the member then recovers the senders
+// without them. See docs/adr/0019.
 #pragma once
 
 #include <cluster/consensus/relay_frames.hpp>
@@ -9,19 +10,22 @@
 
 namespace otento::consensus {
 
-/// For a block that was made of this pool; empty if it has too few to be worth a frame.
+/// Collects from `pool` the sender recovery hints for a block's transactions. Returns nothing if
+/// there are too few hints to be worth sending.
 [[nodiscard]] std::optional<HintsFrame> gather_hints(const Hash& block_hash,
                                                      std::span<const Hash> transactions,
                                                      const txpool::TxPool& pool);
 
-/// Those that wait for their blocks. The oldest give way.
+/// Stores received sender recovery hints until their block arrives. When it is full, it drops the
+/// oldest.
 class BlockHints {
   public:
     static constexpr size_t FRAMES_MAX = 64;
     static constexpr size_t HINTS_MAX = 100'000;
 
     void add(HintsFrame frame);
-    /// Empty if none have come. Those that came before them are of no use any more.
+    /// Removes and returns the hints for a block; empty if none were received. If there are hints,
+    /// those of earlier blocks are discarded.
     [[nodiscard]] std::vector<crypto::MaybeHint> take(const Hash& block_hash);
 
   private:

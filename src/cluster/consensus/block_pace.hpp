@@ -1,4 +1,4 @@
-// When the leader may make its next block: one an interval, on the average.
+// Limits the rate at which the leader mints blocks to one per interval on average.
 #pragma once
 
 #include <common/base/clock.hpp>
@@ -8,18 +8,19 @@
 
 namespace otento::consensus {
 
-/// After a pause a few blocks may follow each other at once: a lone transaction need not wait
-/// because another one came a moment before, and clients that send at the very pace of the blocks
-/// do not fall behind it for good. Long intervals, which somebody wants to see in the blocks, are
-/// kept to.
+/// A rate limiter for minting that allows a short burst after an idle period. A single transaction
+/// therefore does not wait because another one came just before it, and clients that send at
+/// exactly the block rate do not fall behind permanently. An interval longer than BURST_MS allows
+/// no burst, because the operator then expects evenly spaced blocks.
 class BlockPace {
   public:
     explicit BlockPace(uint64_t interval_ms) noexcept
         : interval_ns_(interval_ms * NS_PER_MS),
           saved_ns_(interval_ms == 0 ? 0 : SAVED_MS / interval_ms * interval_ns_) {}
 
-    /// Monotonic time.
+    /// Returns the earliest monotonic time at which the next block may be minted.
     [[nodiscard]] uint64_t next_ns() const noexcept { return next_ns_; }
+    /// Records that a block was minted at the monotonic time `now_ns`.
     void made(uint64_t now_ns) noexcept {
         next_ns_ = std::max(next_ns_, now_ns - std::min(now_ns, saved_ns_)) + interval_ns_;
     }

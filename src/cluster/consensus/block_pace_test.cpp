@@ -7,7 +7,7 @@ namespace {
 
 constexpr uint64_t START_NS = 1'000'000 * NS_PER_MS;
 
-/// Blocks made within a time by somebody who always wants one.
+/// Returns how many blocks a leader that is never idle mints within `ms`.
 size_t made_within(BlockPace& pace, uint64_t from_ns, uint64_t ms) {
     size_t out = 0;
     for (uint64_t now = from_ns; now < from_ns + ms * NS_PER_MS; now += NS_PER_MS) {
@@ -29,7 +29,8 @@ TEST(BlockPace, who_sends_at_its_own_pace_never_waits) {
     BlockPace pace(50);
     uint64_t now = START_NS;
     for (uint64_t i = 0; i < 1'000; ++i, now += 50 * NS_PER_MS) {
-        const uint64_t late = (i % 7) * NS_PER_MS;  // The client, the network, the scheduler.
+        // Jitter from the client, network and scheduler.
+        const uint64_t late = (i % 7) * NS_PER_MS;
         EXPECT_LE(pace.next_ns(), now + late);
         pace.made(now + late);
     }

@@ -9,7 +9,8 @@
 namespace otento::consensus {
 
 struct ClusterSettings {
-    std::optional<autopilot::Settings> autopilot{};  ///< Empty until an operator sets them.
+    /// The autopilot's settings; empty until an operator sets them.
+    std::optional<autopilot::Settings> autopilot{};
     /// The Raft IDs that an operator has removed, oldest first. Their nodes cannot rejoin with a
     /// join token.
     std::vector<uint64_t> evicted_ids{};

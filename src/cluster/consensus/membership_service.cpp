@@ -63,7 +63,7 @@ void MembershipService::enqueue(uint64_t from, uint64_t ticket, MemberRequest re
                                 uint64_t now_ms) {
     for (Queued& known : queue_) {
         if (known.from == from && known.ticket == ticket) {
-            return;  // Sent again while it waits.
+            return;  // This is a duplicate of a request that is already queued.
         }
     }
     if (queue_.size() >= options_.waiting_max) {
@@ -77,7 +77,7 @@ void MembershipService::enqueue(uint64_t from, uint64_t ticket, MemberRequest re
                       .deadline_ms = now_ms + options_.deadline_ms});
 }
 
-// --- At the node that was asked
+// --- On the node that received the client's request
 
 void MembershipService::send_asked(const ordering::Status& status, uint64_t now_ms) {
     const uint64_t leader = status.leadership.leader;
@@ -117,7 +117,8 @@ void MembershipService::send_asked(const ordering::Status& status, uint64_t now_
     }
 }
 
-/// To a member, or to our own client.
+/// Delivers a response to the member `to`, or to the local client if `to` is this node. `by` is the
+/// member that produced the response.
 void MembershipService::answer(uint64_t to, uint64_t ticket, MemberAnswer answer, uint64_t by) {
     const uint64_t self = port_.current().self;
     if (to != self) {
@@ -130,7 +131,7 @@ void MembershipService::answer(uint64_t to, uint64_t ticket, MemberAnswer answer
     }
     if (answer.kind == MemberAnswer::elsewhere && !stopped_) {
         if (by != found->second.sent_to) {
-            return;  // It has been sent on already.
+            return;  // The request has already been sent to another leader.
         }
         found->second.sent_to = 0;
         found->second.request.repeated = true;
@@ -143,7 +144,7 @@ void MembershipService::answer(uint64_t to, uint64_t ticket, MemberAnswer answer
     done(std::move(answer));
 }
 
-// --- At the leader
+// --- On the leader
 
 void MembershipService::answer_front(MemberAnswer reply) {
     const Queued front = std::move(queue_.front());
@@ -167,12 +168,12 @@ bool MembershipService::carry_out(Change change, uint64_t now_ms) {
     return false;
 }
 
-/// False: nothing more can be done now.
+/// Advances the request at the front of the queue. Returns false if it must wait.
 bool MembershipService::serve_front(const ordering::Status& status, uint64_t now_ms) {
     Queued& front = queue_.front();
     if (proposed_) {
         if (status.commit_index < proposed_->index) {
-            return false;  // The commit wakes us.
+            return false;  // run() is called again after the commit.
         }
         answer_front(proposed_->answer);
         return true;
@@ -182,7 +183,7 @@ bool MembershipService::serve_front(const ordering::Status& status, uint64_t now
         return true;
     }
     retry_at(front.deadline_ms);
-    // What is answered or decided must be committed, by this leader.
+    // Plan only on a committed configuration, after this leader has committed an entry in its term.
     if (status.configuration_index > status.commit_index ||
         status.commit_term != status.leadership.term) {
         retry_at(now_ms + options_.retry_ms);
@@ -191,8 +192,9 @@ bool MembershipService::serve_front(const ordering::Status& status, uint64_t now
     if (front.front_since_ms == 0) {
         front.front_since_ms = now_ms;
     }
-    // What was said before the request came says nothing about the end of a member, nor does a
-    // moment without a word.
+    // To judge a report that a member has failed, wait for a full peer timeout. Responses from
+    // before the report do not show that the member is alive, and a brief silence does not show
+    // that it has failed.
     const bool of_an_end = ends_a_member(front.request, status.configuration);
     if (of_an_end && now_ms < front.front_since_ms + options_.patience_ms) {
         retry_at(front.front_since_ms + options_.patience_ms);
@@ -217,7 +219,7 @@ bool MembershipService::serve_front(const ordering::Status& status, uint64_t now
     if (auto* change = std::get_if<Change>(&planned)) {
         return carry_out(std::move(*change), now_ms);
     }
-    // Once it has worked we do not lead and answer `elsewhere`.
+    // After the transfer this node no longer leads, and serve() redirects the request.
     static_cast<void>(port_.transfer(std::get<HandOver>(planned).to).has_value());
     retry_at(now_ms + options_.retry_ms);
     return false;
@@ -238,11 +240,11 @@ void MembershipService::serve(uint64_t now_ms) {
     }
 }
 
-/// What the members need and nobody has asked for.
+/// Proposes the autopilot's next change, if it has one.
 void MembershipService::steer(const ordering::Status& status, uint64_t now_ms) {
     if (status.configuration_index > status.commit_index ||
         status.commit_term != status.leadership.term) {
-        return;  // The next look is soon enough.
+        return;  // Try again at the next poll.
     }
     MemberPlan planned = pilot_.next_plan(status, port_.complete_members(), now_ms);
     if (const auto* hand_over = std::get_if<HandOver>(&planned)) {

@@ -1,6 +1,7 @@
-// Serves membership requests one by one: at the leader it plans, proposes and answers after commit;
-// elsewhere it sends them to the leader and relays the answer, again after a change of leaders.
-// Between requests the autopilot has its turn. Owned by the raft thread.
+// Processes membership requests one at a time. The leader plans and proposes each change and
+// responds after it is committed. Other members forward requests to the leader, and send them again
+// if the leader changes. The autopilot runs when no request is waiting. Only the Raft thread may
+// use the service.
 #pragma once
 
 #include <cluster/consensus/pilot.hpp>
@@ -11,7 +12,8 @@
 
 namespace otento::consensus {
 
-/// What the service needs of its node. Called from inside the service's methods.
+/// The operations that MembershipService needs from its node. The service calls them from within
+/// its own methods.
 class MembershipPort {
   public:
     MembershipPort() = default;
@@ -19,34 +21,41 @@ class MembershipPort {
     MembershipPort& operator=(const MembershipPort&) = delete;
     virtual ~MembershipPort() = default;
 
-    /// As of now; the reference holds until the next call of change() or transfer().
+    /// Returns the current Raft status. The reference is valid until the next call of change() or
+    /// transfer().
     [[nodiscard]] virtual const ordering::Status& current() const = 0;
-    /// See Viewpoint.
+    /// Returns the Raft IDs of the members that have all blocks. The last such member is never
+    /// removed.
     [[nodiscard]] virtual std::vector<uint64_t> complete_members() const = 0;
     [[nodiscard]] virtual std::vector<Sighting> sightings() const = 0;
-    /// There is a new one, about once a second.
+    /// Receives the autopilot's latest report, about once a second.
     virtual void publish(std::shared_ptr<const AutopilotReport> report) = 0;
     [[nodiscard]] virtual Result<void, raft::StepError> change(raft::Configuration next) = 0;
     [[nodiscard]] virtual Result<void, raft::StepError> transfer(uint64_t to) = 0;
-    /// Both may get lost.
+    /// Sends a membership request to the member `to`. Requests and responses may be lost.
     virtual void send_request(uint64_t to, Bytes frame) = 0;
     virtual void send_answer(uint64_t to, Bytes frame) = 0;
 };
 
 struct MembershipServiceOptions {
-    uint64_t deadline_ms = 10'000;  ///< A request that is not done by then is answered so.
-    uint64_t resend_ms = 2'000;     ///< Without an answer it is sent again.
-    uint64_t retry_ms = 20;         ///< While the engine takes no change.
-    /// How long a voter may take to answer before it counts as down: an election timeout and more.
+    /// A request that has not completed after this long fails with a timeout.
+    uint64_t deadline_ms = 10'000;
+    uint64_t resend_ms = 2'000;  ///< A request is sent again after this long without a response.
+    uint64_t retry_ms = 20;      ///< The pause before retrying while Raft cannot accept a change.
+    /// How long a voter may take to respond before it counts as unreachable. It should exceed the
+    /// election timeout.
     uint64_t patience_ms = 500;
-    uint64_t news_ms = 2'000;  ///< How long what members say of themselves may take.
-    /// How long the end of a member that is said to be gone may take.
+    /// How long a request waits for the peers' status reports to arrive.
+    uint64_t news_ms = 2'000;
+    /// How long a member that was reported as failed may keep responding before the report is
+    /// rejected.
     uint64_t silence_ms = 5'000;
-    /// What this node's operator wishes, where the members have not agreed on anything yet.
+    /// The autopilot settings from this node's flags. They are proposed only if the cluster has
+    /// none yet.
     std::optional<autopilot::Settings> wished{};
-    size_t waiting_max = 1'000;  ///< Requests at one node.
-    /// Random for each process: the answer to one that has ended must not be taken for the answer
-    /// to its successor.
+    size_t waiting_max = 1'000;  ///< Maximum number of pending requests on one node.
+    /// The first request ID. It must be random for each process, so that a response to a previous
+    /// process is not mistaken for a response to this one.
     uint64_t first_ticket = 1;
 };
 
@@ -60,20 +69,22 @@ class MembershipService {
           next_ticket_(options.first_ticket),
           pilot_(options.wished, options.patience_ms) {}
 
-    /// A request of this node's own client; `done` is called exactly once.
+    /// Submits a request from a client of this node. `done` is called exactly once.
     void ask(MemberRequest request, Done done, uint64_t now_ms);
-    /// Frames of other members. What does not decode is dropped.
+    /// Handles a request frame from another member. Malformed request and response frames are
+    /// dropped.
     void on_request(uint64_t from, BytesView frame, uint64_t now_ms);
     void on_answer(uint64_t from, BytesView frame);
-    /// Does what is due. Call after every batch of inputs and at next_deadline_ms().
+    /// Sends, retries and processes the pending requests. Call it after every batch of inputs and
+    /// at next_deadline_ms().
     void run(uint64_t now_ms);
-    /// True if run() has nothing to do, unless leadership has changed.
+    /// Returns true if run() has nothing to do, provided that leadership has not changed.
     [[nodiscard]] bool idle(uint64_t now_ms) const noexcept {
         return asked_.empty() && queue_.empty() && now_ms < next_deadline_ms_;
     }
-    /// UINT64_MAX if nothing is due.
+    /// Returns when run() must next be called, or UINT64_MAX if nothing is scheduled.
     [[nodiscard]] uint64_t next_deadline_ms() const noexcept { return next_deadline_ms_; }
-    /// Answers everybody that waits; nothing is taken afterwards.
+    /// Responds to all pending requests and rejects any later ones.
     void stop();
 
   private:
@@ -81,16 +92,18 @@ class MembershipService {
         MemberRequest request;
         Done done;
         uint64_t deadline_ms = 0;
-        uint64_t sent_to = 0;  ///< 0: nobody yet, or to be sent again.
+        /// The leader that the request was sent to; 0 if it must be sent or sent again.
+        uint64_t sent_to = 0;
         uint64_t sent_term = 0;
         uint64_t send_at_ms = 0;
     };
     struct Queued {
-        uint64_t from = 0;  ///< Ourselves included.
+        uint64_t from = 0;  ///< The Raft ID of the requesting member, which may be this node.
         uint64_t ticket = 0;
         MemberRequest request;
         uint64_t deadline_ms = 0;
-        uint64_t front_since_ms = 0;  ///< 0: not at the front yet.
+        /// When processing of the request began; 0 if it has not begun.
+        uint64_t front_since_ms = 0;
     };
     struct Proposed {
         uint64_t index = 0;
@@ -113,9 +126,11 @@ class MembershipService {
     const MembershipServiceOptions options_;
     MembershipPort& port_;
     uint64_t next_ticket_;
-    std::map<uint64_t, Asked> asked_;   // By ticket: in order of asking.
-    std::deque<Queued> queue_;          // At the leader.
-    std::optional<Proposed> proposed_;  // For the front of the queue.
+    // Requests of this node's clients, by ticket and so in order of submission.
+    std::map<uint64_t, Asked> asked_;
+    std::deque<Queued> queue_;  // Requests that this node must process as the leader.
+    // The change proposed for the request at the front of the queue.
+    std::optional<Proposed> proposed_;
     Pilot pilot_;
     uint64_t next_deadline_ms_ = UINT64_MAX;
     bool stopped_ = false;

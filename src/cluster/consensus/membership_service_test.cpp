@@ -1,4 +1,4 @@
-// Desks of several nodes joined by hand: frames travel when the test says so.
+// Tests the membership services of several nodes. The test delivers each frame explicitly.
 #include <cluster/consensus/membership_service.hpp>
 #include <cluster/consensus/testing/member_address.hpp>
 
@@ -11,7 +11,7 @@ namespace {
 
 using testing::address_of;
 
-/// One node: what it proposes is committed when the test calls commit().
+/// A fake node. Its proposals are committed when the test calls commit().
 class ServedNode final : public MembershipPort {
   public:
     explicit ServedNode(uint64_t self, uint64_t first_ticket = 1)
@@ -164,7 +164,7 @@ TEST(MembershipService, asks_the_next_leader_when_one_is_lost) {
     follower.service.run(1);
     deliver(follower, old_leader, 1);
     old_leader.service.run(1);
-    // It was committed, but the leader died before it could say so.
+    // The change was committed, but the leader failed before it could respond.
     next.status_.configuration = old_leader.status_.configuration;
     next.lead(2);
     follower.follow(3, 2);

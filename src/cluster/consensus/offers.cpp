@@ -19,7 +19,7 @@ size_t count_hinted(std::span<const txpool::EncodedTransaction> transactions) no
 }  // namespace
 
 void Offers::add(std::span<const txpool::EncodedTransaction> offered, uint64_t now_ns) {
-    // Lone ones come without a hint, also in the midst of a crowd.
+    // A transaction that is forwarded alone has no hint, even under load. It joins a waiting batch.
     const bool in_crowd = !waiting_.empty() || count_hinted(offered) != 0;
     waiting_.insert(waiting_.end(), offered.begin(), offered.end());
     const bool may_wait = in_crowd && waiting_.size() < OFFERS_WAITING_MAX;
@@ -32,7 +32,8 @@ uint64_t Offers::due_ns(uint64_t block_ns) const noexcept {
 
 std::vector<txpool::RecoveredPtr> Offers::take(const txpool::TxPool& pool,
                                                const execution::Rules& rules, Executor& executor) {
-    // Offered again while the first copy is still here: no second recovery.
+    // Skip transactions that are already in the pool, so that their senders are not recovered
+    // twice.
     std::erase_if(waiting_, [&](const auto& tx) { return pool.find(tx.hash) != nullptr; });
     std::vector<txpool::RecoveredPtr> out(waiting_.size());
     const size_t piece = crypto::recovery_piece(waiting_.size(), count_hinted(waiting_));

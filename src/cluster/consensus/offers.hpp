@@ -1,6 +1,6 @@
-// What other members have accepted, on its way into the leader's pool. Hints are the cheaper the
-// more are checked at once, so transactions that have one wait for each other while no block can be
-// made anyway: docs/adr/0019.
+// Buffers transactions that other members have forwarded, before they enter the leader's pool.
+// Recovery hints are cheaper to verify in large batches, so transactions with hints wait while no
+// block can be minted anyway. See docs/adr/0019.
 #pragma once
 
 #include <common/base/executor.hpp>
@@ -14,10 +14,11 @@ namespace otento::consensus {
 class Offers {
   public:
     void add(std::span<const txpool::EncodedTransaction> offered, uint64_t now_ns);
-    /// When they are to be taken, if the next block may be made at `block_ns`. Monotonic;
-    /// UINT64_MAX if there are none.
+    /// Returns the monotonic time at which take() should be called, given that the next block may
+    /// be minted at `block_ns`. Returns UINT64_MAX if the buffer is empty.
     [[nodiscard]] uint64_t due_ns(uint64_t block_ns = UINT64_MAX) const noexcept;
-    /// Those that are valid and not in the pool, in the order in which they came.
+    /// Empties the buffer and recovers the senders. Returns the transactions that are valid and not
+    /// yet in the pool, in order of arrival.
     [[nodiscard]] std::vector<txpool::RecoveredPtr> take(const txpool::TxPool& pool,
                                                          const execution::Rules& rules,
                                                          Executor& executor);

@@ -13,10 +13,11 @@ namespace {
 using autopilot::Decision;
 
 constexpr uint64_t LOOK_EVERY_MS = 1'000;
-constexpr uint64_t LOOK_SOON_MS = 100;  ///< While somebody waits for a decision.
+/// The poll interval while a promotion or removal is pending.
+constexpr uint64_t LOOK_SOON_MS = 100;
 constexpr size_t EVENTS_MAX = 50;
 
-/// Words for the log and for whoever asks later.
+/// Returns the sentence that describes a decision in the log and in the autopilot's report.
 std::string describe(const Decision& decision) {
     const std::string_view did = decision.action == Decision::Action::promote  ? "becomes a voter"
                                  : decision.action == Decision::Action::remove ? "is forgotten"
@@ -50,7 +51,8 @@ void Pilot::look(const ordering::Status& status, const std::vector<Sighting>& si
         if (member.id == status.self) {
             one.answers = one.in_sync = true;
         } else if (status.leads()) {
-            // The log knows at once what the others tell once a second.
+            // The leader's replication state is more current than the status reports, which come
+            // once a second.
             one.answers = answered_since(status, member.id, since_ms);
             one.in_sync =
                 has_log(status, member.id) && !says.other_chain && (!one.spare || says.in_sync);

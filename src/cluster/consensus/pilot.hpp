@@ -1,6 +1,6 @@
-// The autopilot at work: shows it the members as the log and their own words describe them, and
-// turns its decision into a change of the configuration. Part of membership_service.hpp, which
-// gives it a turn whenever no request waits.
+// Connects the autopilot to Raft. It builds observations from the Raft status and the peers' status
+// reports, and turns each decision into a configuration change. MembershipService runs it whenever
+// no request is waiting.
 #pragma once
 
 #include <cluster/autopilot/autopilot.hpp>
@@ -11,43 +11,50 @@
 
 namespace otento::consensus {
 
-/// How another member has looked lately, by what it says of itself.
+/// The health of another member, derived from its recent status reports.
 struct Sighting {
     uint64_t raft_id = 0;
     bool answers = false;
-    bool in_sync = false;      ///< Has the blocks that we had a moment ago.
-    bool other_chain = false;  ///< Says that its newest block is one that ours is not.
+    bool in_sync = false;  ///< True if the member has the blocks that this node had a moment ago.
+    /// True if the member's newest block conflicts with this node's chain.
+    bool other_chain = false;
 };
 
-/// The autopilot as operators see it.
+/// The autopilot's settings, observations and recent actions, for display to operators.
 struct AutopilotReport {
     autopilot::Settings settings{};
-    autopilot::Decision next{};  ///< What this node would do as the leader.
+    /// The decision that this node would carry out if it were the leader.
+    autopilot::Decision next{};
     std::vector<autopilot::Record> members{};
     struct Event {
-        uint64_t at_ms = 0;  ///< Monotonic, as `seen_ms`.
+        /// When the action was taken, on the same monotonic clock as `seen_ms`.
+        uint64_t at_ms = 0;
         std::string text{};
     };
-    std::vector<Event> events{};  ///< What this node has decided as the leader, the newest last.
+    /// The actions that this node has taken as the leader, oldest first.
+    std::vector<Event> events{};
     uint64_t seen_ms = 0;
 };
 
 class Pilot {
   public:
-    /// @param wished       What the operator of this node wants where nothing is agreed on yet.
-    /// @param patience_ms  How long a member may be silent and still count as answering.
+    /// @param initial_settings  The settings from this node's flags, proposed if the cluster has
+    ///     none yet.
+    /// @param peer_timeout_ms   How long a member may be silent and still count as reachable.
     Pilot(std::optional<autopilot::Settings> wished, uint64_t patience_ms)
         : wished_(wished), patience_ms_(patience_ms) {}
 
     [[nodiscard]] uint64_t next_look_ms() const noexcept { return look_at_ms_; }
-    /// At every member, at next_look_ms().
+    /// Updates the autopilot's observations and its next decision. Every member calls it at
+    /// next_poll_ms().
     void look(const ordering::Status& status, const std::vector<Sighting>& sightings,
               uint64_t now_ms);
-    /// At the leader, when the configuration is committed and nothing else waits: what to do now.
+    /// Returns the plan for the autopilot's next change. Only the leader calls it, when the
+    /// configuration is committed and no request is waiting.
     /// @param complete  The members that have all blocks; the last of them is never removed.
     [[nodiscard]] MemberPlan next_plan(const ordering::Status& status,
                                        std::vector<uint64_t> complete, uint64_t now_ms) const;
-    /// The plan was carried out.
+    /// Records and logs that the change from next_plan() has been proposed.
     void done(const ordering::Status& status, uint64_t now_ms);
     [[nodiscard]] std::shared_ptr<const AutopilotReport> report(uint64_t now_ms) const;
 
@@ -57,7 +64,8 @@ class Pilot {
     autopilot::Autopilot pilot_;
     autopilot::Settings settings_;
     autopilot::Decision next_;
-    bool unsettled_ = false;  ///< The log has no settings, and our operator has.
+    /// True if the cluster has no autopilot settings and this node has some to propose.
+    bool unsettled_ = false;
     std::deque<AutopilotReport::Event> events_;
     uint64_t look_at_ms_ = 0;
 };

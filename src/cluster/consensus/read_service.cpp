@@ -7,7 +7,8 @@
 namespace otento::consensus {
 namespace {
 
-constexpr size_t CONFIRMING_MAX = 10'000;  // Of all members together.
+// The limit on unconfirmed requests from all members together.
+constexpr size_t CONFIRMING_MAX = 10'000;
 
 struct Answer {
     uint64_t id = 0;
@@ -54,7 +55,7 @@ Result<uint64_t, rlp::Error> decode_read_request(BytesView in) {
 
 }  // namespace
 
-// --- At the node that was asked
+// --- On the node that serves the read
 
 void ReadService::ask(uint64_t deadline_ms, Done done, uint64_t now_ms) {
     if (waiting_ >= WAITING_MAX || now_ms >= deadline_ms) {
@@ -65,7 +66,8 @@ void ReadService::ask(uint64_t deadline_ms, Done done, uint64_t now_ms) {
     next_.push_back({.deadline_ms = deadline_ms, .done = std::move(done)});
 }
 
-/// One question is under way at a time, however many ask.
+/// Starts or resends the current round. Only one request is in flight, however many reads are
+/// waiting.
 void ReadService::send_round(uint64_t now_ms) {
     if (!round_ && !next_.empty()) {
         round_ = Round{.send_at_ms = now_ms, .waiters = std::exchange(next_, {})};
@@ -78,7 +80,7 @@ void ReadService::send_round(uint64_t now_ms) {
     if (now_ms < round_->send_at_ms && !moved) {
         return;
     }
-    // An answer to an earlier question may come yet: it would do, but is not waited for.
+    // A late response to the previous ID would still be valid, but it is ignored for simplicity.
     round_->id = next_id_++;
     round_->leader = now.leader;
     round_->send_at_ms = now_ms + RESEND_MS;
@@ -92,7 +94,8 @@ void ReadService::send_round(uint64_t now_ms) {
     }
 }
 
-/// @param index  Empty: whoever was asked does not lead any more.
+/// Completes round `id` with the leader's read index. An empty `index` means that the node asked is
+/// no longer the leader, and the round is retried.
 void ReadService::settle(uint64_t id, std::optional<ordering::Index> index, uint64_t now_ms) {
     if (!round_ || round_->id != id) {
         return;
@@ -175,7 +178,7 @@ void ReadService::stop() {
     expire(UINT64_MAX);
 }
 
-// --- At the leader
+// --- On the leader
 
 void ReadService::on_request(uint64_t from, BytesView frame) {
     const auto asked = decode_read_request(frame);

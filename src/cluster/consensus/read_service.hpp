@@ -1,6 +1,7 @@
-// Fresh reads: tells when this node has applied everything that was committed when it was asked.
-// The leader knows up to where that is, once a majority has confirmed that it still leads (Raft
-// dissertation 6.4); other members ask it. Owned by the raft thread.
+// Linearizable ("fresh") reads. The service reports when this node has applied every entry that was
+// committed at the time of the read. The leader provides that index after a majority has confirmed
+// its leadership (Raft dissertation 6.4), and other members request it from the leader. Only the
+// Raft thread may use the service.
 #pragma once
 
 #include <cluster/ordering/orderer.hpp>
@@ -13,7 +14,8 @@
 
 namespace otento::consensus {
 
-/// What the service needs of its node. Called from inside the service's methods.
+/// The operations that ReadService needs from its node. The service calls them from within its own
+/// methods.
 class ReadPort {
   public:
     ReadPort() = default;
@@ -22,36 +24,42 @@ class ReadPort {
     virtual ~ReadPort() = default;
 
     [[nodiscard]] virtual const ordering::Leadership& leadership() const = 0;
-    /// Answered by ReadService::on_reads; false: we do not lead, or cannot now.
+    /// Starts a leadership confirmation, whose result must be passed to ReadService::on_reads().
+    /// Returns false if this node is not the leader or cannot start one now.
     [[nodiscard]] virtual bool read_index(uint64_t id) = 0;
-    /// Both may get lost.
+    /// Sends a read index request to the member `to`. Requests and responses may be lost.
     virtual void send_read_request(uint64_t to, Bytes frame) = 0;
     virtual void send_read_response(uint64_t to, Bytes frame) = 0;
 };
 
 class ReadService {
   public:
-    /// False: not within the time.
+    /// The callback of a read. `fresh` is false if the node could not catch up before the deadline.
     using Done = std::function<void(bool fresh)>;
     static constexpr size_t WAITING_MAX = 10'000;
     static constexpr uint64_t RESEND_MS = 200;
-    static constexpr uint64_t RETRY_MS = 10;  ///< While nobody leads.
+    /// The pause before retrying while there is no leader.
+    static constexpr uint64_t RETRY_MS = 10;
 
-    /// @param first_id  Random for each process, so that answers to one that has ended are known.
+    /// @param first_id  The first request ID. It must be random for each process, so that responses
+    ///     to a previous process are ignored.
     ReadService(ReadPort& port, uint64_t first_id) : port_(port), next_id_(first_id) {}
 
-    /// `done` is called once, maybe at once.
+    /// Waits until this node has applied everything that is committed now. `done` is called exactly
+    /// once, possibly before this function returns.
     void ask(uint64_t deadline_ms, Done done, uint64_t now_ms);
-    /// Frames of other members. What does not decode is dropped.
+    /// Handles a request frame from another member. Malformed request and response frames are
+    /// dropped.
     void on_request(uint64_t from, BytesView frame);
     void on_answer(uint64_t from, BytesView frame, uint64_t now_ms);
     void on_reads(std::span<const raft::ReadState> reads, uint64_t now_ms);
     void on_applied(ordering::Index index);
-    /// Does what is due. Call after every batch of inputs and at next_deadline_ms().
+    /// Sends pending requests and fails expired reads. Call it after every batch of inputs and at
+    /// next_deadline_ms().
     void run(uint64_t now_ms);
-    /// UINT64_MAX if nobody waits.
+    /// Returns when run() must next be called, or UINT64_MAX if no read is waiting.
     [[nodiscard]] uint64_t next_deadline_ms() const noexcept;
-    /// Answers everybody that waits.
+    /// Fails all waiting reads.
     void stop();
 
   private:
@@ -59,10 +67,11 @@ class ReadService {
         uint64_t deadline_ms = 0;
         Done done;
     };
-    /// One question for all who had asked before it was sent; who comes later shares the next one.
+    /// One read index request, shared by all reads that arrived before it was sent. Later reads
+    /// wait for the next round.
     struct Round {
         uint64_t id = 0;
-        uint64_t leader = 0;  ///< 0: to be sent.
+        uint64_t leader = 0;  ///< The leader that the request was sent to; 0 if it must be sent.
         uint64_t send_at_ms = 0;
         std::vector<Waiter> waiters;
     };
@@ -77,10 +86,12 @@ class ReadService {
 
     ReadPort& port_;
     uint64_t next_id_;
-    std::vector<Waiter> next_;  ///< Of the next round.
+    std::vector<Waiter> next_;  ///< The reads that wait for the next round.
     std::optional<Round> round_;
-    std::multimap<ordering::Index, Waiter> behind_;  ///< Until the entry is applied.
-    std::map<uint64_t, Asker> confirming_;           ///< At the leader, by id of the read.
+    /// The reads that wait for an entry to be applied, by its index.
+    std::multimap<ordering::Index, Waiter> behind_;
+    /// On the leader: the members' requests that await confirmation, by read ID.
+    std::map<uint64_t, Asker> confirming_;
     ordering::Index applied_ = 0;
     size_t waiting_ = 0;
 };

@@ -1,4 +1,4 @@
-// Services of three nodes joined by hand: frames travel when the test says so.
+// Tests the read services of three nodes. The test delivers each frame explicitly.
 #include <cluster/consensus/read_service.hpp>
 
 #include <gtest/gtest.h>
@@ -42,7 +42,7 @@ class ReadingNode final : public ReadPort {
     std::vector<uint64_t> reads;
     std::vector<std::pair<uint64_t, Bytes>> requests;
     std::vector<std::pair<uint64_t, Bytes>> answers;
-    std::string heard;  ///< An answer each, y or n.
+    std::string heard;  ///< One character per completed read: y if it was fresh, n if not.
 };
 
 class ReadServiceTest : public ::testing::Test {
@@ -63,7 +63,8 @@ class ReadServiceTest : public ::testing::Test {
             }
         }
     }
-    /// What the engine answers once a majority has confirmed the leader, or deposed it.
+    /// Delivers Raft's result after a majority has confirmed the leader, or deposed it if `ok` is
+    /// false.
     void confirm(ReadingNode& node, ordering::Index index, bool ok = true) {
         std::vector<raft::ReadState> states;
         for (const uint64_t id : std::exchange(node.reads, {})) {
@@ -86,7 +87,7 @@ TEST_F(ReadServiceTest, the_leader_answers_when_it_is_confirmed_and_has_applied)
 TEST_F(ReadServiceTest, a_follower_asks_the_leader_once_for_all_who_wait) {
     follower.service.on_applied(7);
     follower.ask();
-    follower.ask();  // Too late for the first question.
+    follower.ask();  // This read is too late for the first request.
     follower.ask();
     ASSERT_EQ(follower.requests.size(), 1U);
     carry();
@@ -127,7 +128,7 @@ TEST_F(ReadServiceTest, a_lost_question_is_asked_again_and_its_late_answer_ignor
     ASSERT_EQ(follower.requests.size(), 1U);
     leader.service.on_request(2, lost.front().second);
     confirm(leader, 1);
-    carry();  // Both: the answer to the first, and the second question.
+    carry();  // Delivers the first response and the second request.
     EXPECT_EQ(follower.heard, "");
     confirm(leader, 0);
     carry();

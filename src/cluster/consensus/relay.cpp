@@ -10,7 +10,8 @@ namespace {
 
 constexpr uint64_t NS_PER_US = 1'000;
 constexpr unsigned TRIES_BEFORE_JUDGED = 4;
-constexpr size_t HELD_OVERHEAD_BYTES = 352;  // List, index, hint, the pointers between.
+// Approximate memory per held transaction, besides its encoding.
+constexpr size_t HELD_OVERHEAD_BYTES = 352;
 
 size_t memory_of(const EncodedTransaction& tx) noexcept {
     return tx.encoded->size() + HELD_OVERHEAD_BYTES;
@@ -30,15 +31,14 @@ Relay::Relay(RelayOptions options, RelayPort& port, Clock& clock,
     }
     for (EncodedTransaction& copy : copies_->take_loaded()) {
         if (find(copy.hash) == nullptr && !port_.is_committed(copy.hash)) {
-            // Who gave it is forgotten: nobody gives under our own id.
+            // The journal does not record the sender. This node's own ID stands for "unknown".
             hold({.tx = std::move(copy), .giver = options_.raft_id, .is_safe = true});
         }
     }
     rewrite_copies();
 }
 
-// --- What is held
-// -----------------------------------------------------------------------------------------
+// --- Held transactions
 
 Relay::Held* Relay::find(const Hash& hash) {
     const auto found = held_.find(hash);
@@ -113,7 +113,6 @@ void Relay::finish(const Hash& hash, const txpool::Outcome& outcome) {
 }
 
 // --- Clients
-// ----------------------------------------------------------------------------------------------
 
 void Relay::accept(const EncodedTransaction& tx, bool again, Done done) {
     Held* held = find(tx.hash);
@@ -157,7 +156,6 @@ void Relay::settle(std::span<const Hash> hashes) {
 }
 
 // --- Other members
-// ----------------------------------------------------------------------------------------
 
 void Relay::on_keep(ordering::NodeId from, BytesView frame) {
     const auto keep = decode_keep(frame);
@@ -168,7 +166,7 @@ void Relay::on_keep(ordering::NodeId from, BytesView frame) {
     for (const EncodedTransaction& tx : keep->transactions) {
         if (Held* held = find(tx.hash)) {
             if (held->giver != from) {
-                make_safe(*held);  // Whoever gives it has written it.
+                make_safe(*held);  // The sender has stored it, so two copies exist.
             }
             continue;
         }
@@ -195,7 +193,7 @@ void Relay::on_keep(ordering::NodeId from, BytesView frame) {
     }
 }
 
-/// All that was taken since the last time, in one write; only then the givers hear of it.
+/// Flushes all newly received copies to the journal in one write, and only then acknowledges them.
 void Relay::write_copies() {
     if (to_confirm_.empty() && unwritten_.empty()) {
         return;
@@ -212,7 +210,7 @@ void Relay::write_copies() {
             continue;
         }
         if (written) {
-            make_safe(*held);  // Here and at its giver.
+            make_safe(*held);  // It is now stored here and on the sender.
         } else if (held->answers.empty()) {
             forget(hash);
         }
@@ -267,8 +265,8 @@ void Relay::on_committed(std::span<const Hash> hashes) {
     }
 }
 
-/// What the old leader had not committed goes to the new one: at once what clients brought here and
-/// what nobody else may have, a little later what somebody else sends, too.
+/// Schedules the uncommitted transactions for the new leader. Those from this node's clients or
+/// from the old leader are sent at once. Other copies wait, because their origin sends them too.
 void Relay::on_leadership(const ordering::Leadership& leadership) {
     const ordering::NodeId before = std::exchange(leader_, leadership.leader);
     if (leader_ == before || leader_ == 0) {
@@ -291,15 +289,15 @@ void Relay::on_leadership(const ordering::Leadership& leadership) {
     next_look_ns_ = now;
 }
 
-// --- Our own pool, while we lead
-// --------------------------------------------------------------------------
+// --- This node's pool, while it leads
 
 void Relay::stand_in_line(Held& held) {
     held.is_in_line = true;
     line_.push_back(held.tx.hash);
 }
 
-/// Only as many as the pool takes: each costs the recovery of a signature.
+/// Submits queued copies to the pool, but no more than it has room for, because each costs a
+/// signature recovery.
 void Relay::offer_in_line(uint64_t now_ns) {
     if (line_.empty() || !leads()) {
         return;
@@ -310,7 +308,8 @@ void Relay::offer_in_line(uint64_t now_ns) {
         Held* held = find(line_.front());
         if (held != nullptr && held->is_in_line) {
             held->is_in_line = false;
-            held->look_ns = now_ns + patience_ns(*held);  // Whether it was taken.
+            // Check then whether the pool accepted it.
+            held->look_ns = now_ns + patience_ns(*held);
             ++held->tries;
             offered.push_back(held->tx);
         }
@@ -321,7 +320,6 @@ void Relay::offer_in_line(uint64_t now_ns) {
 }
 
 // --- Sending
-// ----------------------------------------------------------------------------------------------
 
 uint64_t Relay::next_frame_ns() const noexcept {
     const bool is_confirmed = !sent_.contains(sent_number_);
@@ -377,7 +375,8 @@ void Relay::look(uint64_t now_ns) {
     pass_on(due, now_ns);
 }
 
-/// Whether it is to be sent. Settles it, or finds it a place, where that is not the answer.
+/// Returns true if the transaction must be sent again. Otherwise it may finish the transaction or
+/// queue it for this node's pool.
 bool Relay::is_due(Held& held, uint64_t now_ns) {
     if (held.is_in_line) {
         return false;
@@ -396,15 +395,16 @@ bool Relay::is_due(Held& held, uint64_t now_ns) {
         return false;
     }
     if (own && held.answers.empty()) {
-        forget(held.tx.hash);  // Replaced in our pool, or too old for it.
+        forget(held.tx.hash);  // The pool has replaced or expired it.
         return false;
     }
-    // Whoever takes a copy judges it, as a rule.
+    // The receiver of a copy normally validates it, so check copies only after several tries.
     if ((own || held.tries >= TRIES_BEFORE_JUDGED) && !may_still_be_mined(held)) {
         return false;
     }
     if (own) {
-        // Replaced in our pool, but a copy is out: how its nonce is used will tell.
+        // The pool has replaced it, but another member may have a copy. Wait until its nonce is
+        // used.
         held.look_ns = now_ns + patience_ns(held);
         return false;
     }
@@ -415,10 +415,11 @@ bool Relay::is_due(Held& held, uint64_t now_ns) {
     return true;
 }
 
-/// False also where it is not looked at now. Settles it if the answer is no.
+/// Returns true if the transaction can still be mined; if it cannot, finishes it with an error.
+/// Also returns false, without checking, once this poll has used up its checks.
 bool Relay::may_still_be_mined(const Held& held) {
     if (++judged_ > options_.judge_count_max) {
-        return false;  // The next look goes on.
+        return false;  // The next poll continues.
     }
     const bool is_old = held.giver != 0 && held.tx.accepted_ms + options_.copies_lifetime_ms <
                                                clock_.unix_ns() / NS_PER_MS;
@@ -429,7 +430,7 @@ bool Relay::may_still_be_mined(const Held& held) {
     return false;
 }
 
-/// Longer with each try: who is slow has enough to do.
+/// Returns the delay before the next try. It doubles up to two times, to spare a slow member.
 uint64_t Relay::patience_ns(const Held& held) const noexcept {
     return (options_.resend_ms << std::min(held.tries, 2U)) * NS_PER_MS;
 }
@@ -456,7 +457,8 @@ void Relay::pass_on(const std::vector<Held*>& due, uint64_t now_ns) {
     }
 }
 
-/// The same as long as it answers, so that frames are few and full.
+/// Chooses the member that stores copies. It keeps the current one unless that is unavailable or
+/// `another` is true, so that frames are few and full.
 void Relay::choose_partner(bool another) {
     const auto serves = [this](ordering::NodeId member) {
         return member != leader_ && port_.contact(member) == Contact::keeps;
@@ -476,7 +478,8 @@ void Relay::choose_partner(bool another) {
 
 void Relay::send(const std::vector<Held*>& what, ordering::NodeId to, Contact contact,
                  uint64_t now_ns) {
-    // Only the leader recovers them, and a lone one it should not keep waiting for others.
+    // Only the leader recovers senders. A single transaction gets no hint, which would make it wait
+    // for a batch.
     const bool with_hints = what.size() > 1 && to == leader_ && port_.takes_hints(to);
     for (size_t i = 0; i < what.size() && to != 0;) {
         std::vector<EncodedTransaction> transactions;
@@ -502,8 +505,7 @@ void Relay::send(const std::vector<Held*>& what, ordering::NodeId to, Contact co
     }
 }
 
-// --- Time
-// -------------------------------------------------------------------------------------------------
+// --- Scheduling
 
 void Relay::run() {
     const uint64_t now = clock_.monotonic_ns();

@@ -1,8 +1,10 @@
-// What becomes of an accepted transaction until it is committed. It goes to the leader, which mints
-// it, and another member writes it down before the client hears its hash: docs/adr/0011. Whoever
-// has written one down answers for it, and sends it on when the leader changes.
+// Tracks each accepted transaction until it is committed. The relay forwards it to the leader for
+// minting, and a second member stores it before the client receives its hash (docs/adr/0011). Every
+// member that has stored a transaction is responsible for it and forwards it again when the leader
+// changes.
 //
-// Sees other members through a port and has no clock; driven by hand in tests.
+// The relay reaches other members through RelayPort and takes its clock as an argument, so tests
+// can drive it step by step.
 #pragma once
 
 #include <cluster/consensus/relay_frames.hpp>
@@ -20,39 +22,51 @@ namespace otento::consensus {
 
 struct RelayOptions {
     uint64_t raft_id = 0;
-    /// Of its frames; random, so that no answer to an earlier life of this node is taken for one.
+    /// The number of the first frame. It must be random, so that an acknowledgement meant for a
+    /// previous process is not mistaken for one meant for this process.
     uint64_t first_number = 1;
-    /// Whether a hash waits until another member has the transaction written, too.
+    /// If true, a client receives the hash only after another member has also stored the
+    /// transaction.
     bool wait_for_copy = true;
     size_t tx_bytes_max = 131'072;
-    /// A frame costs more than the transactions in it. So the next one waits until the last is
-    /// confirmed, and where they come in crowds so long at least, but never longer than `patience`.
+    /// Minimum pause between frames while transactions arrive in batches. Sending a frame costs
+    /// more than the transactions in it, so fewer, larger frames are cheaper.
     uint64_t crowd_pause_us = 2'000;
+    /// How long the next frame waits at most for the previous one to be acknowledged.
     uint64_t patience_us = 20'000;
-    size_t crowd_size = 16;  ///< So many are worth a frame without that pause.
+    size_t crowd_size = 16;  ///< This many waiting transactions are sent without `batch_pause_us`.
     size_t frame_bytes_max = size_t{1} << 17;
-    uint64_t look_ms = 200;     ///< Time between two looks at what is due.
-    uint64_t resend_ms = 1000;  ///< Not confirmed for so long: sent again, to another one as well.
-    /// The leader is known to have it, and it is not committed for so long: asked again.
+    /// The interval between checks for transactions that must be sent again.
+    uint64_t look_ms = 200;
+    /// A transaction that is not acknowledged after this long is sent again, also to another
+    /// member.
+    uint64_t resend_ms = 1000;
+    /// A transaction that the leader has, but has not committed after this long, is sent again.
     uint64_t silence_ms = 30'000;
-    size_t judge_count_max = 500;                   ///< In one look; see RelayPort::is_possible().
-    size_t resend_count_max = 5000;                 ///< Transactions in one look.
-    size_t overdue_max = 256;                       ///< See is_crowded().
-    size_t copies_bytes_max = size_t{128} << 20;    ///< Held for others, roughly.
-    uint64_t copies_lifetime_ms = 3 * 3600 * 1000;  ///< As the pool's.
-    uint64_t journal_slack_bytes = uint64_t{4} << 20;  ///< History before it is rewritten.
+    size_t judge_count_max = 500;    ///< Maximum calls of RelayPort::can_be_mined() in one poll.
+    size_t resend_count_max = 5000;  ///< Maximum number of transactions sent again in one poll.
+    /// is_overloaded() is true once this many client responses are overdue.
+    size_t overdue_max = 256;
+    /// Approximate memory limit for the transactions stored for other members.
+    size_t copies_bytes_max = size_t{128} << 20;
+    /// How long a copy is kept for another member; the same as the pool's lifetime.
+    uint64_t copies_lifetime_ms = 3 * 3600 * 1000;
+    /// How many bytes of obsolete records the journal may hold before it is rewritten.
+    uint64_t journal_slack_bytes = uint64_t{4} << 20;
 };
 
-/// What can be done with a member just now.
+/// What a member currently supports for relayed transactions.
 enum class Contact : uint8_t {
     none,
-    takes,  ///< Of the release before: it takes transactions and confirms nothing.
+    /// The member runs an older release: it accepts transactions but does not acknowledge them.
+    takes,
     keeps,
 };
 
 enum class FrameKind : uint8_t { transactions, keep, kept };
 
-/// Implemented by node/.
+/// The operations that the relay needs from its node: the members, the network, the pool and the
+/// chain.
 class RelayPort {
   public:
     RelayPort() = default;
@@ -60,41 +74,43 @@ class RelayPort {
     RelayPort& operator=(const RelayPort&) = delete;
     virtual ~RelayPort() = default;
 
-    /// Members that may write down what this node answers for, the best first. Empty if the cluster
-    /// is this node: no other disk is needed then.
+    /// Returns the members that may store copies of this node's transactions, in order of
+    /// preference. It is empty in a one-node cluster, which needs no second copy.
     [[nodiscard]] virtual std::vector<ordering::NodeId> others() const = 0;
     [[nodiscard]] virtual Contact contact(ordering::NodeId member) const = 0;
     [[nodiscard]] virtual bool takes_hints(ordering::NodeId member) const = 0;
-    /// May be lost.
+    /// Sends a frame to a member. The frame may be lost.
     virtual void send(ordering::NodeId to, FrameKind kind, std::shared_ptr<const Bytes> frame) = 0;
 
-    /// Into this node's own pool, from which it mints. May be lost where the ledger is too busy.
+    /// Submits transactions to this node's pool for minting. They may be dropped if the block
+    /// processor is overloaded.
     virtual void offer(std::vector<EncodedTransaction> transactions) = 0;
     [[nodiscard]] virtual bool is_in_pool(const Hash& hash) const = 0;
     [[nodiscard]] virtual size_t room_in_pool() const = 0;
     [[nodiscard]] virtual bool is_committed(const Hash& hash) const = 0;
-    /// Whether it can still be committed: its nonce is not used by another one, say. Costs the
-    /// recovery of a signature.
+    /// Returns true if the transaction can still be committed; false if, for example, its nonce is
+    /// already used. Each call recovers a signature.
     [[nodiscard]] virtual bool is_possible(const EncodedTransaction& tx) const = 0;
 };
 
 class Relay {
   public:
-    /// Called once, or never: where nobody can know whether the transaction is somewhere, there is
-    /// no answer.
+    /// The callback that responds to the client. It is called at most once, and not while it is
+    /// unknown whether any node has stored the transaction.
     using Done = txpool::SubmitDone;
 
-    /// @param own     What this node's pool has kept from its last life.
-    /// @param copies  Of transactions that other members have accepted.
+    /// @param own     The transactions that this node's pool restored from its journal.
+    /// @param copies  The journal for transactions that other members have accepted.
     Relay(RelayOptions options, RelayPort& port, Clock& clock,
           const std::vector<EncodedTransaction>& own, std::unique_ptr<txpool::Journal> copies);
 
-    /// A client has brought it, and it is in this node's journal. The answer leaves as soon as
-    /// another member has it written, too, or it is committed.
-    /// @param again  It was known here before: the answer says so, and means as much.
+    /// Tracks a client's transaction that is already in this node's journal. `done` is called once
+    /// another member has stored it too, or it is committed.
+    /// @param already_known  True if this node had it before. `done` then receives
+    ///     PoolError::already_known, under the same conditions.
     void accept(const EncodedTransaction& tx, bool again, Done done);
-    /// A client has brought it, and it was not taken. Where it is known from before, that is the
-    /// answer, and not the refusal.
+    /// Responds to a client whose transaction the pool has rejected. If the relay already holds the
+    /// transaction, or it is committed, the client is told that instead of `rejection`.
     void refuse(const Hash& hash, txpool::Rejection refusal, const Done& done);
 
     void on_keep(ordering::NodeId from, BytesView frame);
@@ -102,27 +118,30 @@ class Relay {
     void on_committed(std::span<const Hash> hashes);
     void on_leadership(const ordering::Leadership& leadership);
 
-    /// Writes, confirms and sends what is due. Call after every batch of inputs and at
-    /// next_deadline_ns().
+    /// Stores and acknowledges received copies, and sends pending transactions. Call it after every
+    /// batch of inputs and at next_deadline_ns().
     void run();
-    /// Monotonic; UINT64_MAX if nothing is due before the next input.
+    /// Returns the monotonic time at which run() must next be called, or UINT64_MAX if nothing is
+    /// scheduled.
     [[nodiscard]] uint64_t next_deadline_ns() const noexcept;
-    /// What is accepted before then is not sent earlier,
+    /// Returns the monotonic time before which newly accepted transactions are not sent, unless
+    /// missing_for_frame() more arrive.
     [[nodiscard]] uint64_t next_frame_ns() const noexcept;
-    /// unless it is so many.
+    /// Returns how many more transactions would fill a batch and cause it to be sent early, or
+    /// SIZE_MAX while the previous frame is unacknowledged.
     [[nodiscard]] size_t missing_for_frame() const noexcept;
 
-    /// Written here and not known to be committed, oldest first: what a node that is removed has to
-    /// hand on.
+    /// Returns the transactions stored here that are not known to be committed, oldest first. A
+    /// removed node must hand them off.
     [[nodiscard]] std::vector<EncodedTransaction> unsettled();
     [[nodiscard]] size_t unsettled_count() const noexcept { return held_.size(); }
-    /// The member that a transaction is held for, or 0 if that is forgotten; empty if it is held
-    /// for nobody.
+    /// Returns the member for which this node stores a copy of the transaction; 0 if a restart has
+    /// lost that ID. Returns nothing if this node stores no copy for another member.
     [[nodiscard]] std::optional<ordering::NodeId> keeps_for(const Hash& hash) const;
-    /// Others answer for these from here on.
+    /// Stops tracking these transactions, because other members have become responsible for them.
     void settle(std::span<const Hash> hashes);
-    /// So many answers wait for longer than they should that no further transaction should be
-    /// taken.
+    /// Returns true if so many client responses are overdue that the node should stop accepting
+    /// transactions.
     [[nodiscard]] bool is_crowded() const noexcept { return overdue_ >= options_.overdue_max; }
 
   private:
@@ -132,15 +151,18 @@ class Relay {
     };
     struct Held {
         EncodedTransaction tx;
-        ordering::NodeId giver = 0;  ///< 0: a client of this node.
-        /// Another member has it written, too.
+        /// The member that sent the transaction; 0 if a client of this node did.
+        ordering::NodeId giver = 0;
+        /// True if another member has also stored the transaction.
         bool is_safe = false;
-        bool is_in_line = false;         ///< For room in our own pool.
-        unsigned tries = 0;              ///< To have it minted, under this leader.
-        ordering::NodeId at_leader = 0;  ///< The leader that is known to have it.
+        /// True while the transaction waits for room in this node's pool.
+        bool is_in_line = false;
+        unsigned tries = 0;  ///< How often it was sent or submitted under the current leader.
+        /// The leader that is known to have the transaction; 0 if there is none.
+        ordering::NodeId at_leader = 0;
         uint64_t arrival = 0;
         uint64_t since_ns = 0;
-        uint64_t look_ns = 0;  ///< Nothing is to be done for it before.
+        uint64_t look_ns = 0;  ///< The monotonic time before which polls skip this transaction.
         std::vector<Answer> answers{};
     };
     struct Sent {
@@ -154,7 +176,8 @@ class Relay {
     [[nodiscard]] Held* find(const Hash& hash);
     Held& hold(Held held);
     void forget(const Hash& hash);
-    /// All of these, oldest first: a pool that is offered an account's in order queues none.
+    /// Returns the held transactions that match `wanted`, oldest first. In that order an account's
+    /// transactions reach the pool without nonce gaps.
     [[nodiscard]] std::vector<Held*> by_arrival(const std::function<bool(Held&)>& wanted);
     static void tell(const Answer& answer, const txpool::Outcome& outcome);
     void answer_when_safe(Held& held, Answer answer);
@@ -187,19 +210,22 @@ class Relay {
     size_t judged_ = 0;
 
     ordering::NodeId leader_ = 0;
-    ordering::NodeId last_leader_ = 0;  ///< The last one that was known.
-    ordering::NodeId partner_ = 0;      ///< Writes down what no leader confirms; 0: nobody does.
-    std::optional<std::vector<ordering::NodeId>> others_;  ///< As of this round.
-    std::vector<Hash> unsent_;                             ///< Accepted since the last frame.
-    std::deque<Hash> line_;                                ///< Copies for our own pool.
-    std::vector<Hash> unwritten_;                          ///< Copies taken since the last write.
+    ordering::NodeId last_leader_ = 0;  ///< The most recent known leader, kept while there is none.
+    /// The member that stores the copies which no leader acknowledges; 0 if there is none.
+    ordering::NodeId partner_ = 0;
+    /// The result of RelayPort::others(), cached until run() returns.
+    std::optional<std::vector<ordering::NodeId>> others_;
+    std::vector<Hash> unsent_;     ///< Transactions accepted since the last frame was sent.
+    std::deque<Hash> line_;        ///< Copies that wait for room in this node's pool.
+    std::vector<Hash> unwritten_;  ///< Copies received since the journal was last flushed.
     bool told_unwritten_ = false;
-    std::map<ordering::NodeId, std::vector<uint64_t>> to_confirm_;  ///< With that write.
-    std::map<uint64_t, Sent> sent_;                                 ///< Not confirmed, by number.
+    /// Numbers of the frames to acknowledge after the next journal flush, by sender.
+    std::map<ordering::NodeId, std::vector<uint64_t>> to_confirm_;
+    std::map<uint64_t, Sent> sent_;  ///< Unacknowledged frames, by frame number.
     uint64_t next_number_;
     uint64_t sent_at_ns_ = 0;
-    uint64_t sent_number_ = 0;  ///< Of the last frame of fresh ones, and
-    size_t sent_count_ = 0;     ///< how many it had.
+    uint64_t sent_number_ = 0;  ///< The number of the latest frame of newly accepted transactions.
+    size_t sent_count_ = 0;     ///< How many transactions the frame `sent_number_` held.
     uint64_t next_look_ns_ = 0;
 };
 

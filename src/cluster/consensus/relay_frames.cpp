@@ -6,10 +6,10 @@
 namespace otento::consensus {
 namespace {
 
-constexpr size_t TRANSACTIONS_MAX = 100'000;  // In one frame; a larger frame is cut.
+constexpr size_t TRANSACTIONS_MAX = 100'000;  // The limit per frame. Further items are ignored.
 constexpr size_t HINT_SIZE = crypto::PublicKey::SIZE + Hash::SIZE;
 
-/// Without its hash.
+/// Wraps an encoded transaction. The hash is left empty for hash_together() to fill in.
 EncodedTransaction make_transaction(BytesView encoded, uint64_t accepted_ms) {
     return {.encoded = std::make_shared<const Bytes>(to_bytes(encoded)),
             .hash = {},
@@ -35,7 +35,7 @@ void write_hint(rlp::Writer& out, const crypto::RecoveryHint& hint) {
     out.string(BytesView(bytes));
 }
 
-/// Of HINT_SIZE bytes.
+/// Decodes a recovery hint from exactly HINT_SIZE bytes.
 crypto::RecoveryHint to_hint(BytesView bytes) noexcept {
     return {.key = crypto::PublicKey::from(bytes.first(crypto::PublicKey::SIZE)),
             .r_y = Hash::from(bytes.last(Hash::SIZE))};

@@ -1,11 +1,12 @@
-// What members send each other about accepted transactions.
+// The frames in which members exchange accepted transactions:
 //
-//   keep  RLP list [number of the frame, [[Unix time in ms at which a client brought it, encoded
-//         transaction, hint if there is one], …]]
-//   kept  RLP list of the numbers of frames whose transactions are all written
-//   hints RLP list [hash of a block, [hint or empty string for each of its transactions]]
+//   keep   Asks the receiver to store transactions. RLP list [frame number, [[Unix time in ms at
+//          which the transaction was accepted, encoded transaction, optional hint], …]]
+//   kept   Acknowledges keep frames whose transactions are all stored. RLP list of frame numbers
+//   hints  RLP list [block hash, [a hint or an empty string for each transaction of the block]]
 //
-// A hint is a string of 96 bytes: the sender's key, and the y of the signature's point.
+// A hint speeds up sender recovery. It is a string of 96 bytes: the sender's public key and the y
+// coordinate of the signature's point R.
 #pragma once
 
 #include <ledger/types/recovered_transaction.hpp>
@@ -19,7 +20,8 @@ namespace otento::consensus {
 using types::EncodedTransaction;
 
 struct KeepFrame {
-    uint64_t number = 0;  ///< The sender's; unlike those of its earlier lives.
+    /// The frame's sequence number. The sender starts from a random number in each process.
+    uint64_t number = 0;
     std::vector<EncodedTransaction> transactions;
 };
 
@@ -38,9 +40,11 @@ struct HintsFrame {
 [[nodiscard]] Bytes encode_hints(const HintsFrame& frame);
 [[nodiscard]] std::optional<HintsFrame> decode_hints(BytesView frame);
 
-/// As members of the release before take them: an RLP list of encoded transactions.
+/// Encodes transactions for a member of an older release that stores no copies: a plain RLP list of
+/// encoded transactions.
 [[nodiscard]] Bytes encode_transactions(std::span<const EncodedTransaction> transactions);
-/// Up to the first thing that is none.
+/// Decodes a frame from encode_transactions(). Stops at the first malformed item and returns the
+/// transactions before it.
 [[nodiscard]] std::vector<EncodedTransaction> decode_transactions(BytesView frame,
                                                                   uint64_t accepted_ms);
 

@@ -1,5 +1,5 @@
-// After a hash a transaction is safe, after an error it is nowhere: docs/adr/0011. Several relays,
-// driven by hand, with letters between them that a test delivers or loses.
+// Goal: after a client receives a hash two nodes have the transaction, and after an error none has
+// it (docs/adr/0011). Method: drive several relays step by step and deliver or drop their frames.
 #include <cluster/consensus/relay.hpp>
 
 #include <cluster/storage/testing/sim_disk.hpp>
@@ -30,7 +30,7 @@ struct Mail {
     Bytes frame;
 };
 
-/// What all nodes share: the letters under way, the chain, who is up.
+/// The state that all nodes share: the frames in flight, the chain, and which nodes are down.
 struct Company {
     CompanyClock clock;
     std::vector<NodeId> members{1, 2, 3};
@@ -62,7 +62,7 @@ class Member final : public RelayPort {
         relay = std::make_unique<Relay>(options, *this, company_.clock, own,
                                         *txpool::Journal::open(disk, "copies"));
     }
-    /// A client brings it; the ledger has taken it. Answers are collected in `answers`.
+    /// Simulates a client transaction that the pool has accepted, and collects the response.
     void accept(const EncodedTransaction& tx, bool again = false) {
         pool.insert(tx.hash);
         relay->accept(tx, again, [this](const txpool::Outcome& outcome) { note(outcome); });
@@ -146,7 +146,7 @@ class RelayTest : public ::testing::Test {
             }
         }
     }
-    /// Letters arrive until none is under way; those to and from nodes that are down are lost.
+    /// Delivers frames until none is in flight. Frames to or from nodes that are down are lost.
     size_t deliver() {
         size_t count = 0;
         while (!company.mail.empty()) {
@@ -184,7 +184,7 @@ class RelayTest : public ::testing::Test {
             }
         }
     }
-    /// The machine is gone, and its disk with it.
+    /// Simulates the loss of a machine together with its disk.
     void lose(NodeId id) { company.down.insert(id); }
     [[nodiscard]] std::vector<NodeId> receivers() const {
         std::vector<NodeId> out;
@@ -375,7 +375,7 @@ TEST_F(RelayTest, a_leader_of_the_release_before_confirms_by_committing) {
     EXPECT_EQ(receivers(), std::vector<NodeId>{1}) << "and is sent it again until then";
     commit(accepted(1));
     EXPECT_EQ(node(2).answers, Answers{""});
-    // Whoever understands more is asked for a copy meanwhile.
+    // Meanwhile a member that supports copies is asked to store one.
     company.mail.clear();
     company.old_release = {1};
     node(2).accept(accepted(2));
@@ -387,7 +387,7 @@ TEST_F(RelayTest, a_leader_of_the_release_before_confirms_by_committing) {
 TEST_F(RelayTest, an_open_answer_is_an_error_only_when_the_nonce_is_used_by_another) {
     node(2).accept(accepted(1));
     company.mail.clear();
-    node(2).pool.clear();  // Replaced there by its owner; but a copy is out.
+    node(2).pool.clear();  // The sender replaced it, but another member has a copy.
     pass_ms(5'000);
     EXPECT_EQ(node(2).answers, Answers{});
     EXPECT_TRUE(company.mail.empty()) << "nobody wants it any more";
@@ -410,7 +410,7 @@ TEST_F(RelayTest, the_pool_is_offered_what_it_has_room_for) {
     EXPECT_EQ(node(1).offered, (std::vector{accepted(1).hash, accepted(2).hash}));
     node(1).relay->run();
     EXPECT_EQ(node(1).offered.size(), 3U);
-    node(1).pool.erase(accepted(2).hash);  // It was not taken after all.
+    node(1).pool.erase(accepted(2).hash);  // The pool did not accept it after all.
     pass_ms(1'500);
     node(1).relay->run();
     EXPECT_EQ(node(1).offered.size(), 4U);

@@ -23,7 +23,7 @@ Failure malformed(const std::string& key) {
             .text = fmt::format("{} in etcd holds what is not ours", key)};
 }
 
-/// The first key behind all that begin with `text`.
+/// Returns the first key after all keys that start with `text`, for use as the end of a range.
 std::string behind(std::string text) {
     ++text.back();
     return text;
@@ -31,7 +31,7 @@ std::string behind(std::string text) {
 
 }  // namespace
 
-/// Changes that happen together, if all comparisons hold.
+/// Builds an etcd transaction, whose changes are applied atomically if all its comparisons hold.
 class LedgerLog::Transaction {
   public:
     Transaction& absent(const std::string& key) { return compare(key, "VERSION", "version", "0"); }
@@ -128,7 +128,7 @@ Result<void, Failure> LedgerLog::remove(const std::string& from, const std::stri
     return {};
 }
 
-// --- Beginning
+// --- Creation and membership
 
 Result<std::optional<Hash>, Failure> LedgerLog::genesis() {
     TRY(const auto found, get("ledger"));
@@ -196,7 +196,7 @@ Result<raft::Configuration, Failure> LedgerLog::enter(
             .put(key, entry)
             .put(key_of("members"), encoded)
             .put(key_of("bell/head"), bytes_of(index));
-        // Somebody else may have come, or a block.
+        // Read again in any case: another member or a block may have been added first.
         TRY_VOID(run(std::move(all)));
     }
 }
@@ -208,7 +208,8 @@ Result<Bytes, Failure> LedgerLog::store(const raft::Entry& entry) {
     Bytes out{static_cast<uint8_t>(entry.type)};
     append_be(out, entry.term);
     while (payload.size() > part_bytes_) {
-        // Parts of a writer that has lost its index must not be taken for those of another one.
+        // The random component keeps the parts of a failed append apart from those of another
+        // writer.
         const std::string place =
             fmt::format("part/{}/{:016x}/", text_of_index(entry.index), random_seed());
         uint64_t count = 0;
@@ -326,7 +327,7 @@ void LedgerLog::watch(const std::function<bool(bool of_leader)>& hear) {
     }));
 }
 
-// --- Who leads, and who lives
+// --- Leases, leadership and live members
 
 Result<std::string, Failure> LedgerLog::grant_lease(uint32_t seconds) {
     TRY(const auto answer,
@@ -402,7 +403,7 @@ Result<std::vector<LiveMember>, Failure> LedgerLog::living() {
     return out;
 }
 
-// --- Coming from Raft
+// --- Migration from Raft
 
 Result<void, Failure> LedgerLog::offer(const MigratingMember& self) {
     const std::string text = fmt::format("{} {} {}", self.last_term, self.last_index, self.applied);

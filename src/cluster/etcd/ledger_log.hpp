@@ -1,18 +1,19 @@
-// A ledger's log in etcd. Below its prefix:
+// Stores a cluster's log in etcd. The keys below the prefix are:
 //
-//   ledger            "1 GENESIS-HASH": format, and whose it is
-//   start             "NUMBER HASH" of the block that the log's first block builds on
-//   members           everybody who ever took part, as raft::encode_configuration()
-//   term              of the newest leader
-//   bell/leader       "ID TERM", held by a lease
-//   bell/head         index of the newest entry; whoever watches bell/ looks for what is new
-//   log/INDEX         kind, term and payload of an entry; or in how many parts it is
-//   part/INDEX/N      those
-//   alive/ID          who runs, where, and up to where it has applied; held by a lease
-//   move/ID           while members of a Raft cluster come here: what their logs have
+//   ledger        "1 GENESIS-HASH": the format version and the chain that the log belongs to
+//   start         "NUMBER HASH" of the block that the log's first block builds on
+//   members       every node that has ever joined, as raft::encode_configuration()
+//   term          the term of the newest leader
+//   bell/leader   "ID TERM" of the leader, attached to its lease
+//   bell/head     the index of the newest entry; nodes watch bell/ to be notified of changes
+//   log/INDEX     an entry's type, term and payload, or the prefix of the payload's parts
+//   part/INDEX/…  the parts of a payload that is too large for one key
+//   alive/ID      a running member's applied index and address, attached to its lease
+//   move/ID       during a migration from Raft: the end of a member's Raft log
 //
-// An entry is written in one transaction that compares that the log ends just before it, and that
-// the writer still leads. So there is one log without gaps, whatever clocks and networks do.
+// Each append is one etcd transaction, which checks that the log ends just before the new entry and
+// that the writer is still the leader. The log therefore has no gaps or forks, regardless of clock
+// errors and network faults.
 #pragma once
 
 #include <cluster/etcd/client.hpp>
@@ -23,10 +24,11 @@
 
 namespace otento::etcd {
 
-/// The right to write, as long as nobody else has it.
+/// Proof that this node won an election. Writes that use it fail once the node is no longer the
+/// leader.
 struct Leadership {
     Term term = 0;
-    std::string revision{};  ///< Of the leader's key when it was made.
+    std::string revision{};  ///< The etcd revision at which this node created the leader key.
 };
 
 /// The head block of the node that created the log.
@@ -36,62 +38,72 @@ struct StartBlock {
     friend bool operator==(const StartBlock&, const StartBlock&) = default;
 };
 
-/// One thread.
+/// Reads and writes a cluster's log, membership and leadership in etcd. Not thread-safe.
 class LedgerLog {
   public:
     LedgerLog(const Order& order, const std::atomic<bool>& stopping)
         : client_(order.access, stopping), prefix_(order.prefix) {}
 
-    // --- Beginning
+    // --- Creation and membership
 
-    /// Of the ledger that lies here; empty: none does.
+    /// Returns the genesis hash of the log under the prefix, or nothing if there is no log.
     [[nodiscard]] Result<std::optional<Hash>, Failure> genesis();
-    /// Begins one, if nobody was faster.
+    /// Creates the log. Succeeds without changing anything if another node has already created it.
     [[nodiscard]] Result<void, Failure> found(const Hash& genesis, const StartBlock& start);
-    /// Returns nothing for a log that came from Raft or that release ec390ea created.
+    /// Returns the block that the log's first block builds on. Returns nothing for a log that was
+    /// migrated from Raft or that release ec390ea created.
     [[nodiscard]] Result<std::optional<StartBlock>, Failure> start_block();
-    /// Who takes part, with whatever `join` makes of it if that is something else.
+    /// Applies `update` to the stored member list and returns the result. A changed list is also
+    /// appended to the log. If another write interferes, `update` is called again.
     [[nodiscard]] Result<raft::Configuration, Failure> enter(
         const std::function<raft::Configuration(const raft::Configuration&)>& join);
 
     // --- The log
 
-    /// Up to `most` entries from `from` on; empty if there is none. The first one has another index
-    /// where older ones were cut off.
+    /// Returns up to `limit` consecutive entries from index `from` on; empty if there are none. If
+    /// older entries were compacted, the first one has a higher index than `from`.
     [[nodiscard]] Result<std::vector<raft::Entry>, Failure> read(Index from, size_t most);
-    /// Index of the newest entry, whoever wrote it a moment ago.
+    /// Returns the index of the newest entry, including any that another node has just written; 0
+    /// if the log is empty.
     [[nodiscard]] Result<Index, Failure> last();
-    /// 0: there is no entry.
+    /// Returns the index of the oldest stored entry, or 0 if there is none.
     [[nodiscard]] Result<Index, Failure> first();
-    /// Returns false and writes nothing if the log does not end just before the first entry, or if
-    /// another node leads.
+    /// Appends the entries atomically. Returns false and appends nothing if the log does not end
+    /// just before the first entry, or if another node leads.
     [[nodiscard]] Result<bool, Failure> append(std::span<const raft::Entry> entries,
                                                const Leadership& as);
-    /// Entries before `index` go.
+    /// Deletes the entries before `index`.
     [[nodiscard]] Result<void, Failure> cut(Index index);
-    /// Calls `hear` when there is something to read, and says whether that is who leads. Returns
-    /// when `hear` says false or the connection ends; what came meanwhile was not heard.
+    /// Calls `on_change` whenever an entry is appended or the leader changes; its argument is true
+    /// for a change of leader. Returns when `on_change` returns false or the connection ends.
+    /// Changes made while no watch is open are not reported.
     void watch(const std::function<bool(bool of_leader)>& hear);
 
-    // --- Who leads, and who lives
+    // --- Leases, leadership and live members
 
-    /// @return  Its id, to hold keys by.
+    /// Creates an etcd lease that lasts `seconds` and returns its ID. Keys attached to the lease
+    /// are deleted when it expires.
     [[nodiscard]] Result<std::string, Failure> grant_lease(uint32_t seconds);
     [[nodiscard]] Result<void, Failure> renew_lease(const std::string& lease);
     [[nodiscard]] Result<void, Failure> revoke_lease(const std::string& lease);
     [[nodiscard]] Result<Leader, Failure> leader();
-    /// Empty: somebody else leads.
+    /// Tries to become the leader for as long as `lease` lasts. Returns nothing if another node
+    /// leads.
     [[nodiscard]] Result<std::optional<Leadership>, Failure> campaign(NodeId id,
                                                                       const std::string& lease);
     [[nodiscard]] Result<void, Failure> resign(const Leadership& from);
+    /// Publishes this node's address and applied index, in a key that expires with `lease`.
     [[nodiscard]] Result<void, Failure> report(const LiveMember& self, const std::string& lease);
+    /// Returns the members whose leases have not expired.
     [[nodiscard]] Result<std::vector<LiveMember>, Failure> living();
 
-    // --- Coming from Raft
+    // --- Migration from Raft
 
+    /// Publishes the end of this member's Raft log, so that the members can choose the most
+    /// complete log.
     [[nodiscard]] Result<void, Failure> offer(const MigratingMember& self);
     [[nodiscard]] Result<std::vector<MigratingMember>, Failure> offers();
-    /// Writes entries that nobody reads before finish_migration().
+    /// Copies Raft log entries into etcd. No node reads them before finish_migration().
     [[nodiscard]] Result<void, Failure> bring(std::span<const raft::Entry> entries);
     [[nodiscard]] Result<void, Failure> finish_migration(const Hash& genesis, Term term, Index last,
                                                          const raft::Configuration& members);
@@ -109,13 +121,15 @@ class LedgerLog {
     [[nodiscard]] Result<bool, Failure> run(Transaction transaction,
                                             std::string* revision = nullptr);
     [[nodiscard]] Result<void, Failure> remove(const std::string& from, const std::string& to);
-    /// What the log's key holds of it: all, or where its parts are, which are written first.
+    /// Returns the value for the entry's log key. A large payload is first written to separate part
+    /// keys, and the value then holds their prefix.
     [[nodiscard]] Result<Bytes, Failure> store(const raft::Entry& entry);
     [[nodiscard]] Result<raft::Entry, Failure> load(const KeyValue& found);
 
     Client client_;
     const std::string prefix_;
-    size_t part_bytes_ = size_t{1} << 20;  ///< Smaller where etcd's own limit is.
+    /// Maximum payload per key. It is halved whenever etcd rejects a request as too large.
+    size_t part_bytes_ = size_t{1} << 20;
 };
 
 }  // namespace otento::etcd

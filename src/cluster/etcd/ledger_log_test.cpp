@@ -35,7 +35,7 @@ class LedgerLogTest : public ::testing::Test {
                 .type = EntryType::normal,
                 .payload = std::make_shared<const Bytes>(std::move(payload))};
     }
-    /// As the only one who wants to lead.
+    /// Wins an uncontested election and returns the leadership.
     Leadership lead(LedgerLog& log) {
         const auto lease = log.grant_lease(60);
         EXPECT_TRUE(lease);

@@ -1,4 +1,4 @@
-// What --order says: where an etcd is, and below which key the ledger lies in it.
+// Parses --order, which names the etcd servers and the key prefix under which the log is stored.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -9,22 +9,26 @@
 
 namespace otento::etcd {
 
-/// How to reach an etcd, and who asks.
+/// The addresses of an etcd cluster and the credentials for it.
 struct Access {
-    std::vector<std::string> endpoints{};  ///< http://HOST:PORT or https://HOST:PORT
-    std::string authorities{};             ///< PEM files, as etcdctl takes them; empty: none.
+    std::vector<std::string> endpoints{};  ///< Server URLs: http://HOST:PORT or https://HOST:PORT.
+    /// Path of the PEM file with the CA certificates that verify the servers; empty if there is
+    /// none.
+    std::string authorities{};
+    /// Paths of the PEM files with the client certificate and its key; empty if there are none.
     std::string certificate{};
     std::string key{};
-    std::string user{};  ///< Empty: nobody in particular.
+    std::string user{};  ///< The etcd user name; empty if no login is needed.
     std::string password{};
 };
 
 struct Order {
     Access access{};
-    std::string prefix{};  ///< Begins with a slash and ends without one.
+    /// The prefix of all keys. It starts with a slash and does not end with one.
+    std::string prefix{};
 };
 
-/// "etcd://HOST:PORT,HOST:PORT/PREFIX"; "etcds://" where TLS proves the servers.
+/// Parses "etcd://HOST:PORT,HOST:PORT/PREFIX". The scheme "etcds://" selects TLS.
 [[nodiscard]] Result<Order, std::string> parse_order(std::string_view text);
 
 }  // namespace otento::etcd

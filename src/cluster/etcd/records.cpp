@@ -9,7 +9,7 @@
 namespace otento::etcd {
 namespace {
 
-constexpr size_t HEAD_BYTES = 9;  // Kind and term.
+constexpr size_t HEAD_BYTES = 9;  // One byte for the entry type and eight for the term.
 
 }  // namespace
 

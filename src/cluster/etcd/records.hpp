@@ -1,4 +1,4 @@
-// What the keys of a ledger's log hold, out of etcd's answers. See ledger_log.hpp for the keys.
+// Decodes the records of the log from etcd's responses. ledger_log.hpp lists the keys.
 #pragma once
 
 #include <cluster/raft/raft.hpp>
@@ -23,9 +23,9 @@ struct KeyValue {
 };
 
 struct Leader {
-    NodeId id = 0;  ///< 0: nobody leads.
+    NodeId id = 0;  ///< The leader's Raft ID; 0 if there is no leader.
     Term term = 0;
-    std::string lease{};  ///< By which it holds that.
+    std::string lease{};  ///< The ID of the lease to which the leader key is attached.
     friend bool operator==(const Leader&, const Leader&) = default;
 };
 
@@ -36,7 +36,7 @@ struct LiveMember {
     friend bool operator==(const LiveMember&, const LiveMember&) = default;
 };
 
-/// What a member of a Raft cluster brings.
+/// The end of a member's Raft log and its applied index, published during a migration to etcd.
 struct MigratingMember {
     NodeId id = 0;
     Term last_term = 0;
@@ -45,22 +45,25 @@ struct MigratingMember {
 };
 
 struct StoredEntry {
-    raft::Entry entry{};  ///< Without its payload if that is in parts.
-    std::string parts{};  ///< How their keys begin, behind the prefix; empty: there are none.
+    /// The entry. Its payload is missing if it is stored in separate part keys.
+    raft::Entry entry{};
+    /// The prefix of the part keys, relative to the log's prefix; empty if the payload is inline.
+    std::string parts{};
 };
 
+/// A flag in an entry's type byte. It is set if the payload is stored in separate part keys.
 constexpr uint8_t IN_PARTS = 0x80;
 
-/// Of `/v3/kv/range`; empty if it is none.
+/// Returns the keys and values in a response of `/v3/kv/range`, or nothing if it is malformed.
 [[nodiscard]] std::optional<std::vector<KeyValue>> decode_range(const jsonrpc::Value& answer);
 [[nodiscard]] std::optional<StoredEntry> decode_entry(const KeyValue& found);
 [[nodiscard]] Leader decode_leader(const KeyValue& found);
 [[nodiscard]] std::optional<LiveMember> decode_live_member(const KeyValue& found);
 [[nodiscard]] MigratingMember decode_migrating_member(const KeyValue& found);
 
-/// Decimal; 0 if it is no number.
+/// Parses the unsigned number at the start of `text`. Returns 0 if there is none.
 [[nodiscard]] uint64_t number_in(std::string_view text, int base = 10);
-/// Of an entry or a member, by which the key ends.
+/// Returns the log index or member ID with which a key ends, in hexadecimal after the last slash.
 [[nodiscard]] uint64_t number_of_key(std::string_view key);
 
 }  // namespace otento::etcd

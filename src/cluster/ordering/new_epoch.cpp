@@ -9,7 +9,7 @@
 namespace otento::ordering {
 namespace {
 
-/// What a log is made of, opened.
+/// The opened files of a Raft log, with their summary.
 struct Files {
     storage::HardStateStore hard_state;
     storage::SegmentLog log;
@@ -74,7 +74,8 @@ Result<std::optional<Files>, StartError> open_files(storage::Disk& disk,
     return std::optional<Files>(Files{*std::move(hard_state), *std::move(log), std::move(facts)});
 }
 
-/// `own` as the only voter; all others have left, and their ids are not given out again.
+/// Returns a configuration with `own` as the only voter. The other members are recorded as removed,
+/// so that their IDs are not reused.
 raft::Configuration alone_in(const raft::Configuration& before, const raft::Member& own,
                              uint64_t epoch) {
     raft::Configuration out = before;
@@ -146,7 +147,7 @@ Result<void, StartError> begin_epoch(storage::Disk& disk, const std::string& dir
         .payload = std::make_shared<const Bytes>(raft::encode_configuration(alone))};
     auto done = files->hard_state.write_hard_state({.term = term, .voted_for = 0});
     if (done && files->log.loss()) {
-        done = files->log.clear_loss();  // Nobody is left who could repair it.
+        done = files->log.clear_loss();  // No other member is left to supply the lost records.
     }
     if (done) {
         done = files->log.append({&record, 1});

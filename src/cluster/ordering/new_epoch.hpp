@@ -1,34 +1,37 @@
-// The log of a node that does not run: what it has, and the way on for a cluster that has lost its
-// majority for good: the log of one survivor becomes
-// that of a cluster of its own, in a new epoch, and all it holds counts as committed. For a node
-// that does not run. Who decides that, and about what was lost, is an operator
-// (apps/tools/recover_command.cpp).
+// Offline access to the Raft log of a stopped node. It is used to inspect the log and to recover a
+// cluster that has permanently lost its majority: one survivor's log becomes the log of a
+// one-member cluster in a new epoch, and all its entries count as committed. An operator makes that
+// decision with `otento recover`, because entries may be lost.
 #pragma once
 
 #include <cluster/ordering/replica.hpp>
 
 namespace otento::ordering {
 
+/// A summary of the Raft log of a stopped node.
 struct LogFacts {
     storage::Identity identity;
     Index last_index = 0;
     Term last_term = 0;
-    raft::Configuration configuration{};     ///< The newest in the log, committed or not.
-    std::optional<storage::LogLoss> loss{};  ///< Damaged records, whose repair it waited for.
+    /// The newest configuration in the log, whether committed or not.
+    raft::Configuration configuration{};
+    /// The range of damaged records that was awaiting repair; empty if there is none.
+    std::optional<storage::LogLoss> loss{};
 };
 
-/// Empty if there is no log in `directory`.
+/// Returns a summary of the Raft log in `directory`, or nothing if there is no log.
 [[nodiscard]] Result<std::optional<LogFacts>, StartError> read_log_facts(
     storage::Disk& disk, const std::string& directory);
 
-/// Hands over the log's entries from `from` on, some at a time, until `take` refuses.
+/// Passes the log's entries from index `from` on to `consume`, in batches of up to `batch_size`.
+/// Stops at the first error that `consume` returns.
 [[nodiscard]] Result<void, std::string> read_entries(
     storage::Disk& disk, const std::string& directory, Index from, size_t at_once,
     const std::function<Result<void, std::string>(const std::vector<raft::Entry>&)>& take);
 
-/// Adds the entry that makes the log's owner the only member. Durable when it returns; before that
-/// nothing has changed.
-/// @param epoch  Above that of the log.
+/// Appends a configuration entry that makes the log's owner the only member. The entry is durable
+/// when the function returns; until it is, the membership is unchanged.
+/// @param epoch  The new epoch, which must be greater than the log's.
 [[nodiscard]] Result<void, StartError> begin_epoch(storage::Disk& disk,
                                                    const std::string& directory, uint64_t epoch);
 

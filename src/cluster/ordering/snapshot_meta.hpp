@@ -1,16 +1,16 @@
-// A snapshot of the replicated state is a name here: what it stands for. The state itself stays
-// with the ledger, and travels between members by ways of its own.
+// The log position that a snapshot of the replicated state covers. The state itself is stored in
+// the chain database and is transferred outside Raft, by the sync module.
 #pragma once
 
 #include <cluster/raft/raft.hpp>
 
 namespace otento::ordering {
 
-/// All entries up to `index`.
+/// Describes a snapshot that includes all log entries up to `index`.
 struct SnapshotMeta {
     raft::Index index = 0;
     raft::Term term = 0;
-    raft::Configuration configuration;  ///< In force at `index`.
+    raft::Configuration configuration;  ///< The configuration in force at `index`.
     friend bool operator==(const SnapshotMeta&, const SnapshotMeta&) = default;
 };
 

@@ -1,5 +1,5 @@
-// What is gone from the log's front: compaction (Raft 7), and followers that would need it. They
-// get the state by other ways than the log's; here they only learn that they have to.
+// Log compaction (Raft 7), and followers that need compacted entries. Raft only notifies such a
+// follower that it needs the state; the follower fetches it outside Raft.
 #include <cluster/raft/engine.hpp>
 
 namespace otento::raft {
@@ -8,7 +8,8 @@ Outcome Raft::Impl::on(SnapshotTaken& event) {
     if (event.index <= snapshot_index_ || event.index > log_.last()) {
         return {};
     }
-    // Applied entries are committed. After a restart the application may know that before we do.
+    // Applied entries are committed. After a restart the application may know that before Raft
+    // does.
     if (event.index > commit_index_) {
         advance_commit(event.index);
         if (role_ == Role::leader) {
@@ -16,13 +17,14 @@ Outcome Raft::Impl::on(SnapshotTaken& event) {
         }
     }
     snapshot_index_ = event.index;
-    // Not beyond what is durable: a log that ends before its own compaction point makes no sense.
+    // Compact only durable entries. Otherwise a crash could leave a log that ends before its
+    // compaction point.
     const Index compact_to = std::min({event.compact_to, event.index, persisted_});
     if (compact_to > log_.base()) {
         log_.compact_to(compact_to);
     }
     configurations_.compact_to(event.index);
-    // Whoever was to get next what is gone is asked whether it has it.
+    // If a peer's next entry was compacted, probe whether the peer already has it.
     for (auto& [id, peer] : peers_) {
         if (peer.next_index <= log_.base()) {
             peer.to_probe(log_.first());
@@ -31,8 +33,9 @@ Outcome Raft::Impl::on(SnapshotTaken& event) {
     return {};
 }
 
-/// Our log no longer has what comes next for this peer. Heartbeats go on asking for the last entry
-/// that is gone, so that a lost message is sent again, and the log goes on when the peer has it.
+/// Notifies a peer that its next entry was compacted and that it must fetch the state. Heartbeats
+/// keep probing for the last compacted entry, so a lost notification is repeated, and replication
+/// resumes once the peer has the state.
 void Raft::Impl::refer_to_state(NodeId id, Progress& peer) {
     peer.next_index = log_.first();
     peer.probe_sent = true;
@@ -42,7 +45,7 @@ void Raft::Impl::refer_to_state(NodeId id, Progress& peer) {
 
 Outcome Raft::Impl::receive(NodeId from, StateNeeded& message) {
     if (message.term < term_) {
-        return {};  // Its sender learns so by its heartbeats.
+        return {};  // The responses to its heartbeats tell the sender that its term is old.
     }
     const bool ours = log_.holds(message.index, message.index_term) ||
                       mutated(Mutation::take_any_log_for_the_state);
@@ -53,7 +56,7 @@ Outcome Raft::Impl::receive(NodeId from, StateNeeded& message) {
     }
     hear_leader(from, message.term);
     if (ours) {
-        // The message was late. What is equal up to there is acknowledged at the next heartbeat.
+        // The message is out of date. The matching entries are acknowledged at the next heartbeat.
         verified_ = std::max(verified_, message.index);
     } else if (!settled) {
         update_.state_needed = message.index;

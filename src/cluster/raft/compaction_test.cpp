@@ -1,4 +1,5 @@
-// Compaction, and followers that need what is gone: they get the state and go on with the log.
+// Tests compaction, and followers that need compacted entries: they fetch the state and then resume
+// replication.
 #include <cluster/raft/testing/cluster.hpp>
 #include <cluster/raft/testing/solo.hpp>
 
@@ -24,7 +25,8 @@ struct Behind : ::testing::Test {
         EXPECT_EQ(cluster.raft(1).first_index(), 22U);
     }
 
-    /// A heartbeat of the leader and what follows from it, but for fetching the state.
+    /// Runs one heartbeat of the leader and delivers the resulting messages, without fetching the
+    /// state.
     void beat() {
         cluster.tick(1);
         cluster.deliver();
@@ -130,7 +132,7 @@ TEST_F(Behind, does_not_win_an_election_nor_disturb_the_others) {
     EXPECT_EQ(cluster.raft(1).term(), term);
 }
 
-// The host stops between having the state and dropping the old log.
+// The host stops after it has installed the state but before it has dropped the old log.
 TEST_F(Behind, old_log_beside_a_fetched_state_gives_way) {
     cluster.heal();
     beat();
@@ -168,7 +170,7 @@ TEST_F(Behind, dead_peer_is_not_told) {
     }
 }
 
-/// Server 3 is slow: its leader compacts what is still on the way to it.
+/// Server 3 is slow, and its leader compacts entries that are still in flight to it.
 TEST(Compaction, of_entries_on_their_way_costs_no_state_if_they_arrive) {
     Cluster cluster;
     cluster.add_all(THREE);
@@ -200,7 +202,7 @@ TEST(StateNeeded, of_an_earlier_term_is_ignored) {
     EXPECT_EQ(solo->leader(), 0U);
 }
 
-// Members of earlier releases go on with the log when that is acknowledged.
+// Members of earlier releases resume replication when they receive this acknowledgement.
 TEST(StateNeeded, of_entries_we_have_is_answered_by_acknowledging_them) {
     DurableState durable{.term = 1};
     durable.entries.resize(3, {.term = 1});
@@ -250,7 +252,7 @@ TEST(Compaction, keeps_the_configuration_of_the_snapshots_index) {
     EXPECT_EQ(cluster.raft(1).configuration_at(1), THREE);
     EXPECT_EQ(cluster.raft(1).configuration_at(2).members.size(), 4U);
     EXPECT_EQ(cluster.node(1).disk.snapshot.configuration, THREE);
-    // Restarted from there, the change is found in the log again.
+    // After a restart from the snapshot, the change is found in the log again.
     cluster.crash_and_restart(1, Crash::keep_unsynced);
     EXPECT_EQ(cluster.raft(1).configuration().members.size(), 4U);
 }
@@ -272,7 +274,7 @@ TEST(Compaction, slow_learner_catches_up_or_is_given_up) {
     ASSERT_EQ(progress.size(), 3U);
     EXPECT_EQ(progress[2].match_index, 0U);
     EXPECT_FALSE(progress[2].recently_active) << "what an operator sees before giving it up";
-    // Given up: the id is burnt, and the next one makes it.
+    // The learner is abandoned and its ID is never reused. The next learner catches up.
     ASSERT_TRUE(cluster.change(1, THREE).has_value());
     cluster.run(100);
     cluster.add(5, Configuration{});

@@ -1,5 +1,5 @@
-// Members that may have forgotten what they promised: restored backups, emptied disks, founders.
-// Their votes count only where everybody votes alike.
+// Tests members that may have lost votes or acknowledged entries: restored backups, erased disks
+// and initial members. Their votes count only in a unanimous election.
 #include <cluster/raft/testing/cluster.hpp>
 #include <cluster/raft/testing/solo.hpp>
 
@@ -10,7 +10,8 @@ namespace {
 
 using namespace testing;
 
-/// A ledger of three with some entries; each node's disk as it was before the last of them.
+/// A cluster of three with some entries, and a backup of each node's disk from before the last
+/// ones.
 struct Backups {
     Cluster cluster;
     std::map<NodeId, Disk> old;
@@ -40,7 +41,7 @@ struct Backups {
 TEST(Forgetful, restored_copy_does_not_help_to_forget) {
     Backups backups;
     Cluster& cluster = backups.cluster;
-    cluster.crash(3);  // Away while the others go on.
+    cluster.crash(3);  // Node 3 is down while the others continue.
     backups.work("after");
     const Index committed = cluster.raft(1).commit_index();
     cluster.crash(1);
@@ -79,7 +80,8 @@ TEST(Forgetful, copy_that_has_not_caught_up_stays_one) {
     durable.applied_index = 1;
     Solo solo(2, THREE, durable);
     EXPECT_EQ(solo->commit_index(), 1U) << "what was applied is committed";
-    // The leader has sent up to entry 9 before: an earlier life may have confirmed it.
+    // The leader has already sent entries up to 9, which the node may have acknowledged before the
+    // restore.
     (void)solo.append(1, 3, 9, 3, {}, 2);
     (void)solo.append(1, 3, 2, 3, {normal(3, 3, "a")}, 3);
     (void)solo.persist();

@@ -1,4 +1,4 @@
-// Options that no engine could run with are refused in words, not by an assertion.
+// Invalid options must be rejected with an error message, not by an assertion.
 #include <cluster/raft/raft.hpp>
 
 #include <gtest/gtest.h>

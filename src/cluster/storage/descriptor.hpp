@@ -1,4 +1,4 @@
-// A file descriptor that is closed with its owner.
+// Owns a file descriptor and closes it on destruction.
 #pragma once
 
 #include <unistd.h>
@@ -9,7 +9,8 @@ namespace otento::storage {
 
 class Descriptor {
   public:
-    /// Negative: none, as open() says after a failure.
+    /// Takes ownership of `number`. A negative value, which open() returns on failure, means no
+    /// descriptor.
     explicit Descriptor(int number) noexcept : number_(number) {}
     Descriptor(const Descriptor&) = delete;
     Descriptor& operator=(const Descriptor&) = delete;

@@ -1,4 +1,4 @@
-// Small files that are there whole or not at all.
+// File helpers: atomic, durable replacement of small files, and chunked access to large ones.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -9,18 +9,22 @@
 
 namespace otento::storage {
 
-/// Writes beside `path`, syncs and renames; durable when it returns.
+/// Replaces the file at `path` atomically by writing, syncing and renaming a temporary file. The
+/// content is durable when the function returns.
 [[nodiscard]] Result<void, std::string> write_durably(const std::string& path, BytesView content);
-/// Empty if it is absent. At most 64 MiB.
+/// Returns the content of the file, or nothing if it does not exist. Fails for a file larger than
+/// 64 MiB.
 [[nodiscard]] Result<std::optional<Bytes>, std::string> read_file_if_present(
     const std::string& path);
 
-/// Up to `length` bytes at `offset`; fewer at the end of the file.
+/// Reads `length` bytes at `offset`, or fewer if the file ends before that.
 [[nodiscard]] Result<Bytes, std::string> read_piece(const std::string& path, uint64_t offset,
                                                     size_t length);
-/// Appends to a file, made if it is absent; `sync`: durable when it returns.
+/// Appends `data` to the file, creating it if needed. If `sync` is true, the data is durable when
+/// the function returns.
 [[nodiscard]] Result<void, std::string> append_piece(const std::string& path, BytesView data,
                                                      bool sync);
+/// Syncs a directory, so that files created, renamed or deleted in it survive a power loss.
 [[nodiscard]] Result<void, std::string> sync_folder(const std::string& path);
 
 }  // namespace otento::storage

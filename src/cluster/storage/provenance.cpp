@@ -9,11 +9,11 @@ namespace otento::storage {
 namespace {
 
 constexpr uint8_t INODES_VERSION = 1;
-constexpr size_t INODES_HEADER_BYTES = 2;  // Version, copied.
+constexpr size_t INODES_HEADER_BYTES = 2;  // One byte for the version and one for the copy flag.
 constexpr size_t FILE_BYTES = 4 + 8;
 constexpr size_t FILES_MAX = 100;
 
-/// Files that keep their inode for as long as they exist: written in place, never replaced.
+/// Returns true for files that are written in place and never replaced, and so keep their inode.
 bool is_lasting(const std::string& name) {
     return name == "vote" || name == "base" || parse_segment_name(name).has_value();
 }
@@ -45,7 +45,8 @@ DiskResult<Provenance> Provenance::open(Disk& disk, const std::string& directory
 DiskResult<Provenance::Inodes> Provenance::look() const {
     TRY(std::vector<std::string> names, disk_->list(directory_));
     std::erase_if(names, [](const std::string& name) { return !is_lasting(name); });
-    // Sorted: `vote` and `base` come behind the segments, of which the newest say most.
+    // The names are sorted, so this keeps `vote`, `base` and the newest segments, which matter
+    // most.
     if (names.size() > FILES_MAX) {
         names.erase(names.begin(), names.end() - FILES_MAX);
     }

@@ -1,9 +1,9 @@
-// Whether a log's directory is the one that its node last used, or a copy of it: a restored backup,
-// or a directory moved to another disk. A copy may be older than what its node has promised since.
+// Detects whether a Raft log directory is a copy, such as a restored backup or a directory moved to
+// another disk. A copy may lack votes and entries that the node has acknowledged since.
 //
-// The file `inodes` remembers the numbers that the file system had given to the log's files. They
-// stay as long as the files do, and a copy gets others. What is put back below the file system,
-// such as a snapshot of a volume, keeps them and cannot be told.
+// The file `inodes` records the inode numbers of the log's files. A file keeps its number, and a
+// copy gets a different one. A restore below the file system, such as a volume snapshot, preserves
+// the numbers and cannot be detected.
 #pragma once
 
 #include <cluster/storage/slot_file.hpp>
@@ -14,19 +14,23 @@ namespace otento::storage {
 
 class Provenance {
   public:
-    /// Compares `directory`, which must exist, with what is remembered there. A directory without a
-    /// memory is no copy.
+    /// Compares the inode numbers in `directory`, which must exist, with the recorded ones. A
+    /// directory without a record is not treated as a copy.
     [[nodiscard]] static DiskResult<Provenance> open(Disk& disk, const std::string& directory);
 
-    /// True for a copy, from the start that finds out until settle().
+    /// Returns true if the directory was detected as a copy. It stays true across restarts until
+    /// settle() is called.
     [[nodiscard]] bool copied() const noexcept { return copied_; }
-    /// Remembers the files that are there now. To be called before anything is promised.
+    /// Records the inode numbers of the current files. Call it before the node votes or
+    /// acknowledges entries.
     [[nodiscard]] DiskResult<void> remember();
-    /// The copy has caught up with what its node had promised.
+    /// Clears the copy flag. Call it once the log has caught up with everything that the node may
+    /// have acknowledged.
     [[nodiscard]] DiskResult<void> settle();
 
   private:
-    using Inodes = std::map<uint32_t, uint64_t>;  ///< By the checksum of the file's name.
+    /// Inode numbers, keyed by the CRC-32C of the file name.
+    using Inodes = std::map<uint32_t, uint64_t>;
 
     Provenance(Disk& disk, std::string directory, SlotFile file);
     [[nodiscard]] DiskResult<Inodes> look() const;

@@ -14,7 +14,8 @@ namespace {
 
 using testing::SimDisk;
 
-/// What a replica does at each start; true if the directory calls itself a copy.
+/// Opens the log as a replica does at each start. Returns true if the directory is detected as a
+/// copy.
 bool start(Disk& disk, const std::string& directory, uint64_t records = 0) {
     auto provenance = Provenance::open(disk, directory);
     EXPECT_TRUE(provenance);
@@ -54,7 +55,7 @@ TEST(Provenance, a_copy_says_so_at_every_start_until_it_has_caught_up) {
     EXPECT_FALSE(start(*copy, "log"));
 }
 
-/// As rsync does, which leaves files alone that seem not to have changed.
+/// rsync restores single files, because it skips those that seem unchanged.
 TEST(Provenance, one_file_put_back_is_enough) {
     const testing::TemporaryDirectory folder;
     const auto disk = make_posix_disk();

@@ -71,9 +71,10 @@ BlockFetcher::~BlockFetcher() {
 }
 
 void BlockFetcher::repair(uint64_t number) {
-    // Our own attempts meet the damage, too.
+    // Ignore reports from the fetcher's own thread, whose repair attempts read the damaged block.
     if (std::this_thread::get_id() != worker_.load()) {
-        static_cast<void>(requests_.try_push(uint64_t{number}));  // Full: it is asked for again.
+        // If the inbox is full, the next failed read reports the block again.
+        static_cast<void>(requests_.try_push(uint64_t{number}));
     }
 }
 
@@ -93,8 +94,8 @@ void BlockFetcher::run() {
     }
 }
 
-/// Until there is something to do. After an attempt `in_vain` not at once, however often readers
-/// ask.
+/// Sleeps until there is work. After a failed repair it always sleeps for FETCH_PAUSE, however many
+/// new reports arrive.
 void BlockFetcher::rest(bool in_vain) {
     const auto now = std::chrono::steady_clock::now();
     const auto until = in_vain || missing_.wanted() ? now + FETCH_PAUSE
@@ -106,7 +107,7 @@ void BlockFetcher::rest(bool in_vain) {
     } while (in_vain && !stopping_ && std::chrono::steady_clock::now() < until);
 }
 
-// --- The chains of before
+// --- Replaced chain databases
 
 void BlockFetcher::open_former() {
     for (OpenChain& former : former_) {
@@ -118,7 +119,8 @@ void BlockFetcher::open_former() {
         options.path = former.place.path;
         options.create = false;
         options.read_only = true;
-        options.on_damage = [](const chain::ChainDamage&) {};  // Members have what it has lost.
+        // Damaged blocks are fetched from members.
+        options.on_damage = [](const chain::ChainDamage&) {};
         auto opened = chain::ViewSource::open(options);
         if (opened) {
             former.source = *std::move(opened);
@@ -178,7 +180,7 @@ void BlockFetcher::fetch_from(p2p::Conversation* member) {
         return;
     }
     if (fetched.error().untrue && asked_last_ != nullptr) {
-        asked_last_->source.reset();  // It is not what it was.
+        asked_last_->source.reset();  // The database returned invalid blocks, so stop using it.
     }
     if (member != nullptr && fetched.error().text != last_problem_) {
         last_problem_ = fetched.error().text;

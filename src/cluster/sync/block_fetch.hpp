@@ -1,5 +1,6 @@
-// Blocks on their way to a node: those that it lacks since it began with a fetched state, the
-// newest before it takes part, the others while it does; and those that its disk has lost.
+// Fetches blocks that this node does not have. A node that starts from a fetched state downloads
+// the newest blocks before it joins and the older ones while it serves. Blocks that are damaged on
+// disk are downloaded again.
 #pragma once
 
 #include <cluster/sync/dialer.hpp>
@@ -13,59 +14,70 @@
 
 namespace otento::sync {
 
-/// Gives blocks from a number down, newest first; none: it has no such block.
+/// A function that returns a batch of blocks from `number` downwards, newest first. An empty result
+/// means that the source does not have block `number`.
 using BlockSource =
     std::function<Result<std::vector<chain::StoredBlock>, std::string>(uint64_t number)>;
+/// Returns a BlockSource that requests blocks from `member`, which must outlive it.
 [[nodiscard]] BlockSource blocks_of(p2p::Conversation& member);
 
+/// The reason why fetching blocks or verifying a fetched state failed.
 struct BlockFetchProblem {
     std::string text;
-    bool untrue = false;  ///< What came was not what it had to be: ask somebody else.
+    /// True if the received data failed verification. The caller should try another source.
+    bool untrue = false;
 };
 
-/// Fetches what is missing from the newest down, as long as `go_on` says so.
-/// @param go_on  Told how many blocks and bytes have come.
+/// Fetches the missing blocks from `source`, newest first, until none is missing or
+/// `should_continue` returns false.
+/// @param should_continue  Called before each batch with the blocks and bytes received so far.
 [[nodiscard]] Result<void, BlockFetchProblem> fetch_blocks(
     chain::Backfill& missing, const BlockSource& source,
     const std::function<bool(uint64_t blocks, uint64_t bytes)>& go_on);
 
-/// The folder of a chain whose place another one has taken; its blocks need no network.
+/// A chain database that a fetched state has replaced. Missing blocks are copied from it before
+/// they are requested over the network.
 struct FormerChain {
     std::string path;
-    bool damaged =
-        false;  ///< Then it stays, for people to look at; else it goes once it is used up.
+    /// If true, the directory is kept for inspection. Otherwise it is deleted once no block is
+    /// missing.
+    bool damaged = false;
 };
 
-/// Completes the chain of a node in service, and repairs its blocks that cannot be read any more.
-/// Owns a thread, which sleeps when there is nothing to do.
+/// Downloads missing blocks and repairs unreadable ones while the node serves. It owns a thread,
+/// which sleeps when there is nothing to do.
 class BlockFetcher {
   public:
-    /// @param former   May be absent.
-    /// @param members  Whom to ask, best first.
+    /// Starts the thread.
+    /// @param former   Replaced databases to read from first. Their directories need not exist.
+    /// @param members  Connects to the members to fetch from, in order of preference.
     BlockFetcher(chain::Backfill missing, std::vector<FormerChain> former,
                  std::function<Dialer::Members()> members);
     BlockFetcher(const BlockFetcher&) = delete;
     BlockFetcher& operator=(const BlockFetcher&) = delete;
-    /// Waits for the answer to a question that is out.
+    /// Stops the thread. Blocks until a request in progress has finished.
     ~BlockFetcher();
 
-    /// A block that somebody could not read; from any thread, as often as that happens.
+    /// Schedules the repair of a block that could not be read. Any thread may call it, also
+    /// repeatedly for the same block.
     void repair(uint64_t number);
 
   private:
     struct OpenChain {
         FormerChain place;
-        std::shared_ptr<chain::ViewSource> source;  ///< Null: it gives nothing.
+        /// Null if the database could not be opened or returned invalid blocks.
+        std::shared_ptr<chain::ViewSource> source;
     };
 
     void run();
     void open_former();
     void close_former();
-    /// What the former chains have, then `member`, which may be null.
+    /// Returns a source that reads from the replaced databases first and then from `member`, which
+    /// may be null.
     [[nodiscard]] BlockSource source_with(p2p::Conversation* member);
     void fetch_missing();
     void fetch_from(p2p::Conversation* member);
-    /// False if some are as bad as before.
+    /// Tries to repair the blocks in `damaged_`. Returns false if any repair failed.
     [[nodiscard]] bool repair_damaged();
     [[nodiscard]] Result<void, std::string> repair_from(p2p::Conversation* member, uint64_t number);
     void rest(bool in_vain);
@@ -73,14 +85,16 @@ class BlockFetcher {
 
     chain::Backfill missing_;
     std::vector<OpenChain> former_;
-    OpenChain* asked_last_ = nullptr;  ///< Where the last blocks came from; null: from a member.
+    /// The replaced database that supplied the latest batch; null if a member supplied it.
+    OpenChain* asked_last_ = nullptr;
     const std::function<Dialer::Members()> members_;
     std::string last_problem_;
     uint64_t reported_ = 0;
-    std::set<uint64_t> damaged_;             ///< Blocks to repair.
-    std::atomic<std::thread::id> worker_{};  ///< Our own thread, once it runs.
+    std::set<uint64_t> damaged_;             ///< Numbers of the blocks to repair.
+    std::atomic<std::thread::id> worker_{};  ///< ID of the fetcher's thread, once it runs.
     std::atomic<bool> stopping_ = false;
-    Inbox<uint64_t> requests_{1000};  // Damaged blocks. Closed to stop; its waits are the pauses.
+    // Numbers of damaged blocks. The thread sleeps by waiting here; closing the inbox stops it.
+    Inbox<uint64_t> requests_{1000};
     std::thread thread_;
 };
 

@@ -1,4 +1,4 @@
-// Blocks that a node lacks, from members and from its own chain of before.
+// Tests fetching missing blocks from members and from a replaced chain database.
 #include <cluster/sync/block_fetch.hpp>
 #include <cluster/sync/requests.hpp>
 #include <cluster/sync/state_server.hpp>
@@ -18,13 +18,13 @@ using namespace chain::testing;
 constexpr uint64_t HEIGHT = 600;
 constexpr uint64_t FORMER_HEIGHT = 200;
 
-/// What a member is asked, over all conversations.
+/// Counts the requests that a member receives over all connections.
 struct Asked {
     std::atomic<uint64_t> lowest = UINT64_MAX;
     std::atomic<uint64_t> questions = 0;
 };
 
-/// Answers from a chain in this process.
+/// A fake member that serves blocks from a chain in this process.
 class GivingMember final : public p2p::Conversation {
   public:
     GivingMember(const Chain& chain, Asked& asked)

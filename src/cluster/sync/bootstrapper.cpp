@@ -15,7 +15,7 @@ namespace {
 constexpr auto OBJECTION_LASTS = std::chrono::seconds(10);
 constexpr uint32_t FOUNDER_ANSWER_MS = 3'000;
 constexpr auto TELL_EVERY = std::chrono::seconds(10);
-// Of two that found at the same time neither gets through: one has to be slower.
+// Two nodes that start a round at the same time block each other. A random pause breaks the tie.
 constexpr uint64_t PAUSE_MIN_MS = 100;
 constexpr uint64_t PAUSE_MAX_MS = 600;
 constexpr uint64_t STAND_BACK_MS = 1'000;
@@ -89,7 +89,8 @@ void Bootstrapper::on_question(p2p::Question question) {
     Bytes answer;
     if (const auto* asked = std::get_if<FoundRequest>(&*decoded)) {
         FoundRequest request = *asked;
-        request.self.node_id = question.node_key;  // What it has proven, whatever it says.
+        // Use the authenticated key, not the claimed one.
+        request.self.node_id = question.node_key;
         const FoundResponse response =
             founding_.with([&](const std::unique_ptr<Founding>& founding) {
                 return founding->answer(request, host_of(question.remote));
@@ -141,7 +142,8 @@ FoundResponse Bootstrapper::ask(const JoinTarget& place, const FoundRequest& que
     return *std::move(response);
 }
 
-/// While there is one, it is looked up now and then only.
+/// Returns the reason why no new cluster may be created, or an empty string. A non-empty reason is
+/// cached for OBJECTION_CACHE_TIME.
 std::string Bootstrapper::find_objection() {
     const auto now = std::chrono::steady_clock::now();
     if (options_.objection && (objection_.empty() || now >= objection_until_)) {
@@ -208,7 +210,8 @@ bool Bootstrapper::try_once() {
     return false;
 }
 
-/// @param others  To be told.
+/// Writes the initial members to static-nodes.json and announces them to `others`. Returns false if
+/// the file could not be written.
 bool Bootstrapper::write_down(const InitialMembers& founders,
                               const std::vector<JoinTarget>& others) {
     const std::string text = config::print_static_nodes(founders);
@@ -221,7 +224,7 @@ bool Bootstrapper::write_down(const InitialMembers& founders,
     logger::info("found", "founding a ledger with {} members, as {} says", founders.size(),
                  options_.list_file);
     for (const JoinTarget& place : others) {
-        std::string ignored;  // Whoever misses it asks.
+        std::string ignored;  // A node that misses this learns the result in its next round.
         static_cast<void>(ask(place, news, ignored));
     }
     finished_(BootstrapOutcome::founded);

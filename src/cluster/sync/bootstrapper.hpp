@@ -1,6 +1,6 @@
-// A node without a ledger that waits for others to found one with (--bootstrap-expect): listens for
-// them, asks them, and writes the founders down as static-nodes.json, with which it then starts as
-// a member. Owns a thread; founding.hpp decides.
+// Bootstraps a new cluster together with other empty nodes (--bootstrap-expect). The Bootstrapper
+// exchanges requests with them and writes the agreed initial members to static-nodes.json, from
+// which the node then starts. It owns a thread. The protocol itself is in bootstrap_protocol.hpp.
 #pragma once
 
 #include <cluster/p2p/network.hpp>
@@ -19,32 +19,37 @@ namespace otento::sync {
 struct BootstrapOptions {
     Dialer dialer;
     p2p::NetworkOptions network;
-    std::string advertise_host;  ///< Empty: others tell where we are.
+    /// This node's host. If empty, it is learned from the peers' responses.
+    std::string advertise_host;
+    /// The number of initial members (--bootstrap-expect).
     uint64_t expect = 0;
     JoinNames names;
-    std::string list_file;  ///< static-nodes.json
+    std::string list_file;  ///< Path of the static-nodes.json to write.
     ChainHead head{};
-    /// Why there must be no new ledger; asked when all founders are there. Empty text: nothing.
+    /// Returns a reason why no new cluster may be created, or an empty string if there is none. It
+    /// is called only after all known nodes have responded.
     std::function<std::string()> objection{};
 };
 
 enum class BootstrapOutcome {
-    founded,        ///< The list is written: start as a member.
-    ledger_exists,  ///< Without us: join it.
+    founded,        ///< static-nodes.json has been written. The node should start as a member.
+    ledger_exists,  ///< A cluster exists without this node. The node should join it.
 };
 
 class Bootstrapper final : public p2p::NetworkEvents {
   public:
-    /// Listens; asks nobody before begin().
-    /// @param finished  Called once, on the founder's thread.
+    /// Starts listening for other nodes. No request is sent before begin().
+    /// @param finished  Called once with the outcome, on the bootstrapper's thread.
     [[nodiscard]] static Result<std::unique_ptr<Bootstrapper>, std::string> start(
         BootstrapOptions options, std::function<void(BootstrapOutcome)> finished);
     Bootstrapper(const Bootstrapper&) = delete;
     Bootstrapper& operator=(const Bootstrapper&) = delete;
     ~Bootstrapper() override;
 
+    /// Starts the thread that sends bootstrap requests to the other nodes.
     void begin();
-    /// What it waits for, in words; from any thread.
+    /// Returns a status message that says what the bootstrap is waiting for. Any thread may call
+    /// it.
     [[nodiscard]] std::string progress() const { return *progress_.get(); }
     void stop();
 
@@ -56,7 +61,8 @@ class Bootstrapper final : public p2p::NetworkEvents {
   private:
     Bootstrapper(BootstrapOptions options, std::function<void(BootstrapOutcome)> finished);
     void run();
-    /// Asks everybody once. True if it is over.
+    /// Runs one round of requests to all known nodes. Returns true if the bootstrap has finished or
+    /// was stopped.
     [[nodiscard]] bool try_once();
     [[nodiscard]] std::string find_objection();
     [[nodiscard]] FoundResponse ask(const JoinTarget& place, const FoundRequest& question,
@@ -71,11 +77,12 @@ class Bootstrapper final : public p2p::NetworkEvents {
     std::atomic<p2p::Network*> answering_{nullptr};
     std::unique_ptr<p2p::Network> network_;
     Published<std::string> progress_;
-    // The thread's:
+    // Only the bootstrapper's thread uses the next three members.
     std::chrono::steady_clock::time_point told_at_{};
     std::string objection_;
     std::chrono::steady_clock::time_point objection_until_{};
-    std::atomic<bool> promised_ = false;  ///< Another one founds: let it.
+    /// True after this node has promised to support another node's round. It then delays its own.
+    std::atomic<bool> promised_ = false;
     std::atomic<bool> stopping_ = false;
     Inbox<bool> wake_{1};
     std::thread thread_;

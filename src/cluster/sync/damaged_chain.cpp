@@ -14,11 +14,11 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::string_view SUFFIX = ".damaged-";
-/// Names start with a dot, as no file of a database does.
+/// Marker files in a database directory. Their names start with a dot, which no database file does.
 constexpr const char* DAMAGE_FILE = "/.damage";
 constexpr const char* SUPERSEDED_FILE = "/.superseded";
 
-/// Folders beside `chain` by the number in their names.
+/// Returns the paths of the directories `<chain>.damaged-N`, keyed by N.
 std::map<uint64_t, std::string> numbered(const std::string& chain) {
     std::map<uint64_t, std::string> out;
     const fs::path place(chain);
@@ -75,8 +75,8 @@ std::vector<std::string> chains_set_aside(const std::string& chain) {
 }
 
 void mark_superseded(const std::string& folder) {
-    static_cast<void>(
-        storage::write_durably(folder + SUPERSEDED_FILE, {}));  // Else it stays longer.
+    // If this fails, the directory is only kept longer.
+    static_cast<void>(storage::write_durably(folder + SUPERSEDED_FILE, {}));
 }
 
 }  // namespace otento::sync

@@ -1,5 +1,5 @@
-// Folders of chain databases that are damaged. None is destroyed: it lies beside the one that has
-// taken its place, for people to look at and for the blocks that are still in it.
+// Marks and quarantines damaged chain databases. A damaged database is kept next to its
+// replacement, for inspection and as a source of old blocks.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -10,19 +10,22 @@
 
 namespace otento::sync {
 
-/// Writes into a chain's folder that it has to be replaced, so that the next start knows.
+/// Durably records in the directory `chain` that the database is damaged and why, so that the next
+/// start replaces it.
 [[nodiscard]] Result<void, std::string> mark_damaged(const std::string& chain,
                                                      const std::string& why);
-/// What mark_damaged() said of it.
+/// Returns the reason that mark_damaged() recorded in the directory `chain`, or nothing if it is
+/// not marked.
 [[nodiscard]] std::optional<std::string> damage_of(const std::string& chain);
 
-/// Moves a chain's folder out of the way, beside its place. Those of before whose content is
-/// elsewhere again make room for it.
-/// @return  Where it is now.
+/// Renames the directory `chain` to `<chain>.damaged-N`, and deletes earlier quarantined
+/// directories that are marked as superseded.
+/// @return  The new path.
 [[nodiscard]] Result<std::string, std::string> set_aside(const std::string& chain);
-/// What lies beside the place of `chain`, the latest first.
+/// Returns the paths of the quarantined databases of `chain` (`<chain>.damaged-N`), newest first.
 [[nodiscard]] std::vector<std::string> chains_set_aside(const std::string& chain);
-/// Everything that was in `folder` is elsewhere again.
+/// Records that the live chain has all blocks of the quarantined database in `folder`, so that the
+/// next quarantine may delete it.
 void mark_superseded(const std::string& folder);
 
 }  // namespace otento::sync

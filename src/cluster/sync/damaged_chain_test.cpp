@@ -1,4 +1,4 @@
-// Databases that are out of use, and what is said of them.
+// Tests marking and quarantining damaged chain databases.
 #include <cluster/sync/damaged_chain.hpp>
 #include <ledger/chain/testing/fixture.hpp>
 

@@ -7,7 +7,7 @@
 namespace otento::sync {
 namespace {
 
-constexpr size_t ANSWER_BYTES_MAX = 64u << 20;  // The largest block with all its logs.
+constexpr size_t ANSWER_BYTES_MAX = 64u << 20;  // Enough for the largest block with all its logs.
 
 }  // namespace
 

@@ -1,4 +1,4 @@
-// Starts conversations with members: for a node that joins, and for one that lacks blocks.
+// Opens request connections to members, for joining the cluster and for fetching blocks.
 #pragma once
 
 #include <cluster/p2p/conversation.hpp>
@@ -11,17 +11,18 @@
 namespace otento::sync {
 
 struct Dialer {
-    Hash secret_key;  ///< The node key.
+    Hash secret_key;  ///< This node's private key.
     p2p::NodeKey own_key;
     uint64_t network_id = 0;
     Hash genesis_hash;
 
     using Members = std::vector<std::unique_ptr<p2p::Conversation>>;
 
-    /// Blocks until both ends have said hello, or why not.
+    /// Connects to a node and blocks until the handshake has succeeded or failed.
     [[nodiscard]] Result<std::unique_ptr<p2p::Conversation>, std::string> dial(
         const std::string& host, uint16_t p2p_port) const;
-    /// All voters that answer and prove their keys, but for ourselves; `last` behind the others.
+    /// Connects to all other voters and returns those that authenticate with the expected key. The
+    /// member with Raft ID `last` is placed at the end.
     [[nodiscard]] Members reach(const raft::Configuration& configuration, uint64_t last = 0) const;
 };
 

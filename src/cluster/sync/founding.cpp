@@ -16,7 +16,7 @@ using Fault = FoundingFault;
 
 namespace {
 
-/// Who has not asked for so many rounds of ours has gone.
+/// A node is dropped from the known nodes if it sends no request during this many local rounds.
 constexpr uint64_t ASKER_ROUNDS = 60;
 
 std::string short_text(const Hash& hash) {
@@ -62,10 +62,11 @@ FoundResponse Founding::answer(const FoundRequest& request, const std::string& s
     } else if (!request.founders.empty()) {
         if (request.ballot == promise_) {
             told_ = request.founders;
-            // Whoever is none of them may have to help to found another one, should these be lost.
+            // A node that is not an initial member stays free to bootstrap, in case they are all
+            // lost.
             founders_ = contains(told_, self_.node_id) ? told_ : InitialMembers{};
         }
-    } else if (request.ballot >= promise_) {  // A node with two names is asked twice.
+    } else if (request.ballot >= promise_) {  // Equal if this node was reached under two addresses.
         promise_ = request.ballot;
         out.promised = true;
     }

@@ -1,11 +1,12 @@
-// How nodes that have no ledger found one together (--bootstrap-expect): a pure state machine,
-// without sockets, files, clocks and threads. The outcome is a list of founders, with which each of
-// them starts as with a static-nodes.json that somebody wrote.
+// The protocol by which empty nodes agree on the initial members of a new cluster
+// (--bootstrap-expect). It is a pure state machine without sockets, files, clocks or threads. Each
+// initial member then starts as if an operator had written the list to static-nodes.json.
 //
-// There must never be two lists. Whoever founds has asked every node that anybody knows of, and all
-// have promised to take part in that round; a promise to a later round ends the own one. So of two
-// that try at once one asks the other, and only one can be through. Nothing of this needs a disk
-// but the list itself: who forgets a promise forgets its own round as well.
+// The nodes must never agree on two different lists. A node completes a round only if every node
+// that any participant knows of has promised to support it, and a promise to a later round aborts
+// the node's own round. Of two nodes that try at once, one must ask the other, so at most one
+// succeeds. Only the final list is stored on disk: a node that restarts loses its promises, but it
+// also loses its own round.
 #pragma once
 
 #include <ledger/config/enode.hpp>
@@ -19,7 +20,7 @@
 
 namespace otento::sync {
 
-/// Of one attempt to found; the later one is greater.
+/// Identifies one bootstrap round. A later round compares greater; the node ID breaks ties.
 struct Ballot {
     uint64_t round = 0;
     config::NodeId node{};
@@ -28,77 +29,87 @@ struct Ballot {
 
 using InitialMembers = std::vector<config::Enode>;
 
-/// The newest block of a node that founds: of the genesis block, or of a chain that was imported or
-/// restored. All founders begin with the same one.
+/// The newest block of a bootstrapping node: the genesis block, or the head of an imported or
+/// restored chain. All initial members must have the same head.
 struct ChainHead {
     uint64_t number = 0;
     Hash hash{};
     friend bool operator==(const ChainHead&, const ChainHead&) = default;
 };
 
+/// Asks a node to support a bootstrap round, or announces the result of that round.
 struct FoundRequest {
     Ballot ballot{};
     uint64_t expect = 0;
-    config::Enode self{};       ///< Its host may be unknown to the node itself.
-    InitialMembers founders{};  ///< "It is done, these are they", else empty.
+    config::Enode self{};       ///< The sender. The host is empty if the sender does not know it.
+    InitialMembers founders{};  ///< The agreed members if this announces a result; otherwise empty.
 };
 
+/// A node's response to a BootstrapRequest.
 struct FoundResponse {
     bool promised = false;
-    uint64_t round = 0;  ///< The latest that was heard of.
+    uint64_t round = 0;  ///< The highest round that the responder has promised to support.
     uint64_t expect = 0;
     config::Enode self{};
-    bool formed = false;        ///< There is a ledger.
-    InitialMembers founders{};  ///< Of that ledger, if known.
-    InitialMembers others{};    ///< Nodes that have asked this one of late.
-    std::string seen_host;      ///< From where the asker came.
+    bool formed = false;        ///< True if the responder belongs to an existing cluster.
+    InitialMembers founders{};  ///< The initial members of the existing cluster, if they are known.
+    InitialMembers others{};    ///< Other nodes that have recently sent requests to the responder.
+    std::string seen_host;      ///< The requester's address as the responder sees it.
     ChainHead head{};
 };
 
-/// What a round has come to.
+/// Verdict of a bootstrap round: no decision yet. `reason` explains why, for the operator.
 struct KeepWaiting {
     std::string reason;
 };
-/// To be written down, and then told to all.
+/// Verdict of a bootstrap round: the initial members are agreed. The caller must store them and
+/// then announce them to the other nodes.
 struct Founded {
     InitialMembers founders;
 };
-/// There is a ledger without us: to be joined.
+/// Verdict of a bootstrap round: a cluster exists without this node, which should join it.
 struct LedgerExists {};
 using Verdict = std::variant<KeepWaiting, Founded, LedgerExists>;
 
+/// One node's state in the bootstrap protocol. The caller sends the messages and stores the result.
 class Founding {
   public:
-    /// @param expect  How many found it together.
-    /// @param founders  Of the ledger that this node has; empty: it has none.
+    /// @param expect  The number of initial members.
+    /// @param initial_members  Those of the cluster that this node already belongs to; empty if it
+    ///     belongs to none.
     Founding(config::Enode self, uint64_t expect, InitialMembers founders = {},
              ChainHead head = {});
 
-    /// Another node asks. It came from `seen_host`.
+    /// Handles a request from another node, which connected from `seen_host`, and returns the
+    /// response.
     [[nodiscard]] FoundResponse answer(const FoundRequest& request, const std::string& seen_host);
-    /// Founders that another node has told of, once; they are to be written down.
+    /// Returns and clears the initial members that another node has announced; empty if there was
+    /// no announcement. The caller must store them if they include this node.
     [[nodiscard]] InitialMembers take_told();
 
-    /// Begins a round: the question for everybody. Whom to ask: all that the operator's names stand
-    /// for, and places().
+    /// Starts a round and returns its request. The caller sends it to all nodes named by --join and
+    /// to known_addresses().
     [[nodiscard]] FoundRequest begin();
-    /// Where nodes are that have asked of late, or of which the last round has told.
+    /// Returns the HOST:PORT of the nodes that have recently sent requests or that responses in the
+    /// last round mentioned.
     [[nodiscard]] std::vector<std::string> places() const;
-    /// @param place  Whom it was asked at, HOST:PORT.
+    /// Records the response that the node at `address` (HOST:PORT) gave in the current round.
     void hear(const std::string& place, FoundResponse response);
-    /// @param places  All that had to answer.
-    /// @param objection  Why there must be no new ledger; empty: nothing.
+    /// Evaluates the responses of the current round and returns the verdict.
+    /// @param addresses  The nodes that must all have responded.
+    /// @param objection  A reason why no new cluster may be created; empty if there is none.
     [[nodiscard]] Verdict decide(const std::vector<std::string>& places,
                                  const std::string& objection = {});
-    /// The founders are written down. Until then nobody is told of them, or a ledger would be
-    /// looked for that was lost before it began.
-    /// @return  What to tell the others.
+    /// Records that the initial members are durably stored. They are not revealed to other nodes
+    /// before that, because a crash could lose them and leave the others trying to join a cluster
+    /// that never started.
+    /// @return  The announcement to send to the other nodes.
     [[nodiscard]] FoundRequest written();
 
   private:
     struct Asker {
         config::Enode node;
-        uint64_t rounds_left = 0;  ///< Of ours, after which it is forgotten.
+        uint64_t rounds_left = 0;  ///< Number of this node's rounds after which the entry expires.
     };
 
     [[nodiscard]] bool is_self(const std::string& place) const;
@@ -107,18 +118,19 @@ class Founding {
     config::Enode self_;
     const uint64_t expect_;
     const ChainHead head_;
-    Ballot promise_;             ///< The greatest, our own included.
-    Ballot own_;                 ///< Of the round that runs.
-    uint64_t latest_round_ = 0;  ///< That anybody has told of.
+    Ballot promise_;             ///< The highest ballot promised so far, including this node's own.
+    Ballot own_;                 ///< The ballot of this node's current round.
+    uint64_t latest_round_ = 0;  ///< The highest round that any response has reported.
     std::map<std::string, FoundResponse> heard_;
     std::map<config::NodeId, Asker> askers_;
-    std::vector<std::string> mentioned_;  ///< Places that the last round has told of.
+    /// Addresses of nodes that responses in the last round mentioned.
+    std::vector<std::string> mentioned_;
     InitialMembers founders_;
     bool written_ = false;
     InitialMembers told_;
 };
 
-/// HOST:PORT of its p2p port.
+/// Returns the node's p2p address as HOST:PORT.
 [[nodiscard]] std::string place_of(const config::Enode& node);
 [[nodiscard]] bool contains(const InitialMembers& founders, const config::NodeId& node);
 

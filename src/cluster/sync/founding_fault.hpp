@@ -1,5 +1,5 @@
-// Deliberate faults of the founding, to prove that its simulation would notice them: as
-// raft/mutation.hpp has them.
+// Deliberate faults in the bootstrap protocol. A test enables each one to prove that the simulation
+// detects it, in the same way as raft/mutation.hpp.
 #pragma once
 
 #include <cstdint>
@@ -8,11 +8,11 @@ namespace otento::sync {
 
 enum class FoundingFault : uint8_t {
     none,
-    majority_is_enough,       ///< Founds without the answer of everybody.
-    promise_is_forgotten,     ///< Goes on with its own round after a promise to another.
-    ledger_is_hidden,         ///< Takes part in a founding though it has founders.
-    late_answer_is_believed,  ///< Takes founders that it asked for before it promised something
-                              ///< else.
+    majority_is_enough,    ///< Bootstraps although some nodes have not responded.
+    promise_is_forgotten,  ///< Continues its own round after promising to support a later one.
+    ledger_is_hidden,      ///< Supports a new bootstrap although it already belongs to a cluster.
+    /// Accepts initial members from a response to a round that a later promise has aborted.
+    late_answer_is_believed,
 };
 
 #ifdef OTENTO_MUTATIONS

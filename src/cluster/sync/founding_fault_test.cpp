@@ -1,5 +1,5 @@
-// Goal: the simulation of the founding can fail. Method: it is built once more with deliberate
-// faults, each of which must make two ledgers sooner or later.
+// Goal: prove that the bootstrap simulation can fail. Method: build it again with deliberate
+// faults, each of which must eventually produce two clusters.
 #include <cluster/sync/founding_fault.hpp>
 #include <cluster/sync/testing/founding_world.hpp>
 
@@ -12,7 +12,7 @@ class FoundingFaults : public ::testing::TestWithParam<FoundingFault> {};
 
 TEST_P(FoundingFaults, are_noticed) {
     selected_fault = GetParam();
-    uint64_t seed = 3'500;  // The rarest one shows soon after.
+    uint64_t seed = 3'500;  // The rarest fault appears soon after this seed.
     while (seed < 50'000 && testing::FoundingWorld(seed, 3 + seed % 2, 3).run(2'000).empty()) {
         ++seed;
     }

@@ -18,7 +18,7 @@ config::Enode node(uint8_t number) {
     return out;
 }
 
-/// Lets `asker` ask all others once and says what comes of it.
+/// Runs one round in which the first node sends its request to all others, and returns the verdict.
 Verdict round(Founding& asker, const std::vector<Founding*>& others) {
     const FoundRequest question = asker.begin();
     std::vector<std::string> places;
@@ -93,7 +93,8 @@ TEST(Founding, founders_of_a_round_that_was_given_up_are_not_believed) {
     Founding b(node(2), 2);
     Founding c(node(3), 2);
     ASSERT_TRUE(std::holds_alternative<Founded>(round(a, {&b})));
-    static_cast<void>(b.answer(c.begin(), "node3"));  // Of a later ballot: the greater key.
+    // The greater key makes this ballot the later one.
+    static_cast<void>(b.answer(c.begin(), "node3"));
     static_cast<void>(b.answer(a.written(), "node1"));
     EXPECT_TRUE(b.take_told().empty());
 }

@@ -1,8 +1,8 @@
-// The files that record a ledger's generation on one node.
+// The files that record a cluster's generation on one node.
 //
 // `otento restore` and `otento recover` start a new generation, which is the epoch of the Raft
 // configuration. A node that learns of a later generation stops serving, so that machines of the
-// old cluster cannot run a second ledger (docs/guarantees.md#generations).
+// old cluster cannot extend a second chain (docs/guarantees.md#generations).
 #pragma once
 
 #include <common/base/result.hpp>

@@ -8,15 +8,15 @@ namespace {
 constexpr uint32_t HAND_ON_ANSWER_MS = 10'000;
 constexpr size_t ENVELOPE_BYTES = 64;
 
-/// Collects the answers of one question, which come one by one.
+/// Collects the results of one handoff request, which arrive one transaction at a time.
 struct Texts {
     explicit Texts(size_t count) : all(count), missing(count) {}
     std::vector<std::string> all;
     std::atomic<size_t> missing;
 };
 
-/// It is here, and this node's own now, or one of that account and number is committed: nothing is
-/// left to answer for.
+/// Returns true if the sender may drop the transaction: this node now has it, or a transaction with
+/// the same sender and nonce is committed.
 bool is_settled(const txpool::Outcome& outcome) {
     return outcome || outcome.error() == txpool::Rejection(txpool::PoolError::already_known) ||
            outcome.error() == txpool::Rejection(txpool::PoolError::already_mined) ||

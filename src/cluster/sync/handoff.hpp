@@ -1,5 +1,5 @@
-// What becomes of the transactions that a node has accepted when it is removed: it offers them to
-// the members, which answer for them from then on, until all of them have a new home.
+// Transaction handoff. A node that was removed from the cluster sends the uncommitted transactions
+// that it had accepted to a remaining member, which becomes responsible for them.
 #pragma once
 
 #include <cluster/p2p/conversation.hpp>
@@ -13,25 +13,31 @@
 
 namespace otento::sync {
 
-/// The ledger as the giver needs it; called on any thread, may block.
+/// Gives the removed node access to its accepted, uncommitted transactions. The callbacks may be
+/// called on any thread and may block.
 struct Unsettled {
-    /// Accepted here and not known to be committed, oldest first.
+    /// Returns the transactions that this node accepted and has not seen committed, oldest first.
     std::function<std::vector<types::EncodedTransaction>()> list;
-    /// Somebody else answers for these.
+    /// Releases the transactions with these hashes, because another member is now responsible for
+    /// them.
     std::function<void(std::vector<Hash>)> settle;
 };
 
+/// How many transactions a member accepted and rejected in a handoff, and its first rejection
+/// reason.
 struct HandoffResult {
     size_t settled = 0;
     size_t refused = 0;
     std::string first_refusal{};
 };
-/// Offers everything to one member. Blocks; settles what that member takes.
+/// Sends all unsettled transactions to `member` and settles those that it accepts. Blocks until the
+/// member has responded.
 [[nodiscard]] Result<HandoffResult, std::string> hand_off(p2p::Conversation& member,
                                                           const Unsettled& unsettled);
 
-/// The taker's end: submits all of them and answers with one text each, in their order. Empty:
-/// this node answers for it now, or the ledger is past it.
+/// Handles a handoff on the receiving member. Submits each transaction and calls `done` with one
+/// rejection reason per transaction, in order. An empty reason means that this node is now
+/// responsible for the transaction, or that its nonce is already used.
 void accept_handoff(std::vector<Bytes> transactions,
                     const std::function<void(Bytes, txpool::SubmitDone)>& submit,
                     std::function<void(std::vector<std::string>)> done);

@@ -21,11 +21,11 @@ types::EncodedTransaction pooled(uint64_t nonce, size_t data = 0) {
             .hash = types::transaction_hash(tx)};
 }
 
-/// A member that answers each question with what `answer` makes of its transactions.
+/// A fake member that responds to each handoff request with the result of a callback.
 class TakingMember final : public p2p::Conversation {
   public:
     std::function<Result<Bytes, std::string>(const std::vector<Bytes>&)> answer;
-    std::vector<size_t> asked;  ///< Transactions of each question.
+    std::vector<size_t> asked;  ///< The number of transactions in each request.
 
     Result<Bytes, std::string> ask(Bytes question, uint32_t) override {
         EXPECT_LE(question.size(), REQUEST_BYTES_MAX);

@@ -1,4 +1,5 @@
-// What a joining node was told by the cluster, kept in `geth/joined` until its raft log knows more.
+// The file `geth/joined`. It stores the cluster's response to a joining node until the node's Raft
+// log has newer information.
 #pragma once
 
 #include <cluster/consensus/member.hpp>
@@ -15,19 +16,20 @@ namespace otento::sync {
 
 struct Joined {
     uint64_t raft_id = 0;
-    raft::Configuration configuration{};  ///< As of the answer; maybe not yet committed there.
+    /// The membership at the time of the response. It may not have been committed yet.
+    raft::Configuration configuration{};
     consensus::MemberKeys member_keys{};
-    /// Of the state that was fetched, or kept from before; index 0: none, the log is replayed
-    /// whole.
+    /// The log position of the state that the node fetched or kept. Index 0 means that there is no
+    /// such state and the entire log is replayed.
     ordering::SnapshotMeta base{};
 };
 
-/// Durable when it returns.
+/// Writes `joined` to the file at `path`. The file is durable when the function returns.
 [[nodiscard]] Result<void, std::string> write_joined(const std::string& path, const Joined& joined);
-/// Empty if there is none.
+/// Reads the join file at `path`. Returns nothing if the file does not exist.
 [[nodiscard]] Result<std::optional<Joined>, std::string> read_joined(const std::string& path);
 
-/// Members other than `self`.
+/// Returns the network endpoints of all members except the one with Raft ID `self`.
 [[nodiscard]] std::vector<p2p::Endpoint> endpoints_of(const raft::Configuration& configuration,
                                                       uint64_t self);
 

@@ -21,7 +21,8 @@ constexpr std::string_view FILE_NAME = "file:";
 constexpr uint16_t USUAL_PORT = 30303;
 constexpr size_t TARGETS_MAX = 1'000;
 
-/// Without the blanks around them; empty ones are passed over.
+/// Splits `text` at `separator` and calls `use` with each part, trimmed of blanks. Empty parts are
+/// skipped.
 template <typename Use>
 void for_each_part(std::string_view text, char separator, const Use& use) {
     constexpr std::string_view BLANKS = " \t";
@@ -37,7 +38,7 @@ void for_each_part(std::string_view text, char separator, const Use& use) {
     }
 }
 
-/// `NAME` or `NAME:PORT`.
+/// Parses `dns:NAME` or `dns:NAME:PORT`. The port defaults to DEFAULT_P2P_PORT.
 Result<JoinTarget, std::string> parse_dns(std::string_view text) {
     const std::string name(text.substr(DNS.size()));
     return name.find(':') == std::string::npos && !name.empty()
@@ -51,7 +52,7 @@ void add(JoinNames::Found& out, JoinTarget target) {
     }
 }
 
-/// Every address behind a name.
+/// Resolves a host name and adds all its addresses to `out`.
 void look_up(const JoinTarget& name, JoinNames::Found& out) {
     addrinfo hints{};
     hints.ai_socktype = SOCK_STREAM;
@@ -157,7 +158,7 @@ Result<JoinNames, std::string> JoinNames::parse(const std::vector<std::string>& 
     for (const std::string& text : out.texts_) {
         if (text.starts_with(FILE_NAME) ||
             (text.starts_with(SERVICE) && text.size() > SERVICE.size())) {
-            continue;  // It may come later, and change.
+            continue;  // The file or record may be created or changed later.
         }
         const auto target = text.starts_with(DNS) ? parse_dns(text) : parse_join_target(text);
         if (!target) {

@@ -1,17 +1,18 @@
-// What --join names, and where that is just now.
+// Parses the values of --join and resolves them to node addresses.
 #pragma once
 
 #include <cluster/sync/join_target.hpp>
 
 namespace otento::sync {
 
-/// Nodes of a cluster, as an operator names them: targets as above, `dns:NAME[:PORT]` for every
-/// address behind a name, `srv:NAME` for what a name server lists under it with ports, `file:PATH`
-/// for one of these in each line.
+/// The nodes that an operator names with --join. Each value is HOST:PORT, an enode URL,
+/// `dns:NAME[:PORT]` (every address of the name), `srv:NAME` (the name's SRV records), or
+/// `file:PATH` (a file with one of the other forms per line).
 class JoinNames {
   public:
     JoinNames() = default;
-    /// @param lists  Each may have several, with commas between them.
+    /// Checks the syntax of the --join values without resolving them. Each element of `lists` may
+    /// hold several values separated by commas.
     [[nodiscard]] static Result<JoinNames, std::string> parse(
         const std::vector<std::string>& lists);
 
@@ -19,9 +20,10 @@ class JoinNames {
 
     struct Found {
         std::vector<JoinTarget> targets{};
-        std::string problem{};  ///< What could not be looked up, in one sentence.
+        std::string problem{};  ///< The last lookup error; empty if all lookups succeeded.
     };
-    /// Looks names up and reads files, each time anew. Blocks for as long as the resolver does.
+    /// Returns the current addresses. Each call repeats the DNS lookups and reads the files again,
+    /// and blocks while it does so.
     [[nodiscard]] Found resolve() const;
 
   private:

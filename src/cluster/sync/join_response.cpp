@@ -18,7 +18,8 @@ JoinResponse join_response_to(const crypto::PublicKey& node_key, const ordering:
                               const consensus::MemberKeys& member_keys) {
     JoinResponse out;
     if (orderer.configuration.find(orderer.self) == nullptr) {
-        // Behind its own entry, a new member has a list of before, with IDs that are no more.
+        // A new member that has not yet received the entry that added it has an outdated member
+        // list.
         out.text = "this node does not belong to the members that it knows; ask another one";
         return out;
     }

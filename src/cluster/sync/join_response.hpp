@@ -1,4 +1,4 @@
-// What this member tells those who ask in a p2p::Conversation.
+// Builds a member's response to a JoinRequest.
 #pragma once
 
 #include <cluster/consensus/ledger.hpp>
@@ -9,10 +9,11 @@
 
 namespace otento::sync {
 
-/// The address in `address:port` or `[address]:port`: from where an asker came.
+/// Returns the address part of `address:port` or `[address]:port`.
 [[nodiscard]] std::string host_of(const std::string& remote);
 
-/// The place of whoever has proven `node_key`.
+/// Returns the response for the node that authenticated with `node_key`: its Raft ID and the
+/// membership if it is a member, or else whether it was removed.
 [[nodiscard]] JoinResponse join_response_to(const crypto::PublicKey& node_key,
                                             const ordering::Status& orderer,
                                             const consensus::MemberKeys& member_keys);

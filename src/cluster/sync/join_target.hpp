@@ -1,4 +1,4 @@
-// Where a node of a cluster may be asked.
+// The address of a node to which join requests can be sent.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -14,10 +14,10 @@ struct JoinTarget {
     uint16_t p2p_port = 0;
     friend bool operator==(const JoinTarget&, const JoinTarget&) = default;
 };
-/// HOST:PORT, IPv6 in brackets.
+/// Formats the target as HOST:PORT, with an IPv6 address in brackets.
 [[nodiscard]] std::string to_string(const JoinTarget& target);
 
-/// `HOST:PORT`, `[V6]:PORT`, or an enode URL.
+/// Parses `HOST:PORT`, `[IPV6]:PORT` or an enode URL.
 [[nodiscard]] Result<JoinTarget, std::string> parse_join_target(const std::string& text);
 
 }  // namespace otento::sync

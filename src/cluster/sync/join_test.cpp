@@ -49,7 +49,7 @@ TEST(Answers, members_hear_everything_and_strangers_nothing) {
     EXPECT_TRUE(removed.configuration.empty());
     EXPECT_FALSE(join_response_to(key(3), status, keys).removed);
 
-    status.self = 5;  // Its own entry has yet to come: its list may be an old one.
+    status.self = 5;  // The responder is not in its own member list, which may be outdated.
     EXPECT_EQ(join_response_to(key(1), status, keys).raft_id, 0u);
 }
 

@@ -13,10 +13,11 @@
 namespace otento::sync {
 namespace {
 
-constexpr uint32_t ANSWER_MS = 15'000;  // With a token the answer waits for a commit.
-/// Entries that are replayed rather than fetched.
+constexpr uint32_t ANSWER_MS = 15'000;  // A request with a join token waits for a commit.
+/// A node that is at most this many log entries behind replays them instead of fetching the state.
 constexpr uint64_t REPLAY_MAX = 2'000;
-/// Entries kept before the one that was committed when we asked: the state may be a little older.
+/// How many log entries before the reported commit index the members must retain during a fetch,
+/// because the fetched state may be slightly older than that index.
 constexpr uint64_t HELD_BEFORE = 100;
 constexpr auto HOLD_PAUSE = std::chrono::seconds(5);
 constexpr auto CONFIRM_TIMEOUT = std::chrono::seconds(15);
@@ -87,7 +88,8 @@ void Joiner::run() {
                                fmt::join(failures_, "; ")));
         }
         heard_ = true;
-        // A member that was called a stranger by mistake has no hurry.
+        // Poll slowly if the node still seems to be a member, because the rejection was probably a
+        // mistake.
         const bool idle = options_.former_id != 0 && !stranger_ && !options_.log_lost &&
                           !(options_.successor && options_.successor() != 0);
         (void)wake_.wait_until(std::chrono::steady_clock::now() + (idle ? LONG_PAUSE : PAUSE));
@@ -97,7 +99,7 @@ void Joiner::run() {
 Joiner::Step Joiner::ask(const JoinTarget& target) {
     auto member = options_.dialer.dial(target.host, target.p2p_port);
     if (member && (*member)->peer_key() == options_.dialer.own_key) {
-        return Step::again;  // A list of everybody names us, too.
+        return Step::again;  // The --join list may include this node.
     }
     auto answer =
         member ? request_to_join(**member) : Result<JoinResponse, std::string>(Err(member.error()));
@@ -136,8 +138,8 @@ Joiner::Step Joiner::take_in(p2p::Conversation& member, const JoinResponse& answ
     // The IDs of a cluster that superseded this node's log say nothing about the former ID.
     const bool in_successor = options_.successor && options_.successor() != 0;
     if (answer.raft_id != 0 && answer.raft_id <= options_.former_id && !in_successor) {
-        // We are what we were, and whoever refused us did not know yet. Or, as IDs only grow, this
-        // one is behind and knows us from before.
+        // Either this node is still a member and the peer that rejected it was out of date, or the
+        // responder is out of date and reports an older ID (IDs only grow).
         return Step::again;
     }
     heard_ = true;
@@ -187,7 +189,8 @@ Joiner::Step Joiner::take_in(p2p::Conversation& member, const JoinResponse& answ
     return Step::done;
 }
 
-/// Only whom our own log knows may end our part in the cluster.
+/// Calls `superseded` if `epoch` is later than this node's. Only a member listed in this node's own
+/// log is trusted to report that.
 void Joiner::notice_epoch(const p2p::Conversation& member, uint64_t epoch) {
     if (!superseded_ && options_.superseded && epoch > options_.known.epoch &&
         consensus::find_member(options_.known, member.peer_key())) {
@@ -196,7 +199,7 @@ void Joiner::notice_epoch(const p2p::Conversation& member, uint64_t epoch) {
     }
 }
 
-/// What this node has accepted and is not committed goes to the members that are left.
+/// Hands off this node's accepted, uncommitted transactions to `member`.
 void Joiner::hand_on_accepted(p2p::Conversation& member) {
     const auto now = std::chrono::steady_clock::now();
     if (!options_.unsettled || now < hand_on_at_) {
@@ -217,7 +220,7 @@ void Joiner::hand_on_accepted(p2p::Conversation& member) {
     }
 }
 
-// --- The state
+// --- Fetching the state
 
 namespace {
 
@@ -241,7 +244,8 @@ Result<ordering::SnapshotMeta, std::string> to_base(uint64_t index, const Anchor
         .index = index, .term = anchor.term, .configuration = *std::move(configuration)};
 }
 
-/// Keeps the logs of all voters from an entry on while a state is fetched, whoever leads then.
+/// Asks all voters to retain their logs from an index on while the state is fetched, so that any of
+/// them can send the later entries if it becomes the leader.
 class LogHold {
   public:
     LogHold(std::vector<std::unique_ptr<p2p::Conversation>> members, uint64_t index)
@@ -272,13 +276,14 @@ class LogHold {
 
 }  // namespace
 
-/// True if what we have is of the cluster's chain and the rest comes sooner by the log.
+/// Returns true, and sets `joined.base`, if the local chain matches the cluster's and is recent
+/// enough to catch up from the log.
 Result<bool, std::string> Joiner::keep_own_state(p2p::Conversation& member, Joined& joined,
                                                  uint64_t commit_index) {
     const OwnState& have = options_.have;
     std::error_code ignored;
-    // A chain that has applied nothing may still differ from the one the cluster's log began on,
-    // which may have been imported.
+    // A chain that has applied no entries may still differ from the cluster's starting chain, which
+    // may have been imported.
     if (have.applied_index == 0 || std::filesystem::exists(options_.files.fetch_wanted, ignored) ||
         have.applied_index + REPLAY_MAX < commit_index) {
         return false;
@@ -306,8 +311,8 @@ Result<void, std::string> Joiner::get_state(p2p::Conversation& member, const Joi
     if (!leader || leader->node_key != member.peer_key()) {
         return fetch_from(member, joined, held_from);
     }
-    // From a member that does not lead where there is one, so that the ledger is not held up; from
-    // the next one where its state is not what it should be.
+    // Prefer a follower as the source, so that the leader is not slowed down. If a source fails and
+    // leaves no partial download to resume, try the next one.
     const auto others = options_.dialer.reach(joined.configuration, answer.leader);
     if (others.empty()) {
         return fetch_from(member, joined, held_from);
@@ -385,7 +390,8 @@ Result<void, std::string> Joiner::confirm_head(const Dialer::Members& witnesses,
     }
 }
 
-/// The state is proven while the newest blocks come in: either takes seconds on a large ledger.
+/// Verifies the fetched state while downloading the newest blocks. Both take seconds on a large
+/// chain, so they run in parallel.
 Result<ProvenState, BlockFetchProblem> Joiner::check_state(p2p::Conversation& source,
                                                            const consensus::MemberKeys& members,
                                                            const std::function<void()>& alive) {
@@ -412,13 +418,14 @@ Result<ProvenState, BlockFetchProblem> Joiner::check_state(p2p::Conversation& so
         return untrue(std::move(proven).error());
     }
     TRY_VOID(fetched);
-    if (const auto flushed = chain.flush(); !flushed) {  // Or the next start reads it all again.
+    // Without a flush the next start would read it all again.
+    if (const auto flushed = chain.flush(); !flushed) {
         return Err(BlockFetchProblem{.text = flushed.error().detail});
     }
     return *std::move(proven);
 }
 
-/// So many that a short chain is whole at once.
+/// Fetches the newest blocks, up to `options_.block_bytes`. A short chain is then already complete.
 Result<void, BlockFetchProblem> Joiner::fetch_newest_blocks(p2p::Conversation& source,
                                                             chain::Backfill& missing,
                                                             const std::function<void()>& alive) {
@@ -432,7 +439,8 @@ Result<void, BlockFetchProblem> Joiner::fetch_newest_blocks(p2p::Conversation& s
                      : Result<void, BlockFetchProblem>();
 }
 
-/// So that the next attempt begins anew.
+/// Deletes the downloaded state, so that the next attempt starts over, and returns `reason` as an
+/// error.
 Err<std::string> Joiner::discard_state(std::string why) const {
     std::error_code ignored;
     std::filesystem::remove_all(options_.files.incoming, ignored);

@@ -1,6 +1,6 @@
-// A node that is no member yet: asks the cluster who it is, says what an operator has to do
-// meanwhile, and writes down what it was told. Owns a thread; when it is through, the node starts
-// anew as a member.
+// Joins a node to an existing cluster. The Joiner asks members for this node's Raft ID, reports
+// what the operator must do in the meantime, fetches the state and writes the join file. It owns a
+// thread. When it has finished, the node restarts as a member.
 #pragma once
 
 #include <cluster/p2p/conversation.hpp>
@@ -22,7 +22,7 @@
 
 namespace otento::sync {
 
-/// What our chain has before anything is fetched.
+/// The position of this node's chain before any state is fetched.
 struct OwnState {
     uint64_t applied_index = 0;
     uint64_t number = 0;
@@ -30,54 +30,62 @@ struct OwnState {
 };
 
 struct JoinFiles {
-    std::string joined;        ///< Where the outcome goes.
-    std::string incoming;      ///< Folder of a state on its way in.
-    std::string fetch_wanted;  ///< Exists if our own state will not do.
+    std::string joined;    ///< Path of the join file, which receives the result.
+    std::string incoming;  ///< Directory into which the state is downloaded.
+    /// Path of a marker file. If it exists, the local state must not be reused.
+    std::string fetch_wanted;
 };
 
 struct JoinOptions {
     Dialer dialer;
-    JoinNames names;                  ///< Looked up at every try.
-    std::vector<JoinTarget> targets;  ///< Asked in turn, after those.
-    /// More of them, looked up at every try. Null: there are none.
+    JoinNames names;  ///< The --join values, resolved again for each round of requests.
+    std::vector<JoinTarget> targets;  ///< Fixed addresses, tried in order after those from `names`.
+    /// Returns further addresses to try; called for each round of requests. May be null.
     std::function<std::vector<JoinTarget>()> others{};
-    std::string advice_if_unreachable{};  ///< What an operator can do then.
-    consensus::MemberAddress own;         ///< Where this node listens.
-    std::string token;                    ///< Empty: an operator has to add us.
-    uint64_t expected_id = 0;             ///< Of --raftjoinexisting; 0: any.
-    uint64_t former_id = 0;  ///< We were that and wait for another one; 0: we were nobody.
-    std::optional<Unsettled> unsettled{};  ///< What a removed node has to hand on.
-    raft::Configuration known{};           ///< Of the cluster that we belonged to.
-    /// A member of it has gone on in a later epoch, without us. Called once, on the joiner's
-    /// thread.
+    /// The status message to show if no node responds; empty selects a default.
+    std::string advice_if_unreachable{};
+    consensus::MemberAddress own;  ///< The address on which this node listens.
+    std::string token;             ///< The join token. If empty, an operator must add this node.
+    uint64_t expected_id = 0;      ///< The Raft ID given with --raftjoinexisting; 0 accepts any ID.
+    /// The Raft ID that this node had and wants to replace; 0 if it had none.
+    uint64_t former_id = 0;
+    /// The transactions to hand off if this node was removed.
+    std::optional<Unsettled> unsettled{};
+    /// The last known membership of the cluster that this node belonged to.
+    raft::Configuration known{};
+    /// Called once, on the joiner's thread, if a member of `known` reports a later epoch in which
+    /// this node's former ID no longer exists.
     std::function<void(uint64_t epoch)> superseded{};
     /// Returns the generation that has superseded this node's log, or 0. Members of earlier
     /// generations are ignored. Null: the node has no log.
     std::function<uint64_t()> successor{};
-    /// The node has lost the log of `former_id` and asks the cluster to replace that ID.
+    /// True if the node has lost the Raft log of `former_id` and asks the cluster to replace that
+    /// ID.
     bool log_lost = false;
     JoinFiles files;
-    chain::ChainOptions chain;  ///< For opening what was fetched.
-    /// Newest blocks to fetch before the node takes part; the others follow in the background.
+    chain::ChainOptions chain;  ///< Options for opening the fetched chain database.
+    /// How many bytes of the newest blocks to fetch before the node joins. Older blocks are fetched
+    /// in the background afterwards.
     uint64_t block_bytes = 0;
     OwnState have;
 };
 
 class Joiner {
   public:
-    /// @param finished  Called once on the joiner's thread: with an empty text if the node is a
-    /// member now and has to start as one, else with the reason why it never will be.
+    /// Starts the thread that contacts the cluster.
+    /// @param finished  Called once on that thread. An empty string means that the node is now a
+    ///     member and must restart as one. Otherwise the string says why it can never join.
     Joiner(JoinOptions options, std::function<void(std::string)> finished);
     Joiner(const Joiner&) = delete;
     Joiner& operator=(const Joiner&) = delete;
     ~Joiner();
 
-    /// What it waits for, in words; from any thread.
+    /// Returns a status message that says what the join is waiting for. Any thread may call it.
     [[nodiscard]] std::string progress() const { return *progress_.get(); }
-    /// A member has said that we do not belong to the cluster (any more).
+    /// Returns true if the latest response said that this node is not, or is no longer, a member.
     [[nodiscard]] bool is_stranger() const noexcept { return stranger_; }
-    /// A member has said that we are something else than before, or nobody has; what follows from
-    /// it has been done.
+    /// Returns true once a member has reported a change in this node's membership, or the first
+    /// round of requests has ended. By then a later epoch has been reported through `superseded`.
     [[nodiscard]] bool has_heard() const noexcept { return heard_; }
     void stop();
 
@@ -112,17 +120,20 @@ class Joiner {
     const JoinOptions options_;
     const std::function<void(std::string)> finished_;
     Published<std::string> progress_;
-    bool answered_ = false;  ///< Somebody has, in this round; the thread's.
-    std::vector<std::string>
-        failures_;  ///< Why targets did not respond in this round; the thread's.
+    bool answered_ = false;  ///< True if any node responded in this round. Joiner thread only.
+    /// The errors of the nodes that did not respond in this round. Joiner thread only.
+    std::vector<std::string> failures_;
     std::atomic<bool> stopping_ = false;
     std::atomic<bool> stranger_ = false;
     std::atomic<bool> heard_ = false;
-    bool superseded_ = false;                             ///< The thread's.
-    std::chrono::steady_clock::time_point hand_on_at_{};  ///< Not before; the thread's.
-    /// When what was logged last; the thread's. Several members may say different things in turn.
+    bool superseded_ = false;  ///< True once `options_.superseded` was called. Joiner thread only.
+    /// The earliest time for the next transaction handoff. Joiner thread only.
+    std::chrono::steady_clock::time_point hand_on_at_{};
+    /// When each recent message was logged. Members may give different responses in turn, so
+    /// remembering only the last message would not stop repeats. Joiner thread only.
     std::map<std::string, std::chrono::steady_clock::time_point> logged_;
-    Inbox<bool> wake_{1};  // Closed to stop; its waits are the pauses between attempts.
+    // The thread sleeps between rounds by waiting here; closing the inbox stops it.
+    Inbox<bool> wake_{1};
     std::thread thread_;
 };
 

@@ -1,5 +1,6 @@
-// Which raft log each member has come with. A log has a random birth mark; a raft id that comes
-// with another one has lost its log, or its key is used twice, and has no vote to give.
+// Tracks the log instance ID of each member. Every Raft log gets a random ID when it is created. A
+// member that connects with a different ID has lost its log, or its key is used twice, and it must
+// not vote.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -10,18 +11,20 @@
 
 namespace otento::sync {
 
-/// The mark of the raft log in `directory`, made if there is none.
+/// Returns the instance ID of the Raft log in `directory`. Creates and stores a random one if there
+/// is none.
 [[nodiscard]] Result<uint64_t, std::string> load_or_create_log_instance_id(
     const std::string& directory);
 
-/// Kept in a file in the directory of our own raft log, with which it goes: whoever begins anew has
-/// nobody to remember, or a cluster that was wiped as a whole could not form again. One owner.
+/// The log instance IDs of this node's peers. The file is stored in this node's Raft log directory
+/// and is lost with it; otherwise a cluster whose logs were all erased could not form again. Not
+/// thread-safe.
 class KnownLogs {
   public:
     [[nodiscard]] static Result<KnownLogs, std::string> open(std::string path);
 
-    /// True for a member that is new here or comes with the log we know. Remembered before it
-    /// returns, unless the disk is full.
+    /// Returns true if the member is new or presents the same log instance ID as before. A new
+    /// member's ID is stored before the call returns, unless the disk is full.
     [[nodiscard]] bool admit(uint64_t raft_id, uint64_t birth);
 
   private:

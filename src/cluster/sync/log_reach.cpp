@@ -56,7 +56,7 @@ std::optional<Begin> begin_of(storage::Disk& disk, const std::string& directory)
 bool is_behind_log(storage::Disk& disk, const std::string& directory, raft::Index applied_index) {
     const auto begin = begin_of(disk, directory);
     if (!begin || begin->base.index <= applied_index) {
-        return false;  // As after every ordinary stop.
+        return false;  // This is the case after every clean shutdown.
     }
     const auto log = inspect_log(disk, directory);
     return log && applied_index + 1 < log->first_index;

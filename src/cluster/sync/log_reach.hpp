@@ -1,5 +1,6 @@
-// What the raft log on this disk can do for a chain that is lost: make it again, or name the
-// members that have it. Reads only, also beside the replica that writes the log.
+// Inspects the Raft log after the chain database was lost, to find out whether the log can rebuild
+// the chain and which members could supply it. It only reads, so it may run while the replica
+// writes the log.
 #pragma once
 
 #include <cluster/p2p/network.hpp>
@@ -12,20 +13,24 @@
 
 namespace otento::sync {
 
+/// Which part of the chain a Raft log can rebuild.
 struct LogReach {
-    raft::Index first_index = 1;  ///< Of what can be applied again.
+    raft::Index first_index = 1;  ///< The first log entry that can be replayed.
     raft::Index last_index = 0;
-    /// The first block in it follows the genesis block, and nothing is missing before: applied to
-    /// an empty chain, the log makes the whole chain.
+    /// True if the log is complete and its first block follows the genesis block, so that replaying
+    /// it on an empty chain rebuilds the entire chain.
     bool makes_chain = false;
     bool has_blocks = false;
-    std::vector<p2p::Endpoint> others{};  ///< Members beside this node, as of its newest entries.
+    /// The other members, according to the newest configuration in the log.
+    std::vector<p2p::Endpoint> others{};
 };
 
-/// Empty: no replica was ever started there, or what it must never forget is lost, too.
+/// Inspects the Raft log in `directory`. Returns nothing if no replica has run there, or if its
+/// identity, hard state or log cannot be read.
 [[nodiscard]] std::optional<LogReach> inspect_log(storage::Disk& disk,
                                                   const std::string& directory);
-/// True if a state with the entries up to `applied_index` is too old for the log there.
+/// Returns true if the log in `directory` no longer has the entry after `applied_index`, so that a
+/// state at that index cannot catch up from it.
 [[nodiscard]] bool is_behind_log(storage::Disk& disk, const std::string& directory,
                                  raft::Index applied_index);
 

@@ -1,4 +1,4 @@
-// What a raft log is good for when the chain is lost.
+// Tests what a Raft log can rebuild after the chain database is lost.
 #include <cluster/consensus/member.hpp>
 #include <cluster/storage/hard_state.hpp>
 #include <cluster/storage/segment_log.hpp>
@@ -47,7 +47,7 @@ class LogReachTest : public ::testing::Test {
         block.header.parent_hash = parent;
         add(raft::EntryType::normal, types::encode_block(block), first);
     }
-    /// As raft ID 1 of a cluster with `genesis`.
+    /// Writes the hard state of Raft ID 1 in the cluster with `genesis`.
     void write(const storage::LogBase& base) const {
         ASSERT_TRUE(disk->create_directories(log));
         auto state = storage::HardStateStore::open(

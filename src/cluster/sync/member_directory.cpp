@@ -7,7 +7,8 @@
 namespace otento::sync {
 namespace {
 
-/// Longer than the engine keeps telling a removed peer about it, and than an answer needs.
+/// How long a removed member stays in the peer list. This is longer than Raft keeps notifying it of
+/// the removal, and long enough for a response.
 constexpr uint64_t FAREWELL_MS = 5'000;
 
 }  // namespace
@@ -24,8 +25,9 @@ std::optional<p2p::Endpoint> to_endpoint(const raft::Member& member) {
                          .raft_port = address->raft_port};
 }
 
-/// An address is a rumour: the key proves who is there. After all members have moved at once the
-/// log's are wrong everywhere, and only the operator's list can know better.
+/// Adds the addresses that static-nodes.json lists for the member's key. If all members move at
+/// once, every address in the log is wrong and only that file can be right. Trying them is safe,
+/// because peers are authenticated by key.
 void MemberDirectory::add_listed(p2p::Endpoint& member) const {
     for (const p2p::Endpoint& listed : listed_) {
         const p2p::PeerAddress place{listed.host, listed.p2p_port, listed.raft_port};
@@ -80,7 +82,7 @@ std::optional<std::vector<p2p::Endpoint>> MemberDirectory::follow(const ordering
         }
     }
     members_ = members;
-    // By key: whoever came back under a new id is a member and no longer leaving.
+    // Compare by key: a node that rejoined under a new ID is a member again.
     std::erase_if(leaving_, [&](const Leaving& leaving) {
         return now_ms >= leaving.until_ms ||
                std::ranges::any_of(members, [&](const p2p::Endpoint& member) {

@@ -1,5 +1,6 @@
-// Whom the network should know: the members of the newest configuration, those who have just left
-// (they are still told so), and in a node that joins, the members it was told of.
+// Computes the peers that the network should connect to: the members of the newest configuration,
+// members that were just removed (so that they learn of it), and, on a joining node, the members
+// from the join response.
 #pragma once
 
 #include <cluster/ordering/orderer.hpp>
@@ -9,24 +10,26 @@
 
 namespace otento::sync {
 
-/// Empty for an address record that does not decode.
+/// Returns the network endpoint of a member, or nothing if its address record is malformed.
 [[nodiscard]] std::optional<p2p::Endpoint> to_endpoint(const raft::Member& member);
 
-/// Owned by the raft thread.
+/// Maintains the network's peer list as the membership changes. Only the Raft thread may use it.
 class MemberDirectory {
   public:
-    /// @param listed  Where else members may be found, by their keys.
+    /// @param contacts  Peers to use until this node appears in its own configuration.
+    /// @param listed    Alternative addresses of members, matched by node key.
     explicit MemberDirectory(std::vector<p2p::Endpoint> contacts,
                              std::vector<p2p::Endpoint> listed = {})
         : contacts_(std::move(contacts)), listed_(std::move(listed)) {}
 
-    /// What to tell the network, if that has changed.
+    /// Returns the new peer list if it may have changed since the last call, or else nothing.
     [[nodiscard]] std::optional<std::vector<p2p::Endpoint>> follow(const ordering::Status& status,
                                                                    uint64_t now_ms);
     /// Takes the members that other nodes have reported (member_discovery.hpp). They add addresses
     /// to known members, and members that joined after the end of this node's log.
     void set_discovered(std::vector<p2p::Endpoint> discovered);
-    /// UINT64_MAX if nothing is due.
+    /// Returns when follow() must next be called to drop a removed member, or UINT64_MAX if there
+    /// is none.
     [[nodiscard]] uint64_t next_deadline_ms() const noexcept;
 
   private:

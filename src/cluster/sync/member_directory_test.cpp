@@ -57,7 +57,7 @@ TEST(MemberDirectory, a_joiner_keeps_its_contacts_until_it_is_named) {
 
 TEST(MemberDirectory, the_operators_list_tells_where_else_a_member_may_be) {
     p2p::Endpoint moved = *to_endpoint(member(3));
-    moved.raft_id = 1;  // Its line, which means nothing here.
+    moved.raft_id = 1;  // The position in the list, which must be ignored.
     moved.p2p_port = 77;
     MemberDirectory directory({}, {*to_endpoint(member(2)), moved, *to_endpoint(member(9))});
     const auto members = directory.follow(status_of({1, 2, 3}, 0), 0);

@@ -42,14 +42,15 @@ struct Discovery {
 struct DiscoveryOptions {
     Dialer dialer;
     JoinNames names;
-    consensus::MemberAddress own;       ///< Where this node listens.
+    consensus::MemberAddress own;       ///< The address on which this node listens.
     std::vector<p2p::Endpoint> listed;  ///< The nodes in static-nodes.json.
     std::function<std::shared_ptr<const ordering::Status>()> status;
     /// Receives the result of each round, on the discovery thread.
     std::function<void(const Discovery&)> on_result;
 };
 
-/// Owns one thread.
+/// Periodically asks other nodes for the current members, addresses and generation. It owns a
+/// thread.
 class MemberDiscovery {
   public:
     explicit MemberDiscovery(DiscoveryOptions options);
@@ -66,7 +67,7 @@ class MemberDiscovery {
     [[nodiscard]] std::optional<PeerView> ask(const JoinTarget& target, bool named) const;
 
     const DiscoveryOptions options_;
-    std::vector<p2p::Endpoint> discovered_;  ///< From the latest round that found members.
+    std::vector<p2p::Endpoint> discovered_;  ///< The members from the latest round that found any.
     size_t next_target_ = 0;                 ///< Where the next round starts in a long list.
     std::atomic<bool> checked_ = false;
     Inbox<bool> stop_{1};  ///< Closed to stop the thread.

@@ -14,7 +14,8 @@
 namespace otento::sync {
 namespace {
 
-/// The position of our key counts from 1, as raft ids of a first start do; 0 if it is not listed.
+/// Returns the position of `own_key` in the list, counted from 1 like the Raft IDs of a new
+/// cluster, or 0 if it is not listed.
 uint64_t position(const std::vector<config::Enode>& enodes, const p2p::NodeKey& own_key) {
     for (size_t i = 0; i < enodes.size(); ++i) {
         if (enodes[i].node_id == own_key) {
@@ -58,7 +59,8 @@ raft::Configuration bootstrap_of(const std::vector<config::Enode>& enodes) {
     return out;
 }
 
-/// The raft log keeps its first configuration in a file of fixed size.
+/// Checks that the initial configuration fits into the fixed-size file in which the Raft log stores
+/// it.
 Result<void, std::string> check_size(raft::Configuration bootstrap) {
     const size_t members = bootstrap.members.size();
     while (raft::encode_configuration(bootstrap).size() >
@@ -119,7 +121,7 @@ Result<MemberIdentity, std::string> find_member_identity(const config::NodeOptio
     const bool joined_successor =
         joined && successor.value_or(0) != 0 && joined->configuration.epoch >= *successor;
     if (*stored && joined && (joined->raft_id != (*stored)->raft_id || joined_successor)) {
-        // The cluster has given us a new id; the log of the old one is of no use any more.
+        // The cluster has assigned a new ID, so the log of the old ID is obsolete.
         TRY_VOID(leave_behind(log_directory, (*stored)->raft_id));
         stored = std::optional<storage::Identity>{};
     }

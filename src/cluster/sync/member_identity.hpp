@@ -1,5 +1,5 @@
-// Who this node is in the cluster: what its raft log knows, else what the operator's files and
-// flags say. The node key decides, never an order of lines.
+// Determines this node's Raft ID and first contacts. The Raft log takes precedence over the
+// operator's files and flags. A node is identified by its key, not by its position in a list.
 #pragma once
 
 #include <cluster/consensus/member.hpp>
@@ -16,25 +16,29 @@
 namespace otento::sync {
 
 struct MemberIdentity {
-    uint64_t raft_id = 0;     ///< 0: not known, the cluster has to be asked.
-    bool remembered = false;  ///< The raft log knew it; all else was only checked against it.
-    /// Of a cluster that starts for the first time, else empty.
+    uint64_t raft_id = 0;  ///< This node's Raft ID; 0 if it must be requested from the cluster.
+    /// True if the ID came from the Raft log. Files and flags were then only checked against it.
+    bool remembered = false;
+    /// The initial membership if this node starts a new cluster; otherwise empty.
     raft::Configuration bootstrap;
-    /// Whom to reach as long as the own log names nobody: those the cluster named when we joined,
-    /// else those of static-nodes.json.
+    /// The peers to contact while this node's log lists no members: those from the join response,
+    /// or else those in static-nodes.json.
     std::vector<p2p::Endpoint> contacts;
-    /// What static-nodes.json says, ids by position: where else a member may be found. Its order
-    /// and who is missing in it mean nothing once the log knows better.
+    /// The other nodes in static-nodes.json, with their positions as IDs. Once the log lists the
+    /// members, these only serve as alternative addresses.
     std::vector<p2p::Endpoint> listed;
-    /// Keys of the members of before, as told when we joined.
+    /// The keys of all current and former members, as reported when this node joined.
     consensus::MemberKeys founders;
-    /// Where the log of a node that joined with a state begins.
+    /// The log position of the state with which this node joined; empty if it joined without one.
     std::optional<ordering::SnapshotMeta> fetched;
-    bool moved = false;  ///< See ordering::ReplicaOptions.
+    /// True if ordering has just moved from etcd to Raft, so that the first election needs all
+    /// members (ordering::ReplicaOptions::moved).
+    bool moved = false;
 };
 
-/// @param log_directory  Of the raft log; may be absent.
-/// @return  One sentence for the operator if files, flags and log contradict each other.
+/// Determines this node's identity from its Raft log, join file, static-nodes.json and flags.
+/// Returns an error for the operator if they contradict each other.
+/// @param log_directory  The Raft log's directory, which need not exist.
 [[nodiscard]] Result<MemberIdentity, std::string> find_member_identity(
     const config::NodeOptions& options, const config::Datadir& datadir, storage::Disk& disk,
     const std::string& log_directory, const p2p::NodeKey& own_key);

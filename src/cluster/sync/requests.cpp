@@ -29,7 +29,7 @@ void write_node(rlp::Writer& out, const config::Enode& node) {
 Result<config::Enode, rlp::Error> read_node(rlp::Reader& items) {
     TRY(const BytesView encoded, items.read_string());
     TRY(const consensus::MemberAddress member, consensus::decode_member(encoded));
-    // Nothing but a host gets into the list of members.
+    // Validate the host, because it is written to static-nodes.json.
     if (!member.host.empty() && !consensus::is_host(member.host)) {
         return Err(rlp::Error::overflow);
     }

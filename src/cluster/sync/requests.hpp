@@ -1,6 +1,5 @@
-// What is said in a p2p::Conversation: a node that does not know its place asks who it is to the
-// cluster, and one that needs the state asks for it. RLP lists; the first item of a question is its
-// kind.
+// The requests and responses that nodes exchange over a p2p::Conversation to join a cluster and to
+// fetch state and blocks. Each is an RLP list. The first item of a request is its kind.
 #pragma once
 
 #include <cluster/consensus/member.hpp>
@@ -14,54 +13,61 @@
 
 namespace otento::sync {
 
-/// "Who am I to you?" The key is what the session has proven.
+/// Asks a member for the sender's Raft ID and the membership. The sender is identified by the key
+/// that authenticated the session.
 struct JoinRequest {
-    Bytes token{};                       ///< Of --join-token; empty: none.
-    consensus::MemberAddress address{};  ///< Where the asker can be reached, as far as it knows.
+    Bytes token{};                       ///< The value of --join-token; empty if there is none.
+    consensus::MemberAddress address{};  ///< The sender's address, as far as the sender knows it.
 };
 
-/// "May I have the state?" Members only, as what follows.
+/// Asks a member for a checkpoint of its state; the response is a StateOffer. Only members may
+/// request state or blocks.
 struct OpenState {};
 
+/// Maximum payload of one state chunk or one batch of blocks.
 inline constexpr size_t PIECE_BYTES_MAX = size_t{1} << 20;
 
+/// Requests a byte range of one file of a checkpoint; the response is a StateChunk.
 struct ReadState {
     uint64_t handle = 0;
-    uint64_t file = 0;  ///< Place in StateOffer::files.
+    uint64_t file = 0;  ///< Index into StateOffer::files.
     uint64_t offset = 0;
-    uint64_t length = 0;  ///< Less may come.
+    uint64_t length = 0;  ///< Maximum number of bytes. The response may be shorter.
 };
 
-/// "May I have the blocks from this number down?" Answered by as many as a piece holds, one at
-/// least, newest first; by none where they are not here.
+/// Requests the blocks from number `from` downwards. The response holds as many as fit into
+/// CHUNK_BYTES_MAX, but at least one, newest first. It is empty if the member lacks block `from`.
 struct GetBlocks {
     uint64_t from = 0;
 };
 inline constexpr size_t BLOCKS_COUNT_MAX = 4'096;
 
-/// "What does the log say about this entry, and is this block yours, too?"
+/// Requests the term and configuration at log entry `index` and the hash of block `number`; the
+/// response is an Anchor.
 struct GetAnchor {
     uint64_t index = 0;
     uint64_t number = 0;
 };
 
-/// "Keep your log from this entry on for a while": the state that I fetch needs what follows it.
-/// Answered by an Anchor.
+/// Asks a member to retain its log from entry `index` on for a while, because the sender will need
+/// those entries after it has fetched the state. The response is an Anchor.
 struct HoldLog {
     uint64_t index = 0;
 };
 
-/// "Take these over from me": what a node accepted and cannot bring into the ledger any more, since
-/// it was removed. Former members may ask, too. Answered by texts: empty where the member answers
-/// for the transaction from now on or the ledger is past it, else why not.
+/// Transfers the transactions that a removed node had accepted to a member. Former members may send
+/// it. The response has one string per transaction: empty if the member is now responsible for it
+/// or its nonce is already used, otherwise the reason for the rejection.
 struct HandoffRequest {
-    std::vector<Bytes> transactions{};  ///< Encoded.
+    std::vector<Bytes> transactions{};  ///< The transactions in their wire encoding.
 };
 inline constexpr size_t HAND_ON_COUNT_MAX = 1'000;
-/// Of one question: the largest transaction that any rule allows, and room for its envelope.
+/// Maximum size of one request: the largest transaction that any rule set allows, plus its
+/// envelope.
 inline constexpr size_t REQUEST_BYTES_MAX = size_t{1} << 20;
 
-/// "How far are you?" From members and former ones, when an operator looks for what is left.
+/// Requests a member's LogStatus. `otento recover` sends it, as a member or former member, to find
+/// out which nodes have survived.
 struct GetLogStatus {};
 
 using Request = std::variant<JoinRequest, OpenState, ReadState, GetBlocks, GetAnchor, HoldLog,
@@ -73,17 +79,20 @@ using Request = std::variant<JoinRequest, OpenState, ReadState, GetBlocks, GetAn
 [[nodiscard]] Bytes encode_found_response(const FoundResponse& response);
 [[nodiscard]] Result<FoundResponse, rlp::Error> decode_found_response(BytesView in);
 
-/// What a member tells somebody who asks JoinRequest.
+/// A member's response to a JoinRequest.
 struct JoinResponse {
-    uint64_t raft_id = 0;  ///< 0: no member of the cluster.
-    Bytes configuration;   ///< raft::encode_configuration; empty for strangers.
-    Bytes member_keys;     ///< consensus::encode_member_keys, former members too; likewise.
+    uint64_t raft_id = 0;  ///< The requester's Raft ID; 0 if it is not a member.
+    /// The result of raft::encode_configuration(); empty if the requester is not a member.
+    Bytes configuration;
+    /// The result of consensus::encode_member_keys(), including former members; empty if the
+    /// requester is not a member.
+    Bytes member_keys;
     uint64_t commit_index = 0;
-    uint64_t leader = 0;    ///< Raft id; 0: not known.
-    bool removed = false;   ///< Was a member and is not any more.
-    std::string seen_host;  ///< From where the asker came, as an address.
-    std::string text;       ///< For the asker's log.
-    uint64_t epoch = 0;     ///< See raft::Configuration.
+    uint64_t leader = 0;    ///< The leader's Raft ID; 0 if it is unknown.
+    bool removed = false;   ///< True if the requester was a member and has been removed.
+    std::string seen_host;  ///< The requester's IP address as the responder sees it.
+    std::string text;       ///< An explanation for the requester to log; may be empty.
+    uint64_t epoch = 0;     ///< The cluster's generation (raft::Configuration::epoch).
     /// The port on which the responder listens for Raft now; 0 from release ec390ea.
     uint16_t raft_port = 0;
 };
@@ -91,14 +100,14 @@ struct JoinResponse {
 [[nodiscard]] Bytes encode_join_response(const JoinResponse& answer);
 [[nodiscard]] Result<JoinResponse, rlp::Error> decode_join_response(BytesView in);
 
-/// What a member has, and whether its ledger goes on.
+/// The end of a member's Raft log and chain, and the leader that it knows.
 struct LogStatus {
     uint64_t raft_id = 0;
     uint64_t epoch = 0;
-    uint64_t leader = 0;  ///< 0: nobody leads.
+    uint64_t leader = 0;  ///< The leader's Raft ID; 0 if there is no leader.
     uint64_t last_term = 0;
     uint64_t last_index = 0;
-    uint64_t number = 0;  ///< Of its newest block.
+    uint64_t number = 0;  ///< The number of the member's newest block.
 };
 [[nodiscard]] Bytes encode_log_status(const LogStatus& standing);
 [[nodiscard]] Result<LogStatus, rlp::Error> decode_log_status(BytesView in);
@@ -112,17 +121,21 @@ struct StateFile {
 /// The files of a checkpoint of the chain database.
 struct StateOffer {
     uint64_t handle = 0;
-    uint64_t applied_index = 0;  ///< Of the log, at least.
-    uint64_t bytes = 0;          ///< Of all files; 0: there is no state to be had.
+    /// The checkpoint includes the log entries up to at least this index.
+    uint64_t applied_index = 0;
+    uint64_t bytes = 0;  ///< Total size of the files; 0 if the member cannot provide a state.
     std::vector<StateFile> files{};
-    uint64_t made_ms = 0;  ///< Not on the wire.
+    uint64_t made_ms = 0;  ///< When the server created the checkpoint (monotonic). It is not sent.
 };
 [[nodiscard]] Bytes encode_state_offer(const StateOffer& offer);
-/// Names are those of files in one folder, nothing else.
+/// Decodes a StateOffer. Rejects file names that contain a slash or start with a dot, so that a
+/// peer cannot write outside the download directory.
 [[nodiscard]] Result<StateOffer, rlp::Error> decode_state_offer(BytesView in);
 
+/// A byte range of a checkpoint file, with its checksum.
 struct StateChunk {
-    bool ok = false;  ///< False: the checkpoint is gone; ask for a new one.
+    /// False if the checkpoint no longer exists. The client must request a new one.
+    bool ok = false;
     uint32_t crc32c = 0;
     Bytes data{};
 };
@@ -132,15 +145,18 @@ struct StateChunk {
 [[nodiscard]] Bytes encode_blocks(const std::vector<chain::StoredBlock>& blocks);
 [[nodiscard]] Result<std::vector<chain::StoredBlock>, rlp::Error> decode_blocks(BytesView in);
 
+/// A member's record of one log entry and one block, against which a joining node checks its state.
 struct Anchor {
-    bool ok = false;  ///< False: the entry is not in this member's log (any more).
+    bool ok = false;  ///< False if the member's log does not contain the entry.
     uint64_t term = 0;
-    Bytes configuration{};  ///< In force at the entry.
-    Hash block_hash{};      ///< Zero if the block is not known here.
+    Bytes configuration{};  ///< The encoded configuration that was in force at the entry.
+    Hash block_hash{};  ///< The hash of the requested block; zero if the member does not have it.
 };
 [[nodiscard]] Bytes encode_anchor(const Anchor& anchor);
 [[nodiscard]] Result<Anchor, rlp::Error> decode_anchor(BytesView in);
 
+/// Encodes the response to a HandoffRequest: one rejection reason per transaction, empty if it was
+/// accepted.
 [[nodiscard]] Bytes encode_texts(const std::vector<std::string>& texts);
 [[nodiscard]] Result<std::vector<std::string>, rlp::Error> decode_texts(BytesView in);
 

@@ -12,7 +12,7 @@
 namespace otento::sync {
 namespace {
 
-constexpr size_t PORT_AT = 4;  // Behind priority and weight.
+constexpr size_t PORT_AT = 4;  // Byte offset of the port, after priority and weight.
 constexpr size_t TARGET_AT = 6;
 
 }  // namespace
@@ -30,7 +30,7 @@ Result<std::vector<JoinTarget>, std::string> read_service_answer(BytesView messa
             return Err(std::string("malformed answer of the name server"));
         }
         if (ns_rr_type(record) != ns_t_srv || ns_rr_rdlen(record) <= TARGET_AT) {
-            continue;  // An alias on the way, for instance.
+            continue;  // For example a CNAME record.
         }
         const uint8_t* data = ns_rr_rdata(record);
         char host[NS_MAXDNAME];
@@ -39,7 +39,7 @@ Result<std::vector<JoinTarget>, std::string> read_service_answer(BytesView messa
             return Err(std::string("malformed answer of the name server"));
         }
         JoinTarget target{.host = host, .p2p_port = load_be<uint16_t>(data + PORT_AT)};
-        // A lone dot stands for "no such service here".
+        // A target of "." means that the service is not available.
         if (!target.host.empty() && target.host != "." && target.p2p_port != 0) {
             out.push_back(std::move(target));
         }

@@ -1,4 +1,4 @@
-// Nodes that a name server lists as a service: host and port of each (RFC 2782).
+// Looks up the hosts and ports of nodes in DNS SRV records (RFC 2782).
 #pragma once
 
 #include <cluster/sync/join_target.hpp>
@@ -6,11 +6,11 @@
 
 namespace otento::sync {
 
-/// The targets of a name server's answer, whatever came with them.
+/// Returns the hosts and ports of the SRV records in a DNS response. Other records are ignored.
 [[nodiscard]] Result<std::vector<JoinTarget>, std::string> read_service_answer(BytesView message);
 
-/// Asks the name servers of this machine, as long as they take.
-/// @param name  As `_otento._tcp.prod.internal`.
+/// Queries the system's DNS resolver for SRV records. Blocks until it responds or times out.
+/// @param name  For example `_otento._tcp.prod.internal`.
 [[nodiscard]] Result<std::vector<JoinTarget>, std::string> look_up_service(const std::string& name);
 
 }  // namespace otento::sync

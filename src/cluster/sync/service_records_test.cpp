@@ -13,7 +13,8 @@ void add_name(Bytes& out, std::initializer_list<std::string_view> labels) {
     out.push_back(0);
 }
 
-/// An answer to a question for `_x._tcp.y` with one record for each host, "" for the root.
+/// Returns a DNS response for `_x._tcp.y` with one SRV record per host. An empty host stands for
+/// the root.
 Bytes answer(const std::vector<std::pair<std::string, uint16_t>>& hosts) {
     Bytes out = {0, 1, 0x81, 0x80, 0, 1, 0, static_cast<uint8_t>(hosts.size()), 0, 0, 0, 0};
     add_name(out, {"_x", "_tcp", "y"});
@@ -49,7 +50,8 @@ TEST(ServiceRecords, of_a_broken_answer_are_none) {
     for (size_t at = 12; at < whole.size(); ++at) {
         Bytes wrong = whole;
         wrong[at] = 0xff;
-        static_cast<void>(read_service_answer(wrong).has_value());  // Whatever it says.
+        // Any result is acceptable, as long as it does not crash.
+        static_cast<void>(read_service_answer(wrong).has_value());
     }
 }
 

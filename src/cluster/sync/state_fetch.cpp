@@ -17,10 +17,11 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr uint32_t OPEN_MS = 60'000;  // A checkpoint may wait for a flush.
+constexpr uint32_t OPEN_MS = 60'000;  // Creating a checkpoint may have to wait for a flush.
 constexpr uint32_t PIECE_MS = 20'000;
 constexpr uint64_t MB = 1 << 20;
-/// Names start with a dot, as no file of a checkpoint does.
+/// Marker files in the download directory. Their names start with a dot, which no checkpoint file
+/// does.
 constexpr const char* OFFER_FILE = "/.offer";
 constexpr const char* WHOLE_FILE = "/.whole";
 constexpr const char* DONE_FILE = "/.done";
@@ -46,8 +47,7 @@ class Fetch {
         for (uint64_t file = 0; file < offer_.files.size(); ++file) {
             TRY_VOID(fetch(file));
         }
-        // What is opened changes: from here on the files are the store's, and none is fetched
-        // again.
+        // Opening the database modifies its files, so none may be fetched again after this point.
         TRY_VOID(storage::write_durably(options_.directory + WHOLE_FILE, {}));
         fs::remove(options_.directory + OFFER_FILE, ignored);
         return storage::sync_folder(options_.directory);
@@ -58,7 +58,8 @@ class Fetch {
         return options_.directory + "/" + offer_.files[file].name;
     }
 
-    /// True if the member still has the checkpoint that we had begun with.
+    /// Returns true if an earlier download can be resumed, because the member still has its
+    /// checkpoint.
     [[nodiscard]] bool resumes() {
         const auto saved = storage::read_file_if_present(options_.directory + OFFER_FILE);
         if (!saved || !*saved) {
@@ -230,7 +231,7 @@ Result<void, std::string> adopt_state(const std::string& directory, const std::s
             TRY(const std::string place, set_aside(chain));
             logger::info("start", "the damaged database is kept in {}", place);
         }
-        // One that is still being read from has the older blocks.
+        // If `former` exists, keep it: it is still being read from and has the older blocks.
         if (fs::exists(chain, error) && !fs::exists(former, error)) {
             fs::rename(chain, former, error);
         }

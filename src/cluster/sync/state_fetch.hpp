@@ -1,5 +1,5 @@
-// Fetches a member's state into a folder: goes on where an earlier attempt stopped, checks every
-// piece, proves the whole before anybody uses it.
+// Downloads a member's state into a directory. The download resumes an interrupted attempt and
+// checks each chunk. The complete state is verified before it is used.
 #pragma once
 
 #include <cluster/consensus/member.hpp>
@@ -14,38 +14,43 @@
 namespace otento::sync {
 
 struct FetchOptions {
-    std::string directory;  ///< Where the files go; what is in it may be of an earlier attempt.
-    std::function<void(std::string)> report;  ///< Progress, for people.
-    std::function<void()> alive;              ///< Called before every piece.
+    std::string directory;  ///< The download directory. It may hold files of an earlier attempt.
+    std::function<void(std::string)> report;  ///< Receives progress messages for the operator.
+    std::function<void()> alive;              ///< Called before each chunk is requested.
     const std::atomic<bool>* stopping = nullptr;
 };
 
-/// Blocks until all files are here and durable, or why not.
+/// Downloads the state from the member `from`. Blocks until all files are durably stored or an
+/// error occurs.
 [[nodiscard]] Result<void, std::string> fetch_state(p2p::Conversation& from,
                                                     const FetchOptions& options);
 
-/// True if part of a member's state is in the folder, or all of it: the same member gives the rest.
+/// Returns true if `directory` holds a partial or complete download. It can only be resumed from
+/// the same member.
 [[nodiscard]] bool has_begun(const std::string& directory);
 
-/// What a fetched state turned out to be.
+/// The log index and head block of a fetched state that has been verified.
 struct ProvenState {
     uint64_t applied_index = 0;
     uint64_t number = 0;
     Hash block_hash;
 };
 
-/// Opens the files as a chain with our genesis block. A head block under Otento's rules must have a
-/// valid seal, and a member must have signed it unless the block was restored or imported.
+/// Opens the fetched files as a chain with this node's genesis block. A head block under Otento's
+/// rules must have a valid seal, and a member must have signed it unless the block was restored or
+/// imported.
 [[nodiscard]] Result<std::unique_ptr<chain::Chain>, std::string> open_fetched(
     const chain::ChainOptions& options, const consensus::MemberKeys& members);
-/// Checks the state, the body and the receipts against the head block's header. Older blocks may be
-/// added meanwhile.
+/// Verifies the state, the body and the receipts against the head block's header. Another thread
+/// may add older blocks at the same time.
 [[nodiscard]] Result<ProvenState, std::string> prove_state(chain::Chain& chain);
 
-/// Marks the folder as whole and proven; adopt_state() takes it at the next start.
+/// Marks the download in `directory` as complete and verified, so that adopt_state() installs it at
+/// the next start.
 [[nodiscard]] Result<void, std::string> finish_state(const std::string& directory);
-/// Puts `directory` in the place of `chain` if it is finished, and `chain` at `former`: its blocks
-/// are still of use. Can be interrupted at any point.
+/// Replaces the database `chain` with the download in `directory`, if finish_state() has marked it.
+/// The old database moves to `former` as a source of old blocks, or into quarantine if it is
+/// damaged. The function can be interrupted at any point and called again.
 [[nodiscard]] Result<void, std::string> adopt_state(const std::string& directory,
                                                     const std::string& chain,
                                                     const std::string& former);

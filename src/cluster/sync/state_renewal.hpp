@@ -1,6 +1,6 @@
-// For a member whose database is damaged while it is in service: fetches the state from another
-// member beside all that it does. It goes on voting, and serves what it can read; once the state is
-// here, proven, the node has to start again.
+// Replaces the damaged database of a running member. The state is fetched from another member in
+// the background, while the node keeps voting and serves what it can still read. The node must
+// restart once the new state is verified.
 #pragma once
 
 #include <cluster/sync/joiner.hpp>
@@ -9,16 +9,19 @@ namespace otento::sync {
 
 class StateRenewal {
   public:
-    /// @param options   Of a joiner that belongs to the cluster and has no state.
-    /// @param yield     Called every second: a node that may not be able to mint should not lead.
-    /// @param finished  As Joiner's.
+    /// Starts fetching the state.
+    /// @param options   Join options for a node that is a member and has no usable state.
+    /// @param yield     Called every second to give up leadership, because the node may be unable
+    ///     to mint.
+    /// @param finished  Called once: with an empty string if the state is ready, or else with an
+    ///     error.
     StateRenewal(JoinOptions options, std::function<void()> yield,
                  std::function<void(std::string)> finished);
     StateRenewal(const StateRenewal&) = delete;
     StateRenewal& operator=(const StateRenewal&) = delete;
     ~StateRenewal();
 
-    /// How far it is, in words; from any thread.
+    /// Returns a status message about the progress of the download. Any thread may call it.
     [[nodiscard]] std::string progress() const { return joiner_.progress(); }
 
   private:
@@ -26,7 +29,7 @@ class StateRenewal {
 
     const std::function<void()> yield_;
     Joiner joiner_;
-    Inbox<bool> wake_{1};  // Closed to stop.
+    Inbox<bool> wake_{1};  // Closed to stop the thread.
     std::thread thread_;
 };
 

@@ -17,7 +17,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// A checkpoint this young serves the next one that asks, too.
+/// A checkpoint younger than this is reused for the next client.
 constexpr uint64_t SHARE_MS = 20'000;
 
 }  // namespace
@@ -105,7 +105,7 @@ Result<StateServer::Checkpoint, std::string> StateServer::make() {
     out.path = fmt::format("{}/{:016x}", options_.directory, out.offer.handle);
     std::error_code error;
     fs::create_directories(options_.directory, error);
-    // The checkpoint is at least as new: what is applied is in the database.
+    // Read the index first: the checkpoint then includes at least the entries up to it.
     out.offer.applied_index = applied_();
     if (const auto made = chain::checkpoint_state(chain_, out.path); !made) {
         return Err(made.error());
@@ -165,7 +165,8 @@ Bytes StateServer::serve(const GetBlocks& question) {
     return encode_blocks(blocks ? *blocks : std::vector<chain::StoredBlock>{});
 }
 
-/// Keeps to the rate, so that the leader's disk and network have room for the ledger.
+/// Sleeps as needed to keep to the rate limit, so that disk and network capacity remain for new
+/// blocks.
 void StateServer::pace(size_t bytes) {
     const uint64_t now = clock_.monotonic_ns();
     sent_until_ns_ =

@@ -1,6 +1,6 @@
-// Gives the ledger's state to members that ask for it, as a checkpoint of the chain database, made
-// when asked for, file by file in checked pieces; and blocks, one by one. Owns a thread; the chain
-// goes on meanwhile.
+// Serves state and blocks to other members. The state is a checkpoint of the chain database,
+// created on demand and sent file by file in checksummed chunks. The server owns a thread and does
+// not block the chain.
 #pragma once
 
 #include <cluster/sync/requests.hpp>
@@ -15,13 +15,14 @@
 namespace otento::sync {
 
 struct StateServerOptions {
-    std::string directory;  ///< Emptied at the start; holds one checkpoint.
-    uint64_t bytes_per_second = uint64_t{64} << 20;  ///< Over all who fetch.
-    uint64_t idle_ms = 60'000;  ///< After so long without a question the checkpoint goes.
+    /// Where the checkpoint is stored. It is deleted when the server starts.
+    std::string directory;
+    uint64_t bytes_per_second = uint64_t{64} << 20;  ///< The rate limit for all clients together.
+    uint64_t idle_ms = 60'000;  ///< The checkpoint is deleted after this long without a request.
 };
 
-/// From `number` down, newest first: as many as a piece holds, one at least. None where it is not
-/// in the store.
+/// Returns the blocks from `number` downwards, newest first: as many as fit into CHUNK_BYTES_MAX,
+/// but at least one. The result is empty if the store lacks block `number`.
 [[nodiscard]] Result<std::vector<chain::StoredBlock>, std::string> read_blocks(
     const chain::BlockStore& store, uint64_t number);
 
@@ -31,14 +32,16 @@ class StateServer {
     using Answer = std::function<void(Bytes)>;
     using AppliedIndex = std::function<uint64_t()>;
 
-    /// @param applied  Log index that the chain has reached, from any thread.
+    /// Starts the server's thread.
+    /// @param applied  Returns the log index that the chain has applied. It must be thread-safe.
     StateServer(StateServerOptions options, const database::KeyValueStore& chain,
                 AppliedIndex applied, Clock& clock);
     StateServer(const StateServer&) = delete;
     StateServer& operator=(const StateServer&) = delete;
     ~StateServer();
 
-    /// From any thread; `answer` is called on the server's thread, or never when it is stopped.
+    /// Queues a request. Any thread may call it. `respond` is called on the server's thread, or
+    /// never if the server is stopped or its queue is full.
     void ask(const Question& question, Answer answer);
     void stop();
 
@@ -69,7 +72,8 @@ class StateServer {
     Clock& clock_;
     Inbox<Job> jobs_{256};
     std::optional<Checkpoint> checkpoint_;
-    uint64_t sent_until_ns_ = 0;  ///< When what was sent so far has used up its time.
+    /// The time at which the bytes sent so far are within the rate limit.
+    uint64_t sent_until_ns_ = 0;
     std::thread thread_;
 };
 

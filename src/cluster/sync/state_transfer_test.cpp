@@ -1,4 +1,4 @@
-// Both ends of the way a state travels, over a conversation without a network.
+// Tests the client and the server of a state transfer over an in-process connection.
 #include <cluster/sync/state_fetch.hpp>
 #include <cluster/sync/state_server.hpp>
 
@@ -29,14 +29,14 @@ types::Genesis genesis(uint64_t balance) {
     types::Genesis out;
     out.config.chain_id = 1337;
     out.gas_limit = 30'000'000;
-    // Enough for files of more than one piece.
+    // This is enough for files larger than one chunk.
     for (uint64_t i = 1; i <= 40'000; ++i) {
         out.alloc[uint256{i}.to_address()].balance = balance + i;
     }
     return out;
 }
 
-/// The other end is a server in this process; counts, damages and loses what a test wants.
+/// A connection to a StateServer in this process. It counts chunks and can corrupt or lose them.
 class ToServer final : public p2p::Conversation {
   public:
     explicit ToServer(StateServer& server) : server_(server) {}
@@ -44,7 +44,7 @@ class ToServer final : public p2p::Conversation {
     uint64_t pieces = 0;
     uint64_t bytes = 0;
     uint64_t opened = 0;
-    uint64_t lost_after = UINT64_MAX;  ///< Pieces.
+    uint64_t lost_after = UINT64_MAX;  ///< The connection fails after this many chunks.
     std::function<void(StateChunk&)> change;
 
     Result<Bytes, std::string> ask(Bytes question, uint32_t) override {
@@ -289,7 +289,8 @@ TEST_F(StateTransferTest, only_a_finished_state_takes_the_place_of_ours) {
         chain::Chain::open({.path = path("ours"), .genesis = genesis(1), .create = false});
     ASSERT_TRUE(opened) << opened.error().detail;
     EXPECT_EQ((*opened)->head()->hash, chain->head()->hash);
-    // Interrupted after ours was removed, and again when all is done: the same call goes on.
+    // The same call must work after an interruption that left no chain, and again after it has
+    // finished.
     ASSERT_TRUE(adopt());
     EXPECT_TRUE(fs::exists(path("ours") + "/CURRENT"));
 }

@@ -1,5 +1,6 @@
-// A ledger whose members die, leave, fall silent, come back and are replaced, in an order that a
-// seed decides. What the autopilot decides is done at once and judged by what is true.
+// Simulates a cluster whose members fail, leave, become unreachable, return and are replaced, in an
+// order determined by a seed. Each autopilot decision is applied at once and checked against the
+// true state.
 #pragma once
 
 #include <cluster/autopilot/autopilot.hpp>
@@ -21,7 +22,7 @@ class World {
         }
     }
 
-    /// What went wrong within `steps`; empty: nothing.
+    /// Runs `steps` random steps. Returns the first wrong decision, or an empty string.
     [[nodiscard]] std::string run(size_t steps) {
         for (size_t i = 0; i < steps && problem_.empty(); ++i) {
             disturb();
@@ -30,7 +31,8 @@ class World {
         return problem_;
     }
 
-    /// Nothing goes wrong any more and the missing are replaced: whether the ledger is whole again.
+    /// Stops the faults and adds replacement nodes. Returns an empty string if the cluster becomes
+    /// healthy, or else the error.
     [[nodiscard]] std::string heal() {
         for (size_t i = 0; i < 400 && problem_.empty() && !whole(); ++i) {
             for (Node& node : nodes_) {
@@ -51,9 +53,9 @@ class World {
   private:
     struct Node {
         Member member;
-        bool dead = false;     ///< For ever, with its disk.
-        bool silent = false;   ///< For a while.
-        bool leaving = false;  ///< Lives until it is out.
+        bool dead = false;     ///< True if the node and its disk are permanently lost.
+        bool silent = false;   ///< True while the node is temporarily unreachable.
+        bool leaving = false;  ///< True if the node is leaving. It runs until it is removed.
         bool in_sync = true;
     };
 
@@ -73,7 +75,7 @@ class World {
         Node& node = nodes_[random_.below(nodes_.size())];
         switch (random_.below(12)) {
             case 0:
-                // The ledger must be able to go on, or there is nothing to decide.
+                // Keep a majority alive, because the autopilot cannot act without a leader.
                 if (2 * count([&](const Node& n) {
                         return n.member.voter && lives(n) && &n != &node;
                     }) >
@@ -88,7 +90,7 @@ class World {
             case 3:
                 node.silent = false;
                 break;
-            case 4:  // Somebody says so, who may be wrong.
+            case 4:  // A failure report, which may be wrong.
                 node.member.gone = node.member.gone || node.dead || node.silent;
                 break;
             case 5:
@@ -120,7 +122,7 @@ class World {
         pilot_.look(0, seen, now_ms_);
         const size_t voters = count([](const Node& n) { return n.member.voter; });
         if (2 * count([](const Node& n) { return n.member.voter && lives(n); }) <= voters) {
-            return;  // Nobody leads.
+            return;  // There is no leader.
         }
         const Decision decision = pilot_.decide(settings_, now_ms_);
         const auto found =

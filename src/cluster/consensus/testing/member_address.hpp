@@ -1,4 +1,4 @@
-// Addresses of members for tests, all different.
+// Distinct member addresses for tests.
 #pragma once
 
 #include <cluster/consensus/member.hpp>

@@ -1,4 +1,4 @@
-// An etcd for a test, on loopback, with an empty database.
+// Runs an etcd server for a test, on loopback and with an empty database.
 #pragma once
 
 #include <cluster/etcd/order.hpp>
@@ -48,7 +48,7 @@ class Server {
     Order order;
 
   private:
-    /// Below those that outgoing connections are given.
+    /// Returns a free port below the range used for outgoing connections.
     static uint16_t free_port() {
         static Random random(random_seed());
         for (;;) {

@@ -1,5 +1,5 @@
-// Starting nodes that come, go, restart, lose their disks and see each other one way only, in an
-// order that a seed decides.
+// Simulates bootstrapping nodes that start, stop, lose their disks and suffer one-way partitions,
+// in an order determined by a seed.
 #pragma once
 
 #include <cluster/sync/founding.hpp>
@@ -15,7 +15,7 @@ namespace otento::sync::testing {
 
 class FoundingWorld {
   public:
-    /// @param nodes  That start at all, `expect` or more.
+    /// @param nodes  The total number of nodes, at least `expect`.
     FoundingWorld(uint64_t seed, size_t nodes, uint64_t expect)
         : random_(seed),
           delivery_(seed % 2 == 0 ? 150 : 700),
@@ -27,7 +27,7 @@ class FoundingWorld {
         }
     }
 
-    /// What went wrong within `steps`; empty: nothing.
+    /// Runs `steps` random steps. Returns the first violated invariant, or an empty string.
     [[nodiscard]] std::string run(size_t steps) {
         for (size_t i = 0; i < steps && problem_.empty(); ++i) {
             step(false);
@@ -35,7 +35,8 @@ class FoundingWorld {
         return problem_;
     }
 
-    /// Everybody is up and reaches everybody: whether there is a ledger that all know of.
+    /// Starts all nodes and repairs the network. Returns an empty string if all nodes learn of one
+    /// cluster within `steps`, or else the error.
     [[nodiscard]] std::string heal(size_t steps) {
         reaches_.assign(reaches_.size(), true);
         delivery_ = 700;
@@ -54,22 +55,22 @@ class FoundingWorld {
     static constexpr uint64_t QUIET_MAX = 200;
 
     struct Node {
-        std::unique_ptr<Founding> engine;  ///< Null: it is down.
+        std::unique_ptr<Founding> engine;  ///< Null while the node is down.
         uint64_t life = 0;
         config::NodeId key;
         InitialMembers disk;
-        InitialMembers writing;  ///< Not yet on the disk.
+        InitialMembers writing;  ///< Initial members that are agreed but not yet on disk.
         bool outside = false;
         bool in_round = false;
         FoundRequest question;
         std::vector<std::string> places;
-        size_t open = 0;   ///< Questions without an answer.
-        size_t quiet = 0;  ///< Times that it lets others go first, after a promise.
+        size_t open = 0;   ///< The number of requests that await a response.
+        size_t quiet = 0;  ///< How many turns the node skips after it has made a promise.
     };
     struct Message {
         size_t from;
         size_t to;
-        uint64_t life;  ///< Of whoever asked.
+        uint64_t life;  ///< The sender's restart count when it sent the request.
         uint64_t round;
         FoundRequest request;
         std::optional<FoundResponse> response;
@@ -146,7 +147,7 @@ class FoundingWorld {
         }
         Node& asked = nodes_[message.to];
         if (!asked.engine || !reaches(message.from, message.to)) {
-            asker.open -= waits ? 1 : 0;  // The connection is refused, or the time is over.
+            asker.open -= waits ? 1 : 0;  // The connection is refused or times out.
             return;
         }
         message.response = asked.engine->answer(message.request, host(message.from));
@@ -205,7 +206,7 @@ class FoundingWorld {
         } else if (node.quiet != 0) {
             --node.quiet;
         } else if (node.disk.empty() && (!node.outside || random_.chance(50))) {
-            begin(at);  // Who does not get into a ledger looks whether it is still there.
+            begin(at);  // A node that cannot join checks whether the cluster still exists.
         }
     }
 
@@ -229,7 +230,7 @@ class FoundingWorld {
     }
 
     Random random_;
-    uint32_t delivery_;  ///< Per mille of the steps in which a message arrives.
+    uint32_t delivery_;  ///< The share of steps that deliver a message, per thousand.
     const uint64_t expect_;
     std::vector<Node> nodes_;
     std::vector<bool> reaches_;
