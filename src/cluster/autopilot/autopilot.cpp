@@ -90,11 +90,11 @@ std::string Autopilot::too_many_forgotten(uint64_t now_ms) const {
     const size_t allowed = (voters() + lately - 1) / 2;
     if (lately >= allowed) {
         return fmt::format(
-            "{} were forgotten within the hour for their silence, and {} is the most", lately,
-            allowed);
+            "{} unreachable members were already removed in the last hour, and the limit is {}",
+            lately, allowed);
     }
     if (lately != 0 && now_ms - forgotten_at_ms_.back() < FORGET_APART_MS) {
-        return "another one was forgotten less than half a minute ago";
+        return "another unreachable member was removed less than 30 s ago";
     }
     return {};
 }
@@ -109,34 +109,33 @@ Decision Autopilot::lose(const Record& lost, const Settings& settings, uint64_t 
     const bool enough = left >= settings.voters_min || broken(Fault::spare_is_not_awaited);
     if (left == 0) {
         return nothing(
-            fmt::format("member {} is the last voter: there would be no ledger left", member.id));
+            fmt::format("member {} cannot be removed because it is the last voter", member.id));
     }
     if (!enough && spare == nullptr) {
-        return nothing(
-            fmt::format("member {} is gone, but only {} voters would stay, {} is the least, and no "
-                        "other member "
-                        "is in sync that could take its place: start another node",
-                        member.id, left, settings.voters_min));
+        return nothing(fmt::format(
+            "member {} has failed or is leaving, but removing it would leave {} voters, the "
+            "minimum is {}, and no other member is in sync to replace it: start another node",
+            member.id, left, settings.voters_min));
     }
     // A reachable voter stays until its replacement is promoted. An unreachable one only raises the
     // quorum, so it is removed first.
     if (member.answers && !enough && !broken(Fault::living_one_goes_first)) {
         return {.action = Action::promote,
                 .id = spare->member.id,
-                .why = fmt::format("takes the place of member {}", member.id)};
+                .why = fmt::format("replaces member {}", member.id)};
     }
     if (answering < quorum && !broken(Fault::quorum_is_not_counted)) {
         return nothing(
-            fmt::format("member {} is gone, but of the {} voters that would stay {} answer, and {} "
-                        "are needed: bring one of them back",
+            fmt::format("member {} has failed or is leaving, but of the {} remaining voters only "
+                        "{} are reachable and {} are needed: bring another voter back",
                         member.id, left, answering, quorum));
     }
     return {.action = Action::remove,
             .id = member.id,
-            .why = member.gone
-                       ? std::string(member.answers ? "leaves for good" : "is gone for good")
-                       : fmt::format("has been silent for {} s",
-                                     (now_ms - lost.silent_since_ms) / 1000)};
+            .why = member.gone ? std::string(member.answers ? "is leaving permanently"
+                                                            : "has failed permanently")
+                               : fmt::format("has been unreachable for {} s",
+                                             (now_ms - lost.silent_since_ms) / 1000)};
 }
 
 /// Returns the next promotion of a learner, if any. Spares are promoted so that the number of
@@ -153,10 +152,11 @@ Decision Autopilot::fill(const Settings& settings, uint64_t now_ms) const {
             continue;
         }
         if (!is_ready(record, settings, now_ms)) {
-            waits = fmt::format("member {} {}", id,
-                                !member.answers   ? "does not answer"
-                                : !member.in_sync ? "is not in sync yet"
-                                                  : "has been in sync for a moment only");
+            waits =
+                fmt::format("member {} {}", id,
+                            !member.answers   ? "is unreachable"
+                            : !member.in_sync ? "is not in sync yet"
+                                              : "has not been in sync long enough to be promoted");
         } else if (!member.spare) {
             return {.action = Action::promote, .id = id, .why = "is in sync"};
         } else {
@@ -168,11 +168,13 @@ Decision Autopilot::fill(const Settings& settings, uint64_t now_ms) const {
         return nothing(std::move(waits));
     }
     if (count >= settings.voters_max) {
-        return nothing(fmt::format("{} spares stand by: {} voters are enough", ready, count));
+        return nothing(fmt::format("{} spares are on standby: the cluster already has {} voters",
+                                   ready, count));
     }
     if (count % 2 == 1 && ready < 2) {
-        return nothing(fmt::format("member {} stands by: {} voters bear no more failures than {}",
-                                   first->member.id, count + 1, count));
+        return nothing(
+            fmt::format("member {} stays a spare: {} voters tolerate no more failures than {}",
+                        first->member.id, count + 1, count));
     }
     return {
         .action = Action::promote,
@@ -182,7 +184,7 @@ Decision Autopilot::fill(const Settings& settings, uint64_t now_ms) const {
 
 Decision Autopilot::decide(const Settings& settings, uint64_t now_ms) const {
     if (!settings.enabled) {
-        return nothing("switched off by otento_setAutopilot");
+        return nothing("the autopilot was disabled with otento_setAutopilot");
     }
     std::string obstacle;
     for (const auto& [id, record] : records_) {
@@ -191,10 +193,11 @@ Decision Autopilot::decide(const Settings& settings, uint64_t now_ms) const {
                              !broken(Fault::return_is_not_noticed);
         if (is_back) {
             if (now_ms - record.answers_since_ms >= BACK_AFTER_MS) {
-                return {
-                    .action = Action::keep, .id = id, .why = "was said to be gone, and is back"};
+                return {.action = Action::keep,
+                        .id = id,
+                        .why = "was reported as failed, but is reachable again"};
             }
-            obstacle = fmt::format("member {} was said to be gone, and answers again", id);
+            obstacle = fmt::format("member {} was reported as failed, but is reachable again", id);
             continue;
         }
         const bool chosen_silence = settings.forget_after_ms != 0 && id != self_ &&
@@ -206,13 +209,14 @@ Decision Autopilot::decide(const Settings& settings, uint64_t now_ms) const {
         }
         if (!member.gone) {
             if (std::string many = too_many_forgotten(now_ms); !many.empty()) {
-                obstacle = fmt::format("member {} is silent, but {}", id, many);
+                obstacle = fmt::format("member {} is unreachable, but {}", id, many);
                 continue;
             }
         }
         Decision decision =
-            member.voter ? lose(record, settings, now_ms)
-                         : Decision{.action = Action::remove, .id = id, .why = "is gone for good"};
+            member.voter
+                ? lose(record, settings, now_ms)
+                : Decision{.action = Action::remove, .id = id, .why = "has failed permanently"};
         if (decision.action != Action::none) {
             return decision;
         }

@@ -6,16 +6,16 @@ namespace otento::autopilot {
 
 std::string problem_of(const Settings& settings) {
     if (settings.voters_min == 0) {
-        return "at least one voter has to stay";
+        return "the minimum number of voters must be at least 1";
     }
     if (settings.voters_max < settings.voters_min) {
-        return fmt::format("at least {} voters and at most {} exclude each other",
+        return fmt::format("the minimum number of voters ({}) must not exceed the maximum ({})",
                            settings.voters_min, settings.voters_max);
     }
     if (settings.forget_after_ms != 0 && settings.forget_after_ms < FORGET_AFTER_MS_MIN) {
         return fmt::format(
-            "a silence of {} s happens to healthy members, too: {} s is the least after which one "
-            "is forgotten, and 0 stands for never",
+            "{} s is too short a time after which to remove an unreachable member, because healthy "
+            "members can be unreachable that long: use at least {} s, or 0 for never",
             settings.forget_after_ms / 1000, FORGET_AFTER_MS_MIN / 1000);
     }
     return {};

@@ -62,7 +62,7 @@ void Ledger::load_members() {
                                                  : Result<MemberKeys, rlp::Error>(MemberKeys{});
     if (!record || !kept) {
         counters_.state = LedgerState::halted;
-        counters_.reason = "the chain's record of members cannot be read";
+        counters_.reason = "cannot read the members' keys from the chain database";
         return;
     }
     member_keys_ = *kept;
@@ -166,12 +166,12 @@ Ledger::Applied Ledger::compare(const ordering::Committed& entry) {
 }
 
 Ledger::Applied Ledger::halt_before(const types::Header& header, const Hash& hash) {
-    return halt(fmt::format(
-        "the cluster has committed block {} {}, which does not follow on this node's block {} {}: "
-        "the two hold different histories of the ledger. Keep this data directory, and let the "
-        "node join anew with an empty one",
-        header.number, to_hex0x(hash), parts_.chain.head_number(),
-        to_hex0x(parts_.chain.head()->hash)));
+    return halt(
+        fmt::format("the cluster has committed block {} {}, which does not extend this node's "
+                    "block {} {}: their chains have diverged. Keep this data directory, and rejoin "
+                    "the node with an empty one",
+                    header.number, to_hex0x(hash), parts_.chain.head_number(),
+                    to_hex0x(parts_.chain.head()->hash)));
 }
 
 /// A block that this node has not built itself, or not in this life: everything is checked.
@@ -238,7 +238,7 @@ Ledger::Applied Ledger::apply_detached(const ordering::Committed& entry,
     const bool is_next = header.number <= parts_.chain.head_number() + 1;
     const auto ours = parts_.chain.view()->hash_of(header.number);
     if (is_next && !ours) {
-        return wait(fmt::format("block {} here cannot be read", header.number));
+        return wait(fmt::format("cannot read block {} from the local database", header.number));
     }
     if (is_next && *ours != hash) {
         return halt_before(header, hash);
@@ -289,8 +289,8 @@ std::optional<std::string> Ledger::seal_problem(const types::Header& header,
     }
     const Seal& seal = verified->seal;
     if (seal.term != term) {
-        return fmt::format("block {} was sealed in term {} and came in term {}", header.number,
-                           seal.term, term);
+        return fmt::format("block {} was sealed in term {} but its log entry has term {}",
+                           header.number, seal.term, term);
     }
     const auto key = member_keys_.find(seal.raft_id);
     if (key == member_keys_.end() || key->second != verified->signer) {
@@ -298,7 +298,8 @@ std::optional<std::string> Ledger::seal_problem(const types::Header& header,
     }
     if (seal.timestamp_ns <=
         sealed_at_ns(parts_.chain.config(), parts_.chain.head()->block->header)) {
-        return fmt::format("block {} is not younger than its parent", header.number);
+        return fmt::format("the timestamp of block {} is not later than its parent's",
+                           header.number);
     }
     return std::nullopt;
 }
@@ -314,7 +315,7 @@ Ledger::Applied Ledger::apply_without_block(const ordering::Committed& entry,
     members_kept_ = true;
     if (!why.empty()) {
         ++counters_.noop_blocks;
-        logger::warn("ledger", "entry {} is a no-op: {}", entry.index, why);
+        logger::warn("ledger", "log entry {} adds no block and is skipped: {}", entry.index, why);
     }
     return Applied::done;
 }
@@ -356,7 +357,7 @@ void Ledger::tell_checkpoints(const chain::ExecutedBlock& block) const {
 
 /// Stops applying for good, but keeps serving what is proven. Only a person can tell what is wrong.
 Ledger::Applied Ledger::halt(std::string reason) {
-    logger::error("ledger", "this node applies no further blocks: {}", reason);
+    logger::error("ledger", "this node has stopped applying blocks: {}", reason);
     drop_speculation();
     counters_.state = LedgerState::halted;
     counters_.reason = std::move(reason);
@@ -491,7 +492,7 @@ void Ledger::mint() {
     }
     const auto proposed = parts_.orderer.propose(block->encoded(), leadership_.term);
     if (!proposed) {
-        logger::debug("ledger", "block {} was not taken: {}", block->number(),
+        logger::debug("ledger", "raft did not accept proposed block {}: {}", block->number(),
                       to_string(proposed.error()));
         mint_wanted_ = proposed.error() == ordering::ProposeError::busy;
         pace_.made(started_ns);

@@ -63,8 +63,8 @@ std::string quorum_problem(const Configuration& next, const ordering::Status& st
         return {};
     }
     return fmt::format(
-        "this would cost the quorum: of the {} voters it leaves, {} can be reached and {} are "
-        "needed; start or remove the ones that are down first",
+        "this change would lose the quorum: of the {} voters after it, {} are reachable and {} are "
+        "needed; first start or remove the voters that are down",
         voters, up, majority);
 }
 
@@ -82,9 +82,8 @@ std::string host_problem(const MemberRequest& request) {
         return {};
     }
     return fmt::format(
-        "\"{}\" is not a host name or IP address; start the node with --advertise HOST and the "
-        "name "
-        "by which others reach it",
+        "\"{}\" is not a host name or IP address; start the node with --advertise HOST, using the "
+        "name by which other nodes reach it",
         printable(request.address.host));
 }
 
@@ -180,8 +179,9 @@ MemberPlan plan_add(const MemberRequest& request, const ordering::Status& status
         return refuse(std::move(problem));
     }
     if (configuration.members.size() + configuration.removed.size() >= IDS_MAX) {
-        return refuse(
-            fmt::format("{} raft IDs have been given out, which is all there are", IDS_MAX));
+        return refuse(fmt::format(
+            "cannot add a member: all {} raft IDs have been used, and IDs are never reused",
+            IDS_MAX));
     }
     MemberAddress address = request.address;
     address.raft_id = highest_id(configuration) + 1;
@@ -225,10 +225,10 @@ MemberPlan plan_promote(const MemberRequest& request, const ordering::Status& st
     if (!request.force && (!active || match + SYNC_LAG_MAX < status.last_index)) {
         return refuse_for_want_of(
             NothingToDo::answers,
-            fmt::format(
-                "learner {} is not in sync: it {} and has {} of {} log entries; wait, or force it "
-                "with true as second parameter",
-                member->id, active ? "answers" : "does not answer", match, status.last_index));
+            fmt::format("learner {} is not in sync: it is {} and has {} of {} log entries; wait, "
+                        "or force the promotion by passing true as the second parameter",
+                        member->id, active ? "reachable" : "unreachable", match,
+                        status.last_index));
     }
     Member voter = *member;
     voter.voter = true;
@@ -251,7 +251,7 @@ MemberPlan plan_remove(const MemberRequest& request, const ordering::Status& sta
     std::erase_if(next.members, [&](const Member& m) { return m.id == request.raft_id; });
     if (member->voter) {
         if (next.voters() == 0) {
-            return refuse("the last voter cannot be removed: there would be no cluster left");
+            return refuse("the last voter cannot be removed; add another voter first");
         }
         if (std::string problem = quorum_problem(next, status, from); !problem.empty()) {
             return refuse_for_want_of(NothingToDo::answers, std::move(problem));
@@ -261,8 +261,8 @@ MemberPlan plan_remove(const MemberRequest& request, const ordering::Status& sta
         return refuse_for_want_of(
             NothingToDo::news,
             fmt::format(
-                "member {} is the only one with all blocks: the others still fetch the old ones. "
-                "Remove it when otento_status of another member says \"missingBlocks\":0",
+                "member {} is the only one with all blocks; the others are still fetching old "
+                "blocks. Remove it when otento_status on another member shows \"missingBlocks\":0",
                 request.raft_id));
     }
     if (request.raft_id == from.self) {
@@ -285,11 +285,12 @@ MemberPlan plan_hand_over(const MemberRequest& request, const ordering::Status& 
         return request.repeated ? MemberPlan(done(from.self)) : MemberPlan(HandOver{});
     }
     if (!status.configuration.is_voter(request.raft_id)) {
-        return refuse(fmt::format("{} is not a voter and cannot lead", request.raft_id));
+        return refuse(
+            fmt::format("member {} is not a voter and cannot become the leader", request.raft_id));
     }
     if (!reachable(status, request.raft_id, from)) {
         return refuse_for_want_of(NothingToDo::answers,
-                                  fmt::format("member {} does not answer", request.raft_id));
+                                  fmt::format("member {} is unreachable", request.raft_id));
     }
     return HandOver{request.raft_id};
 }
@@ -298,7 +299,7 @@ MemberPlan plan_move(const MemberRequest& request, const Configuration& configur
     const auto known = find_member(configuration, request.address.node_key);
     const Member* member = known ? configuration.find(known->raft_id) : nullptr;
     if (member == nullptr || known->raft_id != request.asker) {
-        return refuse("a member changes its own address, and nobody else's");
+        return refuse("a member can only change its own address");
     }
     if (request.address.version <= known->version || same_place(*known, request.address)) {
         return done(known->raft_id);
@@ -330,8 +331,8 @@ MemberPlan plan_report_gone(const MemberRequest& request, const ordering::Status
     if (request.asker != member->id && reachable(status, member->id, from)) {
         return refuse_for_want_of(
             NothingToDo::silence,
-            fmt::format("member {} answers, so it is not gone. To take a living member out for "
-                        "good: raft_removePeer({})",
+            fmt::format("member {} is reachable, so it cannot be reported as permanently failed. "
+                        "To remove a running member, call raft_removePeer({})",
                         member->id, member->id));
     }
     return Change{with_gone_mark(configuration, *member, *std::move(address), true),
@@ -461,9 +462,9 @@ MemberPlan plan(const MemberRequest& request, const ordering::Status& status,
         const size_t bytes = raft::encode_configuration(change->configuration).size();
         if (bytes > storage::HardStateStore::CONFIGURATION_BYTES_MAX &&
             bytes > raft::encode_configuration(status.configuration).size()) {
-            return refuse(
-                fmt::format("the list of members is full with {} of them: remove one first",
-                            status.configuration.members.size()));
+            return refuse(fmt::format(
+                "the member list has reached its size limit with {} members: remove one first",
+                status.configuration.members.size()));
         }
     }
     return planned;

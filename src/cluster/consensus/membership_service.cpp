@@ -28,7 +28,7 @@ void MembershipService::ask(MemberRequest request, Done done, uint64_t now_ms) {
         return;
     }
     if (asked_.size() >= options_.waiting_max) {
-        done(refusal("too many membership requests are waiting"));
+        done(refusal("too many membership requests are pending; try again later"));
         return;
     }
     asked_[next_ticket_++] = {.request = std::move(request),
@@ -67,7 +67,7 @@ void MembershipService::enqueue(uint64_t from, uint64_t ticket, MemberRequest re
         }
     }
     if (queue_.size() >= options_.waiting_max) {
-        answer(from, ticket, refusal("too many membership requests are waiting"),
+        answer(from, ticket, refusal("too many membership requests are pending; try again later"),
                port_.current().self);
         return;
     }
@@ -109,9 +109,9 @@ void MembershipService::send_asked(const ordering::Status& status, uint64_t now_
         const bool unsent = asked_.at(ticket).sent_to == 0;
         answer(status.self, ticket,
                refusal(unsent ? "no leader is currently elected"
-                              : fmt::format("not committed within {} s: a majority of the members "
-                                            "does not answer. It may still happen; raft_cluster "
-                                            "tells",
+                              : fmt::format("the membership change was not committed within {} s "
+                                            "because a majority of the members is not responding. "
+                                            "It may still be committed; check raft_cluster",
                                             options_.deadline_ms / 1000)),
                status.self);
     }
@@ -161,7 +161,9 @@ bool MembershipService::carry_out(Change change, uint64_t now_ms) {
         return true;
     }
     if (taken.error() == raft::StepError::bad_change) {
-        answer_front(refusal("the change is not allowed: one voter at a time, ids used once"));
+        answer_front(
+            refusal("the membership change is not allowed: only one voter can change at a time, "
+                    "and raft IDs cannot be reused"));
         return true;
     }
     retry_at(now_ms + options_.retry_ms);
@@ -179,7 +181,8 @@ bool MembershipService::serve_front(const ordering::Status& status, uint64_t now
         return true;
     }
     if (now_ms >= front.deadline_ms) {
-        answer_front(refusal("timed out"));
+        answer_front(refusal(
+            "the membership request timed out on the leader; check raft_cluster and try again"));
         return true;
     }
     retry_at(front.deadline_ms);

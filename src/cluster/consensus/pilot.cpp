@@ -20,7 +20,7 @@ constexpr size_t EVENTS_MAX = 50;
 /// Returns the sentence that describes a decision in the log and in the autopilot's report.
 std::string describe(const Decision& decision) {
     const std::string_view did = decision.action == Decision::Action::promote  ? "becomes a voter"
-                                 : decision.action == Decision::Action::remove ? "is forgotten"
+                                 : decision.action == Decision::Action::remove ? "is removed"
                                                                                : "stays";
     return fmt::format("member {} {}: it {}", decision.id, did, decision.why);
 }
@@ -100,7 +100,7 @@ void Pilot::done(const ordering::Status& status, uint64_t now_ms) {
     }
     pilot_.done(next_, now_ms);
     events_.push_back({.at_ms = now_ms, .text = describe(next_)});
-    logger::info("autopilot", "{}; {} voters now", events_.back().text,
+    logger::info("autopilot", "{}; the cluster now has {} voters", events_.back().text,
                  status.configuration.voters());
     if (events_.size() > EVENTS_MAX) {
         events_.pop_front();

@@ -200,7 +200,9 @@ void Relay::write_copies() {
     }
     const auto written = copies_->flush();
     if (!written && !told_unwritten_) {
-        logger::warn("relay", "cannot write down what other members have accepted: {}",
+        logger::warn("relay",
+                     "cannot store copies of transactions that other members have accepted; check "
+                     "the disk: {}",
                      written.error().text);
     }
     told_unwritten_ = !written;
@@ -232,7 +234,9 @@ void Relay::rewrite_copies() {
         live.push_back(held->tx);
     }
     if (const auto done = copies_->rewrite(live); !done) {
-        logger::warn("relay", "journal was not rewritten: {}", done.error().text);
+        logger::warn("relay",
+                     "cannot compact the journal of transactions stored for other members: {}",
+                     done.error().text);
     }
 }
 

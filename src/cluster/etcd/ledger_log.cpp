@@ -19,8 +19,10 @@ std::string text_of_index(Index index) {
 }
 
 Failure malformed(const std::string& key) {
-    return {.kind = Failure::refused,
-            .text = fmt::format("{} in etcd holds what is not ours", key)};
+    return {
+        .kind = Failure::refused,
+        .text = fmt::format(
+            "the etcd key {} does not hold valid Otento data; check the prefix in --order", key)};
 }
 
 /// Returns the first key after all keys that start with `text`, for use as the end of a range.
@@ -340,7 +342,7 @@ Result<void, Failure> LedgerLog::renew_lease(const std::string& lease) {
         client_.call("/v3/lease/keepalive", fmt::format(R"({{"ID":"{}"}})", lease)));
     const auto result = answer.root().find("result");
     if (!result || jsonrpc::number_of<int64_t>(*result, "TTL") <= 0) {
-        return Err(Failure{.kind = Failure::lease_expired, .text = "the lease has run out"});
+        return Err(Failure{.kind = Failure::lease_expired, .text = "the etcd lease has expired"});
     }
     return {};
 }

@@ -20,7 +20,7 @@ Result<Order, std::string> parse_order(std::string_view text) {
         out.prefix.pop_back();
     }
     if (out.prefix.empty()) {
-        return Err(std::string("lacks the key below which the ledger lies: etcd://HOST:PORT/NAME"));
+        return Err(std::string("has no key prefix; use etcd://HOST:PORT/PREFIX"));
     }
     rest = rest.substr(0, slash);
     for (bool more = true; more;) {

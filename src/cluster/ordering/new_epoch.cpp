@@ -42,7 +42,7 @@ Result<raft::Configuration, StartError> newest_members(storage::SegmentLog& log,
     }
     auto configuration = raft::decode_configuration(encoded);
     if (!configuration) {
-        return Err(unreadable("the list of members in the log cannot be read"));
+        return Err(unreadable("the member list in the raft log cannot be decoded"));
     }
     return *std::move(configuration);
 }
@@ -132,11 +132,13 @@ Result<void, StartError> begin_epoch(storage::Disk& disk, const std::string& dir
     const uint64_t self = files ? files->facts.identity.raft_id : 0;
     const raft::Member* own = files ? files->facts.configuration.find(self) : nullptr;
     if (own == nullptr || epoch <= files->facts.configuration.epoch) {
-        return Err(unreadable("the log is not that of a member"));
+        return Err(
+            unreadable("cannot start a new generation: the raft log does not list this node as a "
+                       "member, or its generation is not older than the new one"));
     }
     const raft::Configuration alone = alone_in(files->facts.configuration, *own, epoch);
     if (!raft::well_formed(alone)) {
-        return Err(unreadable("the list of members in the log makes no sense"));
+        return Err(unreadable("the member list in the raft log is invalid"));
     }
 
     const Term term = std::max(files->facts.last_term, files->hard_state.hard_state().term) + 1;

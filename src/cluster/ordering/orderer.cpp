@@ -9,8 +9,8 @@ std::string_view to_string(Doubt doubt) noexcept {
         case Doubt::log_damaged:
             return "part of the raft log was lost";
         case Doubt::log_copied:
-            return "the data directory is a copy, which may be older than what this node has "
-                   "confirmed";
+            return "the data directory is a copy, which may lack entries that this node has "
+                   "acknowledged";
         case Doubt::log_empty:
             return "the raft log is empty";
     }

@@ -46,8 +46,10 @@ Replica::~Replica() = default;
 
 void Replica::fail(std::string reason) {
     if (!failed_) {
-        logger::error("ordering", "the replica stops voting and acknowledging reason=\"{}\"",
-                      reason);
+        logger::error(
+            "ordering",
+            "the raft replica has failed and stops voting and acknowledging entries reason=\"{}\"",
+            reason);
         failed_ = std::move(reason);
         leadership_ = {.role = Role::follower, .term = raft_.term(), .leader = 0};
         out_.leadership = leadership_;
@@ -130,9 +132,9 @@ void Replica::receive(NodeId from, raft::Message message) {
     } else if (taken.error() == raft::StepError::other_history) {
         curable_ = false;
         fail(fmt::format(
-            "the raft log of member {} contradicts what this node has applied up to entry {}: the "
-            "two hold different histories of the ledger. Keep this data directory, find out which "
-            "of them is right, and let the other node join anew",
+            "the raft log of member {} conflicts with the entries that this node has applied up to "
+            "index {}: their histories have diverged. Keep this data directory, determine which "
+            "history is correct, and rejoin the other node with an empty data directory",
             from, raft_.commit_index()));
     } else if (taken.error() == raft::StepError::bad_change) {
         if (std::exchange(forbidden_change_from_, from) != from) {
@@ -275,7 +277,9 @@ void Replica::flush_backlog() {
     }
     if (appended) {
         if (waited) {
-            logger::info("ordering", "there is room on the disk again last={}", log_.last_index());
+            logger::info("ordering",
+                         "disk space is available again; the raft log accepts entries last={}",
+                         log_.last_index());
             retry_at_ms_ = 0;
         }
         return;
@@ -285,9 +289,10 @@ void Replica::flush_backlog() {
         return;
     }
     if (!waited) {
-        logger::error("ordering",
-                      "the disk is full, nothing is accepted until there is room reason=\"{}\"",
-                      appended.error().text);
+        logger::error(
+            "ordering",
+            "the disk is full; the raft log accepts no entries until space is freed reason=\"{}\"",
+            appended.error().text);
     }
     retry_at_ms_ = now_ms_ + options_.retry_ms;
 }
@@ -377,10 +382,10 @@ void Replica::check_trust() {
         fail(settled.error().text);
         return;
     }
-    logger::info(
-        "ordering", "{}; voting again commit={}",
-        copied ? "the copied data directory has caught up" : "the lost log records are back",
-        raft_.commit_index());
+    logger::info("ordering", "{}; voting again commit={}",
+                 copied ? "the copied data directory has caught up"
+                        : "the lost log records have been restored",
+                 raft_.commit_index());
 }
 
 // --- Snapshots

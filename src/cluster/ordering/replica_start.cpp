@@ -181,7 +181,8 @@ Result<Replica::Parts, StartError> Replica::load(storage::Disk& disk, ReplicaOpt
     }
     if (options.applied_index + 1 < log->first_index()) {
         return Err(StartError{StartError::state_behind_log, storage::DiskError::io,
-                              fmt::format("the state has entries up to {} and the log begins at {}",
+                              fmt::format("the state is too old for the raft log: it includes "
+                                          "entries up to {}, but the log begins at {}",
                                           options.applied_index, log->first_index())});
     }
     durable.snapshot_index = base.index;
@@ -197,8 +198,8 @@ Result<Replica::Parts, StartError> Replica::load(storage::Disk& disk, ReplicaOpt
     }
     if (provenance->copied()) {
         logger::warn("ordering",
-                     "{} is a copy: until it has caught up with the others, or all of them are "
-                     "there, this node's vote does not count",
+                     "{} is a copy and may be out of date: this node's vote does not count until "
+                     "it has caught up with a leader, or all members are running",
                      options.log.directory);
     }
     // A term is made durable before any entry of it, but for a full disk; then no message of it has
@@ -208,7 +209,8 @@ Result<Replica::Parts, StartError> Replica::load(storage::Disk& disk, ReplicaOpt
     durable.voted_for =
         durable.term == hard_state->hard_state().term ? hard_state->hard_state().voted_for : 0;
     if (!raft::validate(durable)) {
-        return Err(damaged("log, hard state and configuration contradict each other"));
+        return Err(damaged(
+            "the raft log, the stored term and vote, and the member list contradict each other"));
     }
     logger::info(
         "ordering",

@@ -27,8 +27,8 @@ std::optional<std::string> ClockWatch::hear(uint64_t raft_id, uint64_t theirs_ms
         return fmt::format("the clocks of member {} and of this machine agree again", raft_id);
     }
     return fmt::format(
-        "the clock of member {} is {} s {} ours: set both (NTP). Blocks go by the time that most "
-        "members agree on",
+        "the clock of member {} is {} s {} this machine's: synchronize both with NTP. Block "
+        "timestamps follow the time that most members agree on",
         raft_id, std::abs(offset) / 1000, offset > 0 ? "ahead of" : "behind");
 }
 

@@ -65,7 +65,8 @@ class ConversationImpl final : public Conversation, private net::SessionEvents {
         auto heard = heard_.wait_until(std::chrono::steady_clock::now() +
                                        std::chrono::milliseconds(timeout_ms));
         if (heard.empty()) {
-            return Err(fmt::format("{} port {} does not answer", options_.host, options_.port));
+            return Err(
+                fmt::format("{} port {} did not respond in time", options_.host, options_.port));
         }
         return std::move(heard.front());
     }
@@ -92,8 +93,8 @@ class ConversationImpl final : public Conversation, private net::SessionEvents {
             heard_.push_always(std::move(body));
         } else if (kind == static_cast<uint8_t>(FrameKind::refusal)) {
             const Refusal refusal = decode_refusal(body);
-            session.close(fmt::format("{} port {} refuses us: {}{}", options_.host, options_.port,
-                                      to_string(refusal),
+            session.close(fmt::format("{} port {} rejected this node: {}{}", options_.host,
+                                      options_.port, to_string(refusal),
                                       refusal == Refusal::permission ? PERMISSION_REMEDY : ""));
         } else {
             session.close("unexpected frame");

@@ -53,11 +53,11 @@ std::string_view to_string(Refusal refusal) noexcept {
         case Refusal::raft_id:
             return "raft id does not belong to the node key";
         case Refusal::lane:
-            return "wrong port";
+            return "wrong port: the p2p and raft ports are mixed up";
         case Refusal::unexpected_frame:
             return "unexpected frame";
         case Refusal::other_log:
-            return "this raft id has been here with another raft log";
+            return "this raft id connected earlier with a different raft log";
         case Refusal::permission:
             return "permission denied";
         case Refusal::used_twice:

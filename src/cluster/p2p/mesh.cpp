@@ -235,9 +235,9 @@ void Mesh::on_ready(net::Session& session, Port port) {
         if (peer == nullptr) {
             session.close("no longer a member");
         } else if (!events_.permits(peer->endpoint.node_key)) {
-            session.close("permission denied here");
+            session.close("permission denied by this node's permission rules");
         } else if (session.peer_key() != peer->endpoint.node_key) {
-            session.close(fmt::format("answered with node key {}, expected {}",
+            session.close(fmt::format("the peer has node key {}, expected {}",
                                       short_key(session.peer_key()),
                                       short_key(peer->endpoint.node_key)));
         } else {
@@ -552,7 +552,7 @@ void Mesh::on_closed(net::Session& session, const std::string& reason) {
 
 void Mesh::note_error(Peer& peer, Lane lane, std::string error) {
     if (error != peer.logged_error && !closing_) {
-        logger::info("p2p", "Peer not reached raft_id={} address={} lane={} reason=\"{}\"",
+        logger::info("p2p", "Peer unreachable raft_id={} address={} lane={} reason=\"{}\"",
                      peer.endpoint.raft_id, peer.endpoint.host, to_string(lane), error);
         peer.logged_error = error;
     }

@@ -226,15 +226,15 @@ Result<std::unique_ptr<Network>, NetworkError> Network::start(NetworkOptions opt
     }
     for (const Endpoint& member : members) {
         if ((member.raft_id == options.raft_id) != (member.node_key == *own_key)) {
-            logger::error("p2p",
-                          "Own node key and raft id {} do not belong together in the member list",
+            logger::error("p2p", "The member list does not assign raft id {} to this node's key",
                           options.raft_id);
             return Err(NetworkError::bad_key);
         }
     }
     auto identity = net::TlsIdentity::create(std::move(*proof));
     if (!identity) {
-        logger::error("p2p", "Cannot make a certificate: {}", to_string(identity.error()));
+        logger::error("p2p", "Cannot create the TLS certificate for peer connections: {}",
+                      to_string(identity.error()));
         return Err(NetworkError::other);
     }
     auto network = std::make_unique<NetworkImpl>(options, *own_key, std::move(*identity), events);

@@ -26,7 +26,7 @@ std::string_view to_string(StepError error) noexcept {
         case StepError::transferring:
             return "leadership is being transferred";
         case StepError::busy:
-            return "too much is uncommitted";
+            return "too many log entries are uncommitted";
         case StepError::change_in_progress:
             return "a configuration change is in progress";
         case StepError::bad_change:
@@ -36,7 +36,7 @@ std::string_view to_string(StepError error) noexcept {
         case StepError::malformed_message:
             return "malformed message";
         case StepError::other_history:
-            return "the leader's log contradicts what is committed here";
+            return "the leader's log conflicts with entries that this node has committed";
     }
     return "unknown";
 }

@@ -94,24 +94,26 @@ Result<void, std::string> validate(const Options& options) {
     const std::string longest = std::to_string(options.election_timeout_max_ms);
     const std::string shortest = std::to_string(options.election_timeout_min_ms);
     if (options.id == 0) {
-        return Err(std::string("a member's raft ID is not 0"));
+        return Err(std::string("the raft ID must not be 0"));
     }
     if (options.heartbeat_ms == 0 || options.election_timeout_min_ms == 0) {
-        return Err(std::string("heartbeats and election timeouts take one millisecond at least"));
+        return Err(
+            std::string("the heartbeat interval and the election timeout must be at least 1 ms"));
     }
     if (options.election_timeout_min_ms > options.election_timeout_max_ms) {
         return Err("the longest election timeout (" + longest + " ms) is below the shortest (" +
                    shortest + " ms)");
     }
     if (options.heartbeat_ms >= options.election_timeout_min_ms) {
-        return Err("with a heartbeat every " + std::to_string(options.heartbeat_ms) +
-                   " ms no leader would outlast an election timeout of " + shortest + " ms");
+        return Err("the heartbeat interval (" + std::to_string(options.heartbeat_ms) +
+                   " ms) must be shorter than the election timeout (" + shortest + " ms)");
     }
     if (options.election_timeout_max_ms > TIMEOUT_MAX_MS) {
-        return Err("an election timeout of " + longest + " ms is over an hour");
+        return Err("the election timeout (" + longest + " ms) must not exceed one hour");
     }
     if (options.message_entries_max == 0 || options.inflight_messages_max == 0) {
-        return Err(std::string("a message has room for one entry at least"));
+        return Err(std::string(
+            "the limits on entries per message and on messages in flight must be at least 1"));
     }
     return {};
 }

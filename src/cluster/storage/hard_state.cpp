@@ -64,16 +64,17 @@ std::optional<HardState> decode_vote(BytesView in) {
 std::string difference(const std::string& directory, const Identity& found, const Identity& self) {
     std::string text = directory + " belongs to another node or cluster:";
     if (found.raft_id != self.raft_id) {
-        text += " raft id " + std::to_string(found.raft_id) + " there, " +
-                std::to_string(self.raft_id) + " here;";
+        text += " raft id " + std::to_string(found.raft_id) + " in the directory, " +
+                std::to_string(self.raft_id) + " on this node;";
     }
     if (found.node_key != self.node_key) {
-        text += " node key " + to_hex(BytesView{found.node_key}.first(8)) + "... there, " +
-                to_hex(BytesView{self.node_key}.first(8)) + "... here;";
+        text += " node key " + to_hex(BytesView{found.node_key}.first(8)) +
+                "... in the directory, " + to_hex(BytesView{self.node_key}.first(8)) +
+                "... on this node;";
     }
     if (found.cluster != self.cluster) {
-        text +=
-            " genesis " + to_hex0x(found.cluster) + " there, " + to_hex0x(self.cluster) + " here;";
+        text += " genesis " + to_hex0x(found.cluster) + " in the directory, " +
+                to_hex0x(self.cluster) + " on this node;";
     }
     text.back() = '.';
     return text;
@@ -111,7 +112,8 @@ Result<HardStateStore, HardStateError> HardStateStore::open(Disk& disk,
     } else if (out.vote_file_.value()) {
         return Err(HardStateError{
             HardStateError::damaged, DiskError::io,
-            directory + "/base is damaged: who this directory belongs to is unknown"});
+            directory +
+                "/base is damaged, so the node and cluster that own this raft log are unknown"});
     } else {
         auto written = out.base_file_.write(encode(self, std::nullopt));
         if (!written) {

@@ -276,8 +276,10 @@ void Recovery::judge() {
         find(fmt::format("record {} in {} is {}; records up to {} are lost", next,
                          last.segment.path, damaged_ ? "damaged" : "missing", out_.loss->until));
     } else if (last.end == End::torn || seen_until >= next) {
-        find(fmt::format("cut at record {} in {}: it was not completely written before the stop",
-                         next, last.segment.path));
+        find(
+            fmt::format("truncated at record {} in {}, which was not completely written before the "
+                        "node stopped",
+                        next, last.segment.path));
     }
     out_.cut = !last.zero_behind || chain_end_ < scans_.size();
     for (size_t i = chain_begin_; i < chain_end_; ++i) {
@@ -307,7 +309,8 @@ void Recovery::fit_to_start() {
     const uint64_t first =
         out_.segments.empty() ? out_.next_index : out_.segments.front().name.first_index;
     if (first > start_.index + 1) {
-        find(fmt::format("log begins at record {} and should at {}", first, start_.index + 1));
+        find(
+            fmt::format("log begins at record {} but should begin at {}", first, start_.index + 1));
         if (out_.loss || evidence_.durable_index > start_.index) {
             out_.loss = LogLoss{.from = start_.index + 1,
                                 .until = std::max({out_.next_index - 1, evidence_.seen_until,

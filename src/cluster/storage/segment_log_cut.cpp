@@ -93,9 +93,10 @@ DiskResult<void> SegmentLog::recover(const LogStart& start) {
     index_pending_ = segments_.size() > 1;
     TRY_VOID(make_durable(recovered.durable_index));
     if (loss_file_.damaged()) {
-        logger::error("storage",
-                      "the mark of lost records is damaged directory={} assumed_until={}",
-                      options_.directory, next_index_);
+        logger::error(
+            "storage",
+            "the file that records lost log entries is damaged directory={} assumed_until={}",
+            options_.directory, next_index_);
         return mark_loss({.from = next_index_, .until = next_index_});
     }
     return {};

@@ -42,7 +42,8 @@ Result<void, BlockFetchProblem> fetch_blocks(
             return Err(BlockFetchProblem{.text = blocks.error()});
         }
         if (blocks->empty()) {
-            return Err(BlockFetchProblem{.text = fmt::format("block {} is not there", *wanted)});
+            return Err(BlockFetchProblem{
+                .text = fmt::format("the source does not have block {}", *wanted)});
         }
         if (auto added = missing.add(*blocks); !added) {
             return Err(BlockFetchProblem{.text = std::move(added).error(), .untrue = true});
@@ -125,7 +126,10 @@ void BlockFetcher::open_former() {
         if (opened) {
             former.source = *std::move(opened);
         } else {
-            logger::warn("blocks", "the chain of before gives no blocks: {}", opened.error().text);
+            logger::warn("blocks",
+                         "cannot read old blocks from the replaced chain database; fetching them "
+                         "from other members instead: {}",
+                         opened.error().text);
         }
     }
 }
@@ -141,7 +145,7 @@ void BlockFetcher::close_former() {
         }
     }
     if (reported_ != 0) {
-        logger::info("blocks", "all blocks are here");
+        logger::info("blocks", "finished fetching old blocks; the chain is complete");
         reported_ = 0;
     }
 }
@@ -184,13 +188,14 @@ void BlockFetcher::fetch_from(p2p::Conversation* member) {
     }
     if (member != nullptr && fetched.error().text != last_problem_) {
         last_problem_ = fetched.error().text;
-        logger::warn("blocks", "a member gives no more old blocks: {}", last_problem_);
+        logger::warn("blocks", "cannot fetch more old blocks from a member, will retry: {}",
+                     last_problem_);
     }
 }
 
 void BlockFetcher::report(uint64_t missing) {
     if (reported_ == 0 || missing + REPORT_BLOCKS <= reported_) {
-        logger::info("blocks", "fetching old blocks while in service, {} to go", missing);
+        logger::info("blocks", "fetching old blocks in the background, {} remaining", missing);
         reported_ = missing;
     }
 }
@@ -204,17 +209,19 @@ bool BlockFetcher::repair_damaged() {
     const Dialer::Members members = members_();
     bool all = true;
     for (const uint64_t number : std::exchange(damaged_, {})) {
-        Result<void, std::string> repaired = Err(std::string("no other member answers"));
+        Result<void, std::string> repaired = Err(std::string("no other member is reachable"));
         for (size_t i = 0; i < members.size() && !repaired && !stopping_; ++i) {
             repaired = repair_from(members[i].get(), number);
         }
         if (repaired) {
-            logger::warn("blocks", "block {} was damaged on this disk and is repaired", number);
+            logger::warn("blocks", "block {} was damaged on this disk and has been repaired",
+                         number);
         } else if (repaired.error() != last_problem_) {
             last_problem_ = repaired.error();
-            logger::error("blocks",
-                          "block {} is damaged on this disk, and no member could help: {}", number,
-                          last_problem_);
+            logger::error(
+                "blocks",
+                "block {} is damaged on this disk and could not be fetched from another member: {}",
+                number, last_problem_);
         }
         all = all && repaired;
     }
@@ -225,7 +232,7 @@ Result<void, std::string> BlockFetcher::repair_from(p2p::Conversation* member, u
     TRY(auto repair, missing_.repair(number));
     TRY(const auto blocks, source_with(member)(repair.wanted()));
     if (blocks.empty()) {
-        return Err(fmt::format("block {} is not there either", repair.wanted()));
+        return Err(fmt::format("the member does not have block {} either", repair.wanted()));
     }
     return repair.apply(blocks);
 }

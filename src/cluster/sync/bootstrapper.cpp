@@ -24,7 +24,8 @@ constexpr uint64_t STAND_BACK_MS = 1'000;
 
 Bootstrapper::Bootstrapper(BootstrapOptions options, std::function<void(BootstrapOutcome)> finished)
     : options_(std::move(options)), finished_(std::move(finished)) {
-    progress_.set(std::make_shared<const std::string>("waiting for other nodes to found a ledger"));
+    progress_.set(
+        std::make_shared<const std::string>("waiting for other nodes to bootstrap a cluster"));
 }
 
 Result<std::unique_ptr<Bootstrapper>, std::string> Bootstrapper::start(
@@ -75,7 +76,7 @@ void Bootstrapper::report(const std::string& text) {
     const auto now = std::chrono::steady_clock::now();
     if (text != *progress_.get() || now >= told_at_ + TELL_EVERY) {
         told_at_ = now;
-        logger::info("found", "{}", text);
+        logger::info("bootstrap", "{}", text);
         progress_.set(std::make_shared<const std::string>(text));
     }
 }
@@ -103,7 +104,7 @@ void Bootstrapper::on_question(p2p::Question question) {
     } else {
         JoinResponse response;
         response.seen_host = host_of(question.remote);
-        response.text = "there is no ledger yet: " + progress();
+        response.text = "the cluster does not exist yet: " + progress();
         answer = encode_join_response(response);
     }
     network->answer(question.conversation, std::make_shared<const Bytes>(std::move(answer)));
@@ -135,7 +136,7 @@ FoundResponse Bootstrapper::ask(const JoinTarget& place, const FoundRequest& que
                           : Result<FoundResponse, rlp::Error>(Err(rlp::Error{}));
     if (!response) {
         problem = fmt::format("{} ({})", to_string(place),
-                              heard ? "it does not know --bootstrap-expect" : heard.error());
+                              heard ? "it does not support --bootstrap-expect" : heard.error());
         return {};
     }
     response->self.node_id = (*other)->peer_key();
@@ -205,8 +206,9 @@ bool Bootstrapper::try_once() {
     if (!named.problem.empty()) {
         problems.push_back(named.problem);
     }
-    report(fmt::format("waiting to found a ledger: {}{}{}", std::get<KeepWaiting>(verdict).reason,
-                       problems.empty() ? "" : ". ", fmt::join(problems, "; ")));
+    report(fmt::format("waiting to bootstrap the cluster: {}{}{}",
+                       std::get<KeepWaiting>(verdict).reason, problems.empty() ? "" : ". ",
+                       fmt::join(problems, "; ")));
     return false;
 }
 
@@ -216,13 +218,13 @@ bool Bootstrapper::write_down(const InitialMembers& founders,
                               const std::vector<JoinTarget>& others) {
     const std::string text = config::print_static_nodes(founders);
     if (const auto done = storage::write_durably(options_.list_file, bytes_of(text)); !done) {
-        report("the founders of the ledger cannot be written down: " + done.error());
+        report("cannot write the initial members to static-nodes.json: " + done.error());
         return false;
     }
     const FoundRequest news = founding_.with(
         [](const std::unique_ptr<Founding>& founding) { return founding->written(); });
-    logger::info("found", "founding a ledger with {} members, as {} says", founders.size(),
-                 options_.list_file);
+    logger::info("bootstrap", "bootstrapping a cluster with {} initial members, listed in {}",
+                 founders.size(), options_.list_file);
     for (const JoinTarget& place : others) {
         std::string ignored;  // A node that misses this learns the result in its next round.
         static_cast<void>(ask(place, news, ignored));

@@ -119,7 +119,7 @@ Verdict Founding::decide(const std::vector<std::string>& places, const std::stri
             continue;
         }
         if (!ours && !broken(Fault::late_answer_is_believed)) {
-            return KeepWaiting{"another node is founding the ledger"};
+            return KeepWaiting{"another node is bootstrapping the cluster"};
         }
         if (!contains(response.founders, self_.node_id)) {
             return LedgerExists{};
@@ -139,34 +139,35 @@ Verdict Founding::decide(const std::vector<std::string>& places, const std::stri
     const bool enough =
         broken(Fault::majority_is_enough) && heard_.size() + 1 > (places.size() + 1) / 2;
     if (!missing.empty() && !enough) {
-        return KeepWaiting{fmt::format(
-            "{} answered, but nothing came from {}. All have to be there when a ledger is founded: "
-            "start them, or take away what names them",
-            heard_.empty() ? "nobody" : fmt::format("{}", heard_.size()),
-            fmt::join(missing, ", "))};
+        return KeepWaiting{
+            fmt::format("{} responded, but there was no response from {}. Bootstrapping needs all "
+                        "listed nodes: start them, or remove them from --join",
+                        heard_.empty() ? "no node" : fmt::format("{}", heard_.size()),
+                        fmt::join(missing, ", "))};
     }
     if (!objection.empty()) {
         return KeepWaiting{objection};
     }
     for (const auto& [place, response] : heard_) {
         if (response.expect != expect_) {
-            return KeepWaiting{fmt::format(
-                "{} was started with --bootstrap-expect {}, this node with {}: want the same",
-                place, response.expect, expect_)};
+            return KeepWaiting{
+                fmt::format("{} was started with --bootstrap-expect {}, this node with {}: use the "
+                            "same value on all nodes",
+                            place, response.expect, expect_)};
         }
         if (response.head != head_) {
-            return KeepWaiting{fmt::format(
-                "{} has a chain up to block {} ({}), this node one up to block {} ({}): founders "
-                "begin with the same one. Restore all of them from the same archive to the same "
-                "block, or import the same blocks",
-                place, response.head.number, short_text(response.head.hash), head_.number,
-                short_text(head_.hash))};
+            return KeepWaiting{
+                fmt::format("{} has a chain up to block {} ({}), but this node has one up to block "
+                            "{} ({}). All initial members need the same chain: restore all of them "
+                            "from the same archive to the same block, or import the same blocks",
+                            place, response.head.number, short_text(response.head.hash),
+                            head_.number, short_text(head_.hash))};
         }
         if (!response.promised) {
-            return KeepWaiting{"another node is founding the ledger"};
+            return KeepWaiting{"another node is bootstrapping the cluster"};
         }
     }
-    return ours ? found() : KeepWaiting{"another node is founding the ledger"};
+    return ours ? found() : KeepWaiting{"another node is bootstrapping the cluster"};
 }
 
 Verdict Founding::found() {
@@ -177,10 +178,11 @@ Verdict Founding::found() {
         }
     }
     if (others.size() + 1 < expect_) {
-        return KeepWaiting{fmt::format("{} of {} nodes are here", others.size() + 1, expect_)};
+        return KeepWaiting{
+            fmt::format("{} of {} expected nodes have been found", others.size() + 1, expect_)};
     }
     if (expect_ > 1 && self_.host.empty()) {
-        return KeepWaiting{"nobody has told yet at which address this node is; see --advertise"};
+        return KeepWaiting{"this node does not know its own address yet; set it with --advertise"};
     }
     InitialMembers founders{self_};
     for (const auto& [key, node] : others) {

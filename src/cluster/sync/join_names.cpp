@@ -142,7 +142,7 @@ Result<JoinTarget, std::string> parse_join_target(const std::string& text) {
     }
     if (out.host.empty() || out.p2p_port == 0) {
         return Err(
-            fmt::format("--join {}: want HOST:PORT with a member's p2p port, its enode URL, "
+            fmt::format("--join {}: expected HOST:PORT with a member's p2p port, an enode URL, "
                         "dns:NAME, srv:NAME or file:PATH",
                         text));
     }

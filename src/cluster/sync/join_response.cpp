@@ -20,7 +20,9 @@ JoinResponse join_response_to(const crypto::PublicKey& node_key, const ordering:
     if (orderer.configuration.find(orderer.self) == nullptr) {
         // A new member that has not yet received the entry that added it has an outdated member
         // list.
-        out.text = "this node does not belong to the members that it knows; ask another one";
+        out.text =
+            "the contacted node is not in its own member list and cannot answer join requests; try "
+            "another member";
         return out;
     }
     out.epoch = orderer.configuration.epoch;

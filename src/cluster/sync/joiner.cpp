@@ -31,7 +31,7 @@ constexpr auto SAY_AGAIN = std::chrono::seconds(30);
 
 Joiner::Joiner(JoinOptions options, std::function<void(std::string)> finished)
     : options_(std::move(options)), finished_(std::move(finished)) {
-    progress_.set(std::make_shared<const std::string>("joining: asking the cluster"));
+    progress_.set(std::make_shared<const std::string>("joining: contacting the cluster"));
     thread_ = std::thread([this] { run(); });
 }
 
@@ -70,7 +70,7 @@ void Joiner::run() {
             named.targets.insert(named.targets.end(), others.begin(), others.end());
         }
         if (named.targets.empty() && options_.advice_if_unreachable.empty()) {
-            report("joining: nobody to ask: " + named.problem);
+            report("joining: --join resolves to no address: " + named.problem);
         }
         answered_ = false;
         failures_.clear();
@@ -106,7 +106,7 @@ Joiner::Step Joiner::ask(const JoinTarget& target) {
     if (!answer) {
         std::string failure = fmt::format("{} ({})", to_string(target), answer.error());
         if (std::ranges::find(failures_, failure) == failures_.end()) {
-            log("joining: cannot ask " + failure);
+            log("joining: request failed: " + failure);
             failures_.push_back(std::move(failure));
         }
         return Step::again;
@@ -125,7 +125,7 @@ Result<JoinResponse, std::string> Joiner::request_to_join(p2p::Conversation& mem
                    ANSWER_MS));
     auto answer = decode_join_response(heard);
     if (!answer) {
-        return Err(std::string("it does not decode"));
+        return Err(std::string("malformed response"));
     }
     return *std::move(answer);
 }
@@ -151,10 +151,10 @@ Joiner::Step Joiner::take_in(p2p::Conversation& member, const JoinResponse& answ
         if (own.host.empty()) {
             own.host = answer.seen_host;
         }
-        report(
-            fmt::format("joining: not a member of the cluster{}{}. On a member run "
-                        "raft_addPeer(\"{}\"), or raft_addLearner; this node notices by itself",
-                        answer.text.empty() ? "" : ": ", answer.text, consensus::enode_text(own)));
+        report(fmt::format(
+            "joining: not a member of the cluster{}{}. On a member run raft_addPeer(\"{}\"), or "
+            "raft_addLearner; this node then joins automatically",
+            answer.text.empty() ? "" : ": ", answer.text, consensus::enode_text(own)));
         return Step::again;
     }
     auto configuration = raft::decode_configuration(answer.configuration);
@@ -165,8 +165,8 @@ Joiner::Step Joiner::take_in(p2p::Conversation& member, const JoinResponse& answ
     }
     if (options_.expected_id != 0 && options_.expected_id != answer.raft_id) {
         finished_(
-            fmt::format("--raftjoinexisting {} is not true: the cluster knows this node as "
-                        "raft ID {}. Start without the flag",
+            fmt::format("--raftjoinexisting {} is wrong: the cluster knows this node as raft ID "
+                        "{}. Start without the flag",
                         options_.expected_id, answer.raft_id));
         return Step::done;
     }
@@ -183,7 +183,7 @@ Joiner::Step Joiner::take_in(p2p::Conversation& member, const JoinResponse& answ
     }
     std::error_code ignored;
     std::filesystem::remove(options_.files.fetch_wanted, ignored);
-    report(fmt::format("joining: raft ID {} of {} members, with the state up to entry {}",
+    report(fmt::format("joining: raft ID {} of {} members, with the state up to log entry {}",
                        joined.raft_id, joined.configuration.members.size(), joined.base.index));
     finished_({});
     return Step::done;
@@ -207,14 +207,18 @@ void Joiner::hand_on_accepted(p2p::Conversation& member) {
     }
     const auto handed = hand_off(member, *options_.unsettled);
     if (!handed) {
-        logger::warn("join", "the accepted transactions were not handed on: {}", handed.error());
+        logger::warn("join",
+                     "cannot hand off the accepted transactions to a member, will retry: {}",
+                     handed.error());
         return;
     }
     if (handed->settled != 0) {
-        logger::info("join", "handed {} accepted transactions on to the members", handed->settled);
+        logger::info("join", "handed off {} accepted transactions to the remaining members",
+                     handed->settled);
     }
     if (handed->refused != 0) {
-        logger::warn("join", "{} accepted transactions are still here, the members say: {}",
+        logger::warn("join",
+                     "a member rejected the handoff of {} accepted transactions, will retry: {}",
                      handed->refused, handed->first_refusal);
         hand_on_at_ = now + (handed->settled != 0 ? PAUSE : LONG_PAUSE);
     }
@@ -341,7 +345,9 @@ Result<void, std::string> Joiner::fetch_from(p2p::Conversation& source, Joined& 
     }
     TRY(const Anchor anchor, fetch_anchor(source, proven->applied_index, proven->number));
     if (!anchor.ok) {
-        return discard_state("the member's log has moved on beyond the state; fetching again");
+        return discard_state(
+            "the member has compacted the log entries that follow the fetched state; fetching the "
+            "state again");
     }
     if (anchor.block_hash != proven->block_hash) {
         return discard_state(
@@ -409,7 +415,7 @@ Result<ProvenState, BlockFetchProblem> Joiner::check_state(p2p::Conversation& so
     }
     auto proving = std::async(std::launch::async, [&chain] { return prove_state(chain); });
     const auto fetched = fetch_newest_blocks(source, *missing, alive);
-    report("joining: checking the state that was fetched");
+    report("joining: verifying the fetched state");
     while (proving.wait_for(PAUSE) != std::future_status::ready) {
         alive();
     }
@@ -431,7 +437,7 @@ Result<void, BlockFetchProblem> Joiner::fetch_newest_blocks(p2p::Conversation& s
                                                             const std::function<void()>& alive) {
     const auto wanted = [&](uint64_t blocks, uint64_t bytes) {
         alive();
-        report(fmt::format("joining: fetching the newest blocks, {} are here", blocks));
+        report(fmt::format("joining: fetching the newest blocks, {} received", blocks));
         return !stopping_ && bytes < options_.block_bytes;
     };
     TRY_VOID(fetch_blocks(missing, blocks_of(source), wanted));

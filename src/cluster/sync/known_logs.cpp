@@ -63,7 +63,7 @@ bool KnownLogs::admit(uint64_t raft_id, uint64_t birth) {
         return known->second == birth;
     }
     if (const auto written = storage::write_durably(path_, encode(births_)); !written) {
-        logger::warn("p2p", "cannot remember the raft log of member {}: {}", raft_id,
+        logger::warn("p2p", "cannot store the log instance ID of member {}: {}", raft_id,
                      written.error());
     }
     return true;

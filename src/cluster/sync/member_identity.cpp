@@ -71,8 +71,8 @@ Result<void, std::string> check_size(raft::Configuration bootstrap) {
         return {};
     }
     return Err(fmt::format(
-        "static-nodes.json has {} members, but a cluster can begin with {} at most (with addresses "
-        "as long as these)",
+        "static-nodes.json has {} members, but a cluster can start with at most {} that have "
+        "addresses of this length. List fewer, and add the others after the start",
         members, bootstrap.members.size()));
 }
 
@@ -82,16 +82,17 @@ Result<void, std::string> leave_behind(const std::string& log_directory, uint64_
     std::filesystem::remove_all(place, error);
     std::filesystem::rename(log_directory, place, error);
     if (error) {
-        return Err(fmt::format("cannot move {} away: {}", log_directory, error.message()));
+        return Err(
+            fmt::format("cannot rename the old raft log {}: {}", log_directory, error.message()));
     }
-    logger::info("start", "the log of raft ID {} is in {}", raft_id, place);
+    logger::info("start", "the log of the former raft ID {} was moved to {}", raft_id, place);
     return {};
 }
 
 std::string contradiction(uint64_t wanted, uint64_t remembered, const std::string& directory) {
     return fmt::format(
-        "--raftjoinexisting {} does not fit: {} belongs to raft ID {} of this node. Start without "
-        "the flag to go on under {}; to join again under {}, move {} away first",
+        "--raftjoinexisting {} conflicts with {}, which belongs to raft ID {}. Start without the "
+        "flag to continue as {}; to rejoin as {}, move {} away first",
         wanted, directory, remembered, remembered, wanted, directory);
 }
 
@@ -111,7 +112,8 @@ Result<MemberIdentity, std::string> find_member_identity(const config::NodeOptio
         if (!*stored) {
             return Err(enodes.error().message);
         }
-        logger::warn("start", "{}; it is not needed any more and not looked at",
+        logger::warn("start",
+                     "{}; ignoring the file, because the raft log already lists the members",
                      enodes.error().message);
         enodes = std::vector<config::Enode>{};
     }
@@ -132,8 +134,8 @@ Result<MemberIdentity, std::string> find_member_identity(const config::NodeOptio
         const storage::Identity& identity = **stored;
         if (identity.node_key != own_key) {
             return Err(fmt::format(
-                "{} belongs to the node key {}..., this node has {}...: two data directories have "
-                "been mixed up",
+                "{} belongs to the node key {}..., but this node has the key {}...: two data "
+                "directories have been mixed up. Use the node key that belongs to this log",
                 log_directory, to_hex(BytesView(identity.node_key).first(8)),
                 to_hex(BytesView(own_key).first(8))));
         }

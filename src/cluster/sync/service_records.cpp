@@ -21,13 +21,13 @@ Result<std::vector<JoinTarget>, std::string> read_service_answer(BytesView messa
     ns_msg parsed;
     if (message.size() > NS_MAXMSG ||
         ns_initparse(message.data(), static_cast<int>(message.size()), &parsed) != 0) {
-        return Err(std::string("malformed answer of the name server"));
+        return Err(std::string("malformed response from the DNS server"));
     }
     std::vector<JoinTarget> out;
     for (int i = 0; i < ns_msg_count(parsed, ns_s_an); ++i) {
         ns_rr record;
         if (ns_parserr(&parsed, ns_s_an, i, &record) != 0) {
-            return Err(std::string("malformed answer of the name server"));
+            return Err(std::string("malformed response from the DNS server"));
         }
         if (ns_rr_type(record) != ns_t_srv || ns_rr_rdlen(record) <= TARGET_AT) {
             continue;  // For example a CNAME record.
@@ -36,7 +36,7 @@ Result<std::vector<JoinTarget>, std::string> read_service_answer(BytesView messa
         char host[NS_MAXDNAME];
         if (ns_name_uncompress(ns_msg_base(parsed), ns_msg_end(parsed), data + TARGET_AT, host,
                                sizeof host) < 0) {
-            return Err(std::string("malformed answer of the name server"));
+            return Err(std::string("malformed response from the DNS server"));
         }
         JoinTarget target{.host = host, .p2p_port = load_be<uint16_t>(data + PORT_AT)};
         // A target of "." means that the service is not available.
@@ -50,7 +50,7 @@ Result<std::vector<JoinTarget>, std::string> read_service_answer(BytesView messa
 Result<std::vector<JoinTarget>, std::string> look_up_service(const std::string& name) {
     struct __res_state state = {};
     if (res_ninit(&state) != 0) {
-        return Err(std::string("this machine has no resolver"));
+        return Err(std::string("cannot initialize the DNS resolver; check /etc/resolv.conf"));
     }
     const std::unique_ptr<struct __res_state, decltype(&res_nclose)> owned(&state, res_nclose);
     Bytes answer(NS_MAXMSG);

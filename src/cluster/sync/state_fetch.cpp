@@ -83,13 +83,15 @@ class Fetch {
         TRY(const Bytes answer, from_.ask(encode_request(OpenState{}), OPEN_MS));
         auto offer = decode_state_offer(answer);
         if (!offer || offer->bytes == 0) {
-            return Err(std::string("the member has no state to give"));
+            return Err(
+                std::string("the member could not provide a checkpoint of its state; see its log"));
         }
         offer_ = *std::move(offer);
         const auto space = fs::space(options_.directory, error);
         if (!error && space.available < offer_.bytes) {
-            return Err(fmt::format("the state needs {} MB, {} has {} MB free", offer_.bytes / MB,
-                                   options_.directory, space.available / MB));
+            return Err(
+                fmt::format("not enough disk space: the state needs {} MB, but {} has {} MB free",
+                            offer_.bytes / MB, options_.directory, space.available / MB));
         }
         return storage::write_durably(options_.directory + OFFER_FILE, answer);
     }
@@ -102,10 +104,11 @@ class Fetch {
                 PIECE_MS));
         auto piece = decode_state_chunk(answer);
         if (!piece || !piece->ok) {
-            return Err(std::string("the member has given up this copy of its state"));
+            return Err(
+                std::string("the member has discarded the checkpoint that was being downloaded"));
         }
         if (storage::crc32c(piece->data) != piece->crc32c || piece->data.size() > length) {
-            return Err(std::string("a piece of the state was damaged on the way"));
+            return Err(std::string("a chunk of the state was corrupted in transit"));
         }
         return std::move(piece->data);
     }
@@ -132,7 +135,8 @@ class Fetch {
             if (wanted != 0) {
                 TRY(piece, ask(file, have, wanted));
                 if (piece.empty()) {
-                    return Err(std::string("the member's file is shorter than it said"));
+                    return Err(
+                        std::string("a file of the member's checkpoint is shorter than announced"));
                 }
             }
             have += piece.size();
@@ -180,7 +184,7 @@ std::string seal_problem(const chain::Chain& chain, const consensus::MemberKeys&
     const auto key = members.find(verified->seal.raft_id);
     return key != members.end() && key->second == verified->signer
                ? std::string()
-               : fmt::format("member {} has not sealed it", verified->seal.raft_id);
+               : fmt::format("the block is not sealed by member {}", verified->seal.raft_id);
 }
 
 }  // namespace
@@ -201,7 +205,7 @@ Result<std::unique_ptr<chain::Chain>, std::string> open_fetched(
     existing.create = false;
     auto opened = chain::Chain::open(existing);
     if (!opened) {
-        return Err("the fetched state does not open: " + opened.error().detail);
+        return Err("cannot open the fetched state: " + opened.error().detail);
     }
     if (const std::string problem = seal_problem(**opened, members); !problem.empty()) {
         return Err(
@@ -212,7 +216,7 @@ Result<std::unique_ptr<chain::Chain>, std::string> open_fetched(
 
 Result<ProvenState, std::string> prove_state(chain::Chain& chain) {
     if (const auto proven = chain.prove_state(); !proven) {
-        return Err("the fetched state is not what its newest block says: " + proven.error().detail);
+        return Err("the fetched state does not match its head block: " + proven.error().detail);
     }
     return ProvenState{.applied_index = chain.applied_index(),
                        .number = chain.head_number(),

@@ -127,12 +127,14 @@ Bytes StateServer::serve(const OpenState&) {
         drop();
         auto made = make();
         if (!made) {
-            logger::warn("state", "cannot make a checkpoint: {}", made.error());
+            logger::warn("state",
+                         "cannot create a checkpoint for a member that requested the state: {}",
+                         made.error());
             return encode_state_offer({});
         }
         checkpoint_ = *std::move(made);
         checkpoint_->offer.made_ms = now_ms();
-        logger::info("state", "a member fetches the state: {} files, {} MB",
+        logger::info("state", "sending the state to a member: {} files, {} MB",
                      checkpoint_->offer.files.size(), checkpoint_->offer.bytes >> 20);
     }
     checkpoint_->used_ms = now_ms();
@@ -160,7 +162,7 @@ Bytes StateServer::serve(const ReadState& question) {
 Bytes StateServer::serve(const GetBlocks& question) {
     const auto blocks = read_blocks(blocks_, question.from);
     if (!blocks) {
-        logger::warn("state", "cannot give blocks: {}", blocks.error());
+        logger::warn("state", "cannot read the blocks that a member requested: {}", blocks.error());
     }
     return encode_blocks(blocks ? *blocks : std::vector<chain::StoredBlock>{});
 }
