@@ -1,9 +1,9 @@
 otento_module(autopilot
   DEPS base
   SOURCES autopilot.cpp settings.cpp
-  TESTS autopilot_test.cpp settings_test.cpp world_test.cpp)
+  TESTS autopilot_test.cpp settings_test.cpp simulation_test.cpp)
 
-# The same again with deliberate faults, which its simulation must notice.
+# Builds the autopilot again with deliberate faults, which its simulation must detect.
 if(OTENTO_TESTS)
   add_executable(autopilot_fault_test autopilot.cpp settings.cpp fault_test.cpp)
   target_compile_definitions(autopilot_fault_test PRIVATE OTENTO_MUTATIONS)

@@ -12,11 +12,11 @@ namespace {
 using Action = Decision::Action;
 
 constexpr uint64_t HOUR_MS = 3'600'000;
-constexpr uint64_t FORGET_APART_MS = 30'000;
-constexpr uint64_t BACK_AFTER_MS = 10'000;
+constexpr uint64_t REMOVAL_INTERVAL_MS = 30'000;
+constexpr uint64_t RECOVERED_AFTER_MS = 10'000;
 
-Decision nothing(std::string why = {}) {
-    return {.action = Action::none, .id = 0, .why = std::move(why)};
+Decision no_action(std::string reason = {}) {
+    return {.action = Action::none, .id = 0, .reason = std::move(reason)};
 }
 
 }  // namespace
@@ -35,7 +35,7 @@ std::string_view to_string(Decision::Action action) noexcept {
     return "unknown";
 }
 
-void Autopilot::look(uint64_t self, const std::vector<Member>& members, uint64_t now_ms) {
+void Autopilot::observe(uint64_t self, const std::vector<Member>& members, uint64_t now_ms) {
     self_ = self;
     std::map<uint64_t, Record> next;
     for (const Member& member : members) {
@@ -45,10 +45,12 @@ void Autopilot::look(uint64_t self, const std::vector<Member>& members, uint64_t
         const auto since = [now_ms](bool holds, uint64_t began_ms) {
             return !holds ? 0 : began_ms == 0 ? now_ms : began_ms;
         };
-        record.in_sync_since_ms = since(member.answers && member.in_sync, record.in_sync_since_ms);
-        record.silent_since_ms = since(!member.answers, record.silent_since_ms);
-        record.answers_since_ms = since(member.answers, record.answers_since_ms);
-        record.was_silent = member.gone && (record.was_silent || !member.answers);
+        record.in_sync_since_ms =
+            since(member.reachable && member.in_sync, record.in_sync_since_ms);
+        record.unreachable_since_ms = since(!member.reachable, record.unreachable_since_ms);
+        record.reachable_since_ms = since(member.reachable, record.reachable_since_ms);
+        record.was_unreachable =
+            member.marked_failed && (record.was_unreachable || !member.reachable);
         next.emplace(member.id, record);
     }
     records_ = std::move(next);
@@ -59,15 +61,15 @@ size_t Autopilot::voters() const {
         records_, [](const auto& entry) { return entry.second.member.voter; }));
 }
 
-size_t Autopilot::answering_voters() const {
+size_t Autopilot::reachable_voters() const {
     return static_cast<size_t>(std::ranges::count_if(records_, [](const auto& entry) {
-        return entry.second.member.voter && entry.second.member.answers;
+        return entry.second.member.voter && entry.second.member.reachable;
     }));
 }
 
 bool Autopilot::is_ready(const Record& record, const Settings& settings, uint64_t now_ms) const {
     const Member& member = record.member;
-    if (member.voter || !member.wants_vote || member.gone || !member.answers) {
+    if (member.voter || !member.wants_vote || member.marked_failed || !member.reachable) {
         return false;
     }
     if (broken(Fault::sync_is_not_awaited)) {
@@ -84,160 +86,164 @@ const Record* Autopilot::ready_spare(const Settings& settings, uint64_t now_ms) 
     return found == records_.end() ? nullptr : &found->second;
 }
 
-std::string Autopilot::too_many_forgotten(uint64_t now_ms) const {
-    const auto lately = static_cast<size_t>(std::ranges::count_if(
-        forgotten_at_ms_, [now_ms](uint64_t at_ms) { return now_ms - at_ms < HOUR_MS; }));
-    const size_t allowed = (voters() + lately - 1) / 2;
-    if (lately >= allowed) {
+std::string Autopilot::removal_limit_reason(uint64_t now_ms) const {
+    const auto recent = static_cast<size_t>(std::ranges::count_if(
+        timeout_removals_ms_, [now_ms](uint64_t at_ms) { return now_ms - at_ms < HOUR_MS; }));
+    const size_t allowed = (voters() + recent - 1) / 2;
+    if (recent >= allowed) {
         return fmt::format(
             "{} unreachable members were already removed in the last hour, and the limit is {}",
-            lately, allowed);
+            recent, allowed);
     }
-    if (lately != 0 && now_ms - forgotten_at_ms_.back() < FORGET_APART_MS) {
+    if (recent != 0 && now_ms - timeout_removals_ms_.back() < REMOVAL_INTERVAL_MS) {
         return "another unreachable member was removed less than 30 s ago";
     }
     return {};
 }
 
 /// Returns the next step towards removing a voter that has failed or is leaving.
-Decision Autopilot::lose(const Record& lost, const Settings& settings, uint64_t now_ms) const {
-    const Member& member = lost.member;
+Decision Autopilot::plan_removal(const Record& record, const Settings& settings,
+                                 uint64_t now_ms) const {
+    const Member& member = record.member;
     const size_t left = voters() - 1;
     const size_t quorum = left / 2 + 1;
-    const size_t answering = answering_voters() - (member.answers ? 1 : 0);
+    const size_t reachable = reachable_voters() - (member.reachable ? 1 : 0);
     const Record* spare = ready_spare(settings, now_ms);
     const bool enough = left >= settings.voters_min || broken(Fault::spare_is_not_awaited);
     if (left == 0) {
-        return nothing(
+        return no_action(
             fmt::format("member {} cannot be removed because it is the last voter", member.id));
     }
     if (!enough && spare == nullptr) {
-        return nothing(fmt::format(
+        return no_action(fmt::format(
             "member {} has failed or is leaving, but removing it would leave {} voters, the "
             "minimum is {}, and no other member is in sync to replace it: start another node",
             member.id, left, settings.voters_min));
     }
     // A reachable voter stays until its replacement is promoted. An unreachable one only raises the
     // quorum, so it is removed first.
-    if (member.answers && !enough && !broken(Fault::living_one_goes_first)) {
+    if (member.reachable && !enough && !broken(Fault::live_voter_is_removed_first)) {
         return {.action = Action::promote,
                 .id = spare->member.id,
-                .why = fmt::format("replaces member {}", member.id)};
+                .reason = fmt::format("replaces member {}", member.id)};
     }
-    if (answering < quorum && !broken(Fault::quorum_is_not_counted)) {
-        return nothing(
+    if (reachable < quorum && !broken(Fault::quorum_is_not_counted)) {
+        return no_action(
             fmt::format("member {} has failed or is leaving, but of the {} remaining voters only "
                         "{} are reachable and {} are needed: bring another voter back",
-                        member.id, left, answering, quorum));
+                        member.id, left, reachable, quorum));
     }
     return {.action = Action::remove,
             .id = member.id,
-            .why = member.gone ? std::string(member.answers ? "is leaving permanently"
-                                                            : "has failed permanently")
-                               : fmt::format("has been unreachable for {} s",
-                                             (now_ms - lost.silent_since_ms) / 1000)};
+            .reason = member.marked_failed
+                          ? std::string(member.reachable ? "is leaving permanently"
+                                                         : "has failed permanently")
+                          : fmt::format("has been unreachable for {} s",
+                                        (now_ms - record.unreachable_since_ms) / 1000)};
 }
 
 /// Returns the next promotion of a learner, if any. Spares are promoted so that the number of
 /// voters stays odd, because an even number tolerates no more failures than the odd number below
 /// it.
-Decision Autopilot::fill(const Settings& settings, uint64_t now_ms) const {
+Decision Autopilot::plan_promotion(const Settings& settings, uint64_t now_ms) const {
     const size_t count = voters();
     size_t ready = 0;
     const Record* first = nullptr;
     std::string waits;
     for (const auto& [id, record] : records_) {
         const Member& member = record.member;
-        if (member.voter || !member.wants_vote || member.gone) {
+        if (member.voter || !member.wants_vote || member.marked_failed) {
             continue;
         }
         if (!is_ready(record, settings, now_ms)) {
             waits =
                 fmt::format("member {} {}", id,
-                            !member.answers   ? "is unreachable"
+                            !member.reachable ? "is unreachable"
                             : !member.in_sync ? "is not in sync yet"
                                               : "has not been in sync long enough to be promoted");
         } else if (!member.spare) {
-            return {.action = Action::promote, .id = id, .why = "is in sync"};
+            return {.action = Action::promote, .id = id, .reason = "is in sync"};
         } else {
             ++ready;
             first = first == nullptr ? &record : first;
         }
     }
     if (first == nullptr) {
-        return nothing(std::move(waits));
+        return no_action(std::move(waits));
     }
     if (count >= settings.voters_max) {
-        return nothing(fmt::format("{} spares are on standby: the cluster already has {} voters",
-                                   ready, count));
+        return no_action(fmt::format("{} spares are on standby: the cluster already has {} voters",
+                                     ready, count));
     }
     if (count % 2 == 1 && ready < 2) {
-        return nothing(
+        return no_action(
             fmt::format("member {} stays a spare: {} voters tolerate no more failures than {}",
                         first->member.id, count + 1, count));
     }
-    return {
-        .action = Action::promote,
-        .id = first->member.id,
-        .why = fmt::format("has been in sync for {} s", (now_ms - first->in_sync_since_ms) / 1000)};
+    return {.action = Action::promote,
+            .id = first->member.id,
+            .reason = fmt::format("has been in sync for {} s",
+                                  (now_ms - first->in_sync_since_ms) / 1000)};
 }
 
 Decision Autopilot::decide(const Settings& settings, uint64_t now_ms) const {
     if (!settings.enabled) {
-        return nothing("the autopilot was disabled with otento_setAutopilot");
+        return no_action("the autopilot was disabled with otento_setAutopilot");
     }
     std::string obstacle;
     for (const auto& [id, record] : records_) {
         const Member& member = record.member;
-        const bool is_back = member.gone && record.was_silent && member.answers &&
+        const bool is_back = member.marked_failed && record.was_unreachable && member.reachable &&
                              !broken(Fault::return_is_not_noticed);
         if (is_back) {
-            if (now_ms - record.answers_since_ms >= BACK_AFTER_MS) {
+            if (now_ms - record.reachable_since_ms >= RECOVERED_AFTER_MS) {
                 return {.action = Action::keep,
                         .id = id,
-                        .why = "was reported as failed, but is reachable again"};
+                        .reason = "was reported as failed, but is reachable again"};
             }
             obstacle = fmt::format("member {} was reported as failed, but is reachable again", id);
             continue;
         }
-        const bool chosen_silence = settings.forget_after_ms != 0 && id != self_ &&
-                                    record.silent_since_ms != 0 &&
-                                    now_ms - record.silent_since_ms >= settings.forget_after_ms;
-        const bool dead = chosen_silence || (broken(Fault::silence_is_death) && !member.answers);
-        if (!member.gone && !dead) {
+        const bool timed_out = settings.forget_after_ms != 0 && id != self_ &&
+                               record.unreachable_since_ms != 0 &&
+                               now_ms - record.unreachable_since_ms >= settings.forget_after_ms;
+        const bool dead =
+            timed_out || (broken(Fault::unreachable_counts_as_failed) && !member.reachable);
+        if (!member.marked_failed && !dead) {
             continue;
         }
-        if (!member.gone) {
-            if (std::string many = too_many_forgotten(now_ms); !many.empty()) {
+        if (!member.marked_failed) {
+            if (std::string many = removal_limit_reason(now_ms); !many.empty()) {
                 obstacle = fmt::format("member {} is unreachable, but {}", id, many);
                 continue;
             }
         }
         Decision decision =
             member.voter
-                ? lose(record, settings, now_ms)
-                : Decision{.action = Action::remove, .id = id, .why = "has failed permanently"};
+                ? plan_removal(record, settings, now_ms)
+                : Decision{.action = Action::remove, .id = id, .reason = "has failed permanently"};
         if (decision.action != Action::none) {
             return decision;
         }
-        obstacle = std::move(decision.why);
+        obstacle = std::move(decision.reason);
     }
-    Decision decision = fill(settings, now_ms);
+    Decision decision = plan_promotion(settings, now_ms);
     if (decision.action == Action::none && !obstacle.empty()) {
-        decision.why = std::move(obstacle);
+        decision.reason = std::move(obstacle);
     }
     return decision;
 }
 
 void Autopilot::done(const Decision& decision, uint64_t now_ms) {
     const auto found = records_.find(decision.id);
-    if (decision.action != Action::remove || found == records_.end() || found->second.member.gone) {
+    if (decision.action != Action::remove || found == records_.end() ||
+        found->second.member.marked_failed) {
         return;
     }
-    while (!forgotten_at_ms_.empty() && now_ms - forgotten_at_ms_.front() >= HOUR_MS) {
-        forgotten_at_ms_.pop_front();
+    while (!timeout_removals_ms_.empty() && now_ms - timeout_removals_ms_.front() >= HOUR_MS) {
+        timeout_removals_ms_.pop_front();
     }
-    forgotten_at_ms_.push_back(now_ms);
+    timeout_removals_ms_.push_back(now_ms);
 }
 
 }  // namespace otento::autopilot

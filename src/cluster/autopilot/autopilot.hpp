@@ -22,8 +22,8 @@ struct Member {
     bool spare = false;
     /// True if the member was reported as permanently failed, or has announced that it is leaving
     /// permanently.
-    bool gone = false;
-    bool answers = false;
+    bool marked_failed = false;
+    bool reachable = false;
     bool in_sync = false;  ///< True if the member has the newest blocks and they match this node's.
     friend bool operator==(const Member&, const Member&) = default;
 };
@@ -40,7 +40,7 @@ struct Decision {
     uint64_t id = 0;
     /// For the operator: the reason for the action, or what prevents one. Empty if no change is
     /// needed.
-    std::string why{};
+    std::string reason{};
     friend bool operator==(const Decision&, const Decision&) = default;
 };
 [[nodiscard]] std::string_view to_string(Decision::Action action) noexcept;
@@ -50,17 +50,17 @@ struct Record {
     Member member{};
     uint64_t in_sync_since_ms = 0;  ///< Since when the member has been in sync; 0 if it is not.
     /// Since when the member has been unreachable; 0 if it is reachable.
-    uint64_t silent_since_ms = 0;
+    uint64_t unreachable_since_ms = 0;
     /// True if the member has been unreachable at any time since it was marked as failed.
-    bool was_silent = false;
-    uint64_t answers_since_ms = 0;
+    bool was_unreachable = false;
+    uint64_t reachable_since_ms = 0;
 };
 
 class Autopilot {
   public:
     /// Records the current state of all members. Call it about once a second. `self` is this node's
     /// Raft ID.
-    void look(uint64_t self, const std::vector<Member>& members, uint64_t now_ms);
+    void observe(uint64_t self, const std::vector<Member>& members, uint64_t now_ms);
     /// Returns the next membership change, based on the latest observe().
     [[nodiscard]] Decision decide(const Settings& settings, uint64_t now_ms) const;
     /// Records that a decision was carried out, so that removals of unreachable members can be
@@ -73,18 +73,18 @@ class Autopilot {
     [[nodiscard]] bool is_ready(const Record& record, const Settings& settings,
                                 uint64_t now_ms) const;
     [[nodiscard]] size_t voters() const;
-    [[nodiscard]] size_t answering_voters() const;
+    [[nodiscard]] size_t reachable_voters() const;
     /// Returns a learner that is ready for promotion, or null if there is none.
     [[nodiscard]] const Record* ready_spare(const Settings& settings, uint64_t now_ms) const;
-    [[nodiscard]] Decision lose(const Record& lost, const Settings& settings,
-                                uint64_t now_ms) const;
-    [[nodiscard]] Decision fill(const Settings& settings, uint64_t now_ms) const;
-    [[nodiscard]] std::string too_many_forgotten(uint64_t now_ms) const;
+    [[nodiscard]] Decision plan_removal(const Record& record, const Settings& settings,
+                                        uint64_t now_ms) const;
+    [[nodiscard]] Decision plan_promotion(const Settings& settings, uint64_t now_ms) const;
+    [[nodiscard]] std::string removal_limit_reason(uint64_t now_ms) const;
 
     uint64_t self_ = 0;
     std::map<uint64_t, Record> records_;
     // When members were removed only for being unreachable, within the last hour.
-    std::deque<uint64_t> forgotten_at_ms_;
+    std::deque<uint64_t> timeout_removals_ms_;
 };
 
 }  // namespace otento::autopilot

@@ -8,8 +8,8 @@ namespace {
 
 using Action = Decision::Action;
 
-constexpr Member VOTER{.voter = true, .wants_vote = true, .answers = true, .in_sync = true};
-constexpr Member SPARE{.wants_vote = true, .spare = true, .answers = true, .in_sync = true};
+constexpr Member VOTER{.voter = true, .wants_vote = true, .reachable = true, .in_sync = true};
+constexpr Member SPARE{.wants_vote = true, .spare = true, .reachable = true, .in_sync = true};
 
 class AutopilotTest : public ::testing::Test {
   protected:
@@ -20,105 +20,105 @@ class AutopilotTest : public ::testing::Test {
         }
         for (uint64_t i = 0; i <= seconds; ++i) {
             now_ms_ += 1'000;
-            pilot_.look(1, members, now_ms_);
+            autopilot_.observe(1, members, now_ms_);
         }
-        return pilot_.decide(settings_, now_ms_);
+        return autopilot_.decide(settings_, now_ms_);
     }
     static Member with(Member member, auto&& change) {
         change(member);
         return member;
     }
     static Member dead(Member member) {
-        member.answers = false;
+        member.reachable = false;
         return member;
     }
-    static Member gone(Member member) {
-        member.gone = true;
+    static Member marked_failed(Member member) {
+        member.marked_failed = true;
         return member;
     }
 
     Settings settings_;
-    Autopilot pilot_;
+    Autopilot autopilot_;
     uint64_t now_ms_ = 0;
 };
 
-TEST_F(AutopilotTest, a_silent_member_keeps_its_vote) {
+TEST_F(AutopilotTest, an_unreachable_member_keeps_its_vote) {
     EXPECT_EQ(after(100'000, {VOTER, VOTER, dead(VOTER), SPARE}).action, Action::none);
 }
 
-TEST_F(AutopilotTest, a_dead_voter_goes_once_a_spare_can_take_its_place) {
-    const Decision waits = after(0, {VOTER, VOTER, gone(dead(VOTER))});
+TEST_F(AutopilotTest, removes_a_failed_voter_once_a_spare_is_ready) {
+    const Decision waits = after(0, {VOTER, VOTER, marked_failed(dead(VOTER))});
     EXPECT_EQ(waits.action, Action::none);
     EXPECT_EQ(
-        waits.why,
+        waits.reason,
         "member 3 is gone, but only 2 voters would stay, 3 is the least, and no other member is "
         "in sync that could take its place: start another node");
-    EXPECT_EQ(after(5, {VOTER, VOTER, gone(dead(VOTER)), SPARE}).action, Action::none);
-    const Decision goes = after(5, {VOTER, VOTER, gone(dead(VOTER)), SPARE});
+    EXPECT_EQ(after(5, {VOTER, VOTER, marked_failed(dead(VOTER)), SPARE}).action, Action::none);
+    const Decision goes = after(5, {VOTER, VOTER, marked_failed(dead(VOTER)), SPARE});
     EXPECT_EQ(goes.action, Action::remove);
     EXPECT_EQ(goes.id, 3u);
-    EXPECT_EQ(goes.why, "is gone for good");
+    EXPECT_EQ(goes.reason, "is gone for good");
 }
 
-TEST_F(AutopilotTest, a_living_voter_that_leaves_waits_until_its_successor_votes) {
-    const Decision first = after(20, {VOTER, VOTER, gone(VOTER), SPARE});
+TEST_F(AutopilotTest, promotes_the_replacement_before_removing_a_leaving_voter) {
+    const Decision first = after(20, {VOTER, VOTER, marked_failed(VOTER), SPARE});
     EXPECT_EQ(first, (Decision{Action::promote, 4, "takes the place of member 3"}));
-    const Decision then = after(0, {VOTER, VOTER, gone(VOTER), VOTER});
+    const Decision then = after(0, {VOTER, VOTER, marked_failed(VOTER), VOTER});
     EXPECT_EQ(then, (Decision{Action::remove, 3, "leaves for good"}));
 }
 
-TEST_F(AutopilotTest, no_quorum_is_given_away) {
+TEST_F(AutopilotTest, never_loses_the_quorum) {
     const Decision decision =
-        after(20, {VOTER, VOTER, gone(dead(VOTER)), dead(VOTER), dead(VOTER)});
-    EXPECT_EQ(decision.why,
+        after(20, {VOTER, VOTER, marked_failed(dead(VOTER)), dead(VOTER), dead(VOTER)});
+    EXPECT_EQ(decision.reason,
               "member 3 is gone, but of the 4 voters that would stay 2 answer, and 3 are needed: "
               "bring one of them back");
 }
 
 TEST_F(AutopilotTest, spares_keep_the_number_of_voters_odd) {
-    EXPECT_EQ(after(20, {VOTER, VOTER, VOTER, SPARE}).why,
+    EXPECT_EQ(after(20, {VOTER, VOTER, VOTER, SPARE}).reason,
               "member 4 stands by: 4 voters bear no more failures than 3");
     EXPECT_EQ(after(20, {VOTER, VOTER, VOTER, SPARE, SPARE}).action, Action::promote);
     EXPECT_EQ(after(0, {VOTER, VOTER, VOTER, VOTER, SPARE}).id, 5u);
-    EXPECT_EQ(after(20, {VOTER, VOTER, VOTER, VOTER, VOTER, SPARE, SPARE}).why,
+    EXPECT_EQ(after(20, {VOTER, VOTER, VOTER, VOTER, VOTER, SPARE, SPARE}).reason,
               "2 spares stand by: 5 voters are enough");
 }
 
-TEST_F(AutopilotTest, whom_an_operator_added_as_a_peer_votes_as_soon_as_it_is_in_sync) {
+TEST_F(AutopilotTest, promotes_an_added_peer_as_soon_as_it_is_in_sync) {
     const Member peer = with(SPARE, [](Member& m) { m.spare = false; });
     EXPECT_EQ(after(0, {VOTER, VOTER, VOTER, peer}), (Decision{Action::promote, 4, "is in sync"}));
     const Member late = with(peer, [](Member& m) { m.in_sync = false; });
-    EXPECT_EQ(after(0, {VOTER, VOTER, VOTER, late}).why, "member 4 is not in sync yet");
+    EXPECT_EQ(after(0, {VOTER, VOTER, VOTER, late}).reason, "member 4 is not in sync yet");
 }
 
-TEST_F(AutopilotTest, who_was_said_to_be_gone_and_is_back_stays) {
-    EXPECT_EQ(after(0, {VOTER, VOTER, gone(dead(VOTER)), SPARE}).action, Action::none);
-    EXPECT_EQ(after(5, {VOTER, VOTER, gone(VOTER), SPARE}).why,
+TEST_F(AutopilotTest, keeps_a_failed_member_that_is_reachable_again) {
+    EXPECT_EQ(after(0, {VOTER, VOTER, marked_failed(dead(VOTER)), SPARE}).action, Action::none);
+    EXPECT_EQ(after(5, {VOTER, VOTER, marked_failed(VOTER), SPARE}).reason,
               "member 3 was said to be gone, and answers again");
-    EXPECT_EQ(after(20, {VOTER, VOTER, gone(VOTER), SPARE}).action, Action::keep);
+    EXPECT_EQ(after(20, {VOTER, VOTER, marked_failed(VOTER), SPARE}).action, Action::keep);
 }
 
-TEST_F(AutopilotTest, a_silence_that_the_operator_has_chosen_is_death_but_not_for_many_at_once) {
+TEST_F(AutopilotTest, removes_unreachable_members_after_the_timeout_at_a_limited_rate) {
     settings_.forget_after_ms = 600'000;
     settings_.voters_min = 1;
     EXPECT_EQ(after(590, {VOTER, VOTER, VOTER, dead(VOTER), dead(VOTER)}).action, Action::none);
     const Decision first = after(20, {VOTER, VOTER, VOTER, dead(VOTER), dead(VOTER)});
     EXPECT_EQ(first.action, Action::remove);
-    EXPECT_TRUE(first.why.starts_with("has been silent for 61")) << first.why;
-    pilot_.done(first, now_ms_);
+    EXPECT_TRUE(first.reason.starts_with("has been silent for 61")) << first.reason;
+    autopilot_.done(first, now_ms_);
     std::vector<Member> rest{VOTER, VOTER, VOTER, dead(VOTER)};
     rest[3].id = 5;
     for (size_t i = 0; i < 3; ++i) {
         rest[i].id = i + 1;
     }
-    pilot_.look(1, rest, now_ms_);
-    EXPECT_EQ(pilot_.decide(settings_, now_ms_).why,
+    autopilot_.observe(1, rest, now_ms_);
+    EXPECT_EQ(autopilot_.decide(settings_, now_ms_).reason,
               "member 5 is silent, but another one was forgotten less than half a minute ago");
 }
 
 TEST_F(AutopilotTest, does_nothing_when_it_is_switched_off) {
     settings_.enabled = false;
-    EXPECT_EQ(after(20, {VOTER, VOTER, gone(dead(VOTER)), SPARE}).why,
+    EXPECT_EQ(after(20, {VOTER, VOTER, marked_failed(dead(VOTER)), SPARE}).reason,
               "switched off by otento_setAutopilot");
 }
 

@@ -10,10 +10,11 @@ enum class Fault : uint8_t {
     none,
     /// Removes a failed voter although the remaining voters have no quorum.
     quorum_is_not_counted,
-    silence_is_death,       ///< Removes any unreachable member although no timeout is configured.
-    spare_is_not_awaited,   ///< Goes below the minimum number of voters without a spare.
-    sync_is_not_awaited,    ///< Promotes a learner that lacks blocks.
-    living_one_goes_first,  ///< Removes a reachable voter before its replacement is promoted.
+    unreachable_counts_as_failed,  ///< Removes any unreachable member although no timeout is
+                                   ///< configured.
+    spare_is_not_awaited,          ///< Goes below the minimum number of voters without a spare.
+    sync_is_not_awaited,           ///< Promotes a learner that lacks blocks.
+    live_voter_is_removed_first,  ///< Removes a reachable voter before its replacement is promoted.
     /// Removes a member that was reported as failed but is reachable again.
     return_is_not_noticed,
 };

@@ -5,7 +5,7 @@
 namespace otento::autopilot {
 namespace {
 
-TEST(AutopilotSettings, come_back_from_the_log_and_their_absence_means_the_defaults) {
+TEST(AutopilotSettings, round_trip_and_empty_input_gives_the_defaults) {
     const Settings chosen{.enabled = false,
                           .voters_min = 1,
                           .voters_max = 7,
@@ -19,7 +19,7 @@ TEST(AutopilotSettings, come_back_from_the_log_and_their_absence_means_the_defau
     }
 }
 
-TEST(AutopilotSettings, what_makes_no_sense_is_named) {
+TEST(AutopilotSettings, invalid_values_are_explained) {
     EXPECT_EQ(problem_of({}), "");
     EXPECT_EQ(problem_of({.voters_min = 0}), "at least one voter has to stay");
     EXPECT_EQ(problem_of({.voters_min = 5, .voters_max = 3}),

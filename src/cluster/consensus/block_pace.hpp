@@ -16,20 +16,20 @@ class BlockPace {
   public:
     explicit BlockPace(uint64_t interval_ms) noexcept
         : interval_ns_(interval_ms * NS_PER_MS),
-          saved_ns_(interval_ms == 0 ? 0 : SAVED_MS / interval_ms * interval_ns_) {}
+          burst_ns_(interval_ms == 0 ? 0 : BURST_MS / interval_ms * interval_ns_) {}
 
     /// Returns the earliest monotonic time at which the next block may be minted.
     [[nodiscard]] uint64_t next_ns() const noexcept { return next_ns_; }
     /// Records that a block was minted at the monotonic time `now_ns`.
     void made(uint64_t now_ns) noexcept {
-        next_ns_ = std::max(next_ns_, now_ns - std::min(now_ns, saved_ns_)) + interval_ns_;
+        next_ns_ = std::max(next_ns_, now_ns - std::min(now_ns, burst_ns_)) + interval_ns_;
     }
 
   private:
-    static constexpr uint64_t SAVED_MS = 400;
+    static constexpr uint64_t BURST_MS = 400;
 
     uint64_t interval_ns_;
-    uint64_t saved_ns_;
+    uint64_t burst_ns_;
     uint64_t next_ns_ = 0;
 };
 

@@ -18,14 +18,14 @@ size_t made_within(BlockPace& pace, uint64_t from_ns, uint64_t ms) {
     return out;
 }
 
-TEST(BlockPace, a_few_follow_at_once_after_a_pause_and_no_more_on_the_average) {
+TEST(BlockPace, allows_a_burst_after_a_pause_and_keeps_the_average_rate) {
     BlockPace pace(50);
     EXPECT_EQ(made_within(pace, START_NS, 1), 9u);
     EXPECT_EQ(made_within(pace, START_NS + NS_PER_MS, 10'000), 200u);
     EXPECT_EQ(made_within(pace, 2 * START_NS, 1), 9u) << "however long the pause was";
 }
 
-TEST(BlockPace, who_sends_at_its_own_pace_never_waits) {
+TEST(BlockPace, a_client_at_the_block_rate_never_waits) {
     BlockPace pace(50);
     uint64_t now = START_NS;
     for (uint64_t i = 0; i < 1'000; ++i, now += 50 * NS_PER_MS) {

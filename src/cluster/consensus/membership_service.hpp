@@ -4,7 +4,7 @@
 // use the service.
 #pragma once
 
-#include <cluster/consensus/pilot.hpp>
+#include <cluster/consensus/autopilot_driver.hpp>
 
 #include <deque>
 #include <functional>
@@ -27,14 +27,14 @@ class MembershipPort {
     /// Returns the Raft IDs of the members that have all blocks. The last such member is never
     /// removed.
     [[nodiscard]] virtual std::vector<uint64_t> complete_members() const = 0;
-    [[nodiscard]] virtual std::vector<Sighting> sightings() const = 0;
+    [[nodiscard]] virtual std::vector<PeerObservation> peer_observations() const = 0;
     /// Receives the autopilot's latest report, about once a second.
     virtual void publish(std::shared_ptr<const AutopilotReport> report) = 0;
     [[nodiscard]] virtual Result<void, raft::StepError> change(raft::Configuration next) = 0;
     [[nodiscard]] virtual Result<void, raft::StepError> transfer(uint64_t to) = 0;
     /// Sends a membership request to the member `to`. Requests and responses may be lost.
     virtual void send_request(uint64_t to, Bytes frame) = 0;
-    virtual void send_answer(uint64_t to, Bytes frame) = 0;
+    virtual void send_response(uint64_t to, Bytes frame) = 0;
 };
 
 struct MembershipServiceOptions {
@@ -44,15 +44,15 @@ struct MembershipServiceOptions {
     uint64_t retry_ms = 20;      ///< The pause before retrying while Raft cannot accept a change.
     /// How long a voter may take to respond before it counts as unreachable. It should exceed the
     /// election timeout.
-    uint64_t patience_ms = 500;
+    uint64_t peer_timeout_ms = 500;
     /// How long a request waits for the peers' status reports to arrive.
-    uint64_t news_ms = 2'000;
+    uint64_t peer_status_timeout_ms = 2'000;
     /// How long a member that was reported as failed may keep responding before the report is
     /// rejected.
-    uint64_t silence_ms = 5'000;
+    uint64_t failure_report_timeout_ms = 5'000;
     /// The autopilot settings from this node's flags. They are proposed only if the cluster has
     /// none yet.
-    std::optional<autopilot::Settings> wished{};
+    std::optional<autopilot::Settings> initial_autopilot{};
     size_t waiting_max = 1'000;  ///< Maximum number of pending requests on one node.
     /// The first request ID. It must be random for each process, so that a response to a previous
     /// process is not mistaken for a response to this one.
@@ -67,20 +67,20 @@ class MembershipService {
         : options_(options),
           port_(port),
           next_ticket_(options.first_ticket),
-          pilot_(options.wished, options.patience_ms) {}
+          autopilot_(options.initial_autopilot, options.peer_timeout_ms) {}
 
     /// Submits a request from a client of this node. `done` is called exactly once.
-    void ask(MemberRequest request, Done done, uint64_t now_ms);
+    void submit(MemberRequest request, Done done, uint64_t now_ms);
     /// Handles a request frame from another member. Malformed request and response frames are
     /// dropped.
     void on_request(uint64_t from, BytesView frame, uint64_t now_ms);
-    void on_answer(uint64_t from, BytesView frame);
+    void on_response(uint64_t from, BytesView frame);
     /// Sends, retries and processes the pending requests. Call it after every batch of inputs and
     /// at next_deadline_ms().
     void run(uint64_t now_ms);
     /// Returns true if run() has nothing to do, provided that leadership has not changed.
     [[nodiscard]] bool idle(uint64_t now_ms) const noexcept {
-        return asked_.empty() && queue_.empty() && now_ms < next_deadline_ms_;
+        return pending_.empty() && queue_.empty() && now_ms < next_deadline_ms_;
     }
     /// Returns when run() must next be called, or UINT64_MAX if nothing is scheduled.
     [[nodiscard]] uint64_t next_deadline_ms() const noexcept { return next_deadline_ms_; }
@@ -88,7 +88,7 @@ class MembershipService {
     void stop();
 
   private:
-    struct Asked {
+    struct Pending {
         MemberRequest request;
         Done done;
         uint64_t deadline_ms = 0;
@@ -107,18 +107,18 @@ class MembershipService {
     };
     struct Proposed {
         uint64_t index = 0;
-        MemberAnswer answer;
+        MemberAnswer response;
     };
 
-    void send_asked(const ordering::Status& status, uint64_t now_ms);
+    void send_pending(const ordering::Status& status, uint64_t now_ms);
     void enqueue(uint64_t from, uint64_t ticket, MemberRequest request, uint64_t now_ms);
     void serve(uint64_t now_ms);
     [[nodiscard]] bool serve_front(const ordering::Status& status, uint64_t now_ms);
-    [[nodiscard]] bool carry_out(Change change, uint64_t now_ms);
-    void watch(uint64_t now_ms);
-    void steer(const ordering::Status& status, uint64_t now_ms);
-    void answer_front(MemberAnswer answer);
-    void answer(uint64_t to, uint64_t ticket, MemberAnswer answer, uint64_t by);
+    [[nodiscard]] bool propose(Change change, uint64_t now_ms);
+    void poll_autopilot(uint64_t now_ms);
+    void apply_autopilot(const ordering::Status& status, uint64_t now_ms);
+    void respond_to_front(MemberAnswer response);
+    void respond(uint64_t to, uint64_t ticket, MemberAnswer response, uint64_t by);
     void retry_at(uint64_t time_ms) noexcept {
         next_deadline_ms_ = std::min(next_deadline_ms_, time_ms);
     }
@@ -127,11 +127,11 @@ class MembershipService {
     MembershipPort& port_;
     uint64_t next_ticket_;
     // Requests of this node's clients, by ticket and so in order of submission.
-    std::map<uint64_t, Asked> asked_;
+    std::map<uint64_t, Pending> pending_;
     std::deque<Queued> queue_;  // Requests that this node must process as the leader.
     // The change proposed for the request at the front of the queue.
     std::optional<Proposed> proposed_;
-    Pilot pilot_;
+    AutopilotDriver autopilot_;
     uint64_t next_deadline_ms_ = UINT64_MAX;
     bool stopped_ = false;
 };

@@ -36,7 +36,7 @@ class ServedNode final : public MembershipPort {
 
     [[nodiscard]] const ordering::Status& current() const override { return status_; }
     [[nodiscard]] std::vector<uint64_t> complete_members() const override { return {1, 2, 3}; }
-    [[nodiscard]] std::vector<Sighting> sightings() const override { return seen; }
+    [[nodiscard]] std::vector<PeerObservation> peer_observations() const override { return seen; }
     void publish(std::shared_ptr<const AutopilotReport> report) override {
         pilot = std::move(report);
     }
@@ -54,14 +54,15 @@ class ServedNode final : public MembershipPort {
         return {};
     }
     void send_request(uint64_t to, Bytes frame) override { requests.emplace_back(to, frame); }
-    void send_answer(uint64_t to, Bytes frame) override { answers.emplace_back(to, frame); }
+    void send_response(uint64_t to, Bytes frame) override { answers.emplace_back(to, frame); }
 
-    void ask(const MemberRequest& request, uint64_t now_ms = 0) {
-        service.ask(request, [this](MemberAnswer got) { heard.push_back(std::move(got)); }, now_ms);
+    void submit(const MemberRequest& request, uint64_t now_ms = 0) {
+        service.submit(
+            request, [this](MemberAnswer got) { heard.push_back(std::move(got)); }, now_ms);
     }
 
     ordering::Status status_;
-    std::vector<Sighting> seen;
+    std::vector<PeerObservation> seen;
     std::shared_ptr<const AutopilotReport> pilot;
     MembershipService service;
     std::optional<raft::StepError> refuse;
@@ -77,7 +78,7 @@ void deliver(ServedNode& from, ServedNode& to, uint64_t now_ms) {
         to.service.on_request(from.status_.self, from.requests.front().second, now_ms);
     }
     for (; !from.answers.empty(); from.answers.pop_front()) {
-        to.service.on_answer(from.status_.self, from.answers.front().second);
+        to.service.on_response(from.status_.self, from.answers.front().second);
     }
 }
 
@@ -85,10 +86,10 @@ MemberRequest add_learner(uint8_t n) {
     return {.action = MemberAction::add_learner, .asker = 0, .address = address_of(n, n)};
 }
 
-TEST(MembershipService, answers_after_the_commit_and_not_before) {
+TEST(MembershipService, responds_only_after_the_commit) {
     ServedNode leader(1);
     leader.lead(1);
-    leader.ask(add_learner(7));
+    leader.submit(add_learner(7));
     leader.service.run(1);
     EXPECT_EQ(leader.changes, 1);
     EXPECT_TRUE(leader.heard.empty());
@@ -102,8 +103,8 @@ TEST(MembershipService, answers_after_the_commit_and_not_before) {
 TEST(MembershipService, serves_one_after_the_other_and_gives_no_id_twice) {
     ServedNode leader(1);
     leader.lead(1);
-    leader.ask(add_learner(7));
-    leader.ask(add_learner(8));
+    leader.submit(add_learner(7));
+    leader.submit(add_learner(8));
     leader.service.run(1);
     leader.service.run(2);
     EXPECT_EQ(leader.changes, 1);
@@ -117,16 +118,16 @@ TEST(MembershipService, serves_one_after_the_other_and_gives_no_id_twice) {
     EXPECT_EQ(leader.heard[1].raft_id, 5u);
 }
 
-TEST(MembershipService, a_restarted_node_gets_no_answer_that_was_meant_for_its_former_process) {
+TEST(MembershipService, a_restarted_node_ignores_responses_to_its_previous_process) {
     ServedNode leader(1);
     leader.lead(1);
     ServedNode former(2, 1'000);
-    former.ask(add_learner(7));
+    former.submit(add_learner(7));
     former.service.run(1);
     deliver(former, leader, 1);
     leader.service.run(1);
     ServedNode restarted(2, 5'000);
-    restarted.ask(add_learner(8));
+    restarted.submit(add_learner(8));
     restarted.service.run(2);
     deliver(restarted, leader, 2);
     leader.commit();
@@ -140,11 +141,11 @@ TEST(MembershipService, a_restarted_node_gets_no_answer_that_was_meant_for_its_f
     EXPECT_EQ(restarted.heard[0].raft_id, 5u);
 }
 
-TEST(MembershipService, a_follower_sends_to_the_leader_and_relays_the_answer) {
+TEST(MembershipService, a_follower_forwards_to_the_leader_and_relays_the_response) {
     ServedNode leader(1);
     leader.lead(1);
     ServedNode follower(2);
-    follower.ask(add_learner(7));
+    follower.submit(add_learner(7));
     follower.service.run(1);
     deliver(follower, leader, 1);
     leader.service.run(1);
@@ -160,7 +161,7 @@ TEST(MembershipService, asks_the_next_leader_when_one_is_lost) {
     old_leader.lead(1);
     ServedNode next(3);
     ServedNode follower(2);
-    follower.ask(add_learner(7));
+    follower.submit(add_learner(7));
     follower.service.run(1);
     deliver(follower, old_leader, 1);
     old_leader.service.run(1);
@@ -177,10 +178,10 @@ TEST(MembershipService, asks_the_next_leader_when_one_is_lost) {
     EXPECT_EQ(follower.heard[0].raft_id, 4u) << "the id it was given in the first place";
 }
 
-TEST(MembershipService, a_deposed_leader_sends_its_clients_on) {
+TEST(MembershipService, a_deposed_leader_redirects_its_requests) {
     ServedNode leader(1);
     leader.lead(1);
-    leader.ask(add_learner(7));
+    leader.submit(add_learner(7));
     leader.service.run(1);
     leader.follow(3, 2);
     leader.service.run(2);
@@ -194,7 +195,7 @@ TEST(MembershipService, waits_while_the_engine_takes_no_change) {
     ServedNode leader(1);
     leader.lead(1);
     leader.refuse = raft::StepError::change_in_progress;
-    leader.ask(add_learner(7));
+    leader.submit(add_learner(7));
     leader.service.run(1);
     EXPECT_TRUE(leader.heard.empty());
     EXPECT_LT(leader.service.next_deadline_ms(), 100u);
@@ -207,7 +208,7 @@ TEST(MembershipService, nothing_is_planned_on_a_configuration_that_is_not_commit
     ServedNode leader(1);
     leader.lead(1);
     leader.status_.configuration_index = 9;
-    leader.ask(add_learner(7));
+    leader.submit(add_learner(7));
     leader.service.run(1);
     EXPECT_EQ(leader.changes, 0);
     leader.commit();
@@ -215,10 +216,10 @@ TEST(MembershipService, nothing_is_planned_on_a_configuration_that_is_not_commit
     EXPECT_EQ(leader.changes, 1);
 }
 
-TEST(MembershipService, every_request_has_an_answer_in_the_end) {
+TEST(MembershipService, every_request_eventually_gets_a_response) {
     ServedNode lonely(2);
     lonely.follow(0, 1);
-    lonely.ask(add_learner(7), 0);
+    lonely.submit(add_learner(7), 0);
     lonely.service.run(1);
     lonely.service.run(10'000);
     ASSERT_EQ(lonely.heard.size(), 1u);
@@ -226,7 +227,7 @@ TEST(MembershipService, every_request_has_an_answer_in_the_end) {
 
     ServedNode cut_off(1);
     cut_off.lead(1);
-    cut_off.ask(add_learner(7), 0);
+    cut_off.submit(add_learner(7), 0);
     cut_off.service.run(1);
     cut_off.service.run(10'000);
     ASSERT_EQ(cut_off.heard.size(), 1u);
@@ -234,20 +235,20 @@ TEST(MembershipService, every_request_has_an_answer_in_the_end) {
 
     ServedNode stopping(1);
     stopping.lead(1);
-    stopping.ask(add_learner(7), 0);
+    stopping.submit(add_learner(7), 0);
     stopping.service.run(1);
     stopping.service.stop();
     ASSERT_EQ(stopping.heard.size(), 1u);
-    stopping.ask(add_learner(8), 0);
+    stopping.submit(add_learner(8), 0);
     EXPECT_EQ(stopping.heard.size(), 2u);
 }
 
-TEST(MembershipService, silent_voters_get_time_to_answer) {
+TEST(MembershipService, waits_for_unresponsive_voters) {
     ServedNode leader(1);
     leader.lead(1);
     leader.status_.progress[1].alive_ms = 0;
     leader.status_.progress[2].alive_ms = 0;
-    leader.ask({.action = MemberAction::remove, .asker = 0, .raft_id = 3, .address = {}}, 1);
+    leader.submit({.action = MemberAction::remove, .asker = 0, .raft_id = 3, .address = {}}, 1);
     leader.service.run(1);
     EXPECT_TRUE(leader.heard.empty());
     leader.status_.progress[1].alive_ms = 40;
@@ -255,11 +256,11 @@ TEST(MembershipService, silent_voters_get_time_to_answer) {
     EXPECT_EQ(leader.changes, 1);
 }
 
-TEST(MembershipService, a_leader_that_is_to_go_hands_over_and_its_successor_removes_it) {
+TEST(MembershipService, a_leader_transfers_leadership_before_it_is_removed) {
     ServedNode leader(1);
     leader.lead(1);
     ServedNode next(2);
-    leader.ask({.action = MemberAction::remove, .asker = 0, .raft_id = 1, .address = {}}, 1);
+    leader.submit({.action = MemberAction::remove, .asker = 0, .raft_id = 1, .address = {}}, 1);
     leader.service.run(1);
     EXPECT_EQ(leader.transfers, std::vector<uint64_t>{0});
     EXPECT_EQ(leader.changes, 0);

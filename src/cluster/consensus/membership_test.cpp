@@ -3,8 +3,8 @@
 
 #include <cluster/autopilot/settings.hpp>
 
+#include <cluster/consensus/autopilot_driver.hpp>
 #include <cluster/consensus/cluster_settings.hpp>
-#include <cluster/consensus/pilot.hpp>
 
 #include <gtest/gtest.h>
 

@@ -20,9 +20,9 @@ size_t count_hinted(std::span<const txpool::EncodedTransaction> transactions) no
 
 void Offers::add(std::span<const txpool::EncodedTransaction> offered, uint64_t now_ns) {
     // A transaction that is forwarded alone has no hint, even under load. It joins a waiting batch.
-    const bool in_crowd = !waiting_.empty() || count_hinted(offered) != 0;
+    const bool in_batch = !waiting_.empty() || count_hinted(offered) != 0;
     waiting_.insert(waiting_.end(), offered.begin(), offered.end());
-    const bool may_wait = in_crowd && waiting_.size() < OFFERS_WAITING_MAX;
+    const bool may_wait = in_batch && waiting_.size() < OFFERS_WAITING_MAX;
     latest_ns_ = std::min(latest_ns_, now_ns + (may_wait ? OFFERS_WAIT_NS : 0));
 }
 
@@ -36,8 +36,8 @@ std::vector<txpool::RecoveredPtr> Offers::take(const txpool::TxPool& pool,
     // twice.
     std::erase_if(waiting_, [&](const auto& tx) { return pool.find(tx.hash) != nullptr; });
     std::vector<txpool::RecoveredPtr> out(waiting_.size());
-    const size_t piece = crypto::recovery_piece(waiting_.size(), count_hinted(waiting_));
-    executor.for_pieces(waiting_.size(), piece, [&](size_t begin, size_t end) {
+    const size_t chunk = crypto::recovery_piece(waiting_.size(), count_hinted(waiting_));
+    executor.for_pieces(waiting_.size(), chunk, [&](size_t begin, size_t end) {
         std::ranges::move(txpool::recover_many(std::span(waiting_).subspan(begin, end - begin),
                                                rules, pool.limits().tx_bytes),
                           &out[begin]);

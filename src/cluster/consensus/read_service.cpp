@@ -10,27 +10,27 @@ namespace {
 // The limit on unconfirmed requests from all members together.
 constexpr size_t CONFIRMING_MAX = 10'000;
 
-struct Answer {
+struct ReadResponse {
     uint64_t id = 0;
     bool ok = false;
     ordering::Index index = 0;
 };
 
-Bytes encode_read_answer(const Answer& answer) {
+Bytes encode_read_response(const ReadResponse& response) {
     rlp::Writer out;
     return out.begin_list()
-        .uint(answer.id)
-        .uint(uint64_t{answer.ok})
-        .uint(answer.index)
+        .uint(response.id)
+        .uint(uint64_t{response.ok})
+        .uint(response.index)
         .end_list()
         .take();
 }
 
-Result<Answer, rlp::Error> decode_read_answer(BytesView in) {
+Result<ReadResponse, rlp::Error> decode_read_response(BytesView in) {
     rlp::Reader outer(in);
     TRY(rlp::Reader items, outer.read_list());
     TRY_VOID(outer.finish());
-    Answer out;
+    ReadResponse out;
     TRY(out.id, items.read_uint64());
     TRY(const uint64_t ok, items.read_uint64());
     TRY(out.index, items.read_uint64());
@@ -57,7 +57,7 @@ Result<uint64_t, rlp::Error> decode_read_request(BytesView in) {
 
 // --- On the node that serves the read
 
-void ReadService::ask(uint64_t deadline_ms, Done done, uint64_t now_ms) {
+void ReadService::await_fresh(uint64_t deadline_ms, Done done, uint64_t now_ms) {
     if (waiting_ >= WAITING_MAX || now_ms >= deadline_ms) {
         done(false);
         return;
@@ -113,10 +113,10 @@ void ReadService::settle(uint64_t id, std::optional<ordering::Index> index, uint
     on_applied(applied_);
 }
 
-void ReadService::on_answer(uint64_t from, BytesView frame, uint64_t now_ms) {
-    const auto answer = decode_read_answer(frame);
-    if (answer && round_ && round_->leader == from) {
-        settle(answer->id, answer->ok ? std::optional(answer->index) : std::nullopt, now_ms);
+void ReadService::on_response(uint64_t from, BytesView frame, uint64_t now_ms) {
+    const auto response = decode_read_response(frame);
+    if (response && round_ && round_->leader == from) {
+        settle(response->id, response->ok ? std::optional(response->index) : std::nullopt, now_ms);
     }
 }
 
@@ -181,24 +181,25 @@ void ReadService::stop() {
 // --- On the leader
 
 void ReadService::on_request(uint64_t from, BytesView frame) {
-    const auto asked = decode_read_request(frame);
-    if (!asked) {
+    const auto request_id = decode_read_request(frame);
+    if (!request_id) {
         return;
     }
     const uint64_t id = next_id_++;
     if (confirming_.size() < CONFIRMING_MAX && port_.read_index(id)) {
-        confirming_[id] = {.member = from, .id = *asked};
+        confirming_[id] = {.member = from, .id = *request_id};
     } else {
-        port_.send_read_response(from, encode_read_answer({.id = *asked}));
+        port_.send_read_response(from, encode_read_response({.id = *request_id}));
     }
 }
 
 void ReadService::on_reads(std::span<const raft::ReadState> reads, uint64_t now_ms) {
     for (const raft::ReadState& read : reads) {
-        if (const auto asker = confirming_.extract(read.id)) {
+        if (const auto requester = confirming_.extract(read.id)) {
             port_.send_read_response(
-                asker.mapped().member,
-                encode_read_answer({.id = asker.mapped().id, .ok = read.ok, .index = read.index}));
+                requester.mapped().member,
+                encode_read_response(
+                    {.id = requester.mapped().id, .ok = read.ok, .index = read.index}));
         } else {
             settle(read.id, read.ok ? std::optional(read.index) : std::nullopt, now_ms);
         }

@@ -47,11 +47,11 @@ class ReadService {
 
     /// Waits until this node has applied everything that is committed now. `done` is called exactly
     /// once, possibly before this function returns.
-    void ask(uint64_t deadline_ms, Done done, uint64_t now_ms);
+    void await_fresh(uint64_t deadline_ms, Done done, uint64_t now_ms);
     /// Handles a request frame from another member. Malformed request and response frames are
     /// dropped.
     void on_request(uint64_t from, BytesView frame);
-    void on_answer(uint64_t from, BytesView frame, uint64_t now_ms);
+    void on_response(uint64_t from, BytesView frame, uint64_t now_ms);
     void on_reads(std::span<const raft::ReadState> reads, uint64_t now_ms);
     void on_applied(ordering::Index index);
     /// Sends pending requests and fails expired reads. Call it after every batch of inputs and at
@@ -75,7 +75,7 @@ class ReadService {
         uint64_t send_at_ms = 0;
         std::vector<Waiter> waiters;
     };
-    struct Asker {
+    struct Requester {
         uint64_t member = 0;
         uint64_t id = 0;
     };
@@ -91,7 +91,7 @@ class ReadService {
     /// The reads that wait for an entry to be applied, by its index.
     std::multimap<ordering::Index, Waiter> behind_;
     /// On the leader: the members' requests that await confirmation, by read ID.
-    std::map<uint64_t, Asker> confirming_;
+    std::map<uint64_t, Requester> confirming_;
     ordering::Index applied_ = 0;
     size_t waiting_ = 0;
 };

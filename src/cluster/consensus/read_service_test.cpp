@@ -17,8 +17,9 @@ class ReadingNode final : public ReadPort {
                        .term = 1,
                        .leader = leader};
     }
-    void ask(uint64_t deadline_ms = 1000, uint64_t now_ms = 0) {
-        service.ask(deadline_ms, [this](bool fresh) { heard += fresh ? 'y' : 'n'; }, now_ms);
+    void await_fresh(uint64_t deadline_ms = 1000, uint64_t now_ms = 0) {
+        service.await_fresh(
+            deadline_ms, [this](bool fresh) { results += fresh ? 'y' : 'n'; }, now_ms);
         service.run(now_ms);
     }
 
@@ -42,7 +43,7 @@ class ReadingNode final : public ReadPort {
     std::vector<uint64_t> reads;
     std::vector<std::pair<uint64_t, Bytes>> requests;
     std::vector<std::pair<uint64_t, Bytes>> answers;
-    std::string heard;  ///< One character per completed read: y if it was fresh, n if not.
+    std::string results;  ///< One character per completed read: y if it was fresh, n if not.
 };
 
 class ReadServiceTest : public ::testing::Test {
@@ -59,7 +60,7 @@ class ReadServiceTest : public ::testing::Test {
         }
         for (ReadingNode& from : nodes) {
             for (auto& [to, frame] : std::exchange(from.answers, {})) {
-                nodes.at(to - 1).service.on_answer(from.self, frame, now_ms);
+                nodes.at(to - 1).service.on_response(from.self, frame, now_ms);
             }
         }
     }
@@ -74,41 +75,41 @@ class ReadServiceTest : public ::testing::Test {
     }
 };
 
-TEST_F(ReadServiceTest, the_leader_answers_when_it_is_confirmed_and_has_applied) {
+TEST_F(ReadServiceTest, the_leader_responds_once_confirmed_and_applied) {
     leader.service.on_applied(6);
-    leader.ask();
-    EXPECT_EQ(leader.heard, "");
+    leader.await_fresh();
+    EXPECT_EQ(leader.results, "");
     confirm(leader, 7);
-    EXPECT_EQ(leader.heard, "") << "entry 7 is committed and not applied";
+    EXPECT_EQ(leader.results, "") << "entry 7 is committed and not applied";
     leader.service.on_applied(7);
-    EXPECT_EQ(leader.heard, "y");
+    EXPECT_EQ(leader.results, "y");
 }
 
-TEST_F(ReadServiceTest, a_follower_asks_the_leader_once_for_all_who_wait) {
+TEST_F(ReadServiceTest, a_follower_sends_one_request_for_all_waiting_reads) {
     follower.service.on_applied(7);
-    follower.ask();
-    follower.ask();  // This read is too late for the first request.
-    follower.ask();
+    follower.await_fresh();
+    follower.await_fresh();  // This read is too late for the first request.
+    follower.await_fresh();
     ASSERT_EQ(follower.requests.size(), 1U);
     carry();
     confirm(leader, 7);
     carry();
-    EXPECT_EQ(follower.heard, "y");
+    EXPECT_EQ(follower.results, "y");
     follower.service.run(1);
     ASSERT_EQ(follower.requests.size(), 1U);
     carry();
     confirm(leader, 7);
     carry();
-    EXPECT_EQ(follower.heard, "yyy");
+    EXPECT_EQ(follower.results, "yyy");
     EXPECT_EQ(follower.service.next_deadline_ms(), UINT64_MAX);
 }
 
 TEST_F(ReadServiceTest, a_deposed_leader_confirms_nothing) {
-    follower.ask();
+    follower.await_fresh();
     carry();
     confirm(leader, 7, false);
     carry();
-    EXPECT_EQ(follower.heard, "");
+    EXPECT_EQ(follower.results, "");
     follower.follow(3);
     nodes[2].follow(3);
     follower.service.run(20);
@@ -118,44 +119,44 @@ TEST_F(ReadServiceTest, a_deposed_leader_confirms_nothing) {
     confirm(nodes[2], 9);
     carry();
     follower.service.on_applied(9);
-    EXPECT_EQ(follower.heard, "y");
+    EXPECT_EQ(follower.results, "y");
 }
 
-TEST_F(ReadServiceTest, a_lost_question_is_asked_again_and_its_late_answer_ignored) {
-    follower.ask();
+TEST_F(ReadServiceTest, resends_a_lost_request_and_ignores_its_late_response) {
+    follower.await_fresh();
     const auto lost = std::exchange(follower.requests, {});
     follower.service.run(ReadService::RESEND_MS);
     ASSERT_EQ(follower.requests.size(), 1U);
     leader.service.on_request(2, lost.front().second);
     confirm(leader, 1);
     carry();  // Delivers the first response and the second request.
-    EXPECT_EQ(follower.heard, "");
+    EXPECT_EQ(follower.results, "");
     confirm(leader, 0);
     carry();
-    EXPECT_EQ(follower.heard, "y");
+    EXPECT_EQ(follower.results, "y");
 }
 
-TEST_F(ReadServiceTest, nobody_waits_for_ever) {
+TEST_F(ReadServiceTest, every_read_ends_at_its_deadline) {
     follower.follow(0);
-    follower.ask(500);
+    follower.await_fresh(500);
     EXPECT_LE(follower.service.next_deadline_ms(), 500U);
     follower.service.run(499);
-    EXPECT_EQ(follower.heard, "");
+    EXPECT_EQ(follower.results, "");
     follower.service.run(500);
-    EXPECT_EQ(follower.heard, "n");
-    follower.ask(2000, 1000);
+    EXPECT_EQ(follower.results, "n");
+    follower.await_fresh(2000, 1000);
     follower.service.stop();
-    EXPECT_EQ(follower.heard, "nn");
+    EXPECT_EQ(follower.results, "nn");
 }
 
-TEST_F(ReadServiceTest, foreign_bytes_are_dropped) {
-    follower.ask();
+TEST_F(ReadServiceTest, malformed_frames_are_dropped) {
+    follower.await_fresh();
     for (const Bytes& frame : {Bytes{}, Bytes{0xc0}, Bytes{0xc1}, Bytes{0xc4, 1, 1, 1, 1, 9}}) {
         leader.service.on_request(2, frame);
-        follower.service.on_answer(1, frame, 0);
+        follower.service.on_response(1, frame, 0);
     }
     EXPECT_TRUE(leader.reads.empty());
-    EXPECT_EQ(follower.heard, "");
+    EXPECT_EQ(follower.results, "");
 }
 
 }  // namespace

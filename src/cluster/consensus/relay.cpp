@@ -9,7 +9,7 @@ namespace otento::consensus {
 namespace {
 
 constexpr uint64_t NS_PER_US = 1'000;
-constexpr unsigned TRIES_BEFORE_JUDGED = 4;
+constexpr unsigned TRIES_BEFORE_VALIDATION = 4;
 // Approximate memory per held transaction, besides its encoding.
 constexpr size_t HELD_OVERHEAD_BYTES = 352;
 
@@ -32,7 +32,7 @@ Relay::Relay(RelayOptions options, RelayPort& port, Clock& clock,
     for (EncodedTransaction& copy : copies_->take_loaded()) {
         if (find(copy.hash) == nullptr && !port_.is_committed(copy.hash)) {
             // The journal does not record the sender. This node's own ID stands for "unknown".
-            hold({.tx = std::move(copy), .giver = options_.raft_id, .is_safe = true});
+            hold({.tx = std::move(copy), .origin = options_.raft_id, .is_safe = true});
         }
     }
     rewrite_copies();
@@ -48,7 +48,7 @@ Relay::Held* Relay::find(const Hash& hash) {
 Relay::Held& Relay::hold(Held held) {
     held.arrival = ++arrivals_;
     held.since_ns = clock_.monotonic_ns();
-    copies_bytes_ += held.giver == 0 ? 0 : memory_of(held.tx);
+    copies_bytes_ += held.origin == 0 ? 0 : memory_of(held.tx);
     const Hash hash = held.tx.hash;
     return held_.emplace(hash, std::move(held)).first->second;
 }
@@ -57,7 +57,7 @@ void Relay::forget(const Hash& hash) {
     const auto found = held_.find(hash);
     if (found != held_.end()) {
         const Held& held = found->second;
-        copies_bytes_ -= held.giver == 0 ? 0 : memory_of(held.tx);
+        copies_bytes_ -= held.origin == 0 ? 0 : memory_of(held.tx);
         held_.erase(found);
     }
 }
@@ -80,33 +80,33 @@ bool Relay::needs_copy() {
     return options_.wait_for_copy && !others_->empty();
 }
 
-void Relay::answer_when_safe(Held& held, Answer answer) {
+void Relay::respond_when_safe(Held& held, Waiter waiter) {
     if (held.is_safe || !needs_copy()) {
-        tell(answer, {});
+        respond(waiter, {});
     } else {
-        held.answers.push_back(std::move(answer));
+        held.waiters.push_back(std::move(waiter));
     }
 }
 
 void Relay::make_safe(Held& held) {
     held.is_safe = true;
-    for (const Answer& answer : std::exchange(held.answers, {})) {
-        tell(answer, {});
+    for (const Waiter& waiter : std::exchange(held.waiters, {})) {
+        respond(waiter, {});
     }
 }
 
-void Relay::tell(const Answer& answer, const txpool::Outcome& outcome) {
-    if (outcome && answer.again) {
-        answer.done(Err(txpool::PoolError::already_known));
+void Relay::respond(const Waiter& waiter, const txpool::Outcome& outcome) {
+    if (outcome && waiter.already_known) {
+        waiter.done(Err(txpool::PoolError::already_known));
     } else {
-        answer.done(outcome);
+        waiter.done(outcome);
     }
 }
 
 void Relay::finish(const Hash& hash, const txpool::Outcome& outcome) {
     if (Held* held = find(hash)) {
-        for (const Answer& answer : std::exchange(held->answers, {})) {
-            tell(answer, outcome);
+        for (const Waiter& waiter : std::exchange(held->waiters, {})) {
+            respond(waiter, outcome);
         }
         forget(hash);
     }
@@ -114,31 +114,31 @@ void Relay::finish(const Hash& hash, const txpool::Outcome& outcome) {
 
 // --- Clients
 
-void Relay::accept(const EncodedTransaction& tx, bool again, Done done) {
+void Relay::accept(const EncodedTransaction& tx, bool already_known, Done done) {
     Held* held = find(tx.hash);
     if (held == nullptr) {
         held = &hold({.tx = tx});
         unsent_.push_back(tx.hash);
     }
-    answer_when_safe(*held, {.done = std::move(done), .again = again});
+    respond_when_safe(*held, {.done = std::move(done), .already_known = already_known});
 }
 
-void Relay::refuse(const Hash& hash, txpool::Rejection refusal, const Done& done) {
+void Relay::reject(const Hash& hash, txpool::Rejection rejection, const Done& done) {
     if (Held* held = find(hash)) {
-        answer_when_safe(*held, {.done = done, .again = true});
+        respond_when_safe(*held, {.done = done, .already_known = true});
     } else if (port_.is_committed(hash)) {
         done(Err(txpool::PoolError::already_mined));
     } else {
-        done(Err(std::move(refusal)));
+        done(Err(std::move(rejection)));
     }
 }
 
-std::optional<ordering::NodeId> Relay::keeps_for(const Hash& hash) const {
+std::optional<ordering::NodeId> Relay::held_for(const Hash& hash) const {
     const auto found = held_.find(hash);
-    if (found == held_.end() || found->second.giver == 0) {
+    if (found == held_.end() || found->second.origin == 0) {
         return std::nullopt;
     }
-    return found->second.giver == options_.raft_id ? 0 : found->second.giver;
+    return found->second.origin == options_.raft_id ? 0 : found->second.origin;
 }
 
 std::vector<EncodedTransaction> Relay::unsettled() {
@@ -165,7 +165,7 @@ void Relay::on_keep(ordering::NodeId from, BytesView frame) {
     bool all = true;
     for (const EncodedTransaction& tx : keep->transactions) {
         if (Held* held = find(tx.hash)) {
-            if (held->giver != from) {
+            if (held->origin != from) {
                 make_safe(*held);  // The sender has stored it, so two copies exist.
             }
             continue;
@@ -178,14 +178,15 @@ void Relay::on_keep(ordering::NodeId from, BytesView frame) {
         const bool from_leader = from == leader_;
         Held& held =
             hold({.tx = tx,
-                  .giver = from,
+                  .origin = from,
                   .at_leader = from_leader ? from : 0,
-                  .look_ns = clock_.monotonic_ns() +
-                             (from_leader ? options_.silence_ms : options_.resend_ms) * NS_PER_MS});
+                  .poll_ns =
+                      clock_.monotonic_ns() +
+                      (from_leader ? options_.leader_resend_ms : options_.resend_ms) * NS_PER_MS});
         copies_->append(tx);
         unwritten_.push_back(tx.hash);
         if (leads()) {
-            stand_in_line(held);
+            queue_for_pool(held);
         }
     }
     if (all) {
@@ -199,13 +200,13 @@ void Relay::write_copies() {
         return;
     }
     const auto written = copies_->flush();
-    if (!written && !told_unwritten_) {
+    if (!written && !write_error_logged_) {
         logger::warn("relay",
                      "cannot store copies of transactions that other members have accepted; check "
                      "the disk: {}",
                      written.error().text);
     }
-    told_unwritten_ = !written;
+    write_error_logged_ = !written;
     for (const Hash& hash : std::exchange(unwritten_, {})) {
         Held* held = find(hash);
         if (held == nullptr) {
@@ -213,7 +214,7 @@ void Relay::write_copies() {
         }
         if (written) {
             make_safe(*held);  // It is now stored here and on the sender.
-        } else if (held->answers.empty()) {
+        } else if (held->waiters.empty()) {
             forget(hash);
         }
     }
@@ -230,7 +231,7 @@ void Relay::write_copies() {
 
 void Relay::rewrite_copies() {
     std::vector<EncodedTransaction> live;
-    for (const Held* held : by_arrival([](const Held& each) { return each.giver != 0; })) {
+    for (const Held* held : by_arrival([](const Held& each) { return each.origin != 0; })) {
         live.push_back(held->tx);
     }
     if (const auto done = copies_->rewrite(live); !done) {
@@ -254,7 +255,7 @@ void Relay::on_kept(ordering::NodeId from, BytesView frame) {
             if (Held* held = find(hash)) {
                 if (from == leader_ || leads()) {
                     held->at_leader = leader_;
-                    held->look_ns = clock_.monotonic_ns() + options_.silence_ms * NS_PER_MS;
+                    held->poll_ns = clock_.monotonic_ns() + options_.leader_resend_ms * NS_PER_MS;
                 }
                 make_safe(*held);
             }
@@ -276,44 +277,45 @@ void Relay::on_leadership(const ordering::Leadership& leadership) {
     if (leader_ == before || leader_ == 0) {
         return;
     }
-    const ordering::NodeId gone = std::exchange(last_leader_, leader_);
+    const ordering::NodeId old_leader = std::exchange(last_leader_, leader_);
     const uint64_t now = clock_.monotonic_ns();
-    line_.clear();
+    pool_queue_.clear();
     for (Held* held : by_arrival([](const Held&) { return true; })) {
         held->tries = 0;
-        held->is_in_line = false;
-        held->at_leader = held->giver == leader_ ? leader_ : 0;
-        const bool at_once = held->giver == 0 || held->giver == gone || leads();
-        const uint64_t wait_ms = held->at_leader != 0 ? options_.silence_ms : options_.resend_ms;
-        held->look_ns = at_once && held->at_leader == 0 ? now : now + wait_ms * NS_PER_MS;
-        if (leads() && held->giver != 0 && !port_.is_in_pool(held->tx.hash)) {
-            stand_in_line(*held);
+        held->is_queued = false;
+        held->at_leader = held->origin == leader_ ? leader_ : 0;
+        const bool at_once = held->origin == 0 || held->origin == old_leader || leads();
+        const uint64_t wait_ms =
+            held->at_leader != 0 ? options_.leader_resend_ms : options_.resend_ms;
+        held->poll_ns = at_once && held->at_leader == 0 ? now : now + wait_ms * NS_PER_MS;
+        if (leads() && held->origin != 0 && !port_.is_in_pool(held->tx.hash)) {
+            queue_for_pool(*held);
         }
     }
-    next_look_ns_ = now;
+    next_poll_ns_ = now;
 }
 
 // --- This node's pool, while it leads
 
-void Relay::stand_in_line(Held& held) {
-    held.is_in_line = true;
-    line_.push_back(held.tx.hash);
+void Relay::queue_for_pool(Held& held) {
+    held.is_queued = true;
+    pool_queue_.push_back(held.tx.hash);
 }
 
 /// Submits queued copies to the pool, but no more than it has room for, because each costs a
 /// signature recovery.
-void Relay::offer_in_line(uint64_t now_ns) {
-    if (line_.empty() || !leads()) {
+void Relay::submit_queued(uint64_t now_ns) {
+    if (pool_queue_.empty() || !leads()) {
         return;
     }
     const size_t room = port_.room_in_pool();
     std::vector<EncodedTransaction> offered;
-    for (; !line_.empty() && offered.size() < room; line_.pop_front()) {
-        Held* held = find(line_.front());
-        if (held != nullptr && held->is_in_line) {
-            held->is_in_line = false;
+    for (; !pool_queue_.empty() && offered.size() < room; pool_queue_.pop_front()) {
+        Held* held = find(pool_queue_.front());
+        if (held != nullptr && held->is_queued) {
+            held->is_queued = false;
             // Check then whether the pool accepted it.
-            held->look_ns = now_ns + patience_ns(*held);
+            held->poll_ns = now_ns + backoff_ns(*held);
             ++held->tries;
             offered.push_back(held->tx);
         }
@@ -327,9 +329,9 @@ void Relay::offer_in_line(uint64_t now_ns) {
 
 uint64_t Relay::next_frame_ns() const noexcept {
     const bool is_confirmed = !sent_.contains(sent_number_);
-    const uint64_t pause_us = !is_confirmed ? options_.patience_us
+    const uint64_t pause_us = !is_confirmed ? options_.ack_wait_us
                               : sent_count_ > 1 && missing_for_frame() != 0
-                                  ? options_.crowd_pause_us
+                                  ? options_.batch_pause_us
                                   : 0;
     return sent_at_ns_ + pause_us * NS_PER_US;
 }
@@ -337,7 +339,7 @@ uint64_t Relay::next_frame_ns() const noexcept {
 size_t Relay::missing_for_frame() const noexcept {
     return sent_.contains(sent_number_)
                ? SIZE_MAX
-               : options_.crowd_size - std::min(options_.crowd_size, unsent_.size());
+               : options_.batch_size - std::min(options_.batch_size, unsent_.size());
 }
 
 void Relay::send_fresh(uint64_t now_ns) {
@@ -353,22 +355,22 @@ void Relay::send_fresh(uint64_t now_ns) {
     sent_at_ns_ = now_ns;
     sent_number_ = next_number_;
     sent_count_ = fresh.size();
-    pass_on(fresh, now_ns);
+    forward(fresh, now_ns);
 }
 
-void Relay::look(uint64_t now_ns) {
-    next_look_ns_ = now_ns + options_.look_ms * NS_PER_MS;
+void Relay::poll(uint64_t now_ns) {
+    next_poll_ns_ = now_ns + options_.poll_ms * NS_PER_MS;
     while (!sent_.empty() &&
-           sent_.begin()->second.at_ns + options_.silence_ms * NS_PER_MS < now_ns) {
+           sent_.begin()->second.at_ns + options_.leader_resend_ms * NS_PER_MS < now_ns) {
         sent_.erase(sent_.begin());
     }
     overdue_ = 0;
-    judged_ = 0;
+    validated_ = 0;
     const std::vector<Held*> seen = by_arrival([&](const Held& held) {
         if (now_ns >= held.since_ns + options_.resend_ms * NS_PER_MS) {
-            overdue_ += held.answers.size();
+            overdue_ += held.waiters.size();
         }
-        return held.look_ns <= now_ns;
+        return held.poll_ns <= now_ns;
     });
     std::vector<Held*> due;
     for (Held* held : seen) {
@@ -376,20 +378,20 @@ void Relay::look(uint64_t now_ns) {
             due.push_back(held);
         }
     }
-    pass_on(due, now_ns);
+    forward(due, now_ns);
 }
 
 /// Returns true if the transaction must be sent again. Otherwise it may finish the transaction or
 /// queue it for this node's pool.
 bool Relay::is_due(Held& held, uint64_t now_ns) {
-    if (held.is_in_line) {
+    if (held.is_queued) {
         return false;
     }
-    const bool own = held.giver == 0;
+    const bool own = held.origin == 0;
     if (port_.is_in_pool(held.tx.hash)) {
         const bool waits = !held.is_safe && needs_copy();
         if (leads() && !waits) {
-            held.look_ns = now_ns + options_.silence_ms * NS_PER_MS;
+            held.poll_ns = now_ns + options_.leader_resend_ms * NS_PER_MS;
             return false;  // It will be minted.
         }
         return true;
@@ -398,22 +400,22 @@ bool Relay::is_due(Held& held, uint64_t now_ns) {
         finish(held.tx.hash, {});
         return false;
     }
-    if (own && held.answers.empty()) {
+    if (own && held.waiters.empty()) {
         forget(held.tx.hash);  // The pool has replaced or expired it.
         return false;
     }
     // The receiver of a copy normally validates it, so check copies only after several tries.
-    if ((own || held.tries >= TRIES_BEFORE_JUDGED) && !may_still_be_mined(held)) {
+    if ((own || held.tries >= TRIES_BEFORE_VALIDATION) && !may_still_be_mined(held)) {
         return false;
     }
     if (own) {
         // The pool has replaced it, but another member may have a copy. Wait until its nonce is
         // used.
-        held.look_ns = now_ns + patience_ns(held);
+        held.poll_ns = now_ns + backoff_ns(held);
         return false;
     }
     if (leads()) {
-        stand_in_line(held);
+        queue_for_pool(held);
         return false;
     }
     return true;
@@ -422,12 +424,12 @@ bool Relay::is_due(Held& held, uint64_t now_ns) {
 /// Returns true if the transaction can still be mined; if it cannot, finishes it with an error.
 /// Also returns false, without checking, once this poll has used up its checks.
 bool Relay::may_still_be_mined(const Held& held) {
-    if (++judged_ > options_.judge_count_max) {
+    if (++validated_ > options_.validate_count_max) {
         return false;  // The next poll continues.
     }
-    const bool is_old = held.giver != 0 && held.tx.accepted_ms + options_.copies_lifetime_ms <
-                                               clock_.unix_ns() / NS_PER_MS;
-    if (!is_old && port_.is_possible(held.tx)) {
+    const bool is_old = held.origin != 0 && held.tx.accepted_ms + options_.copies_lifetime_ms <
+                                                clock_.unix_ns() / NS_PER_MS;
+    if (!is_old && port_.can_be_mined(held.tx)) {
         return true;
     }
     finish(held.tx.hash, Err(txpool::TxError::nonce_too_low));
@@ -435,11 +437,11 @@ bool Relay::may_still_be_mined(const Held& held) {
 }
 
 /// Returns the delay before the next try. It doubles up to two times, to spare a slow member.
-uint64_t Relay::patience_ns(const Held& held) const noexcept {
+uint64_t Relay::backoff_ns(const Held& held) const noexcept {
     return (options_.resend_ms << std::min(held.tries, 2U)) * NS_PER_MS;
 }
 
-void Relay::pass_on(const std::vector<Held*>& due, uint64_t now_ns) {
+void Relay::forward(const std::vector<Held*>& due, uint64_t now_ns) {
     const bool elsewhere = leader_ != 0 && !leads();
     const Contact at_leader = elsewhere ? port_.contact(leader_) : Contact::none;
     std::vector<Held*> to_leader;
@@ -449,7 +451,8 @@ void Relay::pass_on(const std::vector<Held*>& due, uint64_t now_ns) {
         if (at_leader != Contact::none) {
             to_leader.push_back(held);
         }
-        if (!held->is_safe && needs_copy() && (at_leader != Contact::keeps || held->tries != 0)) {
+        if (!held->is_safe && needs_copy() &&
+            (at_leader != Contact::stores_copies || held->tries != 0)) {
             to_partner.push_back(held);
             overdue = overdue || held->tries != 0;
         }
@@ -457,7 +460,7 @@ void Relay::pass_on(const std::vector<Held*>& due, uint64_t now_ns) {
     send(to_leader, leader_, at_leader, now_ns);
     if (!to_partner.empty()) {
         choose_partner(overdue);
-        send(to_partner, partner_, Contact::keeps, now_ns);
+        send(to_partner, partner_, Contact::stores_copies, now_ns);
     }
 }
 
@@ -465,7 +468,7 @@ void Relay::pass_on(const std::vector<Held*>& due, uint64_t now_ns) {
 /// `another` is true, so that frames are few and full.
 void Relay::choose_partner(bool another) {
     const auto serves = [this](ordering::NodeId member) {
-        return member != leader_ && port_.contact(member) == Contact::keeps;
+        return member != leader_ && port_.contact(member) == Contact::stores_copies;
     };
     const std::vector<ordering::NodeId>& others = *others_;
     const auto at = std::ranges::find(others, partner_);
@@ -484,12 +487,12 @@ void Relay::send(const std::vector<Held*>& what, ordering::NodeId to, Contact co
                  uint64_t now_ns) {
     // Only the leader recovers senders. A single transaction gets no hint, which would make it wait
     // for a batch.
-    const bool with_hints = what.size() > 1 && to == leader_ && port_.takes_hints(to);
+    const bool with_hints = what.size() > 1 && to == leader_ && port_.accepts_hints(to);
     for (size_t i = 0; i < what.size() && to != 0;) {
         std::vector<EncodedTransaction> transactions;
         Sent sent{.to = to, .at_ns = now_ns, .hashes = {}};
         for (size_t bytes = 0; i < what.size() && bytes < options_.frame_bytes_max; ++i) {
-            what[i]->look_ns = now_ns + patience_ns(*what[i]);
+            what[i]->poll_ns = now_ns + backoff_ns(*what[i]);
             ++what[i]->tries;
             transactions.push_back(what[i]->tx);
             if (!with_hints) {
@@ -498,7 +501,7 @@ void Relay::send(const std::vector<Held*>& what, ordering::NodeId to, Contact co
             sent.hashes.push_back(transactions.back().hash);
             bytes += transactions.back().encoded->size();
         }
-        if (contact == Contact::takes) {
+        if (contact == Contact::forward_only) {
             port_.send(to, FrameKind::transactions,
                        std::make_shared<const Bytes>(encode_transactions(transactions)));
             continue;
@@ -513,18 +516,18 @@ void Relay::send(const std::vector<Held*>& what, ordering::NodeId to, Contact co
 
 void Relay::run() {
     const uint64_t now = clock_.monotonic_ns();
-    offer_in_line(now);
+    submit_queued(now);
     write_copies();
     send_fresh(now);
-    if (now >= next_look_ns_ && !held_.empty()) {
-        look(now);
+    if (now >= next_poll_ns_ && !held_.empty()) {
+        poll(now);
     }
     others_.reset();
 }
 
 uint64_t Relay::next_deadline_ns() const noexcept {
-    const uint64_t look = held_.empty() ? UINT64_MAX : next_look_ns_;
-    return unsent_.empty() ? look : std::min(look, next_frame_ns());
+    const uint64_t poll_at = held_.empty() ? UINT64_MAX : next_poll_ns_;
+    return unsent_.empty() ? poll_at : std::min(poll_at, next_frame_ns());
 }
 
 }  // namespace otento::consensus

@@ -31,20 +31,20 @@ struct RelayOptions {
     size_t tx_bytes_max = 131'072;
     /// Minimum pause between frames while transactions arrive in batches. Sending a frame costs
     /// more than the transactions in it, so fewer, larger frames are cheaper.
-    uint64_t crowd_pause_us = 2'000;
+    uint64_t batch_pause_us = 2'000;
     /// How long the next frame waits at most for the previous one to be acknowledged.
-    uint64_t patience_us = 20'000;
-    size_t crowd_size = 16;  ///< This many waiting transactions are sent without `batch_pause_us`.
+    uint64_t ack_wait_us = 20'000;
+    size_t batch_size = 16;  ///< This many waiting transactions are sent without `batch_pause_us`.
     size_t frame_bytes_max = size_t{1} << 17;
     /// The interval between checks for transactions that must be sent again.
-    uint64_t look_ms = 200;
+    uint64_t poll_ms = 200;
     /// A transaction that is not acknowledged after this long is sent again, also to another
     /// member.
     uint64_t resend_ms = 1000;
     /// A transaction that the leader has, but has not committed after this long, is sent again.
-    uint64_t silence_ms = 30'000;
-    size_t judge_count_max = 500;    ///< Maximum calls of RelayPort::can_be_mined() in one poll.
-    size_t resend_count_max = 5000;  ///< Maximum number of transactions sent again in one poll.
+    uint64_t leader_resend_ms = 30'000;
+    size_t validate_count_max = 500;  ///< Maximum calls of RelayPort::can_be_mined() in one poll.
+    size_t resend_count_max = 5000;   ///< Maximum number of transactions sent again in one poll.
     /// is_overloaded() is true once this many client responses are overdue.
     size_t overdue_max = 256;
     /// Approximate memory limit for the transactions stored for other members.
@@ -59,8 +59,8 @@ struct RelayOptions {
 enum class Contact : uint8_t {
     none,
     /// The member runs an older release: it accepts transactions but does not acknowledge them.
-    takes,
-    keeps,
+    forward_only,
+    stores_copies,
 };
 
 enum class FrameKind : uint8_t { transactions, keep, kept };
@@ -78,7 +78,7 @@ class RelayPort {
     /// preference. It is empty in a one-node cluster, which needs no second copy.
     [[nodiscard]] virtual std::vector<ordering::NodeId> others() const = 0;
     [[nodiscard]] virtual Contact contact(ordering::NodeId member) const = 0;
-    [[nodiscard]] virtual bool takes_hints(ordering::NodeId member) const = 0;
+    [[nodiscard]] virtual bool accepts_hints(ordering::NodeId member) const = 0;
     /// Sends a frame to a member. The frame may be lost.
     virtual void send(ordering::NodeId to, FrameKind kind, std::shared_ptr<const Bytes> frame) = 0;
 
@@ -90,7 +90,7 @@ class RelayPort {
     [[nodiscard]] virtual bool is_committed(const Hash& hash) const = 0;
     /// Returns true if the transaction can still be committed; false if, for example, its nonce is
     /// already used. Each call recovers a signature.
-    [[nodiscard]] virtual bool is_possible(const EncodedTransaction& tx) const = 0;
+    [[nodiscard]] virtual bool can_be_mined(const EncodedTransaction& tx) const = 0;
 };
 
 class Relay {
@@ -108,10 +108,10 @@ class Relay {
     /// another member has stored it too, or it is committed.
     /// @param already_known  True if this node had it before. `done` then receives
     ///     PoolError::already_known, under the same conditions.
-    void accept(const EncodedTransaction& tx, bool again, Done done);
+    void accept(const EncodedTransaction& tx, bool already_known, Done done);
     /// Responds to a client whose transaction the pool has rejected. If the relay already holds the
     /// transaction, or it is committed, the client is told that instead of `rejection`.
-    void refuse(const Hash& hash, txpool::Rejection refusal, const Done& done);
+    void reject(const Hash& hash, txpool::Rejection rejection, const Done& done);
 
     void on_keep(ordering::NodeId from, BytesView frame);
     void on_kept(ordering::NodeId from, BytesView frame);
@@ -137,33 +137,33 @@ class Relay {
     [[nodiscard]] size_t unsettled_count() const noexcept { return held_.size(); }
     /// Returns the member for which this node stores a copy of the transaction; 0 if a restart has
     /// lost that ID. Returns nothing if this node stores no copy for another member.
-    [[nodiscard]] std::optional<ordering::NodeId> keeps_for(const Hash& hash) const;
+    [[nodiscard]] std::optional<ordering::NodeId> held_for(const Hash& hash) const;
     /// Stops tracking these transactions, because other members have become responsible for them.
     void settle(std::span<const Hash> hashes);
     /// Returns true if so many client responses are overdue that the node should stop accepting
     /// transactions.
-    [[nodiscard]] bool is_crowded() const noexcept { return overdue_ >= options_.overdue_max; }
+    [[nodiscard]] bool is_overloaded() const noexcept { return overdue_ >= options_.overdue_max; }
 
   private:
-    struct Answer {
+    struct Waiter {
         Done done;
-        bool again = false;
+        bool already_known = false;
     };
     struct Held {
         EncodedTransaction tx;
         /// The member that sent the transaction; 0 if a client of this node did.
-        ordering::NodeId giver = 0;
+        ordering::NodeId origin = 0;
         /// True if another member has also stored the transaction.
         bool is_safe = false;
         /// True while the transaction waits for room in this node's pool.
-        bool is_in_line = false;
+        bool is_queued = false;
         unsigned tries = 0;  ///< How often it was sent or submitted under the current leader.
         /// The leader that is known to have the transaction; 0 if there is none.
         ordering::NodeId at_leader = 0;
         uint64_t arrival = 0;
         uint64_t since_ns = 0;
-        uint64_t look_ns = 0;  ///< The monotonic time before which polls skip this transaction.
-        std::vector<Answer> answers{};
+        uint64_t poll_ns = 0;  ///< The monotonic time before which polls skip this transaction.
+        std::vector<Waiter> waiters{};
     };
     struct Sent {
         ordering::NodeId to = 0;
@@ -179,22 +179,22 @@ class Relay {
     /// Returns the held transactions that match `wanted`, oldest first. In that order an account's
     /// transactions reach the pool without nonce gaps.
     [[nodiscard]] std::vector<Held*> by_arrival(const std::function<bool(Held&)>& wanted);
-    static void tell(const Answer& answer, const txpool::Outcome& outcome);
-    void answer_when_safe(Held& held, Answer answer);
+    static void respond(const Waiter& waiter, const txpool::Outcome& outcome);
+    void respond_when_safe(Held& held, Waiter waiter);
     void make_safe(Held& held);
     void finish(const Hash& hash, const txpool::Outcome& outcome);
 
     void write_copies();
     void rewrite_copies();
-    void stand_in_line(Held& held);
-    void offer_in_line(uint64_t now_ns);
+    void queue_for_pool(Held& held);
+    void submit_queued(uint64_t now_ns);
 
     void send_fresh(uint64_t now_ns);
-    void look(uint64_t now_ns);
+    void poll(uint64_t now_ns);
     [[nodiscard]] bool is_due(Held& held, uint64_t now_ns);
     [[nodiscard]] bool may_still_be_mined(const Held& held);
-    [[nodiscard]] uint64_t patience_ns(const Held& held) const noexcept;
-    void pass_on(const std::vector<Held*>& due, uint64_t now_ns);
+    [[nodiscard]] uint64_t backoff_ns(const Held& held) const noexcept;
+    void forward(const std::vector<Held*>& due, uint64_t now_ns);
     void choose_partner(bool another);
     void send(const std::vector<Held*>& what, ordering::NodeId to, Contact contact,
               uint64_t now_ns);
@@ -207,7 +207,7 @@ class Relay {
     uint64_t arrivals_ = 0;
     size_t copies_bytes_ = 0;
     size_t overdue_ = 0;
-    size_t judged_ = 0;
+    size_t validated_ = 0;
 
     ordering::NodeId leader_ = 0;
     ordering::NodeId last_leader_ = 0;  ///< The most recent known leader, kept while there is none.
@@ -216,9 +216,9 @@ class Relay {
     /// The result of RelayPort::others(), cached until run() returns.
     std::optional<std::vector<ordering::NodeId>> others_;
     std::vector<Hash> unsent_;     ///< Transactions accepted since the last frame was sent.
-    std::deque<Hash> line_;        ///< Copies that wait for room in this node's pool.
+    std::deque<Hash> pool_queue_;  ///< Copies that wait for room in this node's pool.
     std::vector<Hash> unwritten_;  ///< Copies received since the journal was last flushed.
-    bool told_unwritten_ = false;
+    bool write_error_logged_ = false;
     /// Numbers of the frames to acknowledge after the next journal flush, by sender.
     std::map<ordering::NodeId, std::vector<uint64_t>> to_confirm_;
     std::map<uint64_t, Sent> sent_;  ///< Unacknowledged frames, by frame number.
@@ -226,7 +226,7 @@ class Relay {
     uint64_t sent_at_ns_ = 0;
     uint64_t sent_number_ = 0;  ///< The number of the latest frame of newly accepted transactions.
     size_t sent_count_ = 0;     ///< How many transactions the frame `sent_number_` held.
-    uint64_t next_look_ns_ = 0;
+    uint64_t next_poll_ns_ = 0;
 };
 
 }  // namespace otento::consensus

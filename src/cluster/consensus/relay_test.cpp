@@ -31,10 +31,10 @@ struct Mail {
 };
 
 /// The state that all nodes share: the frames in flight, the chain, and which nodes are down.
-struct Company {
+struct SharedState {
     CompanyClock clock;
     std::vector<NodeId> members{1, 2, 3};
-    std::vector<Mail> mail;
+    std::vector<Mail> in_flight;
     std::set<Hash> committed;
     std::set<Hash> impossible;
     std::set<NodeId> down;
@@ -51,7 +51,7 @@ EncodedTransaction accepted(uint8_t fill, size_t size = 100) {
 
 class Member final : public RelayPort {
   public:
-    Member(NodeId id, Company& company) : id_(id), company_(company), disk(id) {
+    Member(NodeId id, SharedState& shared) : id_(id), company_(shared), disk(id) {
         options.raft_id = id;
         options.first_number = 1000 * id;
         start();
@@ -63,13 +63,13 @@ class Member final : public RelayPort {
                                         *txpool::Journal::open(disk, "copies"));
     }
     /// Simulates a client transaction that the pool has accepted, and collects the response.
-    void accept(const EncodedTransaction& tx, bool again = false) {
+    void accept(const EncodedTransaction& tx, bool already_known = false) {
         pool.insert(tx.hash);
-        relay->accept(tx, again, [this](const txpool::Outcome& outcome) { note(outcome); });
+        relay->accept(tx, already_known, [this](const txpool::Outcome& outcome) { note(outcome); });
         relay->run();
     }
-    void refuse(const EncodedTransaction& tx, txpool::Rejection refusal) {
-        relay->refuse(tx.hash, std::move(refusal),
+    void reject(const EncodedTransaction& tx, txpool::Rejection rejection) {
+        relay->reject(tx.hash, std::move(rejection),
                       [this](const txpool::Outcome& outcome) { note(outcome); });
     }
     void note(const txpool::Outcome& outcome) {
@@ -83,14 +83,14 @@ class Member final : public RelayPort {
     }
     [[nodiscard]] Contact contact(NodeId member) const override {
         return company_.down.contains(member)          ? Contact::none
-               : company_.old_release.contains(member) ? Contact::takes
-                                                       : Contact::keeps;
+               : company_.old_release.contains(member) ? Contact::forward_only
+                                                       : Contact::stores_copies;
     }
-    [[nodiscard]] bool takes_hints(NodeId member) const override {
+    [[nodiscard]] bool accepts_hints(NodeId member) const override {
         return company_.hint_takers.contains(member);
     }
     void send(NodeId to, FrameKind kind, std::shared_ptr<const Bytes> frame) override {
-        company_.mail.push_back({.from = id_, .to = to, .kind = kind, .frame = *frame});
+        company_.in_flight.push_back({.from = id_, .to = to, .kind = kind, .frame = *frame});
     }
     void offer(std::vector<EncodedTransaction> transactions) override {
         for (const EncodedTransaction& tx : transactions) {
@@ -103,13 +103,13 @@ class Member final : public RelayPort {
     [[nodiscard]] bool is_committed(const Hash& hash) const override {
         return company_.committed.contains(hash);
     }
-    [[nodiscard]] bool is_possible(const EncodedTransaction& tx) const override {
+    [[nodiscard]] bool can_be_mined(const EncodedTransaction& tx) const override {
         return !company_.impossible.contains(tx.hash);
     }
 
   private:
     NodeId id_;
-    Company& company_;
+    SharedState& company_;
 
   public:
     RelayOptions options;
@@ -125,19 +125,19 @@ using Answers = std::vector<std::string>;
 
 class RelayTest : public ::testing::Test {
   protected:
-    Company company;
+    SharedState shared;
     std::map<NodeId, std::unique_ptr<Member>> nodes;
 
     void SetUp() override {
-        for (const NodeId id : company.members) {
-            nodes[id] = std::make_unique<Member>(id, company);
+        for (const NodeId id : shared.members) {
+            nodes[id] = std::make_unique<Member>(id, shared);
         }
         lead(1);
     }
     Member& node(NodeId id) { return *nodes.at(id); }
     void lead(NodeId leader) {
         for (auto& [id, member] : nodes) {
-            if (!company.down.contains(id)) {
+            if (!shared.down.contains(id)) {
                 member->relay->on_leadership(
                     {.role = leader == id ? raft::Role::leader : raft::Role::follower,
                      .term = ++term,
@@ -149,16 +149,16 @@ class RelayTest : public ::testing::Test {
     /// Delivers frames until none is in flight. Frames to or from nodes that are down are lost.
     size_t deliver() {
         size_t count = 0;
-        while (!company.mail.empty()) {
-            for (const Mail& mail : std::exchange(company.mail, {})) {
-                if (company.down.contains(mail.to) || company.down.contains(mail.from)) {
+        while (!shared.in_flight.empty()) {
+            for (const Mail& in_flight : std::exchange(shared.in_flight, {})) {
+                if (shared.down.contains(in_flight.to) || shared.down.contains(in_flight.from)) {
                     continue;
                 }
                 ++count;
-                Relay& relay = *node(mail.to).relay;
-                mail.kind == FrameKind::keep   ? relay.on_keep(mail.from, mail.frame)
-                : mail.kind == FrameKind::kept ? relay.on_kept(mail.from, mail.frame)
-                                               : void();
+                Relay& relay = *node(in_flight.to).relay;
+                in_flight.kind == FrameKind::keep   ? relay.on_keep(in_flight.from, in_flight.frame)
+                : in_flight.kind == FrameKind::kept ? relay.on_kept(in_flight.from, in_flight.frame)
+                                                    : void();
                 relay.run();
             }
         }
@@ -166,30 +166,30 @@ class RelayTest : public ::testing::Test {
     }
     void pass_ms(uint64_t ms) {
         for (uint64_t passed = 0; passed < ms; passed += 100) {
-            company.clock.now_ns += std::min<uint64_t>(100, ms - passed) * NS_PER_MS;
+            shared.clock.now_ns += std::min<uint64_t>(100, ms - passed) * NS_PER_MS;
             for (auto& [id, member] : nodes) {
-                if (!company.down.contains(id) &&
-                    member->relay->next_deadline_ns() <= company.clock.now_ns) {
+                if (!shared.down.contains(id) &&
+                    member->relay->next_deadline_ns() <= shared.clock.now_ns) {
                     member->relay->run();
                 }
             }
         }
     }
     void commit(const EncodedTransaction& tx) {
-        company.committed.insert(tx.hash);
+        shared.committed.insert(tx.hash);
         for (auto& [id, member] : nodes) {
             member->pool.erase(tx.hash);
-            if (!company.down.contains(id)) {
+            if (!shared.down.contains(id)) {
                 member->relay->on_committed({&tx.hash, 1});
             }
         }
     }
     /// Simulates the loss of a machine together with its disk.
-    void lose(NodeId id) { company.down.insert(id); }
+    void lose(NodeId id) { shared.down.insert(id); }
     [[nodiscard]] std::vector<NodeId> receivers() const {
         std::vector<NodeId> out;
-        for (const Mail& mail : company.mail) {
-            out.push_back(mail.to);
+        for (const Mail& in_flight : shared.in_flight) {
+            out.push_back(in_flight.to);
         }
         return out;
     }
@@ -210,19 +210,19 @@ TEST_F(RelayTest, a_hash_waits_until_another_member_has_the_transaction_written)
     EXPECT_TRUE(node(2).offered.empty());
 }
 
-TEST_F(RelayTest, a_commit_is_an_answer_as_well) {
+TEST_F(RelayTest, a_commit_also_releases_the_response) {
     node(2).accept(accepted(1));
-    company.mail.clear();
+    shared.in_flight.clear();
     commit(accepted(1));
     EXPECT_EQ(node(2).answers, Answers{""});
     EXPECT_EQ(node(2).relay->unsettled_count(), 0U);
 }
 
-TEST_F(RelayTest, whoever_asks_again_waits_with_the_first) {
+TEST_F(RelayTest, a_repeated_submission_waits_with_the_first) {
     node(2).accept(accepted(1));
     node(2).accept(accepted(1), true);
     EXPECT_EQ(node(2).answers, Answers{});
-    EXPECT_EQ(company.mail.size(), 1U);
+    EXPECT_EQ(shared.in_flight.size(), 1U);
     deliver();
     EXPECT_EQ(node(2).answers, (Answers{"", "already known"}));
     node(2).accept(accepted(1), true);
@@ -231,25 +231,25 @@ TEST_F(RelayTest, whoever_asks_again_waits_with_the_first) {
     EXPECT_EQ(node(1).answers, Answers{"already known"}) << "the leader has it, and its giver";
 }
 
-TEST_F(RelayTest, what_is_here_from_before_is_not_refused) {
-    node(2).refuse(accepted(1), txpool::PoolError::pool_full);
+TEST_F(RelayTest, a_known_transaction_is_not_rejected) {
+    node(2).reject(accepted(1), txpool::PoolError::pool_full);
     EXPECT_EQ(node(2).answers, Answers{"txpool is full"});
     node(2).accept(accepted(1));
-    node(2).refuse(accepted(1), txpool::PoolError::pool_full);
+    node(2).reject(accepted(1), txpool::PoolError::pool_full);
     EXPECT_EQ(node(2).answers.size(), 1U);
     deliver();
     EXPECT_EQ(node(2).answers, (Answers{"txpool is full", "", "already known"}));
     commit(accepted(1));
-    node(2).refuse(accepted(1), txpool::TxError::nonce_too_low);
+    node(2).reject(accepted(1), txpool::TxError::nonce_too_low);
     EXPECT_EQ(node(2).answers.back(),
               "nonce too low: the transaction is already known, it is in a block");
 }
 
-TEST_F(RelayTest, a_lost_letter_is_sent_again_and_to_another_member_too) {
+TEST_F(RelayTest, a_lost_frame_is_resent_and_also_sent_to_another_member) {
     node(2).accept(accepted(1));
-    company.mail.clear();
+    shared.in_flight.clear();
     pass_ms(900);
-    EXPECT_TRUE(company.mail.empty());
+    EXPECT_TRUE(shared.in_flight.empty());
     pass_ms(400);
     EXPECT_EQ(receivers(), (std::vector<NodeId>{1, 3}));
     lose(1);
@@ -282,7 +282,7 @@ TEST_F(RelayTest, what_the_leader_had_accepted_outlives_its_machine) {
     EXPECT_EQ(node(3).offered, std::vector{accepted(1).hash});
 }
 
-TEST_F(RelayTest, who_becomes_leader_mints_what_it_holds) {
+TEST_F(RelayTest, a_new_leader_mints_its_copies) {
     node(1).accept(accepted(1));
     deliver();
     lose(1);
@@ -298,7 +298,7 @@ TEST_F(RelayTest, a_copy_survives_the_process_and_a_committed_one_does_not_come_
     deliver();
     ASSERT_EQ(node(1).answers.size(), 2U);
     node(2).disk.kill();
-    company.committed.insert(accepted(2).hash);
+    shared.committed.insert(accepted(2).hash);
     node(2).start();
     ASSERT_EQ(node(2).relay->unsettled().size(), 1U);
     EXPECT_EQ(node(2).relay->unsettled()[0].hash, accepted(1).hash);
@@ -310,12 +310,12 @@ TEST_F(RelayTest, nothing_is_sent_twice_while_the_leader_stays) {
     node(1).accept(accepted(2));
     deliver();
     pass_ms(29'000);
-    EXPECT_TRUE(company.mail.empty());
+    EXPECT_TRUE(shared.in_flight.empty());
     pass_ms(1'300);
     EXPECT_EQ(receivers(), std::vector<NodeId>{1}) << "after a long silence the leader is asked";
 }
 
-TEST_F(RelayTest, after_a_change_the_giver_sends_at_once_and_the_holder_a_little_later) {
+TEST_F(RelayTest, after_a_leader_change_the_origin_sends_before_the_copy_holder) {
     node(2).accept(accepted(1));
     deliver();
     lead(3);
@@ -323,17 +323,17 @@ TEST_F(RelayTest, after_a_change_the_giver_sends_at_once_and_the_holder_a_little
     deliver();
     commit(accepted(1));
     pass_ms(2'000);
-    EXPECT_TRUE(company.mail.empty()) << "the old leader had no need to";
+    EXPECT_TRUE(shared.in_flight.empty()) << "the old leader had no need to";
     node(2).accept(accepted(2));
     deliver();
     lose(2);
     lead(1);
-    EXPECT_TRUE(company.mail.empty());
+    EXPECT_TRUE(shared.in_flight.empty());
     pass_ms(1'300);
     EXPECT_EQ(receivers(), std::vector<NodeId>{1}) << "but it answers for what nobody else sends";
 }
 
-TEST_F(RelayTest, without_a_leader_another_member_writes_it_down_meanwhile) {
+TEST_F(RelayTest, without_a_leader_another_member_stores_the_copy) {
     node(2).relay->on_leadership({.role = raft::Role::follower, .term = 9, .leader = 0});
     node(2).accept(accepted(1));
     deliver();
@@ -343,13 +343,13 @@ TEST_F(RelayTest, without_a_leader_another_member_writes_it_down_meanwhile) {
 }
 
 TEST_F(RelayTest, a_cluster_of_one_needs_no_other_disk) {
-    company.members = {1};
+    shared.members = {1};
     node(1).accept(accepted(1));
     EXPECT_EQ(node(1).answers, Answers{""});
-    EXPECT_TRUE(company.mail.empty());
+    EXPECT_TRUE(shared.in_flight.empty());
 }
 
-TEST_F(RelayTest, told_not_to_wait_it_answers_at_once_and_sends_all_the_same) {
+TEST_F(RelayTest, without_wait_for_copy_it_responds_at_once_and_still_forwards) {
     for (const NodeId id : {1U, 2U}) {
         node(id).options.wait_for_copy = false;
         node(id).start();
@@ -363,35 +363,35 @@ TEST_F(RelayTest, told_not_to_wait_it_answers_at_once_and_sends_all_the_same) {
     EXPECT_EQ(receivers(), std::vector<NodeId>{1});
 }
 
-TEST_F(RelayTest, a_leader_of_the_release_before_confirms_by_committing) {
-    company.old_release = {1, 3};
+TEST_F(RelayTest, a_leader_of_an_older_release_confirms_by_committing) {
+    shared.old_release = {1, 3};
     node(2).accept(accepted(1));
-    ASSERT_EQ(company.mail.size(), 1U);
-    EXPECT_EQ(company.mail[0].kind, FrameKind::transactions);
-    EXPECT_EQ(decode_transactions(company.mail[0].frame, 0).at(0).hash, accepted(1).hash);
-    company.mail.clear();
+    ASSERT_EQ(shared.in_flight.size(), 1U);
+    EXPECT_EQ(shared.in_flight[0].kind, FrameKind::transactions);
+    EXPECT_EQ(decode_transactions(shared.in_flight[0].frame, 0).at(0).hash, accepted(1).hash);
+    shared.in_flight.clear();
     EXPECT_EQ(node(2).answers, Answers{});
     pass_ms(1'300);
     EXPECT_EQ(receivers(), std::vector<NodeId>{1}) << "and is sent it again until then";
     commit(accepted(1));
     EXPECT_EQ(node(2).answers, Answers{""});
     // Meanwhile a member that supports copies is asked to store one.
-    company.mail.clear();
-    company.old_release = {1};
+    shared.in_flight.clear();
+    shared.old_release = {1};
     node(2).accept(accepted(2));
     EXPECT_EQ(receivers(), (std::vector<NodeId>{1, 3}));
     deliver();
     EXPECT_EQ(node(2).answers.size(), 2U);
 }
 
-TEST_F(RelayTest, an_open_answer_is_an_error_only_when_the_nonce_is_used_by_another) {
+TEST_F(RelayTest, a_pending_response_fails_only_when_another_transaction_uses_the_nonce) {
     node(2).accept(accepted(1));
-    company.mail.clear();
+    shared.in_flight.clear();
     node(2).pool.clear();  // The sender replaced it, but another member has a copy.
     pass_ms(5'000);
     EXPECT_EQ(node(2).answers, Answers{});
-    EXPECT_TRUE(company.mail.empty()) << "nobody wants it any more";
-    company.impossible.insert(accepted(1).hash);
+    EXPECT_TRUE(shared.in_flight.empty()) << "nobody wants it any more";
+    shared.impossible.insert(accepted(1).hash);
     pass_ms(5'000);
     EXPECT_EQ(node(2).answers, Answers{"nonce too low"});
 }
@@ -417,7 +417,7 @@ TEST_F(RelayTest, the_pool_is_offered_what_it_has_room_for) {
     EXPECT_EQ(node(1).offered.back(), accepted(2).hash);
 }
 
-TEST_F(RelayTest, many_answers_that_wait_too_long_close_the_door) {
+TEST_F(RelayTest, too_many_overdue_responses_cause_overload) {
     node(2).options.overdue_max = 3;
     node(2).start();
     lead(3);
@@ -426,20 +426,20 @@ TEST_F(RelayTest, many_answers_that_wait_too_long_close_the_door) {
     for (uint8_t i = 1; i <= 3; ++i) {
         node(2).accept(accepted(i));
     }
-    EXPECT_FALSE(node(2).relay->is_crowded());
+    EXPECT_FALSE(node(2).relay->is_overloaded());
     pass_ms(1'300);
-    EXPECT_TRUE(node(2).relay->is_crowded());
-    company.down.clear();
+    EXPECT_TRUE(node(2).relay->is_overloaded());
+    shared.down.clear();
     pass_ms(300);
     deliver();
     pass_ms(300);
-    EXPECT_FALSE(node(2).relay->is_crowded());
+    EXPECT_FALSE(node(2).relay->is_overloaded());
     EXPECT_EQ(node(2).answers.size(), 3U);
 }
 
 TEST_F(RelayTest, only_the_member_that_was_asked_can_confirm) {
     node(2).accept(accepted(1));
-    const uint64_t number = decode_keep(company.mail.at(0).frame)->number;
+    const uint64_t number = decode_keep(shared.in_flight.at(0).frame)->number;
     node(2).relay->on_kept(3, encode_kept(std::vector{number}));
     node(2).relay->on_kept(1, encode_kept(std::vector{number + 1}));
     for (const Bytes& nonsense : {Bytes{}, Bytes{0xc1}, Bytes{0xc1, 0xc0}, Bytes{0x80}}) {
@@ -451,34 +451,34 @@ TEST_F(RelayTest, only_the_member_that_was_asked_can_confirm) {
     EXPECT_EQ(node(2).answers, Answers{""});
 }
 
-TEST_F(RelayTest, a_lone_one_is_sent_at_once_and_a_crowd_in_few_frames) {
+TEST_F(RelayTest, sends_a_single_transaction_at_once_and_batches_many) {
     node(2).accept(accepted(0));
-    EXPECT_EQ(company.mail.size(), 1U);
+    EXPECT_EQ(shared.in_flight.size(), 1U);
     for (uint8_t i = 1; i <= 200; ++i) {
         node(2).accept(accepted(i, 2'000));
     }
-    EXPECT_EQ(company.mail.size(), 1U) << "the others gather until it is confirmed";
+    EXPECT_EQ(shared.in_flight.size(), 1U) << "the others gather until it is confirmed";
     constexpr size_t FRAMES = 1 + 200 * 2'000 / (128 << 10) + 1;
     EXPECT_EQ(deliver(), 2 * FRAMES);
     EXPECT_EQ(node(2).answers.size(), 201U);
     node(2).accept(accepted(201));
-    EXPECT_TRUE(company.mail.empty()) << "where there was a crowd, there will be one again";
+    EXPECT_TRUE(shared.in_flight.empty()) << "where there was a crowd, there will be one again";
     pass_ms(5);
-    EXPECT_EQ(company.mail.size(), 1U);
-    company.mail.clear();
+    EXPECT_EQ(shared.in_flight.size(), 1U);
+    shared.in_flight.clear();
     node(2).accept(accepted(202));
-    EXPECT_TRUE(company.mail.empty());
+    EXPECT_TRUE(shared.in_flight.empty());
     pass_ms(20);
-    EXPECT_EQ(company.mail.size(), 1U) << "a lost letter does not hold up the next one";
+    EXPECT_EQ(shared.in_flight.size(), 1U) << "a lost letter does not hold up the next one";
 }
 
-TEST_F(RelayTest, a_crowd_that_is_large_enough_waits_for_nothing_but_the_last_answer) {
+TEST_F(RelayTest, a_full_batch_waits_only_for_the_previous_acknowledgement) {
     uint8_t next = 0;
     const auto bring = [&](size_t count) {
         for (size_t i = 0; i < count; ++i) {
             node(2).accept(accepted(next++));
         }
-        return company.mail.size();
+        return shared.in_flight.size();
     };
     bring(3);
     deliver();
@@ -490,18 +490,18 @@ TEST_F(RelayTest, a_crowd_that_is_large_enough_waits_for_nothing_but_the_last_an
     EXPECT_EQ(node(2).answers.size(), next);
 }
 
-TEST_F(RelayTest, what_others_have_taken_over_is_settled) {
+TEST_F(RelayTest, handed_off_transactions_are_settled) {
     node(2).accept(accepted(1));
-    company.mail.clear();
+    shared.in_flight.clear();
     ASSERT_EQ(node(2).relay->unsettled().size(), 1U);
     node(2).relay->settle(std::vector{accepted(1).hash});
     EXPECT_EQ(node(2).answers, Answers{""});
     EXPECT_EQ(node(2).relay->unsettled().size(), 0U);
     pass_ms(5'000);
-    EXPECT_TRUE(company.mail.empty());
+    EXPECT_TRUE(shared.in_flight.empty());
 }
 
-TEST_F(RelayTest, hints_go_with_a_crowd_to_a_leader_that_takes_them) {
+TEST_F(RelayTest, sends_hints_with_a_batch_to_a_leader_that_accepts_them) {
     const crypto::RecoveryHint hint{.key = {{1, 2}}, .r_y = {{3}}};
     uint8_t next = 0;
     const auto sent = [&](NodeId from, size_t count) {
@@ -514,16 +514,16 @@ TEST_F(RelayTest, hints_go_with_a_crowd_to_a_leader_that_takes_them) {
             node(from).relay->accept(tx, false, [](const auto&) {});
         }
         node(from).relay->run();
-        return decode_keep(company.mail.at(0).frame)->transactions.at(count - 1).hint;
+        return decode_keep(shared.in_flight.at(0).frame)->transactions.at(count - 1).hint;
     };
     EXPECT_FALSE(sent(2, 3)) << "an earlier release would not read the frame";
-    company.hint_takers = {1, 2, 3};
+    shared.hint_takers = {1, 2, 3};
     EXPECT_EQ(sent(2, 3), hint);
     EXPECT_FALSE(sent(2, 1));
     EXPECT_FALSE(sent(1, 3)) << "a follower only keeps them";
 }
 
-TEST(RelayFrames, hints_come_back_and_less_is_nothing) {
+TEST(RelayFrames, hints_round_trip_and_truncated_ones_are_rejected) {
     const HintsFrame hints{
         .block_hash = {{7}},
         .hints = {std::nullopt, crypto::RecoveryHint{{{1, 2}}, {{3}}}, std::nullopt}};
@@ -534,7 +534,7 @@ TEST(RelayFrames, hints_come_back_and_less_is_nothing) {
     }
 }
 
-TEST(RelayFrames, come_back_and_less_is_nothing) {
+TEST(RelayFrames, round_trip_and_truncated_ones_are_rejected) {
     const std::vector transactions{accepted(1), accepted(2, 300)};
     const Bytes keep = encode_keep(77, transactions);
     const auto decoded = decode_keep(keep);

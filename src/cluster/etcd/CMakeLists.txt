@@ -1,4 +1,4 @@
-# A ledger's log in an etcd that is there already.
+# Stores a cluster's log in an existing etcd.
 otento_module(etcd
   DEPS jsonrpc net raft
   LIBS CURL::libcurl

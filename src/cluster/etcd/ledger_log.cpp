@@ -12,9 +12,13 @@ namespace otento::etcd {
 namespace {
 
 constexpr std::string_view FORMAT = "1 ";
+/// The prefix of the keys that nodes watch for changes: HEAD_KEY and LEADER_KEY.
+constexpr std::string_view WATCH_PREFIX = "bell/";
+constexpr std::string_view HEAD_KEY = "bell/head";
+constexpr std::string_view LEADER_KEY = "bell/leader";
 constexpr size_t PART_BYTES_MIN = size_t{16} << 10;
 
-std::string text_of_index(Index index) {
+std::string hex_key(Index index) {
     return fmt::format("{:016x}", index);
 }
 
@@ -26,7 +30,7 @@ Failure malformed(const std::string& key) {
 }
 
 /// Returns the first key after all keys that start with `text`, for use as the end of a range.
-std::string behind(std::string text) {
+std::string prefix_end(std::string text) {
     ++text.back();
     return text;
 }
@@ -40,7 +44,7 @@ class LedgerLog::Transaction {
     Transaction& unchanged(const std::string& key, std::string_view mod_revision) {
         return compare(key, "MOD", "mod_revision", mod_revision);
     }
-    Transaction& still(const std::string& key, std::string_view create_revision) {
+    Transaction& created_at(const std::string& key, std::string_view create_revision) {
         return compare(key, "CREATE", "create_revision", create_revision);
     }
     Transaction& equals(const std::string& key, std::string_view value) {
@@ -89,22 +93,22 @@ class LedgerLog::Transaction {
 // --- Requests
 
 Result<std::vector<KeyValue>, Failure> LedgerLog::range(const std::string& from,
-                                                        const std::string& to, size_t most,
+                                                        const std::string& to, size_t limit,
                                                         std::string_view more) {
     jsonrpc::Writer body;
     body.begin_object().key("key").string(to_base64(bytes_of(from)));
     if (!to.empty()) {
         body.key("range_end").string(to_base64(bytes_of(to)));
     }
-    if (most != 0) {
-        body.key("limit").string(std::to_string(most));
+    if (limit != 0) {
+        body.key("limit").string(std::to_string(limit));
     }
     std::string text = body.end_object().take();
     if (!more.empty()) {
         text.insert(text.size() - 1, more);
     }
-    TRY(const auto answer, client_.call("/v3/kv/range", text));
-    auto out = decode_range(answer.root());
+    TRY(const auto response, client_.call("/v3/kv/range", text));
+    auto out = decode_range(response.root());
     return out ? Result<std::vector<KeyValue>, Failure>(*std::move(out)) : Err(malformed(from));
 }
 
@@ -114,12 +118,12 @@ Result<std::optional<KeyValue>, Failure> LedgerLog::get(std::string_view name) {
 }
 
 Result<bool, Failure> LedgerLog::run(Transaction transaction, std::string* revision) {
-    TRY(const auto answer, client_.call("/v3/kv/txn", transaction.text()));
-    const auto header = answer.root().find("header");
+    TRY(const auto response, client_.call("/v3/kv/txn", transaction.text()));
+    const auto header = response.root().find("header");
     if (revision != nullptr && header) {
         *revision = jsonrpc::text_of(*header, "revision");
     }
-    return jsonrpc::text_of(answer.root(), "succeeded") == "true";
+    return jsonrpc::text_of(response.root(), "succeeded") == "true";
 }
 
 Result<void, Failure> LedgerLog::remove(const std::string& from, const std::string& to) {
@@ -143,7 +147,7 @@ Result<std::optional<Hash>, Failure> LedgerLog::genesis() {
     return hash ? Result<std::optional<Hash>, Failure>(hash) : Err(malformed(found->key));
 }
 
-Result<void, Failure> LedgerLog::found(const Hash& genesis, const StartBlock& start) {
+Result<void, Failure> LedgerLog::create(const Hash& genesis, const StartBlock& start) {
     const std::string text = std::string(FORMAT) + to_hex(genesis);
     const std::string start_text = std::to_string(start.number) + " " + to_hex(start.hash);
     Transaction all;
@@ -168,8 +172,8 @@ Result<std::optional<StartBlock>, Failure> LedgerLog::start_block() {
     return std::optional(StartBlock{.number = number_in(text.substr(0, space)), .hash = *hash});
 }
 
-Result<raft::Configuration, Failure> LedgerLog::enter(
-    const std::function<raft::Configuration(const raft::Configuration&)>& join) {
+Result<raft::Configuration, Failure> LedgerLog::update_members(
+    const std::function<raft::Configuration(const raft::Configuration&)>& update) {
     for (;;) {
         TRY(const auto found, get("members"));
         raft::Configuration known;
@@ -180,7 +184,7 @@ Result<raft::Configuration, Failure> LedgerLog::enter(
             }
             known = *std::move(decoded);
         }
-        raft::Configuration wanted = join(known);
+        raft::Configuration wanted = update(known);
         if (wanted == known) {
             return wanted;
         }
@@ -191,13 +195,13 @@ Result<raft::Configuration, Failure> LedgerLog::enter(
         append_be(entry, term ? number_in(as_text(term->value)) : uint64_t{0});
         otento::append(entry, encoded);
         const std::string index = std::to_string(newest + 1);
-        const std::string key = key_of("log/" + text_of_index(newest + 1));
+        const std::string key = key_of("log/" + hex_key(newest + 1));
         Transaction all;
         all.absent(key)
             .unchanged(key_of("members"), found ? std::string_view(found->mod_revision) : "0")
             .put(key, entry)
             .put(key_of("members"), encoded)
-            .put(key_of("bell/head"), bytes_of(index));
+            .put(key_of(HEAD_KEY), bytes_of(index));
         // Read again in any case: another member or a block may have been added first.
         TRY_VOID(run(std::move(all)));
     }
@@ -212,13 +216,13 @@ Result<Bytes, Failure> LedgerLog::store(const raft::Entry& entry) {
     while (payload.size() > part_bytes_) {
         // The random component keeps the parts of a failed append apart from those of another
         // writer.
-        const std::string place =
-            fmt::format("part/{}/{:016x}/", text_of_index(entry.index), random_seed());
+        const std::string part_prefix =
+            fmt::format("part/{}/{:016x}/", hex_key(entry.index), random_seed());
         uint64_t count = 0;
         std::optional<Failure> failed;
         for (size_t at = 0; at < payload.size() && !failed; at += part_bytes_, ++count) {
             Transaction one;
-            one.put(key_of(place + text_of_index(count)),
+            one.put(key_of(part_prefix + hex_key(count)),
                     payload.subspan(at, std::min(part_bytes_, payload.size() - at)));
             if (const auto done = run(std::move(one)); !done) {
                 failed = done.error();
@@ -226,7 +230,7 @@ Result<Bytes, Failure> LedgerLog::store(const raft::Entry& entry) {
         }
         if (!failed) {
             out[0] |= IN_PARTS;
-            otento::append(out, bytes_of(place));
+            otento::append(out, bytes_of(part_prefix));
             return out;
         }
         if (failed->kind != Failure::too_large || part_bytes_ <= PART_BYTES_MIN) {
@@ -247,9 +251,9 @@ Result<raft::Entry, Failure> LedgerLog::load(const KeyValue& found) {
         return std::move(stored->entry);
     }
     Bytes payload;
-    const std::string place = key_of(stored->parts);
-    for (std::string from = place;;) {
-        TRY(const auto parts, range(from, behind(place), 8));
+    const std::string part_prefix = key_of(stored->parts);
+    for (std::string from = part_prefix;;) {
+        TRY(const auto parts, range(from, prefix_end(part_prefix), 8));
         if (parts.empty()) {
             break;
         }
@@ -265,9 +269,8 @@ Result<raft::Entry, Failure> LedgerLog::load(const KeyValue& found) {
     return std::move(stored->entry);
 }
 
-Result<std::vector<raft::Entry>, Failure> LedgerLog::read(Index from, size_t most) {
-    TRY(const auto found,
-        range(key_of("log/" + text_of_index(from)), behind(key_of("log/")), most));
+Result<std::vector<raft::Entry>, Failure> LedgerLog::read(Index from, size_t limit) {
+    TRY(const auto found, range(key_of("log/" + hex_key(from)), prefix_end(key_of("log/")), limit));
     std::vector<raft::Entry> out;
     for (const KeyValue& one : found) {
         TRY(auto entry, load(one));
@@ -280,12 +283,13 @@ Result<std::vector<raft::Entry>, Failure> LedgerLog::read(Index from, size_t mos
 }
 
 Result<Index, Failure> LedgerLog::last() {
-    TRY(const auto found, get("bell/head"));
+    TRY(const auto found, get(HEAD_KEY));
     return found ? number_in(as_text(found->value)) : 0;
 }
 
 Result<Index, Failure> LedgerLog::first() {
-    TRY(const auto found, range(key_of("log/"), behind(key_of("log/")), 1, R"(,"keys_only":true)"));
+    TRY(const auto found,
+        range(key_of("log/"), prefix_end(key_of("log/")), 1, R"(,"keys_only":true)"));
     return found.empty() ? 0 : number_of_key(found[0].key);
 }
 
@@ -293,18 +297,18 @@ Result<bool, Failure> LedgerLog::append(std::span<const raft::Entry> entries,
                                         const Leadership& as) {
     ASSERT(!entries.empty());
     Transaction all;
-    all.still(key_of("bell/leader"), as.revision);
+    all.created_at(key_of(LEADER_KEY), as.revision);
     if (const Index parent = entries.front().index - 1; parent != 0) {
-        all.equals(key_of("bell/head"), std::to_string(parent));
+        all.equals(key_of(HEAD_KEY), std::to_string(parent));
     } else {
-        all.absent(key_of("bell/head"));
+        all.absent(key_of(HEAD_KEY));
     }
     for (const raft::Entry& entry : entries) {
-        const std::string key = key_of("log/" + text_of_index(entry.index));
+        const std::string key = key_of("log/" + hex_key(entry.index));
         TRY(const Bytes value, store(entry));
         all.absent(key).put(key, value);
     }
-    all.put(key_of("bell/head"), bytes_of(std::to_string(entries.back().index)));
+    all.put(key_of(HEAD_KEY), bytes_of(std::to_string(entries.back().index)));
     auto done = run(std::move(all));
     if (!done && done.error().kind == Failure::too_large && part_bytes_ > PART_BYTES_MIN) {
         part_bytes_ /= 2;
@@ -313,34 +317,34 @@ Result<bool, Failure> LedgerLog::append(std::span<const raft::Entry> entries,
     return done;
 }
 
-Result<void, Failure> LedgerLog::cut(Index index) {
-    TRY_VOID(remove(key_of("log/"), key_of("log/" + text_of_index(index))));
-    return remove(key_of("part/"), key_of("part/" + text_of_index(index)));
+Result<void, Failure> LedgerLog::compact(Index index) {
+    TRY_VOID(remove(key_of("log/"), key_of("log/" + hex_key(index))));
+    return remove(key_of("part/"), key_of("part/" + hex_key(index)));
 }
 
-void LedgerLog::watch(const std::function<bool(bool of_leader)>& hear) {
-    const std::string bells = key_of("bell/");
-    const std::string leader = to_base64(bytes_of(key_of("bell/leader")));
+void LedgerLog::watch(const std::function<bool(bool leader_changed)>& on_change) {
+    const std::string watched = key_of(WATCH_PREFIX);
+    const std::string leader = to_base64(bytes_of(key_of(LEADER_KEY)));
     const std::string wanted =
         fmt::format(R"({{"create_request":{{"key":"{}","range_end":"{}"}}}})",
-                    to_base64(bytes_of(bells)), to_base64(bytes_of(behind(bells))));
+                    to_base64(bytes_of(watched)), to_base64(bytes_of(prefix_end(watched))));
     static_cast<void>(client_.listen("/v3/watch", wanted, [&](const std::string& line) {
-        return hear(line.find(leader) != std::string::npos);
+        return on_change(line.find(leader) != std::string::npos);
     }));
 }
 
 // --- Leases, leadership and live members
 
 Result<std::string, Failure> LedgerLog::grant_lease(uint32_t seconds) {
-    TRY(const auto answer,
+    TRY(const auto response,
         client_.call("/v3/lease/grant", fmt::format(R"({{"TTL":"{}"}})", seconds)));
-    return std::string(jsonrpc::text_of(answer.root(), "ID"));
+    return std::string(jsonrpc::text_of(response.root(), "ID"));
 }
 
 Result<void, Failure> LedgerLog::renew_lease(const std::string& lease) {
-    TRY(const auto answer,
+    TRY(const auto response,
         client_.call("/v3/lease/keepalive", fmt::format(R"({{"ID":"{}"}})", lease)));
-    const auto result = answer.root().find("result");
+    const auto result = response.root().find("result");
     if (!result || jsonrpc::number_of<int64_t>(*result, "TTL") <= 0) {
         return Err(Failure{.kind = Failure::lease_expired, .text = "the etcd lease has expired"});
     }
@@ -353,7 +357,7 @@ Result<void, Failure> LedgerLog::revoke_lease(const std::string& lease) {
 }
 
 Result<Leader, Failure> LedgerLog::leader() {
-    TRY(const auto found, get("bell/leader"));
+    TRY(const auto found, get(LEADER_KEY));
     if (!found) {
         return Leader{};
     }
@@ -364,7 +368,7 @@ Result<std::optional<Leadership>, Failure> LedgerLog::campaign(NodeId id,
                                                                const std::string& lease) {
     TRY(const auto before, get("term"));
     const Term term = (before ? number_in(as_text(before->value)) : 0) + 1;
-    const std::string key = key_of("bell/leader");
+    const std::string key = key_of(LEADER_KEY);
     const std::string own = fmt::format("{} {}", id, term);
     const std::string number = std::to_string(term);
     Transaction all;
@@ -379,7 +383,7 @@ Result<std::optional<Leadership>, Failure> LedgerLog::campaign(NodeId id,
 
 Result<void, Failure> LedgerLog::resign(const Leadership& from) {
     Transaction one;
-    one.still(key_of("bell/leader"), from.revision).remove(key_of("bell/leader"));
+    one.created_at(key_of(LEADER_KEY), from.revision).remove(key_of(LEADER_KEY));
     TRY_VOID(run(std::move(one)));
     return {};
 }
@@ -389,17 +393,17 @@ Result<void, Failure> LedgerLog::report(const LiveMember& self, const std::strin
     append_be(value, self.applied);
     otento::append(value, self.address);
     Transaction one;
-    one.put(key_of("alive/" + text_of_index(self.id)), value, lease);
+    one.put(key_of("alive/" + hex_key(self.id)), value, lease);
     TRY_VOID(run(std::move(one)));
     return {};
 }
 
-Result<std::vector<LiveMember>, Failure> LedgerLog::living() {
-    TRY(const auto found, range(key_of("alive/"), behind(key_of("alive/"))));
+Result<std::vector<LiveMember>, Failure> LedgerLog::live_members() {
+    TRY(const auto found, range(key_of("alive/"), prefix_end(key_of("alive/"))));
     std::vector<LiveMember> out;
     for (const KeyValue& one : found) {
-        if (auto living = decode_live_member(one)) {
-            out.push_back(*std::move(living));
+        if (auto member = decode_live_member(one)) {
+            out.push_back(*std::move(member));
         }
     }
     return out;
@@ -407,16 +411,16 @@ Result<std::vector<LiveMember>, Failure> LedgerLog::living() {
 
 // --- Migration from Raft
 
-Result<void, Failure> LedgerLog::offer(const MigratingMember& self) {
+Result<void, Failure> LedgerLog::announce_migration(const MigratingMember& self) {
     const std::string text = fmt::format("{} {} {}", self.last_term, self.last_index, self.applied);
     Transaction one;
-    one.put(key_of("move/" + text_of_index(self.id)), bytes_of(text));
+    one.put(key_of("move/" + hex_key(self.id)), bytes_of(text));
     TRY_VOID(run(std::move(one)));
     return {};
 }
 
-Result<std::vector<MigratingMember>, Failure> LedgerLog::offers() {
-    TRY(const auto found, range(key_of("move/"), behind(key_of("move/"))));
+Result<std::vector<MigratingMember>, Failure> LedgerLog::migrating_members() {
+    TRY(const auto found, range(key_of("move/"), prefix_end(key_of("move/"))));
     std::vector<MigratingMember> out;
     for (const KeyValue& one : found) {
         out.push_back(decode_migrating_member(one));
@@ -424,11 +428,11 @@ Result<std::vector<MigratingMember>, Failure> LedgerLog::offers() {
     return out;
 }
 
-Result<void, Failure> LedgerLog::bring(std::span<const raft::Entry> entries) {
+Result<void, Failure> LedgerLog::import_entries(std::span<const raft::Entry> entries) {
     for (const raft::Entry& entry : entries) {
         TRY(const Bytes value, store(entry));
         Transaction one;
-        one.absent(key_of("ledger")).put(key_of("log/" + text_of_index(entry.index)), value);
+        one.absent(key_of("ledger")).put(key_of("log/" + hex_key(entry.index)), value);
         TRY_VOID(run(std::move(one)));
     }
     return {};
@@ -443,10 +447,10 @@ Result<void, Failure> LedgerLog::finish_migration(const Hash& genesis, Term term
     all.absent(key_of("ledger"))
         .put(key_of("ledger"), bytes_of(ledger))
         .put(key_of("term"), bytes_of(term_text))
-        .put(key_of("bell/head"), bytes_of(last_text))
+        .put(key_of(HEAD_KEY), bytes_of(last_text))
         .put(key_of("members"), raft::encode_configuration(members));
     TRY_VOID(run(std::move(all)));
-    return remove(key_of("move/"), behind(key_of("move/")));
+    return remove(key_of("move/"), prefix_end(key_of("move/")));
 }
 
 }  // namespace otento::etcd

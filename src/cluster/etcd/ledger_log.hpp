@@ -49,20 +49,20 @@ class LedgerLog {
     /// Returns the genesis hash of the log under the prefix, or nothing if there is no log.
     [[nodiscard]] Result<std::optional<Hash>, Failure> genesis();
     /// Creates the log. Succeeds without changing anything if another node has already created it.
-    [[nodiscard]] Result<void, Failure> found(const Hash& genesis, const StartBlock& start);
+    [[nodiscard]] Result<void, Failure> create(const Hash& genesis, const StartBlock& start);
     /// Returns the block that the log's first block builds on. Returns nothing for a log that was
     /// migrated from Raft or that release ec390ea created.
     [[nodiscard]] Result<std::optional<StartBlock>, Failure> start_block();
     /// Applies `update` to the stored member list and returns the result. A changed list is also
     /// appended to the log. If another write interferes, `update` is called again.
-    [[nodiscard]] Result<raft::Configuration, Failure> enter(
-        const std::function<raft::Configuration(const raft::Configuration&)>& join);
+    [[nodiscard]] Result<raft::Configuration, Failure> update_members(
+        const std::function<raft::Configuration(const raft::Configuration&)>& update);
 
     // --- The log
 
     /// Returns up to `limit` consecutive entries from index `from` on; empty if there are none. If
     /// older entries were compacted, the first one has a higher index than `from`.
-    [[nodiscard]] Result<std::vector<raft::Entry>, Failure> read(Index from, size_t most);
+    [[nodiscard]] Result<std::vector<raft::Entry>, Failure> read(Index from, size_t limit);
     /// Returns the index of the newest entry, including any that another node has just written; 0
     /// if the log is empty.
     [[nodiscard]] Result<Index, Failure> last();
@@ -73,11 +73,11 @@ class LedgerLog {
     [[nodiscard]] Result<bool, Failure> append(std::span<const raft::Entry> entries,
                                                const Leadership& as);
     /// Deletes the entries before `index`.
-    [[nodiscard]] Result<void, Failure> cut(Index index);
+    [[nodiscard]] Result<void, Failure> compact(Index index);
     /// Calls `on_change` whenever an entry is appended or the leader changes; its argument is true
     /// for a change of leader. Returns when `on_change` returns false or the connection ends.
     /// Changes made while no watch is open are not reported.
-    void watch(const std::function<bool(bool of_leader)>& hear);
+    void watch(const std::function<bool(bool leader_changed)>& on_change);
 
     // --- Leases, leadership and live members
 
@@ -95,16 +95,16 @@ class LedgerLog {
     /// Publishes this node's address and applied index, in a key that expires with `lease`.
     [[nodiscard]] Result<void, Failure> report(const LiveMember& self, const std::string& lease);
     /// Returns the members whose leases have not expired.
-    [[nodiscard]] Result<std::vector<LiveMember>, Failure> living();
+    [[nodiscard]] Result<std::vector<LiveMember>, Failure> live_members();
 
     // --- Migration from Raft
 
     /// Publishes the end of this member's Raft log, so that the members can choose the most
     /// complete log.
-    [[nodiscard]] Result<void, Failure> offer(const MigratingMember& self);
-    [[nodiscard]] Result<std::vector<MigratingMember>, Failure> offers();
+    [[nodiscard]] Result<void, Failure> announce_migration(const MigratingMember& self);
+    [[nodiscard]] Result<std::vector<MigratingMember>, Failure> migrating_members();
     /// Copies Raft log entries into etcd. No node reads them before finish_migration().
-    [[nodiscard]] Result<void, Failure> bring(std::span<const raft::Entry> entries);
+    [[nodiscard]] Result<void, Failure> import_entries(std::span<const raft::Entry> entries);
     [[nodiscard]] Result<void, Failure> finish_migration(const Hash& genesis, Term term, Index last,
                                                          const raft::Configuration& members);
 
@@ -115,7 +115,7 @@ class LedgerLog {
     }
     [[nodiscard]] Result<std::vector<KeyValue>, Failure> range(const std::string& from,
                                                                const std::string& to,
-                                                               size_t most = 0,
+                                                               size_t limit = 0,
                                                                std::string_view more = {});
     [[nodiscard]] Result<std::optional<KeyValue>, Failure> get(std::string_view name);
     [[nodiscard]] Result<bool, Failure> run(Transaction transaction,

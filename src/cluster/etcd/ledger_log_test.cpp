@@ -49,23 +49,23 @@ class LedgerLogTest : public ::testing::Test {
     std::atomic<bool> stopping{false};
 };
 
-TEST_F(LedgerLogTest, belongs_to_the_first_ledger) {
+TEST_F(LedgerLogTest, keeps_the_first_genesis_hash) {
     LedgerLog own(order, stopping);
     EXPECT_EQ(*own.genesis(), std::nullopt);
     EXPECT_EQ(*own.start_block(), std::nullopt);
     const StartBlock start{.number = 341, .hash = Hash{{3}}};
-    ASSERT_TRUE(own.found(Hash{{1}}, start));
-    ASSERT_TRUE(own.found(Hash{{2}}, {}));
+    ASSERT_TRUE(own.create(Hash{{1}}, start));
+    ASSERT_TRUE(own.create(Hash{{2}}, {}));
     EXPECT_EQ(*own.start_block(), start);
     EXPECT_EQ(*own.genesis(), Hash{{1}});
 }
 
-TEST_F(LedgerLogTest, gives_everybody_an_id_of_their_own) {
+TEST_F(LedgerLogTest, gives_each_member_a_unique_id) {
     std::vector<std::thread> threads;
     for (uint8_t who = 0; who < 8; ++who) {
         threads.emplace_back([this, who] {
             LedgerLog own(order, stopping);
-            const auto members = own.enter([who](const Configuration& known) {
+            const auto members = own.update_members([who](const Configuration& known) {
                 Configuration out = known;
                 out.members.push_back({.id = known.members.size() + 1, .address = {who}});
                 return std::ranges::any_of(
@@ -78,7 +78,7 @@ TEST_F(LedgerLogTest, gives_everybody_an_id_of_their_own) {
         });
     }
     for (std::thread& thread : threads) {
-        thread.join();
+        thread.update();
     }
     LedgerLog own(order, stopping);
     const auto entries = own.read(1, 100);
@@ -90,7 +90,7 @@ TEST_F(LedgerLogTest, gives_everybody_an_id_of_their_own) {
     EXPECT_EQ(*own.last(), 8u);
 }
 
-TEST_F(LedgerLogTest, lets_nobody_write_but_who_leads) {
+TEST_F(LedgerLogTest, lets_only_the_leader_append) {
     LedgerLog own(order, stopping);
     const Leadership first = lead(own);
     EXPECT_EQ(first.term, 1u);
@@ -121,7 +121,7 @@ TEST_F(LedgerLogTest, appends_only_at_the_end_of_the_log) {
     EXPECT_FALSE(*own.append(std::vector{block(5, 1, {5})}, leadership)) << "the log is empty";
     EXPECT_TRUE(*own.append(std::vector{block(1, 1, {1}), block(2, 1, {2})}, leadership));
     EXPECT_FALSE(*own.append(std::vector{block(4, 1, {4})}, leadership)) << "entry 3 is missing";
-    ASSERT_TRUE(own.cut(3));
+    ASSERT_TRUE(own.compact(3));
     EXPECT_FALSE(*own.append(std::vector{block(1, 1, {9})}, leadership)) << "entry 1 was cut";
     EXPECT_TRUE(*own.append(std::vector{block(3, 1, {3})}, leadership));
     EXPECT_EQ(*own.last(), 3u);
@@ -140,44 +140,45 @@ TEST_F(LedgerLogTest, takes_entries_larger_than_a_value) {
     ASSERT_TRUE(entries) << entries.error().text;
     ASSERT_EQ(entries->size(), 2u);
     EXPECT_TRUE(*(*entries)[0].payload == large);
-    ASSERT_TRUE(own.cut(2));
+    ASSERT_TRUE(own.compact(2));
     EXPECT_EQ(*own.first(), 2u);
     EXPECT_EQ(own.read(1, 10)->front().index, 2u)
         << "whoever lacks older ones sees that they are gone";
 }
 
-TEST_F(LedgerLogTest, forgets_who_does_not_renew_a_lease) {
+TEST_F(LedgerLogTest, drops_a_member_whose_lease_expires) {
     LedgerLog own(order, stopping);
     const auto lease = own.grant_lease(1);
     ASSERT_TRUE(*own.campaign(1, *lease));
     ASSERT_TRUE(own.report({.id = 1, .applied = 7, .address = {5}}, *lease));
-    EXPECT_EQ(*own.living(), (std::vector<LiveMember>{{.id = 1, .applied = 7, .address = {5}}}));
+    EXPECT_EQ(*own.live_members(),
+              (std::vector<LiveMember>{{.id = 1, .applied = 7, .address = {5}}}));
     EXPECT_TRUE(own.renew_lease(*lease));
     for (int tries = 0; tries < 1000 && own.leader()->id != 0; ++tries) {
         std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
     EXPECT_EQ(own.leader()->id, 0u);
-    EXPECT_TRUE(own.living()->empty());
+    EXPECT_TRUE(own.live_members()->empty());
     EXPECT_EQ(own.renew_lease(*lease).error().kind, Failure::lease_expired);
 }
 
-TEST_F(LedgerLogTest, comes_whole_from_raft) {
+TEST_F(LedgerLogTest, imports_a_complete_raft_log) {
     LedgerLog own(order, stopping);
-    ASSERT_TRUE(own.offer({.id = 2, .last_term = 3, .last_index = 9, .applied = 8}));
-    const auto offers = own.offers();
-    ASSERT_EQ(offers->size(), 1u);
-    EXPECT_EQ((*offers)[0].last_term, 3u);
-    EXPECT_EQ((*offers)[0].last_index, 9u);
-    EXPECT_EQ((*offers)[0].applied, 8u);
-    ASSERT_TRUE(own.bring(std::vector{block(8, 3, {8}), block(9, 3, {9})}));
+    ASSERT_TRUE(own.announce_migration({.id = 2, .last_term = 3, .last_index = 9, .applied = 8}));
+    const auto migrating_members = own.migrating_members();
+    ASSERT_EQ(migrating_members->size(), 1u);
+    EXPECT_EQ((*migrating_members)[0].last_term, 3u);
+    EXPECT_EQ((*migrating_members)[0].last_index, 9u);
+    EXPECT_EQ((*migrating_members)[0].applied, 8u);
+    ASSERT_TRUE(own.import_entries(std::vector{block(8, 3, {8}), block(9, 3, {9})}));
     ASSERT_TRUE(own.finish_migration(Hash{{7}}, 3, 9, {.members = {{.id = 2, .address = {1}}}}));
     EXPECT_EQ(*own.genesis(), Hash{{7}});
     EXPECT_EQ(*own.last(), 9u);
-    EXPECT_TRUE(own.offers()->empty());
+    EXPECT_TRUE(own.migrating_members()->empty());
     EXPECT_EQ(lead(own).term, 4u);
 }
 
-TEST(Failures, say_what_etcd_says) {
+TEST(Failures, are_classified_by_the_etcd_error) {
     const auto kind = [](const char* body) { return read_failure("http://a:1", body).kind; };
     EXPECT_EQ(kind(R"({"error":"etcdserver: mvcc: database space exceeded","code":8})"),
               Failure::no_space);

@@ -14,7 +14,7 @@ TEST(Order, names_servers_and_a_key) {
     EXPECT_EQ(parse_order("etcds://[::1]:2379/x")->access.endpoints[0], "https://[::1]:2379");
 }
 
-TEST(Order, says_what_is_wrong) {
+TEST(Order, rejects_invalid_urls) {
     for (const char* const text : {"", "raft", "http://a:1/x", "etcd://", "etcd://a:1",
                                    "etcd://a:1/", "etcd://a/x", "etcd://a:/x", "etcd://:1/x",
                                    "etcd://a:1,/x", "etcd://user:secret@a:1/x", "etcd://a:b/x"}) {

@@ -23,9 +23,9 @@ uint64_t number_of_key(std::string_view key) {
     return number_in(key.substr(key.rfind('/') + 1), 16);
 }
 
-std::optional<std::vector<KeyValue>> decode_range(const jsonrpc::Value& answer) {
+std::optional<std::vector<KeyValue>> decode_range(const jsonrpc::Value& response) {
     std::vector<KeyValue> out;
-    for (const jsonrpc::Value one : jsonrpc::elements_of(answer, "kvs")) {
+    for (const jsonrpc::Value one : jsonrpc::elements_of(response, "kvs")) {
         const auto key = from_base64(jsonrpc::text_of(one, "key"));
         auto value = from_base64(jsonrpc::text_of(one, "value"));
         if (!key || !value) {

@@ -55,7 +55,7 @@ struct StoredEntry {
 constexpr uint8_t IN_PARTS = 0x80;
 
 /// Returns the keys and values in a response of `/v3/kv/range`, or nothing if it is malformed.
-[[nodiscard]] std::optional<std::vector<KeyValue>> decode_range(const jsonrpc::Value& answer);
+[[nodiscard]] std::optional<std::vector<KeyValue>> decode_range(const jsonrpc::Value& response);
 [[nodiscard]] std::optional<StoredEntry> decode_entry(const KeyValue& found);
 [[nodiscard]] Leader decode_leader(const KeyValue& found);
 [[nodiscard]] std::optional<LiveMember> decode_live_member(const KeyValue& found);

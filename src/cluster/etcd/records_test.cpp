@@ -11,7 +11,7 @@ KeyValue stored(std::initializer_list<uint8_t> head, std::string_view rest) {
     return out;
 }
 
-TEST(EtcdRecords, an_entry_has_its_payload_or_says_where_it_is) {
+TEST(EtcdRecords, an_entry_holds_its_payload_or_the_prefix_of_its_parts) {
     const auto whole = decode_entry(stored({1, 0, 0, 0, 0, 0, 0, 0, 7}, "block"));
     ASSERT_TRUE(whole);
     EXPECT_EQ(whole->entry.index, 0x102U);
@@ -22,7 +22,7 @@ TEST(EtcdRecords, an_entry_has_its_payload_or_says_where_it_is) {
     EXPECT_EQ(split->parts, "part/102/ab/");
 }
 
-TEST(EtcdRecords, what_others_have_written_is_no_entry) {
+TEST(EtcdRecords, foreign_values_are_rejected) {
     EXPECT_FALSE(decode_entry(stored({0, 0, 0, 0, 0, 0, 0, 0}, "")));
     EXPECT_FALSE(decode_entry(stored({9, 0, 0, 0, 0, 0, 0, 0, 7}, "block")));
     EXPECT_FALSE(decode_entry(stored({IN_PARTS, 0, 0, 0, 0, 0, 0, 0, 7}, "")));

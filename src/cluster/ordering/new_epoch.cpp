@@ -20,7 +20,7 @@ StartError unreadable(std::string text) {
     return {StartError::damaged, storage::DiskError::io, std::move(text)};
 }
 
-StartError of_disk(const storage::DiskError& error) {
+StartError disk_error(const storage::DiskError& error) {
     return {StartError::disk, error.code, error.text};
 }
 
@@ -35,7 +35,7 @@ Result<raft::Configuration, StartError> newest_members(storage::SegmentLog& log,
         }
         const auto record = log.read(index);
         if (!record) {
-            return Err(of_disk(record.error()));
+            return Err(disk_error(record.error()));
         }
         encoded = record->payload == nullptr ? Bytes{} : *record->payload;
         break;
@@ -64,7 +64,7 @@ Result<std::optional<Files>, StartError> open_files(storage::Disk& disk,
     auto log = storage::SegmentLog::open(disk, {.directory = directory, .salt_seed = random_seed()},
                                          {.index = base.index, .term = base.term});
     if (!log) {
-        return Err(of_disk(log.error()));
+        return Err(disk_error(log.error()));
     }
     LogFacts facts{.identity = **identity,
                    .last_index = log->last_index(),
@@ -76,8 +76,8 @@ Result<std::optional<Files>, StartError> open_files(storage::Disk& disk,
 
 /// Returns a configuration with `own` as the only voter. The other members are recorded as removed,
 /// so that their IDs are not reused.
-raft::Configuration alone_in(const raft::Configuration& before, const raft::Member& own,
-                             uint64_t epoch) {
+raft::Configuration single_member_configuration(const raft::Configuration& before,
+                                                const raft::Member& own, uint64_t epoch) {
     raft::Configuration out = before;
     out.epoch = epoch;
     out.members = {own};
@@ -100,16 +100,16 @@ Result<std::optional<LogFacts>, StartError> read_log_facts(storage::Disk& disk,
 }
 
 Result<void, std::string> read_entries(
-    storage::Disk& disk, const std::string& directory, Index from, size_t at_once,
-    const std::function<Result<void, std::string>(const std::vector<raft::Entry>&)>& take) {
-    constexpr uint64_t BYTES_AT_ONCE = 16 << 20;
+    storage::Disk& disk, const std::string& directory, Index from, size_t batch_size,
+    const std::function<Result<void, std::string>(const std::vector<raft::Entry>&)>& consume) {
+    constexpr uint64_t BATCH_BYTES_MAX = 16 << 20;
     auto files = open_files(disk, directory);
     if (!files || !*files) {
         return Err(files ? directory + " holds no raft log" : files.error().text);
     }
     storage::SegmentLog& log = (*files)->log;
     for (Index index = std::max(from, log.first_index()); index <= log.last_index();) {
-        const auto records = log.read_range(index, at_once, BYTES_AT_ONCE);
+        const auto records = log.read_range(index, batch_size, BATCH_BYTES_MAX);
         if (!records) {
             return Err(records.error().text);
         }
@@ -120,7 +120,7 @@ Result<void, std::string> read_entries(
                                .type = static_cast<raft::EntryType>(record.type),
                                .payload = record.payload});
         }
-        TRY_VOID(take(entries));
+        TRY_VOID(consume(entries));
         index = entries.back().index + 1;
     }
     return {};
@@ -136,7 +136,8 @@ Result<void, StartError> begin_epoch(storage::Disk& disk, const std::string& dir
             unreadable("cannot start a new generation: the raft log does not list this node as a "
                        "member, or its generation is not older than the new one"));
     }
-    const raft::Configuration alone = alone_in(files->facts.configuration, *own, epoch);
+    const raft::Configuration alone =
+        single_member_configuration(files->facts.configuration, *own, epoch);
     if (!raft::well_formed(alone)) {
         return Err(unreadable("the member list in the raft log is invalid"));
     }
@@ -158,13 +159,13 @@ Result<void, StartError> begin_epoch(storage::Disk& disk, const std::string& dir
         done = files->log.sync();
     }
     if (!done) {
-        return Err(of_disk(done.error()));
+        return Err(disk_error(done.error()));
     }
     auto provenance = storage::Provenance::open(disk, directory);
     if (provenance) {
         done = provenance->remember();
     }
-    return done ? Result<void, StartError>() : Err(of_disk(done.error()));
+    return done ? Result<void, StartError>() : Err(disk_error(done.error()));
 }
 
 }  // namespace otento::ordering

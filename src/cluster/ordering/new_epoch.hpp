@@ -26,8 +26,8 @@ struct LogFacts {
 /// Passes the log's entries from index `from` on to `consume`, in batches of up to `batch_size`.
 /// Stops at the first error that `consume` returns.
 [[nodiscard]] Result<void, std::string> read_entries(
-    storage::Disk& disk, const std::string& directory, Index from, size_t at_once,
-    const std::function<Result<void, std::string>(const std::vector<raft::Entry>&)>& take);
+    storage::Disk& disk, const std::string& directory, Index from, size_t batch_size,
+    const std::function<Result<void, std::string>(const std::vector<raft::Entry>&)>& consume);
 
 /// Appends a configuration entry that makes the log's owner the only member. The entry is durable
 /// when the function returns; until it is, the membership is unchanged.

@@ -81,7 +81,7 @@ TEST_F(Behind, lost_and_doubled_messages_do_no_harm) {
     EXPECT_TRUE(cluster.agreed({1, 2, 3}));
 }
 
-TEST_F(Behind, is_told_again_after_a_crash) {
+TEST_F(Behind, is_notified_again_after_a_crash) {
     cluster.heal();
     beat();
     ASSERT_NE(cluster.node(3).state_needed, 0U);
@@ -94,7 +94,7 @@ TEST_F(Behind, is_told_again_after_a_crash) {
     EXPECT_TRUE(cluster.agreed({1, 2, 3}));
 }
 
-TEST_F(Behind, is_told_again_by_the_next_leader_whose_log_begins_later) {
+TEST_F(Behind, is_notified_again_by_a_leader_whose_log_begins_later) {
     cluster.heal();
     beat();
     ASSERT_EQ(cluster.node(3).state_needed, 21U);
@@ -133,7 +133,7 @@ TEST_F(Behind, does_not_win_an_election_nor_disturb_the_others) {
 }
 
 // The host stops after it has installed the state but before it has dropped the old log.
-TEST_F(Behind, old_log_beside_a_fetched_state_gives_way) {
+TEST_F(Behind, old_log_is_dropped_for_a_fetched_state) {
     cluster.heal();
     beat();
     EXPECT_FALSE(cluster.node(3).disk.log.empty());
@@ -145,7 +145,7 @@ TEST_F(Behind, old_log_beside_a_fetched_state_gives_way) {
     EXPECT_TRUE(cluster.agreed({1, 2, 3}));
 }
 
-TEST_F(Behind, log_that_is_cut_while_the_state_travels_sends_for_another) {
+TEST_F(Behind, needs_another_state_if_the_log_is_compacted_during_the_transfer) {
     cluster.heal();
     beat();
     cluster.fetch_state(3);
@@ -161,7 +161,7 @@ TEST_F(Behind, log_that_is_cut_while_the_state_travels_sends_for_another) {
     EXPECT_GE(cluster.raft(3).snapshot_index(), 22U);
 }
 
-TEST_F(Behind, dead_peer_is_not_told) {
+TEST_F(Behind, dead_peer_is_not_notified) {
     cluster.pass(50);
     cluster.tick(1);
     for (int i = 0; i < 30; ++i) {
@@ -171,7 +171,7 @@ TEST_F(Behind, dead_peer_is_not_told) {
 }
 
 /// Server 3 is slow, and its leader compacts entries that are still in flight to it.
-TEST(Compaction, of_entries_on_their_way_costs_no_state_if_they_arrive) {
+TEST(Compaction, of_entries_in_flight_needs_no_state_if_they_arrive) {
     Cluster cluster;
     cluster.add_all(THREE);
     cluster.elect(1);
@@ -228,7 +228,7 @@ TEST(StateNeeded, is_reported_where_our_log_contradicts_the_leaders) {
     EXPECT_EQ(only<AppendEntriesReply>(beat).match_index, 0U);
 }
 
-TEST(Compaction, keeps_what_trails_and_forgets_the_rest) {
+TEST(Compaction, keeps_trailing_entries_and_drops_the_rest) {
     Cluster cluster;
     cluster.add_all(THREE);
     cluster.elect(1);

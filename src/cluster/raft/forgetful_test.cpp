@@ -38,7 +38,7 @@ struct Backups {
     }
 };
 
-TEST(Forgetful, restored_copy_does_not_help_to_forget) {
+TEST(Forgetful, restored_copy_cannot_elect_a_leader_that_lacks_committed_entries) {
     Backups backups;
     Cluster& cluster = backups.cluster;
     cluster.crash(3);  // Node 3 is down while the others continue.
@@ -96,7 +96,7 @@ TEST(Forgetful, copy_that_has_not_caught_up_stays_one) {
     EXPECT_TRUE(solo->trusted());
 }
 
-TEST(Forgetful, cluster_restored_as_a_whole_goes_on_from_the_most_complete_log) {
+TEST(Forgetful, fully_restored_cluster_continues_from_the_most_complete_log) {
     Backups backups;
     Cluster& cluster = backups.cluster;
     backups.work("after");
@@ -119,7 +119,7 @@ TEST(Forgetful, cluster_restored_as_a_whole_goes_on_from_the_most_complete_log) 
                 cluster.raft(3).trusted());
 }
 
-TEST(Forgetful, a_learner_is_asked_too_where_everybody_is) {
+TEST(Forgetful, a_unanimous_election_includes_learners) {
     Backups backups(with(THREE, 4, false));
     Cluster& cluster = backups.cluster;
     for (const NodeId id : {1U, 2U, 3U, 4U}) {
@@ -143,7 +143,7 @@ Disk founder(const Configuration& founders) {
     return disk;
 }
 
-TEST(Forgetful, founding_takes_all_founders_at_once) {
+TEST(Forgetful, bootstrap_needs_all_initial_members) {
     Cluster cluster;
     for (const NodeId id : {1U, 2U}) {
         cluster.add(id, founder(THREE));
@@ -157,7 +157,7 @@ TEST(Forgetful, founding_takes_all_founders_at_once) {
                 cluster.raft(3).trusted());
 }
 
-TEST(Forgetful, who_is_said_to_be_gone_is_not_waited_for) {
+TEST(Forgetful, does_not_wait_for_permanently_failed_members) {
     Cluster cluster(Cluster::Settings{.options = {.gone = {3}}});
     for (const NodeId id : {1U, 2U}) {
         cluster.add(id, founder(THREE));
@@ -166,14 +166,14 @@ TEST(Forgetful, who_is_said_to_be_gone_is_not_waited_for) {
     EXPECT_NE(cluster.current_leader(), 0U);
 }
 
-TEST(Forgetful, nobody_leads_without_a_majority_however_many_are_gone) {
+TEST(Forgetful, election_needs_a_majority_however_many_members_have_failed) {
     Cluster cluster(Cluster::Settings{.options = {.gone = {2, 3}}});
     cluster.add(1, founder(THREE));
     cluster.run(3000);
     EXPECT_EQ(cluster.current_leader(), 0U);
 }
 
-TEST(Forgetful, leader_of_another_history_is_told_from_nonsense) {
+TEST(Forgetful, distinguishes_a_diverged_leader_from_a_malformed_message) {
     DurableState durable{.term = 3};
     durable.entries = {{.term = 1}, {.term = 2}, {.term = 3}};
     durable.applied_index = 2;

@@ -28,7 +28,7 @@ TEST(Options, election_timeouts_in_the_wrong_order_are_named) {
               "the longest election timeout (100 ms) is below the shortest (150 ms)");
 }
 
-TEST(Options, heartbeats_that_come_too_late_or_never_are_refused) {
+TEST(Options, too_long_or_zero_heartbeat_intervals_are_rejected) {
     EXPECT_NE(problem({.heartbeat_ms = 0}), "");
     EXPECT_NE(problem({.heartbeat_ms = 150}).find("election timeout of 150 ms"), std::string::npos);
     EXPECT_NE(problem({.election_timeout_min_ms = 0}), "");
@@ -38,7 +38,7 @@ TEST(Options, no_sum_of_times_overflows) {
     EXPECT_NE(problem({.election_timeout_max_ms = UINT64_MAX}), "");
 }
 
-TEST(Options, nobody_has_raft_id_0) {
+TEST(Options, raft_id_0_is_rejected) {
     EXPECT_FALSE(validate(Options{}).has_value());
 }
 

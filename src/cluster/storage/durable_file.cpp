@@ -33,15 +33,15 @@ bool write_all(int file, BytesView content, bool sync = true) {
 }  // namespace
 
 Result<void, std::string> write_durably(const std::string& path, BytesView content) {
-    const std::string beside = path + ".new";
+    const std::string temporary = path + ".new";
     {
         const Descriptor file(
-            ::open(beside.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
+            ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
         if (file.get() < 0 || !write_all(file.get(), content)) {
-            return Err(failure(beside));
+            return Err(failure(temporary));
         }
     }
-    if (::rename(beside.c_str(), path.c_str()) != 0) {
+    if (::rename(temporary.c_str(), path.c_str()) != 0) {
         return Err(failure(path));
     }
     return sync_folder(std::filesystem::path(path).parent_path().string());
@@ -55,7 +55,7 @@ Result<void, std::string> sync_folder(const std::string& path) {
     return {};
 }
 
-Result<Bytes, std::string> read_piece(const std::string& path, uint64_t offset, size_t length) {
+Result<Bytes, std::string> read_chunk(const std::string& path, uint64_t offset, size_t length) {
     const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
     Bytes out(length);
     size_t have = 0;
@@ -77,7 +77,7 @@ Result<Bytes, std::string> read_piece(const std::string& path, uint64_t offset, 
     return out;
 }
 
-Result<void, std::string> append_piece(const std::string& path, BytesView data, bool sync) {
+Result<void, std::string> append_chunk(const std::string& path, BytesView data, bool sync) {
     const Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600));
     if (file.get() < 0 || !write_all(file.get(), data, sync)) {
         return Err(failure(path));
@@ -92,16 +92,16 @@ Result<std::optional<Bytes>, std::string> read_file_if_present(const std::string
                                : Err(failure(path));
     }
     Bytes out;
-    uint8_t piece[1 << 16];
+    uint8_t chunk[1 << 16];
     for (;;) {
-        const ssize_t got = ::read(file.get(), piece, sizeof(piece));
+        const ssize_t got = ::read(file.get(), chunk, sizeof(chunk));
         if (got < 0) {
             return Err(failure(path));
         }
         if (got == 0) {
             return std::optional(std::move(out));
         }
-        append(out, BytesView(piece, static_cast<size_t>(got)));
+        append(out, BytesView(chunk, static_cast<size_t>(got)));
         if (out.size() > BYTES_MAX) {
             return Err(fmt::format("{} is too large", path));
         }

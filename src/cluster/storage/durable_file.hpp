@@ -18,11 +18,11 @@ namespace otento::storage {
     const std::string& path);
 
 /// Reads `length` bytes at `offset`, or fewer if the file ends before that.
-[[nodiscard]] Result<Bytes, std::string> read_piece(const std::string& path, uint64_t offset,
+[[nodiscard]] Result<Bytes, std::string> read_chunk(const std::string& path, uint64_t offset,
                                                     size_t length);
 /// Appends `data` to the file, creating it if needed. If `sync` is true, the data is durable when
 /// the function returns.
-[[nodiscard]] Result<void, std::string> append_piece(const std::string& path, BytesView data,
+[[nodiscard]] Result<void, std::string> append_chunk(const std::string& path, BytesView data,
                                                      bool sync);
 /// Syncs a directory, so that files created, renamed or deleted in it survive a power loss.
 [[nodiscard]] Result<void, std::string> sync_folder(const std::string& path);

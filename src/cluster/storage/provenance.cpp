@@ -14,7 +14,7 @@ constexpr size_t FILE_BYTES = 4 + 8;
 constexpr size_t FILES_MAX = 100;
 
 /// Returns true for files that are written in place and never replaced, and so keep their inode.
-bool is_lasting(const std::string& name) {
+bool keeps_inode(const std::string& name) {
     return name == "vote" || name == "base" || parse_segment_name(name).has_value();
 }
 
@@ -32,7 +32,7 @@ DiskResult<Provenance> Provenance::open(Disk& disk, const std::string& directory
         return out;
     }
     out.copied_ = (*known)[1] != 0;
-    TRY(const Inodes present, out.look());
+    TRY(const Inodes present, out.read_inodes());
     for (size_t at = INODES_HEADER_BYTES; at + FILE_BYTES <= known->size(); at += FILE_BYTES) {
         const auto file_now = present.find(load_be<uint32_t>(known->data() + at));
         out.copied_ =
@@ -42,9 +42,9 @@ DiskResult<Provenance> Provenance::open(Disk& disk, const std::string& directory
     return out;
 }
 
-DiskResult<Provenance::Inodes> Provenance::look() const {
+DiskResult<Provenance::Inodes> Provenance::read_inodes() const {
     TRY(std::vector<std::string> names, disk_->list(directory_));
-    std::erase_if(names, [](const std::string& name) { return !is_lasting(name); });
+    std::erase_if(names, [](const std::string& name) { return !keeps_inode(name); });
     // The names are sorted, so this keeps `vote`, `base` and the newest segments, which matter
     // most.
     if (names.size() > FILES_MAX) {
@@ -67,7 +67,7 @@ DiskResult<void> Provenance::write(const Inodes& inodes) {
 }
 
 DiskResult<void> Provenance::remember() {
-    TRY(const Inodes present, look());
+    TRY(const Inodes present, read_inodes());
     return write(present);
 }
 

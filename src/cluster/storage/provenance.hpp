@@ -33,7 +33,7 @@ class Provenance {
     using Inodes = std::map<uint32_t, uint64_t>;
 
     Provenance(Disk& disk, std::string directory, SlotFile file);
-    [[nodiscard]] DiskResult<Inodes> look() const;
+    [[nodiscard]] DiskResult<Inodes> read_inodes() const;
     [[nodiscard]] DiskResult<void> write(const Inodes& inodes);
 
     Disk* disk_;

@@ -34,7 +34,7 @@ bool start(Disk& disk, const std::string& directory, uint64_t records = 0) {
     return provenance->copied();
 }
 
-TEST(Provenance, a_directory_that_goes_on_is_no_copy) {
+TEST(Provenance, a_reopened_directory_is_not_a_copy) {
     SimDisk disk(1);
     EXPECT_FALSE(start(disk, "log", 20));
     EXPECT_FALSE(start(disk, "log", 20));
@@ -42,7 +42,7 @@ TEST(Provenance, a_directory_that_goes_on_is_no_copy) {
     EXPECT_FALSE(start(disk, "log"));
 }
 
-TEST(Provenance, a_copy_says_so_at_every_start_until_it_has_caught_up) {
+TEST(Provenance, a_copy_is_reported_at_every_start_until_it_has_caught_up) {
     SimDisk disk(1);
     EXPECT_FALSE(start(disk, "log", 20));
     const auto copy = disk.copy(2);
@@ -56,7 +56,7 @@ TEST(Provenance, a_copy_says_so_at_every_start_until_it_has_caught_up) {
 }
 
 /// rsync restores single files, because it skips those that seem unchanged.
-TEST(Provenance, one_file_put_back_is_enough) {
+TEST(Provenance, detects_a_single_restored_file) {
     const testing::TemporaryDirectory folder;
     const auto disk = make_posix_disk();
     const std::string log = folder.path() + "/log";

@@ -14,16 +14,16 @@
 namespace otento::sync {
 namespace {
 
-constexpr uint32_t BLOCKS_MS = 10'000;
+constexpr uint32_t BLOCKS_TIMEOUT_MS = 10'000;
 constexpr auto FETCH_PAUSE = std::chrono::seconds(3);
 constexpr uint64_t REPORT_BLOCKS = 50'000;
 
 }  // namespace
 
-BlockSource blocks_of(p2p::Conversation& member) {
+BlockSource member_block_source(p2p::Conversation& member) {
     return [&member](uint64_t number) -> Result<std::vector<chain::StoredBlock>, std::string> {
-        TRY(const Bytes answer, member.ask(encode_request(GetBlocks{number}), BLOCKS_MS));
-        auto blocks = decode_blocks(answer);
+        TRY(const Bytes response, member.ask(encode_request(GetBlocks{number}), BLOCKS_TIMEOUT_MS));
+        auto blocks = decode_blocks(response);
         if (!blocks) {
             return Err(std::string("malformed response from a member"));
         }
@@ -31,22 +31,23 @@ BlockSource blocks_of(p2p::Conversation& member) {
     };
 }
 
-Result<void, BlockFetchProblem> fetch_blocks(
+Result<void, BlockFetchError> fetch_blocks(
     chain::Backfill& missing, const BlockSource& source,
-    const std::function<bool(uint64_t blocks, uint64_t bytes)>& go_on) {
+    const std::function<bool(uint64_t blocks, uint64_t bytes)>& should_continue) {
     uint64_t count = 0;
     uint64_t bytes = 0;
-    for (auto wanted = missing.wanted(); wanted && go_on(count, bytes); wanted = missing.wanted()) {
+    for (auto wanted = missing.wanted(); wanted && should_continue(count, bytes);
+         wanted = missing.wanted()) {
         const auto blocks = source(*wanted);
         if (!blocks) {
-            return Err(BlockFetchProblem{.text = blocks.error()});
+            return Err(BlockFetchError{.text = blocks.error()});
         }
         if (blocks->empty()) {
-            return Err(BlockFetchProblem{
-                .text = fmt::format("the source does not have block {}", *wanted)});
+            return Err(
+                BlockFetchError{.text = fmt::format("the source does not have block {}", *wanted)});
         }
         if (auto added = missing.add(*blocks); !added) {
-            return Err(BlockFetchProblem{.text = std::move(added).error(), .untrue = true});
+            return Err(BlockFetchError{.text = std::move(added).error(), .invalid = true});
         }
         count += blocks->size();
         for (const chain::StoredBlock& block : *blocks) {
@@ -59,8 +60,8 @@ Result<void, BlockFetchProblem> fetch_blocks(
 BlockFetcher::BlockFetcher(chain::Backfill missing, std::vector<FormerChain> former,
                            std::function<Dialer::Members()> members)
     : missing_(std::move(missing)), members_(std::move(members)) {
-    for (FormerChain& place : former) {
-        former_.push_back({.place = std::move(place), .source = nullptr});
+    for (FormerChain& database : former) {
+        former_.push_back({.database = std::move(database), .source = nullptr});
     }
     thread_ = std::thread([this] { run(); });
 }
@@ -91,21 +92,22 @@ void BlockFetcher::run() {
         if (!missing_.wanted()) {
             close_former();
         }
-        rest(!repaired);
+        wait_for_work(!repaired);
     }
 }
 
 /// Sleeps until there is work. After a failed repair it always sleeps for FETCH_PAUSE, however many
 /// new reports arrive.
-void BlockFetcher::rest(bool in_vain) {
+void BlockFetcher::wait_for_work(bool repair_failed) {
     const auto now = std::chrono::steady_clock::now();
-    const auto until = in_vain || missing_.wanted() ? now + FETCH_PAUSE
-                                                    : std::chrono::steady_clock::time_point::max();
+    const auto until = repair_failed || missing_.wanted()
+                           ? now + FETCH_PAUSE
+                           : std::chrono::steady_clock::time_point::max();
     do {
         for (const uint64_t number : requests_.wait_until(until)) {
             damaged_.insert(number);
         }
-    } while (in_vain && !stopping_ && std::chrono::steady_clock::now() < until);
+    } while (repair_failed && !stopping_ && std::chrono::steady_clock::now() < until);
 }
 
 // --- Replaced chain databases
@@ -113,11 +115,11 @@ void BlockFetcher::rest(bool in_vain) {
 void BlockFetcher::open_former() {
     for (OpenChain& former : former_) {
         std::error_code ignored;
-        if (!missing_.wanted() || !std::filesystem::exists(former.place.path, ignored)) {
+        if (!missing_.wanted() || !std::filesystem::exists(former.database.path, ignored)) {
             continue;
         }
         chain::ChainOptions options;
-        options.path = former.place.path;
+        options.path = former.database.path;
         options.create = false;
         options.read_only = true;
         // Damaged blocks are fetched from members.
@@ -135,13 +137,13 @@ void BlockFetcher::open_former() {
 }
 
 void BlockFetcher::close_former() {
-    asked_last_ = nullptr;
+    last_source_ = nullptr;
     for (const OpenChain& former : std::exchange(former_, {})) {
         std::error_code ignored;
-        if (!former.place.damaged) {
-            std::filesystem::remove_all(former.place.path, ignored);
-        } else if (std::filesystem::exists(former.place.path, ignored)) {
-            mark_superseded(former.place.path);
+        if (!former.database.damaged) {
+            std::filesystem::remove_all(former.database.path, ignored);
+        } else if (std::filesystem::exists(former.database.path, ignored)) {
+            mark_superseded(former.database.path);
         }
     }
     if (reported_ != 0) {
@@ -156,12 +158,13 @@ BlockSource BlockFetcher::source_with(p2p::Conversation* member) {
             auto own = former.source ? read_blocks(former.source->blocks, number)
                                      : Result<std::vector<chain::StoredBlock>, std::string>({});
             if (own && !own->empty()) {
-                asked_last_ = &former;
+                last_source_ = &former;
                 return own;
             }
         }
-        asked_last_ = nullptr;
-        return member == nullptr ? std::vector<chain::StoredBlock>() : blocks_of(*member)(number);
+        last_source_ = nullptr;
+        return member == nullptr ? std::vector<chain::StoredBlock>()
+                                 : member_block_source(*member)(number);
     };
 }
 
@@ -183,13 +186,13 @@ void BlockFetcher::fetch_from(p2p::Conversation* member) {
     if (fetched) {
         return;
     }
-    if (fetched.error().untrue && asked_last_ != nullptr) {
-        asked_last_->source.reset();  // The database returned invalid blocks, so stop using it.
+    if (fetched.error().invalid && last_source_ != nullptr) {
+        last_source_->source.reset();  // The database returned invalid blocks, so stop using it.
     }
-    if (member != nullptr && fetched.error().text != last_problem_) {
-        last_problem_ = fetched.error().text;
+    if (member != nullptr && fetched.error().text != last_error_) {
+        last_error_ = fetched.error().text;
         logger::warn("blocks", "cannot fetch more old blocks from a member, will retry: {}",
-                     last_problem_);
+                     last_error_);
     }
 }
 
@@ -216,12 +219,12 @@ bool BlockFetcher::repair_damaged() {
         if (repaired) {
             logger::warn("blocks", "block {} was damaged on this disk and has been repaired",
                          number);
-        } else if (repaired.error() != last_problem_) {
-            last_problem_ = repaired.error();
+        } else if (repaired.error() != last_error_) {
+            last_error_ = repaired.error();
             logger::error(
                 "blocks",
                 "block {} is damaged on this disk and could not be fetched from another member: {}",
-                number, last_problem_);
+                number, last_error_);
         }
         all = all && repaired;
     }

@@ -19,21 +19,21 @@ namespace otento::sync {
 using BlockSource =
     std::function<Result<std::vector<chain::StoredBlock>, std::string>(uint64_t number)>;
 /// Returns a BlockSource that requests blocks from `member`, which must outlive it.
-[[nodiscard]] BlockSource blocks_of(p2p::Conversation& member);
+[[nodiscard]] BlockSource member_block_source(p2p::Conversation& member);
 
 /// The reason why fetching blocks or verifying a fetched state failed.
-struct BlockFetchProblem {
+struct BlockFetchError {
     std::string text;
     /// True if the received data failed verification. The caller should try another source.
-    bool untrue = false;
+    bool invalid = false;
 };
 
 /// Fetches the missing blocks from `source`, newest first, until none is missing or
 /// `should_continue` returns false.
 /// @param should_continue  Called before each batch with the blocks and bytes received so far.
-[[nodiscard]] Result<void, BlockFetchProblem> fetch_blocks(
+[[nodiscard]] Result<void, BlockFetchError> fetch_blocks(
     chain::Backfill& missing, const BlockSource& source,
-    const std::function<bool(uint64_t blocks, uint64_t bytes)>& go_on);
+    const std::function<bool(uint64_t blocks, uint64_t bytes)>& should_continue);
 
 /// A chain database that a fetched state has replaced. Missing blocks are copied from it before
 /// they are requested over the network.
@@ -64,7 +64,7 @@ class BlockFetcher {
 
   private:
     struct OpenChain {
-        FormerChain place;
+        FormerChain database;
         /// Null if the database could not be opened or returned invalid blocks.
         std::shared_ptr<chain::ViewSource> source;
     };
@@ -80,15 +80,15 @@ class BlockFetcher {
     /// Tries to repair the blocks in `damaged_`. Returns false if any repair failed.
     [[nodiscard]] bool repair_damaged();
     [[nodiscard]] Result<void, std::string> repair_from(p2p::Conversation* member, uint64_t number);
-    void rest(bool in_vain);
+    void wait_for_work(bool repair_failed);
     void report(uint64_t missing);
 
     chain::Backfill missing_;
     std::vector<OpenChain> former_;
     /// The replaced database that supplied the latest batch; null if a member supplied it.
-    OpenChain* asked_last_ = nullptr;
+    OpenChain* last_source_ = nullptr;
     const std::function<Dialer::Members()> members_;
-    std::string last_problem_;
+    std::string last_error_;
     uint64_t reported_ = 0;
     std::set<uint64_t> damaged_;             ///< Numbers of the blocks to repair.
     std::atomic<std::thread::id> worker_{};  ///< ID of the fetcher's thread, once it runs.

@@ -19,21 +19,21 @@ constexpr uint64_t HEIGHT = 600;
 constexpr uint64_t FORMER_HEIGHT = 200;
 
 /// Counts the requests that a member receives over all connections.
-struct Asked {
+struct RequestCounts {
     std::atomic<uint64_t> lowest = UINT64_MAX;
     std::atomic<uint64_t> questions = 0;
 };
 
 /// A fake member that serves blocks from a chain in this process.
-class GivingMember final : public p2p::Conversation {
+class FakeBlockServer final : public p2p::Conversation {
   public:
-    GivingMember(const Chain& chain, Asked& asked)
+    FakeBlockServer(const Chain& chain, RequestCounts& asked)
         : blocks_(chain.store(), chain::BlockStore::first_column(), {}), asked_(asked) {}
 
     bool lies = false;
 
-    Result<Bytes, std::string> ask(Bytes question, uint32_t) override {
-        const uint64_t from = std::get<GetBlocks>(*decode_request(question)).from;
+    Result<Bytes, std::string> ask(Bytes request, uint32_t) override {
+        const uint64_t from = std::get<GetBlocks>(*decode_request(request)).from;
         auto blocks = *read_blocks(blocks_, from);
         blocks.resize(std::min<size_t>(blocks.size(), 50));
         if (lies) {
@@ -47,7 +47,7 @@ class GivingMember final : public p2p::Conversation {
 
   private:
     const chain::BlockStore blocks_;
-    Asked& asked_;
+    RequestCounts& asked_;
     p2p::NodeKey key_;
 };
 
@@ -56,7 +56,7 @@ class BlockFetchTest : public ::testing::Test {
     TempFolder folder;
     types::Genesis world = genesis();
     std::unique_ptr<Chain> giver = open_chain(folder.path("giver"), world);
-    Asked asked;
+    RequestCounts asked;
 
     void SetUp() override {
         while (giver->head_number() < HEIGHT) {
@@ -75,9 +75,9 @@ class BlockFetchTest : public ::testing::Test {
     }
     [[nodiscard]] std::unique_ptr<Chain> taker_with(uint64_t newest) {
         {
-            GivingMember member(*giver, asked);
+            FakeBlockServer member(*giver, asked);
             auto missing = *(*Chain::open(options()))->backfill();
-            EXPECT_TRUE(fetch_blocks(missing, blocks_of(member),
+            EXPECT_TRUE(fetch_blocks(missing, member_block_source(member),
                                      [&](uint64_t blocks, uint64_t) { return blocks < newest; }));
         }
         auto opened = Chain::open(options());
@@ -86,7 +86,7 @@ class BlockFetchTest : public ::testing::Test {
     }
     [[nodiscard]] Dialer::Members members(bool lies = false) {
         Dialer::Members out;
-        auto member = std::make_unique<GivingMember>(*giver, asked);
+        auto member = std::make_unique<FakeBlockServer>(*giver, asked);
         member->lies = lies;
         out.push_back(std::move(member));
         return out;
@@ -103,25 +103,25 @@ class BlockFetchTest : public ::testing::Test {
     }
 };
 
-TEST_F(BlockFetchTest, stops_when_enough_is_here) {
+TEST_F(BlockFetchTest, stops_when_the_callback_returns_false) {
     const auto taker = taker_with(257);
     EXPECT_EQ(chain::missing_blocks(*taker->view()), HEIGHT - 301) << "six answers of fifty";
 }
 
-TEST_F(BlockFetchTest, what_is_untrue_is_told_from_what_is_not_there) {
+TEST_F(BlockFetchTest, distinguishes_invalid_blocks_from_missing_ones) {
     auto missing = *(*Chain::open(options()))->backfill();
     const auto always = [](uint64_t, uint64_t) { return true; };
-    const auto lied = fetch_blocks(missing, blocks_of(*members(true)[0]), always);
+    const auto lied = fetch_blocks(missing, member_block_source(*members(true)[0]), always);
     ASSERT_FALSE(lied);
-    EXPECT_TRUE(lied.error().untrue) << lied.error().text;
+    EXPECT_TRUE(lied.error().invalid) << lied.error().text;
     const auto none =
         fetch_blocks(missing, [](uint64_t) { return std::vector<chain::StoredBlock>(); }, always);
     ASSERT_FALSE(none);
-    EXPECT_FALSE(none.error().untrue);
+    EXPECT_FALSE(none.error().invalid);
     EXPECT_EQ(none.error().text, "block 599 is not there");
 }
 
-TEST_F(BlockFetchTest, a_chain_in_service_is_completed_and_its_former_one_used_up) {
+TEST_F(BlockFetchTest, completes_a_live_chain_and_deletes_the_replaced_one) {
     const auto taker = taker_with(257);
     {
         const BlockFetcher fetcher(*taker->backfill(), {{.path = folder.path("former")}},
@@ -135,7 +135,7 @@ TEST_F(BlockFetchTest, a_chain_in_service_is_completed_and_its_former_one_used_u
     }
 }
 
-TEST_F(BlockFetchTest, a_member_that_lies_stops_nothing) {
+TEST_F(BlockFetchTest, continues_after_a_member_sends_invalid_blocks) {
     const auto taker = taker_with(257);
     std::atomic<int> rounds = 0;
     const BlockFetcher fetcher(*taker->backfill(), {{.path = folder.path("nothing")}},
@@ -144,14 +144,14 @@ TEST_F(BlockFetchTest, a_member_that_lies_stops_nothing) {
     EXPECT_GE(rounds, 2);
 }
 
-TEST_F(BlockFetchTest, the_last_blocks_come_from_the_former_chain_alone_if_nobody_answers) {
+TEST_F(BlockFetchTest, uses_the_replaced_chain_when_no_member_responds) {
     const auto taker = taker_with(HEIGHT - FORMER_HEIGHT);
     const BlockFetcher fetcher(*taker->backfill(), {{.path = folder.path("former")}},
                                [] { return Dialer::Members(); });
     EXPECT_TRUE(wait_for_all(*taker));
 }
 
-TEST_F(BlockFetchTest, ends_in_the_middle_and_goes_on_later) {
+TEST_F(BlockFetchTest, resumes_after_an_interruption) {
     auto taker = taker_with(257);
     const uint64_t missing = chain::missing_blocks(*taker->view());
     {
@@ -166,7 +166,7 @@ TEST_F(BlockFetchTest, ends_in_the_middle_and_goes_on_later) {
     EXPECT_TRUE(wait_for_all(*taker));
 }
 
-TEST_F(BlockFetchTest, a_damaged_block_is_mended_once_somebody_asks_for_it) {
+TEST_F(BlockFetchTest, repairs_a_damaged_block_when_it_is_read) {
     taker_with(HEIGHT).reset();
     std::atomic<BlockFetcher*> fetcher = nullptr;
     chain::ChainOptions careful = options();
@@ -197,7 +197,7 @@ TEST_F(BlockFetchTest, a_damaged_block_is_mended_once_somebody_asks_for_it) {
     fetcher = nullptr;
 }
 
-TEST_F(BlockFetchTest, a_damaged_chain_gives_its_blocks_and_stays) {
+TEST_F(BlockFetchTest, reads_from_a_damaged_chain_and_keeps_it) {
     const auto taker = taker_with(HEIGHT - FORMER_HEIGHT);
     {
         const BlockFetcher fetcher(*taker->backfill(),

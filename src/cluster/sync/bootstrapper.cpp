@@ -12,13 +12,13 @@
 namespace otento::sync {
 namespace {
 
-constexpr auto OBJECTION_LASTS = std::chrono::seconds(10);
-constexpr uint32_t FOUNDER_ANSWER_MS = 3'000;
-constexpr auto TELL_EVERY = std::chrono::seconds(10);
+constexpr auto OBJECTION_CACHE_TIME = std::chrono::seconds(10);
+constexpr uint32_t BOOTSTRAP_TIMEOUT_MS = 3'000;
+constexpr auto STATUS_LOG_INTERVAL = std::chrono::seconds(10);
 // Two nodes that start a round at the same time block each other. A random pause breaks the tie.
 constexpr uint64_t PAUSE_MIN_MS = 100;
 constexpr uint64_t PAUSE_MAX_MS = 600;
-constexpr uint64_t STAND_BACK_MS = 1'000;
+constexpr uint64_t PROMISE_BACKOFF_MS = 1'000;
 
 }  // namespace
 
@@ -45,11 +45,11 @@ Result<std::unique_ptr<Bootstrapper>, std::string> Bootstrapper::start(
     self.tcp_port = out->network_->p2p_port();
     self.discport = 0;
     self.raft_port = out->network_->raft_port();
-    out->founding_.with([&](std::unique_ptr<Founding>& founding) {
-        founding = std::make_unique<Founding>(std::move(self), out->options_.expect,
-                                              InitialMembers{}, out->options_.head);
+    out->protocol_.with([&](std::unique_ptr<BootstrapProtocol>& protocol) {
+        protocol = std::make_unique<BootstrapProtocol>(std::move(self), out->options_.expect,
+                                                       InitialMembers{}, out->options_.head);
     });
-    out->answering_ = out->network_.get();
+    out->ready_network_ = out->network_.get();
     return out;
 }
 
@@ -74,69 +74,70 @@ void Bootstrapper::stop() {
 
 void Bootstrapper::report(const std::string& text) {
     const auto now = std::chrono::steady_clock::now();
-    if (text != *progress_.get() || now >= told_at_ + TELL_EVERY) {
-        told_at_ = now;
+    if (text != *progress_.get() || now >= logged_at_ + STATUS_LOG_INTERVAL) {
+        logged_at_ = now;
         logger::info("bootstrap", "{}", text);
         progress_.set(std::make_shared<const std::string>(text));
     }
 }
 
-void Bootstrapper::on_question(p2p::Question question) {
-    p2p::Network* const network = answering_.load();
-    const auto decoded = decode_request(question.body);
+void Bootstrapper::on_question(p2p::Question incoming) {
+    p2p::Network* const network = ready_network_.load();
+    const auto decoded = decode_request(incoming.body);
     if (network == nullptr || !decoded) {
         return;
     }
-    Bytes answer;
-    if (const auto* asked = std::get_if<FoundRequest>(&*decoded)) {
-        FoundRequest request = *asked;
+    Bytes body;
+    if (const auto* received = std::get_if<BootstrapRequest>(&*decoded)) {
+        BootstrapRequest request = *received;
         // Use the authenticated key, not the claimed one.
-        request.self.node_id = question.node_key;
-        const FoundResponse response =
-            founding_.with([&](const std::unique_ptr<Founding>& founding) {
-                return founding->answer(request, host_of(question.remote));
+        request.self.node_id = incoming.node_key;
+        const BootstrapResponse response =
+            protocol_.with([&](const std::unique_ptr<BootstrapProtocol>& protocol) {
+                return protocol->handle_request(request, host_of(incoming.remote));
             });
         promised_ = promised_ || response.promised;
-        answer = encode_found_response(response);
-        if (!request.founders.empty()) {
+        body = encode_bootstrap_response(response);
+        if (!request.initial_members.empty()) {
             static_cast<void>(wake_.try_push(true));
         }
     } else {
         JoinResponse response;
-        response.seen_host = host_of(question.remote);
+        response.seen_host = host_of(incoming.remote);
         response.text = "the cluster does not exist yet: " + progress();
-        answer = encode_join_response(response);
+        body = encode_join_response(response);
     }
-    network->answer(question.conversation, std::make_shared<const Bytes>(std::move(answer)));
+    network->answer(incoming.conversation, std::make_shared<const Bytes>(std::move(body)));
 }
 
 void Bootstrapper::run() {
     Random random(random_seed());
     while (!stopping_ && !try_once()) {
         const uint64_t pause_ms = random.between(PAUSE_MIN_MS, PAUSE_MAX_MS) +
-                                  (promised_.exchange(false) ? STAND_BACK_MS : 0);
+                                  (promised_.exchange(false) ? PROMISE_BACKOFF_MS : 0);
         (void)wake_.wait_until(std::chrono::steady_clock::now() +
                                std::chrono::milliseconds(pause_ms));
     }
 }
 
-FoundResponse Bootstrapper::ask(const JoinTarget& place, const FoundRequest& question,
-                                std::string& problem) const {
-    auto other = options_.dialer.dial(place.host, place.p2p_port);
+BootstrapResponse Bootstrapper::send_request(const JoinTarget& address,
+                                             const BootstrapRequest& request,
+                                             std::string& problem) const {
+    auto other = options_.dialer.dial(address.host, address.p2p_port);
     if (other && (*other)->peer_key() == options_.dialer.own_key) {
         return {.promised = true,
                 .expect = options_.expect,
-                .self = question.self,
+                .self = request.self,
                 .seen_host = {},
                 .head = options_.head};
     }
-    const auto heard = other ? (*other)->ask(encode_request(question), FOUNDER_ANSWER_MS)
-                             : Result<Bytes, std::string>(Err(other.error()));
-    auto response = heard ? decode_found_response(*heard)
-                          : Result<FoundResponse, rlp::Error>(Err(rlp::Error{}));
+    const auto body = other ? (*other)->ask(encode_request(request), BOOTSTRAP_TIMEOUT_MS)
+                            : Result<Bytes, std::string>(Err(other.error()));
+    auto response = body ? decode_bootstrap_response(*body)
+                         : Result<BootstrapResponse, rlp::Error>(Err(rlp::Error{}));
     if (!response) {
-        problem = fmt::format("{} ({})", to_string(place),
-                              heard ? "it does not support --bootstrap-expect" : heard.error());
+        problem = fmt::format("{} ({})", to_string(address),
+                              body ? "it does not support --bootstrap-expect" : body.error());
         return {};
     }
     response->self.node_id = (*other)->peer_key();
@@ -149,58 +150,58 @@ std::string Bootstrapper::find_objection() {
     const auto now = std::chrono::steady_clock::now();
     if (options_.objection && (objection_.empty() || now >= objection_until_)) {
         objection_ = options_.objection();
-        objection_until_ = now + OBJECTION_LASTS;
+        objection_until_ = now + OBJECTION_CACHE_TIME;
     }
     return objection_;
 }
 
 bool Bootstrapper::try_once() {
     JoinNames::Found named = options_.names.resolve();
-    const auto [question, told] =
-        founding_.with([&named](const std::unique_ptr<Founding>& founding) {
-            for (const std::string& place : founding->places()) {
-                if (const auto target = parse_join_target(place);
+    const auto [request, announced] =
+        protocol_.with([&named](const std::unique_ptr<BootstrapProtocol>& protocol) {
+            for (const std::string& address : protocol->known_addresses()) {
+                if (const auto target = parse_join_target(address);
                     target && std::ranges::find(named.targets, *target) == named.targets.end()) {
                     named.targets.push_back(*target);
                 }
             }
-            InitialMembers founders = founding->take_told();
-            return std::pair(founders.empty() ? founding->begin() : FoundRequest{},
-                             std::move(founders));
+            InitialMembers initial_members = protocol->take_announced();
+            return std::pair(initial_members.empty() ? protocol->begin() : BootstrapRequest{},
+                             std::move(initial_members));
         });
-    if (!told.empty()) {
-        if (contains(told, options_.dialer.own_key)) {
-            return write_down(told, {});
+    if (!announced.empty()) {
+        if (contains(announced, options_.dialer.own_key)) {
+            return store_and_announce(announced, {});
         }
-        finished_(BootstrapOutcome::ledger_exists);
+        finished_(BootstrapOutcome::cluster_exists);
         return true;
     }
-    std::vector<std::string> places;
+    std::vector<std::string> addresses;
     std::vector<std::string> problems;
-    for (const JoinTarget& place : named.targets) {
+    for (const JoinTarget& address : named.targets) {
         std::string problem;
-        FoundResponse response = ask(place, question, problem);
-        places.push_back(to_string(place));
+        BootstrapResponse response = send_request(address, request, problem);
+        addresses.push_back(to_string(address));
         if (stopping_) {
             return true;
         }
         if (problem.empty()) {
-            founding_.with([&](const std::unique_ptr<Founding>& founding) {
-                founding->hear(places.back(), std::move(response));
+            protocol_.with([&](const std::unique_ptr<BootstrapProtocol>& protocol) {
+                protocol->record_response(addresses.back(), std::move(response));
             });
         } else {
             problems.push_back(std::move(problem));
         }
     }
     const std::string objection = problems.empty() ? find_objection() : std::string();
-    const Verdict verdict = founding_.with([&](const std::unique_ptr<Founding>& founding) {
-        return founding->decide(places, objection);
+    const Verdict verdict = protocol_.with([&](const std::unique_ptr<BootstrapProtocol>& protocol) {
+        return protocol->decide(addresses, objection);
     });
-    if (const auto* founded = std::get_if<Founded>(&verdict)) {
-        return write_down(founded->founders, named.targets);
+    if (const auto* bootstrapped = std::get_if<Bootstrapped>(&verdict)) {
+        return store_and_announce(bootstrapped->initial_members, named.targets);
     }
-    if (std::holds_alternative<LedgerExists>(verdict)) {
-        finished_(BootstrapOutcome::ledger_exists);
+    if (std::holds_alternative<ClusterExists>(verdict)) {
+        finished_(BootstrapOutcome::cluster_exists);
         return true;
     }
     if (!named.problem.empty()) {
@@ -214,22 +215,22 @@ bool Bootstrapper::try_once() {
 
 /// Writes the initial members to static-nodes.json and announces them to `others`. Returns false if
 /// the file could not be written.
-bool Bootstrapper::write_down(const InitialMembers& founders,
-                              const std::vector<JoinTarget>& others) {
-    const std::string text = config::print_static_nodes(founders);
+bool Bootstrapper::store_and_announce(const InitialMembers& initial_members,
+                                      const std::vector<JoinTarget>& others) {
+    const std::string text = config::print_static_nodes(initial_members);
     if (const auto done = storage::write_durably(options_.list_file, bytes_of(text)); !done) {
         report("cannot write the initial members to static-nodes.json: " + done.error());
         return false;
     }
-    const FoundRequest news = founding_.with(
-        [](const std::unique_ptr<Founding>& founding) { return founding->written(); });
+    const BootstrapRequest announcement = protocol_.with(
+        [](const std::unique_ptr<BootstrapProtocol>& protocol) { return protocol->written(); });
     logger::info("bootstrap", "bootstrapping a cluster with {} initial members, listed in {}",
-                 founders.size(), options_.list_file);
-    for (const JoinTarget& place : others) {
+                 initial_members.size(), options_.list_file);
+    for (const JoinTarget& address : others) {
         std::string ignored;  // A node that misses this learns the result in its next round.
-        static_cast<void>(ask(place, news, ignored));
+        static_cast<void>(send_request(address, announcement, ignored));
     }
-    finished_(BootstrapOutcome::founded);
+    finished_(BootstrapOutcome::bootstrapped);
     return true;
 }
 

@@ -4,8 +4,8 @@
 #pragma once
 
 #include <cluster/p2p/network.hpp>
+#include <cluster/sync/bootstrap_protocol.hpp>
 #include <cluster/sync/dialer.hpp>
-#include <cluster/sync/founding.hpp>
 #include <cluster/sync/join_names.hpp>
 #include <common/base/inbox.hpp>
 
@@ -32,8 +32,8 @@ struct BootstrapOptions {
 };
 
 enum class BootstrapOutcome {
-    founded,        ///< static-nodes.json has been written. The node should start as a member.
-    ledger_exists,  ///< A cluster exists without this node. The node should join it.
+    bootstrapped,    ///< static-nodes.json has been written. The node should start as a member.
+    cluster_exists,  ///< A cluster exists without this node. The node should join it.
 };
 
 class Bootstrapper final : public p2p::NetworkEvents {
@@ -56,7 +56,7 @@ class Bootstrapper final : public p2p::NetworkEvents {
     void on_raft_frame(uint64_t, Bytes) override {}
     void on_frame(uint64_t, p2p::Channel, Bytes) override {}
     void on_peer(uint64_t, bool) override {}
-    void on_question(p2p::Question question) override;
+    void on_question(p2p::Question incoming) override;
 
   private:
     Bootstrapper(BootstrapOptions options, std::function<void(BootstrapOutcome)> finished);
@@ -65,20 +65,21 @@ class Bootstrapper final : public p2p::NetworkEvents {
     /// was stopped.
     [[nodiscard]] bool try_once();
     [[nodiscard]] std::string find_objection();
-    [[nodiscard]] FoundResponse ask(const JoinTarget& place, const FoundRequest& question,
-                                    std::string& problem) const;
-    [[nodiscard]] bool write_down(const InitialMembers& founders,
-                                  const std::vector<JoinTarget>& others);
+    [[nodiscard]] BootstrapResponse send_request(const JoinTarget& address,
+                                                 const BootstrapRequest& request,
+                                                 std::string& problem) const;
+    [[nodiscard]] bool store_and_announce(const InitialMembers& initial_members,
+                                          const std::vector<JoinTarget>& others);
     void report(const std::string& text);
 
     const BootstrapOptions options_;
     const std::function<void(BootstrapOutcome)> finished_;
-    Guarded<std::unique_ptr<Founding>> founding_;
-    std::atomic<p2p::Network*> answering_{nullptr};
+    Guarded<std::unique_ptr<BootstrapProtocol>> protocol_;
+    std::atomic<p2p::Network*> ready_network_{nullptr};
     std::unique_ptr<p2p::Network> network_;
     Published<std::string> progress_;
     // Only the bootstrapper's thread uses the next three members.
-    std::chrono::steady_clock::time_point told_at_{};
+    std::chrono::steady_clock::time_point logged_at_{};
     std::string objection_;
     std::chrono::steady_clock::time_point objection_until_{};
     /// True after this node has promised to support another node's round. It then delays its own.

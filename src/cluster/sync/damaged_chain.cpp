@@ -19,12 +19,12 @@ constexpr const char* DAMAGE_FILE = "/.damage";
 constexpr const char* SUPERSEDED_FILE = "/.superseded";
 
 /// Returns the paths of the directories `<chain>.damaged-N`, keyed by N.
-std::map<uint64_t, std::string> numbered(const std::string& chain) {
+std::map<uint64_t, std::string> quarantine_directories(const std::string& chain) {
     std::map<uint64_t, std::string> out;
-    const fs::path place(chain);
-    const std::string prefix = place.filename().string() + std::string(SUFFIX);
+    const fs::path path(chain);
+    const std::string prefix = path.filename().string() + std::string(SUFFIX);
     std::error_code ignored;
-    for (const auto& entry : fs::directory_iterator(place.parent_path(), ignored)) {
+    for (const auto& entry : fs::directory_iterator(path.parent_path(), ignored)) {
         const std::string name = entry.path().filename().string();
         uint64_t number = 0;
         if (name.starts_with(prefix) &&
@@ -38,19 +38,19 @@ std::map<uint64_t, std::string> numbered(const std::string& chain) {
 
 }  // namespace
 
-Result<void, std::string> mark_damaged(const std::string& chain, const std::string& why) {
-    return storage::write_durably(chain + DAMAGE_FILE, bytes_of(why));
+Result<void, std::string> mark_damaged(const std::string& chain, const std::string& reason) {
+    return storage::write_durably(chain + DAMAGE_FILE, bytes_of(reason));
 }
 
-std::optional<std::string> damage_of(const std::string& chain) {
+std::optional<std::string> read_damage_reason(const std::string& chain) {
     const auto text = storage::read_file_if_present(chain + DAMAGE_FILE);
     return text && *text ? std::optional(std::string(as_text(**text))) : std::nullopt;
 }
 
-Result<std::string, std::string> set_aside(const std::string& chain) {
+Result<std::string, std::string> quarantine_chain(const std::string& chain) {
     std::error_code error;
     uint64_t number = 1;
-    for (const auto& [taken, folder] : numbered(chain)) {
+    for (const auto& [taken, folder] : quarantine_directories(chain)) {
         number = taken + 1;
         if (fs::exists(folder + SUPERSEDED_FILE, error)) {
             fs::remove_all(folder, error);
@@ -65,9 +65,9 @@ Result<std::string, std::string> set_aside(const std::string& chain) {
     return out;
 }
 
-std::vector<std::string> chains_set_aside(const std::string& chain) {
+std::vector<std::string> quarantined_chains(const std::string& chain) {
     std::vector<std::string> out;
-    const auto folders = numbered(chain);
+    const auto folders = quarantine_directories(chain);
     for (auto at = folders.rbegin(); at != folders.rend(); ++at) {
         out.push_back(at->second);
     }

@@ -24,32 +24,32 @@ class DamagedChainTest : public ::testing::Test {
     }
 };
 
-TEST_F(DamagedChainTest, the_mark_goes_where_the_folder_goes) {
+TEST_F(DamagedChainTest, the_damage_mark_moves_with_the_directory) {
     make("a");
-    EXPECT_FALSE(damage_of(place));
+    EXPECT_FALSE(read_damage_reason(place));
     ASSERT_TRUE(mark_damaged(place, "a checksum"));
-    EXPECT_EQ(damage_of(place), "a checksum");
-    const auto aside = set_aside(place);
+    EXPECT_EQ(read_damage_reason(place), "a checksum");
+    const auto aside = quarantine_chain(place);
     ASSERT_TRUE(aside) << aside.error();
     EXPECT_FALSE(std::filesystem::exists(place));
-    EXPECT_EQ(damage_of(*aside), "a checksum");
-    EXPECT_FALSE(damage_of(place));
+    EXPECT_EQ(read_damage_reason(*aside), "a checksum");
+    EXPECT_FALSE(read_damage_reason(place));
 }
 
-TEST_F(DamagedChainTest, none_is_lost_before_its_content_is_elsewhere) {
+TEST_F(DamagedChainTest, keeps_a_quarantined_chain_until_it_is_superseded) {
     for (const char* text : {"a", "b", "c"}) {
         make(text);
-        ASSERT_TRUE(set_aside(place));
+        ASSERT_TRUE(quarantine_chain(place));
     }
-    auto all = chains_set_aside(place);
+    auto all = quarantined_chains(place);
     ASSERT_EQ(all.size(), 3U);
     EXPECT_EQ(content(all[0]), "c") << "the latest first";
     mark_superseded(all[0]);
     mark_superseded(all[2]);
-    EXPECT_EQ(chains_set_aside(place).size(), 3U) << "for people to look at";
+    EXPECT_EQ(quarantined_chains(place).size(), 3U) << "for people to look at";
     make("d");
-    ASSERT_TRUE(set_aside(place));
-    all = chains_set_aside(place);
+    ASSERT_TRUE(quarantine_chain(place));
+    all = quarantined_chains(place);
     ASSERT_EQ(all.size(), 2U);
     EXPECT_EQ(content(all[0]), "d");
     EXPECT_EQ(content(all[1]), "b");

@@ -7,7 +7,7 @@
 namespace otento::sync {
 namespace {
 
-constexpr size_t ANSWER_BYTES_MAX = 64u << 20;  // Enough for the largest block with all its logs.
+constexpr size_t RESPONSE_BYTES_MAX = 64u << 20;  // Enough for the largest block with all its logs.
 
 }  // namespace
 
@@ -19,7 +19,7 @@ Result<std::unique_ptr<p2p::Conversation>, std::string> Dialer::dial(const std::
     options.genesis_hash = genesis_hash;
     options.host = host;
     options.port = p2p_port;
-    options.answer_bytes_max = ANSWER_BYTES_MAX;
+    options.answer_bytes_max = RESPONSE_BYTES_MAX;
     return p2p::Conversation::start(std::move(options));
 }
 

@@ -5,12 +5,12 @@
 namespace otento::sync {
 namespace {
 
-constexpr uint32_t HAND_ON_ANSWER_MS = 10'000;
+constexpr uint32_t HANDOFF_TIMEOUT_MS = 10'000;
 constexpr size_t ENVELOPE_BYTES = 64;
 
 /// Collects the results of one handoff request, which arrive one transaction at a time.
-struct Texts {
-    explicit Texts(size_t count) : all(count), missing(count) {}
+struct PendingReasons {
+    explicit PendingReasons(size_t count) : all(count), missing(count) {}
     std::vector<std::string> all;
     std::atomic<size_t> missing;
 };
@@ -23,25 +23,25 @@ bool is_settled(const txpool::Outcome& outcome) {
            outcome.error() == txpool::Rejection(txpool::TxError::nonce_too_low);
 }
 
-Result<HandoffResult, std::string> offer(p2p::Conversation& member, HandoffRequest question,
+Result<HandoffResult, std::string> offer(p2p::Conversation& member, HandoffRequest request,
                                          const std::vector<Hash>& hashes,
                                          const Unsettled& unsettled) {
-    TRY(const Bytes answer, member.ask(encode_request(std::move(question)), HAND_ON_ANSWER_MS));
-    const auto texts = decode_texts(answer);
-    if (!texts || texts->size() != hashes.size()) {
+    TRY(const Bytes response, member.ask(encode_request(std::move(request)), HANDOFF_TIMEOUT_MS));
+    const auto reasons = decode_handoff_response(response);
+    if (!reasons || reasons->size() != hashes.size()) {
         return Err(std::string("malformed response from a member"));
     }
     HandoffResult out;
     std::vector<Hash> settled;
     for (size_t i = 0; i < hashes.size(); ++i) {
-        const std::string& refusal = (*texts)[i];
-        if (refusal.empty()) {
+        const std::string& rejection = (*reasons)[i];
+        if (rejection.empty()) {
             settled.push_back(hashes[i]);
             continue;
         }
-        ++out.refused;
-        if (out.first_refusal.empty()) {
-            out.first_refusal = refusal;
+        ++out.rejected;
+        if (out.first_rejection.empty()) {
+            out.first_rejection = rejection;
         }
     }
     out.settled = settled.size();
@@ -55,22 +55,22 @@ Result<HandoffResult, std::string> hand_off(p2p::Conversation& member, const Uns
     const std::vector<types::EncodedTransaction> all = unsettled.list();
     HandoffResult out;
     for (size_t i = 0; i < all.size();) {
-        HandoffRequest question;
+        HandoffRequest request;
         std::vector<Hash> hashes;
         size_t bytes = ENVELOPE_BYTES;
-        for (; i < all.size() && hashes.size() < HAND_ON_COUNT_MAX; ++i) {
+        for (; i < all.size() && hashes.size() < HANDOFF_COUNT_MAX; ++i) {
             bytes += all[i].encoded->size() + 4;
             if (bytes > REQUEST_BYTES_MAX && !hashes.empty()) {
                 break;
             }
-            question.transactions.push_back(*all[i].encoded);
+            request.transactions.push_back(*all[i].encoded);
             hashes.push_back(all[i].hash);
         }
-        TRY(const HandoffResult part, offer(member, std::move(question), hashes, unsettled));
+        TRY(const HandoffResult part, offer(member, std::move(request), hashes, unsettled));
         out.settled += part.settled;
-        out.refused += part.refused;
-        if (out.first_refusal.empty()) {
-            out.first_refusal = part.first_refusal;
+        out.rejected += part.rejected;
+        if (out.first_rejection.empty()) {
+            out.first_rejection = part.first_rejection;
         }
     }
     return out;
@@ -83,14 +83,14 @@ void accept_handoff(std::vector<Bytes> transactions,
         done({});
         return;
     }
-    const auto texts = std::make_shared<Texts>(transactions.size());
+    const auto reasons = std::make_shared<PendingReasons>(transactions.size());
     const auto shared =
         std::make_shared<std::function<void(std::vector<std::string>)>>(std::move(done));
     for (size_t i = 0; i < transactions.size(); ++i) {
-        submit(std::move(transactions[i]), [texts, shared, i](const txpool::Outcome& outcome) {
-            texts->all[i] = is_settled(outcome) ? std::string() : to_string(outcome.error());
-            if (texts->missing.fetch_sub(1) == 1) {
-                (*shared)(std::move(texts->all));
+        submit(std::move(transactions[i]), [reasons, shared, i](const txpool::Outcome& outcome) {
+            reasons->all[i] = is_settled(outcome) ? std::string() : to_string(outcome.error());
+            if (reasons->missing.fetch_sub(1) == 1) {
+                (*shared)(std::move(reasons->all));
             }
         });
     }

@@ -27,8 +27,8 @@ struct Unsettled {
 /// reason.
 struct HandoffResult {
     size_t settled = 0;
-    size_t refused = 0;
-    std::string first_refusal{};
+    size_t rejected = 0;
+    std::string first_rejection{};
 };
 /// Sends all unsettled transactions to `member` and settles those that it accepts. Blocks until the
 /// member has responded.

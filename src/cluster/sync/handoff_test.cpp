@@ -22,14 +22,14 @@ types::EncodedTransaction pooled(uint64_t nonce, size_t data = 0) {
 }
 
 /// A fake member that responds to each handoff request with the result of a callback.
-class TakingMember final : public p2p::Conversation {
+class FakeHandoffMember final : public p2p::Conversation {
   public:
     std::function<Result<Bytes, std::string>(const std::vector<Bytes>&)> answer;
     std::vector<size_t> asked;  ///< The number of transactions in each request.
 
-    Result<Bytes, std::string> ask(Bytes question, uint32_t) override {
-        EXPECT_LE(question.size(), REQUEST_BYTES_MAX);
-        const auto decoded = decode_request(question);
+    Result<Bytes, std::string> ask(Bytes request, uint32_t) override {
+        EXPECT_LE(request.size(), REQUEST_BYTES_MAX);
+        const auto decoded = decode_request(request);
         const auto* given = decoded ? std::get_if<HandoffRequest>(&*decoded) : nullptr;
         if (given == nullptr) {
             ADD_FAILURE() << "not a question to hand on";
@@ -44,43 +44,45 @@ class TakingMember final : public p2p::Conversation {
     p2p::NodeKey key_;
 };
 
-class HandOnTest : public ::testing::Test {
+class HandoffTest : public ::testing::Test {
   protected:
     std::vector<types::EncodedTransaction> waiting;
     std::vector<Hash> settled;
-    TakingMember member;
+    FakeHandoffMember member;
     Unsettled unsettled{.list = [this] { return waiting; },
                         .settle =
                             [this](std::vector<Hash> hashes) {
                                 settled.insert(settled.end(), hashes.begin(), hashes.end());
                             }};
 
-    static Bytes all_taken(size_t count) { return encode_texts(std::vector<std::string>(count)); }
+    static Bytes all_taken(size_t count) {
+        return encode_handoff_response(std::vector<std::string>(count));
+    }
 };
 
-TEST_F(HandOnTest, asks_nothing_when_nothing_waits) {
+TEST_F(HandoffTest, sends_no_request_without_transactions) {
     const auto handed = hand_off(member, unsettled);
     ASSERT_TRUE(handed);
     EXPECT_EQ(handed->settled, 0u);
     EXPECT_TRUE(member.asked.empty());
 }
 
-TEST_F(HandOnTest, settles_what_the_member_takes_and_keeps_the_rest) {
+TEST_F(HandoffTest, settles_what_the_member_takes_and_keeps_the_rest) {
     waiting = {pooled(0), pooled(1), pooled(2)};
     member.answer = [](const std::vector<Bytes>& given) {
         EXPECT_EQ(given[1], types::encode_transaction(transaction(1)));
-        return encode_texts({"", "txpool is full", ""});
+        return encode_handoff_response({"", "txpool is full", ""});
     };
     const auto handed = hand_off(member, unsettled);
     ASSERT_TRUE(handed);
     EXPECT_EQ(handed->settled, 2u);
-    EXPECT_EQ(handed->refused, 1u);
-    EXPECT_EQ(handed->first_refusal, "txpool is full");
+    EXPECT_EQ(handed->rejected, 1u);
+    EXPECT_EQ(handed->first_rejection, "txpool is full");
     EXPECT_EQ(settled, (std::vector<Hash>{waiting[0].hash, waiting[2].hash}));
 }
 
-TEST_F(HandOnTest, many_and_large_ones_go_in_several_questions) {
-    for (uint64_t nonce = 0; nonce < 2 * HAND_ON_COUNT_MAX + 1; ++nonce) {
+TEST_F(HandoffTest, splits_many_or_large_transactions_into_several_requests) {
+    for (uint64_t nonce = 0; nonce < 2 * HANDOFF_COUNT_MAX + 1; ++nonce) {
         waiting.push_back(pooled(nonce));
     }
     for (uint64_t nonce = 0; nonce < 20; ++nonce) {
@@ -94,7 +96,7 @@ TEST_F(HandOnTest, many_and_large_ones_go_in_several_questions) {
     EXPECT_EQ(settled.size(), waiting.size());
 }
 
-TEST_F(HandOnTest, a_member_that_answers_something_else_settles_nothing) {
+TEST_F(HandoffTest, a_malformed_response_settles_nothing) {
     waiting = {pooled(0), pooled(1)};
     for (const Bytes& nonsense : {Bytes{}, Bytes{1, 2, 3}, all_taken(1), all_taken(3)}) {
         member.answer = [&](const std::vector<Bytes>&) { return nonsense; };
@@ -107,7 +109,7 @@ TEST_F(HandOnTest, a_member_that_answers_something_else_settles_nothing) {
     EXPECT_TRUE(settled.empty());
 }
 
-TEST(TakeOver, answers_once_when_all_are_decided_and_in_their_order) {
+TEST(AcceptHandoff, responds_once_with_all_results_in_order) {
     std::deque<txpool::SubmitDone> open;
     std::vector<std::string> texts;
     int answers = 0;
@@ -129,7 +131,7 @@ TEST(TakeOver, answers_once_when_all_are_decided_and_in_their_order) {
               (std::vector<std::string>{"", "", "insufficient funds for gas * price + value", ""}));
 }
 
-TEST(TakeOver, answers_an_empty_question_at_once) {
+TEST(AcceptHandoff, responds_to_an_empty_request_at_once) {
     bool answered = false;
     accept_handoff(
         {}, [](const Bytes&, const txpool::SubmitDone&) { FAIL(); },

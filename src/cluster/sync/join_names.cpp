@@ -18,7 +18,7 @@ namespace {
 constexpr std::string_view DNS = "dns:";
 constexpr std::string_view SERVICE = "srv:";
 constexpr std::string_view FILE_NAME = "file:";
-constexpr uint16_t USUAL_PORT = 30303;
+constexpr uint16_t DEFAULT_P2P_PORT = 30303;
 constexpr size_t TARGETS_MAX = 1'000;
 
 /// Splits `text` at `separator` and calls `use` with each part, trimmed of blanks. Empty parts are
@@ -42,7 +42,7 @@ void for_each_part(std::string_view text, char separator, const Use& use) {
 Result<JoinTarget, std::string> parse_dns(std::string_view text) {
     const std::string name(text.substr(DNS.size()));
     return name.find(':') == std::string::npos && !name.empty()
-               ? JoinTarget{.host = name, .p2p_port = USUAL_PORT}
+               ? JoinTarget{.host = name, .p2p_port = DEFAULT_P2P_PORT}
                : parse_join_target(name);
 }
 

@@ -9,7 +9,7 @@ namespace {
 
 using Targets = std::vector<JoinTarget>;
 
-TEST(JoinNames, stand_for_themselves_or_for_every_address_of_a_name) {
+TEST(JoinNames, resolve_literal_addresses_and_dns_names) {
     const auto names = JoinNames::parse({"node1.example:7, dns:localhost:9", "dns:localhost"});
     ASSERT_TRUE(names);
     const Targets found = names->resolve().targets;
@@ -35,7 +35,7 @@ TEST(JoinNames, of_a_file_are_read_each_time) {
     EXPECT_EQ(names->resolve().targets, (Targets{{.host = "b", .p2p_port = 3}}));
 }
 
-TEST(JoinNames, that_are_none_are_refused_at_once) {
+TEST(JoinNames, with_invalid_syntax_are_rejected_when_parsed) {
     for (const char* wrong : {"host", "host:x", "host:70000", "dns:", "dns:a:b", "srv:"}) {
         EXPECT_FALSE(JoinNames::parse({wrong})) << wrong;
     }

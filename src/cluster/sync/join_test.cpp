@@ -12,12 +12,12 @@ crypto::PublicKey key(uint8_t n) {
     return out;
 }
 
-TEST(Join, an_asker_is_known_by_its_address_without_port_and_brackets) {
+TEST(Join, host_of_strips_the_port_and_brackets) {
     EXPECT_EQ(host_of("10.0.0.1:7100"), "10.0.0.1");
     EXPECT_EQ(host_of("[fd00::1]:7100"), "fd00::1");
 }
 
-TEST(JoinTarget, takes_what_operators_write) {
+TEST(JoinTarget, parses_addresses_and_enode_urls) {
     EXPECT_EQ(*parse_join_target("node1.example:30303"),
               (JoinTarget{.host = "node1.example", .p2p_port = 30303}));
     EXPECT_EQ(*parse_join_target("[::1]:7"), (JoinTarget{.host = "::1", .p2p_port = 7}));
@@ -29,7 +29,7 @@ TEST(JoinTarget, takes_what_operators_write) {
     }
 }
 
-TEST(Answers, members_hear_everything_and_strangers_nothing) {
+TEST(JoinResponses, reveal_the_membership_only_to_members) {
     ordering::Status status;
     status.self = 4;
     status.commit_index = 9;
@@ -53,7 +53,7 @@ TEST(Answers, members_hear_everything_and_strangers_nothing) {
     EXPECT_EQ(join_response_to(key(1), status, keys).raft_id, 0u);
 }
 
-TEST(Questions, a_state_offer_names_plain_files_only) {
+TEST(Requests, a_state_offer_names_plain_files_only) {
     const StateOffer offer{
         .handle = 5,
         .applied_index = 6,
@@ -71,7 +71,7 @@ TEST(Questions, a_state_offer_names_plain_files_only) {
         {.files = {{.name = "a", .size = UINT64_MAX}, {.name = "b", .size = 1}}})));
 }
 
-TEST(Questions, survive_the_wire) {
+TEST(Requests, round_trip) {
     const auto read =
         decode_request(encode_request(ReadState{.handle = 1, .file = 2, .offset = 3, .length = 4}));
     ASSERT_TRUE(read);
@@ -99,16 +99,17 @@ TEST(Questions, survive_the_wire) {
     ASSERT_TRUE(handed);
     EXPECT_EQ(std::get<HandoffRequest>(*handed).transactions, given.transactions);
     const std::vector<std::string> texts{"", "txpool is full", ""};
-    EXPECT_EQ(*decode_texts(encode_texts(texts)), texts);
+    EXPECT_EQ(*decode_handoff_response(encode_handoff_response(texts)), texts);
 }
 
-TEST(Questions, nobody_hands_on_more_at_once_than_is_agreed) {
+TEST(Requests, reject_a_handoff_over_the_count_limit) {
     const auto of = [](size_t count) {
         return HandoffRequest{.transactions = std::vector<Bytes>(count)};
     };
-    EXPECT_TRUE(decode_request(encode_request(of(HAND_ON_COUNT_MAX))));
-    EXPECT_FALSE(decode_request(encode_request(of(HAND_ON_COUNT_MAX + 1))));
-    EXPECT_FALSE(decode_texts(encode_texts(std::vector<std::string>(HAND_ON_COUNT_MAX + 1))));
+    EXPECT_TRUE(decode_request(encode_request(of(HANDOFF_COUNT_MAX))));
+    EXPECT_FALSE(decode_request(encode_request(of(HANDOFF_COUNT_MAX + 1))));
+    EXPECT_FALSE(decode_handoff_response(
+        encode_handoff_response(std::vector<std::string>(HANDOFF_COUNT_MAX + 1))));
 }
 
 }  // namespace

@@ -13,7 +13,7 @@
 namespace otento::sync {
 namespace {
 
-constexpr uint32_t ANSWER_MS = 15'000;  // A request with a join token waits for a commit.
+constexpr uint32_t JOIN_TIMEOUT_MS = 15'000;  // A request with a join token waits for a commit.
 /// A node that is at most this many log entries behind replays them instead of fetching the state.
 constexpr uint64_t REPLAY_MAX = 2'000;
 /// How many log entries before the reported commit index the members must retain during a fetch,
@@ -25,7 +25,7 @@ constexpr auto CONFIRM_PAUSE = std::chrono::milliseconds(50);
 constexpr size_t FAILURES_SHOWN_MAX = 3;
 constexpr auto PAUSE = std::chrono::milliseconds(500);
 constexpr auto LONG_PAUSE = std::chrono::seconds(10);
-constexpr auto SAY_AGAIN = std::chrono::seconds(30);
+constexpr auto LOG_REPEAT_INTERVAL = std::chrono::seconds(30);
 
 }  // namespace
 
@@ -49,7 +49,8 @@ void Joiner::stop() {
 
 void Joiner::log(const std::string& text) {
     const auto now = std::chrono::steady_clock::now();
-    std::erase_if(logged_, [now](const auto& entry) { return entry.second + SAY_AGAIN < now; });
+    std::erase_if(logged_,
+                  [now](const auto& entry) { return entry.second + LOG_REPEAT_INTERVAL < now; });
     if (logged_.try_emplace(text, now).second) {
         logger::info("join", "{}", text);
     }
@@ -72,108 +73,108 @@ void Joiner::run() {
         if (named.targets.empty() && options_.advice_if_unreachable.empty()) {
             report("joining: --join resolves to no address: " + named.problem);
         }
-        answered_ = false;
+        responded_ = false;
         failures_.clear();
         for (const JoinTarget& target : named.targets) {
-            if (stopping_ || ask(target) == Step::done) {
+            if (stopping_ || try_target(target) == Step::done) {
                 return;
             }
         }
-        if (!answered_ && !options_.advice_if_unreachable.empty()) {
+        if (!responded_ && !options_.advice_if_unreachable.empty()) {
             report(options_.advice_if_unreachable);
-        } else if (!answered_ && !failures_.empty()) {
+        } else if (!responded_ && !failures_.empty()) {
             // While any member responds, its response is more useful than these errors.
             failures_.resize(std::min(failures_.size(), FAILURES_SHOWN_MAX));
             report(fmt::format("joining: no member accepted the connection: {}",
                                fmt::join(failures_, "; ")));
         }
-        heard_ = true;
+        membership_checked_ = true;
         // Poll slowly if the node still seems to be a member, because the rejection was probably a
         // mistake.
-        const bool idle = options_.former_id != 0 && !stranger_ && !options_.log_lost &&
+        const bool idle = options_.former_id != 0 && !non_member_ && !options_.log_lost &&
                           !(options_.successor && options_.successor() != 0);
         (void)wake_.wait_until(std::chrono::steady_clock::now() + (idle ? LONG_PAUSE : PAUSE));
     }
 }
 
-Joiner::Step Joiner::ask(const JoinTarget& target) {
+Joiner::Step Joiner::try_target(const JoinTarget& target) {
     auto member = options_.dialer.dial(target.host, target.p2p_port);
     if (member && (*member)->peer_key() == options_.dialer.own_key) {
         return Step::again;  // The --join list may include this node.
     }
-    auto answer =
+    auto response =
         member ? request_to_join(**member) : Result<JoinResponse, std::string>(Err(member.error()));
-    if (!answer) {
-        std::string failure = fmt::format("{} ({})", to_string(target), answer.error());
+    if (!response) {
+        std::string failure = fmt::format("{} ({})", to_string(target), response.error());
         if (std::ranges::find(failures_, failure) == failures_.end()) {
             log("joining: request failed: " + failure);
             failures_.push_back(std::move(failure));
         }
         return Step::again;
     }
-    if (options_.successor && answer->epoch < options_.successor()) {
+    if (options_.successor && response->epoch < options_.successor()) {
         return Step::again;  // This is another machine of the superseded cluster.
     }
-    answered_ = true;
-    return take_in(**member, *answer);
+    responded_ = true;
+    return handle_join_response(**member, *response);
 }
 
 Result<JoinResponse, std::string> Joiner::request_to_join(p2p::Conversation& member) {
-    TRY(const Bytes heard,
+    TRY(const Bytes body,
         member.ask(encode_request(JoinRequest{.token = to_bytes(bytes_of(options_.token)),
                                               .address = options_.own}),
-                   ANSWER_MS));
-    auto answer = decode_join_response(heard);
-    if (!answer) {
+                   JOIN_TIMEOUT_MS));
+    auto response = decode_join_response(body);
+    if (!response) {
         return Err(std::string("malformed response"));
     }
-    return *std::move(answer);
+    return *std::move(response);
 }
 
-Joiner::Step Joiner::take_in(p2p::Conversation& member, const JoinResponse& answer) {
-    if (answer.removed || answer.raft_id > options_.former_id) {
-        notice_epoch(member, answer.epoch);
+Joiner::Step Joiner::handle_join_response(p2p::Conversation& member, const JoinResponse& response) {
+    if (response.removed || response.raft_id > options_.former_id) {
+        notice_epoch(member, response.epoch);
     }
-    stranger_ = answer.raft_id == 0;
+    non_member_ = response.raft_id == 0;
     // The IDs of a cluster that superseded this node's log say nothing about the former ID.
     const bool in_successor = options_.successor && options_.successor() != 0;
-    if (answer.raft_id != 0 && answer.raft_id <= options_.former_id && !in_successor) {
+    if (response.raft_id != 0 && response.raft_id <= options_.former_id && !in_successor) {
         // Either this node is still a member and the peer that rejected it was out of date, or the
         // responder is out of date and reports an older ID (IDs only grow).
         return Step::again;
     }
-    heard_ = true;
-    if (answer.raft_id == 0) {
-        if (answer.removed) {
-            hand_on_accepted(member);
+    membership_checked_ = true;
+    if (response.raft_id == 0) {
+        if (response.removed) {
+            hand_off_accepted(member);
         }
         consensus::MemberAddress own = options_.own;
         if (own.host.empty()) {
-            own.host = answer.seen_host;
+            own.host = response.seen_host;
         }
         report(fmt::format(
             "joining: not a member of the cluster{}{}. On a member run raft_addPeer(\"{}\"), or "
             "raft_addLearner; this node then joins automatically",
-            answer.text.empty() ? "" : ": ", answer.text, consensus::enode_text(own)));
+            response.text.empty() ? "" : ": ", response.text, consensus::enode_text(own)));
         return Step::again;
     }
-    auto configuration = raft::decode_configuration(answer.configuration);
-    auto keys = consensus::decode_member_keys(answer.member_keys);
+    auto configuration = raft::decode_configuration(response.configuration);
+    auto keys = consensus::decode_member_keys(response.member_keys);
     if (!configuration || !keys) {
         report("joining: malformed response from the cluster");
         return Step::again;
     }
-    if (options_.expected_id != 0 && options_.expected_id != answer.raft_id) {
+    if (options_.expected_id != 0 && options_.expected_id != response.raft_id) {
         finished_(
             fmt::format("--raftjoinexisting {} is wrong: the cluster knows this node as raft ID "
                         "{}. Start without the flag",
-                        options_.expected_id, answer.raft_id));
+                        options_.expected_id, response.raft_id));
         return Step::done;
     }
-    Joined joined{.raft_id = answer.raft_id,
+    Joined joined{.raft_id = response.raft_id,
                   .configuration = *std::move(configuration),
                   .member_keys = *std::move(keys)};
-    auto ready = get_state(member, answer, joined);
+    auto ready = get_state(member, response, joined);
     if (ready) {
         ready = write_joined(options_.files.joined, joined);
     }
@@ -200,9 +201,9 @@ void Joiner::notice_epoch(const p2p::Conversation& member, uint64_t epoch) {
 }
 
 /// Hands off this node's accepted, uncommitted transactions to `member`.
-void Joiner::hand_on_accepted(p2p::Conversation& member) {
+void Joiner::hand_off_accepted(p2p::Conversation& member) {
     const auto now = std::chrono::steady_clock::now();
-    if (!options_.unsettled || now < hand_on_at_) {
+    if (!options_.unsettled || now < next_handoff_at_) {
         return;
     }
     const auto handed = hand_off(member, *options_.unsettled);
@@ -216,11 +217,11 @@ void Joiner::hand_on_accepted(p2p::Conversation& member) {
         logger::info("join", "handed off {} accepted transactions to the remaining members",
                      handed->settled);
     }
-    if (handed->refused != 0) {
+    if (handed->rejected != 0) {
         logger::warn("join",
                      "a member rejected the handoff of {} accepted transactions, will retry: {}",
-                     handed->refused, handed->first_refusal);
-        hand_on_at_ = now + (handed->settled != 0 ? PAUSE : LONG_PAUSE);
+                     handed->rejected, handed->first_rejection);
+        next_handoff_at_ = now + (handed->settled != 0 ? PAUSE : LONG_PAUSE);
     }
 }
 
@@ -230,9 +231,9 @@ namespace {
 
 Result<Anchor, std::string> fetch_anchor(p2p::Conversation& member, uint64_t index,
                                          uint64_t number) {
-    TRY(const Bytes answer,
-        member.ask(encode_request(GetAnchor{.index = index, .number = number}), ANSWER_MS));
-    auto anchor = decode_anchor(answer);
+    TRY(const Bytes response,
+        member.ask(encode_request(GetAnchor{.index = index, .number = number}), JOIN_TIMEOUT_MS));
+    auto anchor = decode_anchor(response);
     if (!anchor) {
         return Err(std::string("malformed response from a member"));
     }
@@ -263,7 +264,7 @@ class LogHold {
         }
         next_ = now + HOLD_PAUSE;
         for (auto& member : members_) {
-            if (member && !member->ask(encode_request(HoldLog{index_}), ANSWER_MS)) {
+            if (member && !member->ask(encode_request(HoldLog{index_}), JOIN_TIMEOUT_MS)) {
                 member.reset();
             }
         }
@@ -300,31 +301,31 @@ Result<bool, std::string> Joiner::keep_own_state(p2p::Conversation& member, Join
     return true;
 }
 
-Result<void, std::string> Joiner::get_state(p2p::Conversation& member, const JoinResponse& answer,
+Result<void, std::string> Joiner::get_state(p2p::Conversation& member, const JoinResponse& response,
                                             Joined& joined) {
     // Log indexes of different generations cannot be compared.
-    if (answer.epoch == options_.known.epoch || options_.former_id == 0) {
-        TRY(const bool keeps, keep_own_state(member, joined, answer.commit_index));
+    if (response.epoch == options_.known.epoch || options_.former_id == 0) {
+        TRY(const bool keeps, keep_own_state(member, joined, response.commit_index));
         if (keeps) {
             return {};
         }
     }
-    const raft::Member* found = joined.configuration.find(answer.leader);
+    const raft::Member* found = joined.configuration.find(response.leader);
     const auto leader = found == nullptr ? std::nullopt : to_endpoint(*found);
-    const uint64_t held_from = answer.commit_index - std::min(answer.commit_index, HELD_BEFORE);
+    const uint64_t held_from = response.commit_index - std::min(response.commit_index, HELD_BEFORE);
     if (!leader || leader->node_key != member.peer_key()) {
         return fetch_from(member, joined, held_from);
     }
     // Prefer a follower as the source, so that the leader is not slowed down. If a source fails and
     // leaves no partial download to resume, try the next one.
-    const auto others = options_.dialer.reach(joined.configuration, answer.leader);
+    const auto others = options_.dialer.reach(joined.configuration, response.leader);
     if (others.empty()) {
         return fetch_from(member, joined, held_from);
     }
     Result<void, std::string> fetched;
     for (const auto& other : others) {
         fetched = fetch_from(*other, joined, held_from);
-        if (fetched || stopping_ || has_begun(options_.files.incoming)) {
+        if (fetched || stopping_ || has_download(options_.files.incoming)) {
             break;
         }
     }
@@ -338,47 +339,49 @@ Result<void, std::string> Joiner::fetch_from(p2p::Conversation& source, Joined& 
                                   .report = [this](std::string text) { report(std::move(text)); },
                                   .alive = [&hold] { hold.renew(); },
                                   .stopping = &stopping_}));
-    const auto proven = check_state(source, joined.member_keys, [&hold] { hold.renew(); });
-    if (!proven) {
-        return proven.error().untrue ? discard_state(proven.error().text)
-                                     : Err(proven.error().text);
+    const auto verified_state = check_state(source, joined.member_keys, [&hold] { hold.renew(); });
+    if (!verified_state) {
+        return verified_state.error().invalid ? discard_state(verified_state.error().text)
+                                              : Err(verified_state.error().text);
     }
-    TRY(const Anchor anchor, fetch_anchor(source, proven->applied_index, proven->number));
+    TRY(const Anchor anchor,
+        fetch_anchor(source, verified_state->applied_index, verified_state->number));
     if (!anchor.ok) {
         return discard_state(
             "the member has compacted the log entries that follow the fetched state; fetching the "
             "state again");
     }
-    if (anchor.block_hash != proven->block_hash) {
-        return discard_state(
-            fmt::format("the member's own block {} differs from the one it sent", proven->number));
+    if (anchor.block_hash != verified_state->block_hash) {
+        return discard_state(fmt::format("the member's own block {} differs from the one it sent",
+                                         verified_state->number));
     }
-    TRY_VOID(confirm_head(hold.members(), source.peer_key(), *proven));
-    TRY(joined.base, to_base(proven->applied_index, anchor));
+    TRY_VOID(confirm_head(hold.members(), source.peer_key(), *verified_state));
+    TRY(joined.base, to_base(verified_state->applied_index, anchor));
     return finish_state(options_.files.incoming);
 }
 
 /// Waits until a majority of the reachable voters, including the source, have the fetched head
 /// block. A voter that does not have the block yet counts as reachable, but not as agreeing.
-Result<void, std::string> Joiner::confirm_head(const Dialer::Members& witnesses,
+Result<void, std::string> Joiner::confirm_head(const Dialer::Members& voters,
                                                const p2p::NodeKey& source,
-                                               const ProvenState& proven) {
+                                               const VerifiedState& verified_state) {
     const auto deadline = std::chrono::steady_clock::now() + CONFIRM_TIMEOUT;
     for (;;) {
         size_t reachable = 1;
         size_t agreeing = 1;
-        for (const auto& witness : witnesses) {
-            if (!witness || witness->peer_key() == source) {
+        for (const auto& voter : voters) {
+            if (!voter || voter->peer_key() == source) {
                 continue;
             }
-            const auto anchor = fetch_anchor(*witness, proven.applied_index, proven.number);
+            const auto anchor =
+                fetch_anchor(*voter, verified_state.applied_index, verified_state.number);
             if (anchor && !anchor->block_hash.is_zero() &&
-                anchor->block_hash != proven.block_hash) {
+                anchor->block_hash != verified_state.block_hash) {
                 return discard_state(
-                    fmt::format("two members disagree about block {}", proven.number));
+                    fmt::format("two members disagree about block {}", verified_state.number));
             }
             reachable += anchor ? 1 : 0;
-            agreeing += anchor && anchor->block_hash == proven.block_hash ? 1 : 0;
+            agreeing += anchor && anchor->block_hash == verified_state.block_hash ? 1 : 0;
         }
         if (2 * agreeing > reachable) {
             return {};
@@ -390,7 +393,7 @@ Result<void, std::string> Joiner::confirm_head(const Dialer::Members& witnesses,
             return discard_state(fmt::format(
                 "only {} of {} reachable voters have block {} of the fetched state; stop or repair "
                 "the members that apply no blocks",
-                agreeing, reachable, proven.number));
+                agreeing, reachable, verified_state.number));
         }
         (void)wake_.wait_for(CONFIRM_PAUSE);
     }
@@ -398,59 +401,59 @@ Result<void, std::string> Joiner::confirm_head(const Dialer::Members& witnesses,
 
 /// Verifies the fetched state while downloading the newest blocks. Both take seconds on a large
 /// chain, so they run in parallel.
-Result<ProvenState, BlockFetchProblem> Joiner::check_state(p2p::Conversation& source,
+Result<VerifiedState, BlockFetchError> Joiner::check_state(p2p::Conversation& source,
                                                            const consensus::MemberKeys& members,
                                                            const std::function<void()>& alive) {
-    const auto untrue = [](std::string text) {
-        return Err(BlockFetchProblem{.text = std::move(text), .untrue = true});
+    const auto invalid = [](std::string text) {
+        return Err(BlockFetchError{.text = std::move(text), .invalid = true});
     };
     const auto opened = open_fetched(options_.chain, members);
     if (!opened) {
-        return untrue(opened.error());
+        return invalid(opened.error());
     }
     chain::Chain& chain = **opened;
     auto missing = chain.backfill();
     if (!missing) {
-        return untrue(missing.error());
+        return invalid(missing.error());
     }
-    auto proving = std::async(std::launch::async, [&chain] { return prove_state(chain); });
+    auto verifying = std::async(std::launch::async, [&chain] { return verify_state(chain); });
     const auto fetched = fetch_newest_blocks(source, *missing, alive);
     report("joining: verifying the fetched state");
-    while (proving.wait_for(PAUSE) != std::future_status::ready) {
+    while (verifying.wait_for(PAUSE) != std::future_status::ready) {
         alive();
     }
-    auto proven = proving.get();
-    if (!proven) {
-        return untrue(std::move(proven).error());
+    auto verified_state = verifying.get();
+    if (!verified_state) {
+        return invalid(std::move(verified_state).error());
     }
     TRY_VOID(fetched);
     // Without a flush the next start would read it all again.
     if (const auto flushed = chain.flush(); !flushed) {
-        return Err(BlockFetchProblem{.text = flushed.error().detail});
+        return Err(BlockFetchError{.text = flushed.error().detail});
     }
-    return *std::move(proven);
+    return *std::move(verified_state);
 }
 
 /// Fetches the newest blocks, up to `options_.block_bytes`. A short chain is then already complete.
-Result<void, BlockFetchProblem> Joiner::fetch_newest_blocks(p2p::Conversation& source,
-                                                            chain::Backfill& missing,
-                                                            const std::function<void()>& alive) {
+Result<void, BlockFetchError> Joiner::fetch_newest_blocks(p2p::Conversation& source,
+                                                          chain::Backfill& missing,
+                                                          const std::function<void()>& alive) {
     const auto wanted = [&](uint64_t blocks, uint64_t bytes) {
         alive();
         report(fmt::format("joining: fetching the newest blocks, {} received", blocks));
         return !stopping_ && bytes < options_.block_bytes;
     };
-    TRY_VOID(fetch_blocks(missing, blocks_of(source), wanted));
-    return stopping_ ? Result<void, BlockFetchProblem>(Err(BlockFetchProblem{.text = "stopped"}))
-                     : Result<void, BlockFetchProblem>();
+    TRY_VOID(fetch_blocks(missing, member_block_source(source), wanted));
+    return stopping_ ? Result<void, BlockFetchError>(Err(BlockFetchError{.text = "stopped"}))
+                     : Result<void, BlockFetchError>();
 }
 
 /// Deletes the downloaded state, so that the next attempt starts over, and returns `reason` as an
 /// error.
-Err<std::string> Joiner::discard_state(std::string why) const {
+Err<std::string> Joiner::discard_state(std::string reason) const {
     std::error_code ignored;
     std::filesystem::remove_all(options_.files.incoming, ignored);
-    return Err(std::move(why));
+    return Err(std::move(reason));
 }
 
 }  // namespace otento::sync

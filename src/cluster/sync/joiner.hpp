@@ -83,36 +83,37 @@ class Joiner {
     /// Returns a status message that says what the join is waiting for. Any thread may call it.
     [[nodiscard]] std::string progress() const { return *progress_.get(); }
     /// Returns true if the latest response said that this node is not, or is no longer, a member.
-    [[nodiscard]] bool is_stranger() const noexcept { return stranger_; }
+    [[nodiscard]] bool is_non_member() const noexcept { return non_member_; }
     /// Returns true once a member has reported a change in this node's membership, or the first
     /// round of requests has ended. By then a later epoch has been reported through `superseded`.
-    [[nodiscard]] bool has_heard() const noexcept { return heard_; }
+    [[nodiscard]] bool has_checked_membership() const noexcept { return membership_checked_; }
     void stop();
 
   private:
     enum class Step { again, done };
 
     void run();
-    [[nodiscard]] Step ask(const JoinTarget& target);
+    [[nodiscard]] Step try_target(const JoinTarget& target);
     [[nodiscard]] Result<JoinResponse, std::string> request_to_join(p2p::Conversation& member);
-    [[nodiscard]] Step take_in(p2p::Conversation& member, const JoinResponse& answer);
+    [[nodiscard]] Step handle_join_response(p2p::Conversation& member,
+                                            const JoinResponse& response);
     [[nodiscard]] Result<void, std::string> get_state(p2p::Conversation& member,
-                                                      const JoinResponse& answer, Joined& joined);
+                                                      const JoinResponse& response, Joined& joined);
     [[nodiscard]] Result<void, std::string> fetch_from(p2p::Conversation& source, Joined& joined,
                                                        uint64_t held_from);
-    [[nodiscard]] Result<ProvenState, BlockFetchProblem> check_state(
+    [[nodiscard]] Result<VerifiedState, BlockFetchError> check_state(
         p2p::Conversation& source, const consensus::MemberKeys& members,
         const std::function<void()>& alive);
-    [[nodiscard]] Result<void, BlockFetchProblem> fetch_newest_blocks(
+    [[nodiscard]] Result<void, BlockFetchError> fetch_newest_blocks(
         p2p::Conversation& source, chain::Backfill& missing, const std::function<void()>& alive);
-    [[nodiscard]] Result<void, std::string> confirm_head(const Dialer::Members& witnesses,
+    [[nodiscard]] Result<void, std::string> confirm_head(const Dialer::Members& voters,
                                                          const p2p::NodeKey& source,
-                                                         const ProvenState& proven);
-    [[nodiscard]] Err<std::string> discard_state(std::string why) const;
+                                                         const VerifiedState& verified_state);
+    [[nodiscard]] Err<std::string> discard_state(std::string reason) const;
     [[nodiscard]] Result<bool, std::string> keep_own_state(p2p::Conversation& member,
                                                            Joined& joined, uint64_t commit_index);
     void notice_epoch(const p2p::Conversation& member, uint64_t epoch);
-    void hand_on_accepted(p2p::Conversation& member);
+    void hand_off_accepted(p2p::Conversation& member);
     /// Logs the text unless it was logged recently.
     void log(const std::string& text);
     void report(std::string text);
@@ -120,15 +121,15 @@ class Joiner {
     const JoinOptions options_;
     const std::function<void(std::string)> finished_;
     Published<std::string> progress_;
-    bool answered_ = false;  ///< True if any node responded in this round. Joiner thread only.
+    bool responded_ = false;  ///< True if any node responded in this round. Joiner thread only.
     /// The errors of the nodes that did not respond in this round. Joiner thread only.
     std::vector<std::string> failures_;
     std::atomic<bool> stopping_ = false;
-    std::atomic<bool> stranger_ = false;
-    std::atomic<bool> heard_ = false;
+    std::atomic<bool> non_member_ = false;
+    std::atomic<bool> membership_checked_ = false;
     bool superseded_ = false;  ///< True once `options_.superseded` was called. Joiner thread only.
     /// The earliest time for the next transaction handoff. Joiner thread only.
-    std::chrono::steady_clock::time_point hand_on_at_{};
+    std::chrono::steady_clock::time_point next_handoff_at_{};
     /// When each recent message was logged. Members may give different responses in turn, so
     /// remembering only the last message would not stop repeats. Joiner thread only.
     std::map<std::string, std::chrono::steady_clock::time_point> logged_;

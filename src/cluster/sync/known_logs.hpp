@@ -25,13 +25,13 @@ class KnownLogs {
 
     /// Returns true if the member is new or presents the same log instance ID as before. A new
     /// member's ID is stored before the call returns, unless the disk is full.
-    [[nodiscard]] bool admit(uint64_t raft_id, uint64_t birth);
+    [[nodiscard]] bool admit(uint64_t raft_id, uint64_t instance_id);
 
   private:
     explicit KnownLogs(std::string path) : path_(std::move(path)) {}
 
     std::string path_;
-    std::map<uint64_t, uint64_t> births_;
+    std::map<uint64_t, uint64_t> instance_ids_;
 };
 
 }  // namespace otento::sync

@@ -23,12 +23,12 @@ TEST(KnownLogs, a_member_with_another_log_is_not_admitted) {
     EXPECT_TRUE(again.admit(2, 77));
 }
 
-TEST(KnownLogs, a_log_keeps_its_birth_mark_and_a_new_one_has_another) {
+TEST(KnownLogs, a_log_keeps_its_instance_id_and_a_new_log_gets_another) {
     const storage::testing::TemporaryDirectory directory;
-    const uint64_t birth = load_or_create_log_instance_id(directory.path()).value();
-    EXPECT_EQ(load_or_create_log_instance_id(directory.path()).value(), birth);
+    const uint64_t instance_id = load_or_create_log_instance_id(directory.path()).value();
+    EXPECT_EQ(load_or_create_log_instance_id(directory.path()).value(), instance_id);
     std::filesystem::remove(directory.path() + "/birth");
-    EXPECT_NE(load_or_create_log_instance_id(directory.path()).value(), birth);
+    EXPECT_NE(load_or_create_log_instance_id(directory.path()).value(), instance_id);
 }
 
 }  // namespace

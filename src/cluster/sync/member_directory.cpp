@@ -9,7 +9,7 @@ namespace {
 
 /// How long a removed member stays in the peer list. This is longer than Raft keeps notifying it of
 /// the removal, and long enough for a response.
-constexpr uint64_t FAREWELL_MS = 5'000;
+constexpr uint64_t REMOVED_PEER_GRACE_MS = 5'000;
 
 }  // namespace
 
@@ -30,10 +30,10 @@ std::optional<p2p::Endpoint> to_endpoint(const raft::Member& member) {
 /// because peers are authenticated by key.
 void MemberDirectory::add_listed(p2p::Endpoint& member) const {
     for (const p2p::Endpoint& listed : listed_) {
-        const p2p::PeerAddress place{listed.host, listed.p2p_port, listed.raft_port};
+        const p2p::PeerAddress address{listed.host, listed.p2p_port, listed.raft_port};
         const p2p::PeerAddress known{member.host, member.p2p_port, member.raft_port};
-        if (listed.node_key == member.node_key && listed.raft_port != 0 && place != known) {
-            member.others.push_back(place);
+        if (listed.node_key == member.node_key && listed.raft_port != 0 && address != known) {
+            member.others.push_back(address);
         }
     }
 }
@@ -78,7 +78,7 @@ std::optional<std::vector<p2p::Endpoint>> MemberDirectory::follow(const ordering
     }
     for (const p2p::Endpoint& old : members_) {
         if (status.configuration.find(old.raft_id) == nullptr) {
-            leaving_.push_back({.endpoint = old, .until_ms = now_ms + FAREWELL_MS});
+            leaving_.push_back({.endpoint = old, .until_ms = now_ms + REMOVED_PEER_GRACE_MS});
         }
     }
     members_ = members;

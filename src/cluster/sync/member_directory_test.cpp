@@ -31,14 +31,14 @@ std::vector<uint64_t> ids(const std::optional<std::vector<p2p::Endpoint>>& endpo
     return out;
 }
 
-TEST(MemberDirectory, speaks_only_of_changes) {
+TEST(MemberDirectory, reports_only_changes) {
     MemberDirectory directory({});
     EXPECT_EQ(ids(directory.follow(status_of({1, 2}, 0), 0)), (std::vector<uint64_t>{1, 2}));
     EXPECT_FALSE(directory.follow(status_of({1, 2}, 0), 1));
     EXPECT_EQ(ids(directory.follow(status_of({1, 2, 3}, 5), 2)), (std::vector<uint64_t>{1, 2, 3}));
 }
 
-TEST(MemberDirectory, who_leaves_is_still_reached_for_a_while) {
+TEST(MemberDirectory, keeps_a_removed_member_for_a_grace_period) {
     MemberDirectory directory({});
     (void)directory.follow(status_of({1, 2, 3}, 0), 0);
     EXPECT_EQ(ids(directory.follow(status_of({1, 2}, 5), 100)), (std::vector<uint64_t>{1, 2, 3}));
@@ -55,7 +55,7 @@ TEST(MemberDirectory, a_joiner_keeps_its_contacts_until_it_is_named) {
     EXPECT_EQ(ids(directory.follow(status_of({1, 3}, 2), 0)), (std::vector<uint64_t>{1, 3}));
 }
 
-TEST(MemberDirectory, the_operators_list_tells_where_else_a_member_may_be) {
+TEST(MemberDirectory, adds_alternative_addresses_from_static_nodes) {
     p2p::Endpoint moved = *to_endpoint(member(3));
     moved.raft_id = 1;  // The position in the list, which must be ignored.
     moved.p2p_port = 77;

@@ -120,7 +120,7 @@ void MemberDiscovery::run_round() {
     for (size_t i = 0; i < std::min(targets.size(), TARGETS_PER_ROUND_MAX); ++i) {
         const size_t at = next_target_++ % targets.size();
         pending.push_back(std::async(std::launch::async, [this, &targets, at, named_count] {
-            return ask(targets[at], at < named_count);
+            return request_view(targets[at], at < named_count);
         }));
     }
     std::vector<PeerView> views;
@@ -141,7 +141,7 @@ void MemberDiscovery::run_round() {
     options_.on_result(result);
 }
 
-std::optional<PeerView> MemberDiscovery::ask(const JoinTarget& target, bool named) const {
+std::optional<PeerView> MemberDiscovery::request_view(const JoinTarget& target, bool named) const {
     const auto peer = options_.dialer.dial(target.host, target.p2p_port);
     if (!peer || (*peer)->peer_key() == options_.dialer.own_key) {
         return std::nullopt;

@@ -64,7 +64,7 @@ class MemberDiscovery {
   private:
     void run();
     void run_round();
-    [[nodiscard]] std::optional<PeerView> ask(const JoinTarget& target, bool named) const;
+    [[nodiscard]] std::optional<PeerView> request_view(const JoinTarget& target, bool named) const;
 
     const DiscoveryOptions options_;
     std::vector<p2p::Endpoint> discovered_;  ///< The members from the latest round that found any.

@@ -76,16 +76,16 @@ Result<void, std::string> check_size(raft::Configuration bootstrap) {
         members, bootstrap.members.size()));
 }
 
-Result<void, std::string> leave_behind(const std::string& log_directory, uint64_t raft_id) {
-    const std::string place = fmt::format("{}.left-{}", log_directory, raft_id);
+Result<void, std::string> retire_log(const std::string& log_directory, uint64_t raft_id) {
+    const std::string moved_to = fmt::format("{}.left-{}", log_directory, raft_id);
     std::error_code error;
-    std::filesystem::remove_all(place, error);
-    std::filesystem::rename(log_directory, place, error);
+    std::filesystem::remove_all(moved_to, error);
+    std::filesystem::rename(log_directory, moved_to, error);
     if (error) {
         return Err(
             fmt::format("cannot rename the old raft log {}: {}", log_directory, error.message()));
     }
-    logger::info("start", "the log of the former raft ID {} was moved to {}", raft_id, place);
+    logger::info("start", "the log of the former raft ID {} was moved to {}", raft_id, moved_to);
     return {};
 }
 
@@ -124,7 +124,7 @@ Result<MemberIdentity, std::string> find_member_identity(const config::NodeOptio
         joined && successor.value_or(0) != 0 && joined->configuration.epoch >= *successor;
     if (*stored && joined && (joined->raft_id != (*stored)->raft_id || joined_successor)) {
         // The cluster has assigned a new ID, so the log of the old ID is obsolete.
-        TRY_VOID(leave_behind(log_directory, (*stored)->raft_id));
+        TRY_VOID(retire_log(log_directory, (*stored)->raft_id));
         stored = std::optional<storage::Identity>{};
     }
     MemberIdentity out;
@@ -159,7 +159,7 @@ Result<MemberIdentity, std::string> find_member_identity(const config::NodeOptio
     }
     if (joined && joined->raft_id == out.raft_id) {
         out.contacts = endpoints_of(joined->configuration, out.raft_id);
-        out.founders = joined->member_keys;
+        out.member_keys = joined->member_keys;
         if (joined->base.index != 0) {
             out.fetched = joined->base;
         }

@@ -28,7 +28,7 @@ struct MemberIdentity {
     /// members, these only serve as alternative addresses.
     std::vector<p2p::Endpoint> listed;
     /// The keys of all current and former members, as reported when this node joined.
-    consensus::MemberKeys founders;
+    consensus::MemberKeys member_keys;
     /// The log position of the state with which this node joined; empty if it joined without one.
     std::optional<ordering::SnapshotMeta> fetched;
     /// True if ordering has just moved from etcd to Raft, so that the first election needs all

@@ -13,14 +13,14 @@
 namespace otento::sync {
 namespace {
 
-class PlaceTest : public ::testing::Test {
+class MemberIdentityTest : public ::testing::Test {
   protected:
-    PlaceTest() {
+    MemberIdentityTest() {
         std::string pattern = std::filesystem::temp_directory_path() / "otento-place-XXXXXX";
         datadir.root = mkdtemp(pattern.data());
         log = datadir.root + "/raft-wal";
     }
-    ~PlaceTest() override { std::filesystem::remove_all(datadir.root); }
+    ~MemberIdentityTest() override { std::filesystem::remove_all(datadir.root); }
 
     static p2p::NodeKey key(uint8_t n) {
         p2p::NodeKey out;
@@ -53,7 +53,7 @@ class PlaceTest : public ::testing::Test {
     std::unique_ptr<storage::Disk> disk = storage::make_posix_disk();
 };
 
-TEST_F(PlaceTest, a_first_start_goes_by_the_position_of_the_key) {
+TEST_F(MemberIdentityTest, the_first_start_uses_the_position_of_the_key) {
     list({7, 8, 9});
     const auto place = find(8);
     ASSERT_TRUE(place) << place.error();
@@ -64,7 +64,7 @@ TEST_F(PlaceTest, a_first_start_goes_by_the_position_of_the_key) {
     EXPECT_EQ(place->contacts[1].raft_id, 3u);
 }
 
-TEST_F(PlaceTest, a_restart_goes_by_the_log_whatever_became_of_the_list) {
+TEST_F(MemberIdentityTest, a_restart_uses_the_log_and_ignores_the_list) {
     start_as(2, 8);
     list({8, 9, 7});
     EXPECT_EQ(find(8)->raft_id, 2u);
@@ -79,7 +79,7 @@ TEST_F(PlaceTest, a_restart_goes_by_the_log_whatever_became_of_the_list) {
     EXPECT_TRUE(place->bootstrap.members.empty());
 }
 
-TEST_F(PlaceTest, another_key_or_another_id_is_refused_in_one_sentence) {
+TEST_F(MemberIdentityTest, rejects_another_key_or_id_with_an_explanation) {
     start_as(2, 8);
     const auto stranger = find(9);
     ASSERT_FALSE(stranger);
@@ -92,7 +92,7 @@ TEST_F(PlaceTest, another_key_or_another_id_is_refused_in_one_sentence) {
     EXPECT_TRUE(find(8));
 }
 
-TEST_F(PlaceTest, a_joiner_starts_no_cluster_of_its_own) {
+TEST_F(MemberIdentityTest, a_joiner_starts_no_cluster_of_its_own) {
     list({7, 8});
     EXPECT_EQ(find(9)->raft_id, 0u) << "not listed: it has to ask";
     options.join = {"127.0.0.1:1"};
@@ -105,7 +105,7 @@ TEST_F(PlaceTest, a_joiner_starts_no_cluster_of_its_own) {
     EXPECT_EQ(find(8)->raft_id, 0u);
 }
 
-TEST_F(PlaceTest, what_the_cluster_said_is_remembered) {
+TEST_F(MemberIdentityTest, uses_the_stored_join_response) {
     list({7, 8});
     std::filesystem::create_directories(datadir.geth());
     Joined joined{.raft_id = 5, .configuration = {}, .member_keys = {{1, key(7)}}};
@@ -120,7 +120,7 @@ TEST_F(PlaceTest, what_the_cluster_said_is_remembered) {
     EXPECT_TRUE(place->bootstrap.members.empty());
     ASSERT_EQ(place->contacts.size(), 1u);
     EXPECT_EQ(place->contacts[0].node_key, key(7));
-    EXPECT_EQ(place->founders, joined.member_keys);
+    EXPECT_EQ(place->member_keys, joined.member_keys);
 }
 
 }  // namespace

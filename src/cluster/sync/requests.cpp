@@ -7,17 +7,17 @@ enum Kind : uint64_t {
     request_to_join = 1,
     open_state = 2,
     read_state = 3,
-    ask_anchor = 4,
+    get_anchor = 4,
     hold_log = 5,
     handoff = 6,
-    ask_blocks = 7,
-    found = 8,
-    ask_standing = 9,
+    get_blocks = 7,
+    bootstrap = 8,
+    get_log_status = 9,
 };
 
 constexpr size_t FILES_MAX = 1'000'000;
 constexpr size_t NAME_BYTES_MAX = 255;
-constexpr size_t FOUNDERS_MAX = 1'000;
+constexpr size_t INITIAL_MEMBERS_MAX = 1'000;
 
 void write_node(rlp::Writer& out, const config::Enode& node) {
     out.string(consensus::encode_member({.node_key = node.node_id,
@@ -54,7 +54,7 @@ Result<InitialMembers, rlp::Error> read_nodes(rlp::Reader& items) {
     TRY(rlp::Reader nodes, items.read_list());
     InitialMembers out;
     while (!nodes.at_end()) {
-        if (out.size() == FOUNDERS_MAX) {
+        if (out.size() == INITIAL_MEMBERS_MAX) {
             return Err(rlp::Error::overflow);
         }
         TRY(config::Enode node, read_node(nodes));
@@ -65,10 +65,10 @@ Result<InitialMembers, rlp::Error> read_nodes(rlp::Reader& items) {
 
 struct Write {
     rlp::Writer& out;
-    void operator()(const JoinRequest& who) const {
+    void operator()(const JoinRequest& join) const {
         out.uint(uint64_t{request_to_join})
-            .string(who.token)
-            .string(consensus::encode_member(who.address));
+            .string(join.token)
+            .string(consensus::encode_member(join.address));
     }
     void operator()(const OpenState&) const { out.uint(uint64_t{open_state}); }
     void operator()(const ReadState& read) const {
@@ -79,10 +79,10 @@ struct Write {
             .uint(read.length);
     }
     void operator()(const GetBlocks& blocks) const {
-        out.uint(uint64_t{ask_blocks}).uint(blocks.from);
+        out.uint(uint64_t{get_blocks}).uint(blocks.from);
     }
     void operator()(const GetAnchor& anchor) const {
-        out.uint(uint64_t{ask_anchor}).uint(anchor.index).uint(anchor.number);
+        out.uint(uint64_t{get_anchor}).uint(anchor.index).uint(anchor.number);
     }
     void operator()(const HoldLog& hold) const { out.uint(uint64_t{hold_log}).uint(hold.index); }
     void operator()(const HandoffRequest& given) const {
@@ -92,19 +92,19 @@ struct Write {
         }
         out.end_list();
     }
-    void operator()(const GetLogStatus&) const { out.uint(uint64_t{ask_standing}); }
-    void operator()(const FoundRequest& request) const {
-        out.uint(uint64_t{found})
+    void operator()(const GetLogStatus&) const { out.uint(uint64_t{get_log_status}); }
+    void operator()(const BootstrapRequest& request) const {
+        out.uint(uint64_t{bootstrap})
             .uint(request.ballot.round)
             .string(request.ballot.node)
             .uint(request.expect);
         write_node(out, request.self);
-        write_nodes(out, request.founders);
+        write_nodes(out, request.initial_members);
     }
 };
 
-Result<Request, rlp::Error> read_found(rlp::Reader& items) {
-    FoundRequest out;
+Result<Request, rlp::Error> read_bootstrap_request(rlp::Reader& items) {
+    BootstrapRequest out;
     TRY(out.ballot.round, items.read_uint64());
     TRY(const BytesView node, items.read_string());
     if (node.size() != out.ballot.node.size()) {
@@ -113,11 +113,11 @@ Result<Request, rlp::Error> read_found(rlp::Reader& items) {
     out.ballot.node = config::NodeId::from(node);
     TRY(out.expect, items.read_uint64());
     TRY(out.self, read_node(items));
-    TRY(out.founders, read_nodes(items));
+    TRY(out.initial_members, read_nodes(items));
     return Request(std::move(out));
 }
 
-Result<Request, rlp::Error> read_who(rlp::Reader& items) {
+Result<Request, rlp::Error> read_join_request(rlp::Reader& items) {
     JoinRequest out;
     TRY(const BytesView token, items.read_string());
     TRY(const BytesView address, items.read_string());
@@ -126,7 +126,7 @@ Result<Request, rlp::Error> read_who(rlp::Reader& items) {
     return Request(std::move(out));
 }
 
-Result<Request, rlp::Error> read_piece_question(rlp::Reader& items) {
+Result<Request, rlp::Error> read_state_request(rlp::Reader& items) {
     ReadState out;
     TRY(out.handle, items.read_uint64());
     TRY(out.file, items.read_uint64());
@@ -135,19 +135,19 @@ Result<Request, rlp::Error> read_piece_question(rlp::Reader& items) {
     return Request(out);
 }
 
-Result<Request, rlp::Error> read_anchor_question(rlp::Reader& items) {
+Result<Request, rlp::Error> read_anchor_request(rlp::Reader& items) {
     GetAnchor out;
     TRY(out.index, items.read_uint64());
     TRY(out.number, items.read_uint64());
     return Request(out);
 }
 
-Result<Request, rlp::Error> read_hand_on(rlp::Reader& items) {
+Result<Request, rlp::Error> read_handoff_request(rlp::Reader& items) {
     HandoffRequest out;
     TRY(rlp::Reader transactions, items.read_list());
     while (!transactions.at_end()) {
         TRY(const BytesView transaction, transactions.read_string());
-        if (out.transactions.size() == HAND_ON_COUNT_MAX) {
+        if (out.transactions.size() == HANDOFF_COUNT_MAX) {
             return Err(rlp::Error::overflow);
         }
         out.transactions.push_back(to_bytes(transaction));
@@ -155,29 +155,29 @@ Result<Request, rlp::Error> read_hand_on(rlp::Reader& items) {
     return Request(std::move(out));
 }
 
-Result<Request, rlp::Error> read_question(uint64_t kind, rlp::Reader& items) {
+Result<Request, rlp::Error> read_request(uint64_t kind, rlp::Reader& items) {
     switch (kind) {
         case request_to_join:
-            return read_who(items);
+            return read_join_request(items);
         case open_state:
             return Request(OpenState{});
         case read_state:
-            return read_piece_question(items);
-        case ask_anchor:
-            return read_anchor_question(items);
+            return read_state_request(items);
+        case get_anchor:
+            return read_anchor_request(items);
         case hold_log: {
             TRY(const uint64_t index, items.read_uint64());
             return Request(HoldLog{index});
         }
         case handoff:
-            return read_hand_on(items);
-        case ask_blocks: {
+            return read_handoff_request(items);
+        case get_blocks: {
             TRY(const uint64_t from, items.read_uint64());
             return Request(GetBlocks{from});
         }
-        case found:
-            return read_found(items);
-        case ask_standing:
+        case bootstrap:
+            return read_bootstrap_request(items);
+        case get_log_status:
             return Request(GetLogStatus{});
         default:
             return Err(rlp::Error::overflow);
@@ -191,10 +191,10 @@ bool plain_name(std::string_view name) {
 
 }  // namespace
 
-Bytes encode_request(const Request& question) {
+Bytes encode_request(const Request& request) {
     rlp::Writer out;
     out.begin_list();
-    std::visit(Write{out}, question);
+    std::visit(Write{out}, request);
     return out.end_list().take();
 }
 
@@ -203,12 +203,12 @@ Result<Request, rlp::Error> decode_request(BytesView in) {
     TRY(rlp::Reader items, outer.read_list());
     TRY_VOID(outer.finish());
     TRY(const uint64_t kind, items.read_uint64());
-    TRY(Request question, read_question(kind, items));
+    TRY(Request request, read_request(kind, items));
     TRY_VOID(items.finish());
-    return question;
+    return request;
 }
 
-Bytes encode_found_response(const FoundResponse& response) {
+Bytes encode_bootstrap_response(const BootstrapResponse& response) {
     rlp::Writer out;
     out.begin_list()
         .uint(uint64_t{response.promised})
@@ -217,24 +217,24 @@ Bytes encode_found_response(const FoundResponse& response) {
         .uint(uint64_t{response.formed})
         .string(bytes_of(response.seen_host));
     write_node(out, response.self);
-    write_nodes(out, response.founders);
+    write_nodes(out, response.initial_members);
     write_nodes(out, response.others);
     out.uint(response.head.number).string(response.head.hash);
     return out.end_list().take();
 }
 
-Result<FoundResponse, rlp::Error> decode_found_response(BytesView in) {
+Result<BootstrapResponse, rlp::Error> decode_bootstrap_response(BytesView in) {
     rlp::Reader outer(in);
     TRY(rlp::Reader items, outer.read_list());
     TRY_VOID(outer.finish());
-    FoundResponse out;
+    BootstrapResponse out;
     TRY(const uint64_t promised, items.read_uint64());
     TRY(out.round, items.read_uint64());
     TRY(out.expect, items.read_uint64());
     TRY(const uint64_t formed, items.read_uint64());
     TRY(const BytesView seen_host, items.read_string());
     TRY(out.self, read_node(items));
-    TRY(out.founders, read_nodes(items));
+    TRY(out.initial_members, read_nodes(items));
     TRY(out.others, read_nodes(items));
     TRY(out.head.number, items.read_uint64());
     TRY(out.head.hash, items.read_fixed<32>());
@@ -244,19 +244,19 @@ Result<FoundResponse, rlp::Error> decode_found_response(BytesView in) {
     return out;
 }
 
-Bytes encode_join_response(const JoinResponse& answer) {
+Bytes encode_join_response(const JoinResponse& response) {
     rlp::Writer out;
     out.begin_list()
-        .uint(answer.raft_id)
-        .string(answer.configuration)
-        .string(answer.member_keys)
-        .uint(answer.commit_index)
-        .uint(answer.leader)
-        .uint(uint64_t{answer.removed})
-        .string(bytes_of(answer.seen_host))
-        .string(bytes_of(answer.text))
-        .uint(answer.epoch)
-        .uint(uint64_t{answer.raft_port});
+        .uint(response.raft_id)
+        .string(response.configuration)
+        .string(response.member_keys)
+        .uint(response.commit_index)
+        .uint(response.leader)
+        .uint(uint64_t{response.removed})
+        .string(bytes_of(response.seen_host))
+        .string(bytes_of(response.text))
+        .uint(response.epoch)
+        .uint(uint64_t{response.raft_port});
     return out.end_list().take();
 }
 
@@ -291,15 +291,15 @@ Result<JoinResponse, rlp::Error> decode_join_response(BytesView in) {
     return out;
 }
 
-Bytes encode_log_status(const LogStatus& standing) {
+Bytes encode_log_status(const LogStatus& status) {
     rlp::Writer out;
     out.begin_list()
-        .uint(standing.raft_id)
-        .uint(standing.epoch)
-        .uint(standing.leader)
-        .uint(standing.last_term)
-        .uint(standing.last_index)
-        .uint(standing.number);
+        .uint(status.raft_id)
+        .uint(status.epoch)
+        .uint(status.leader)
+        .uint(status.last_term)
+        .uint(status.last_index)
+        .uint(status.number);
     return out.end_list().take();
 }
 
@@ -348,12 +348,12 @@ Result<StateOffer, rlp::Error> decode_state_offer(BytesView in) {
     return out;
 }
 
-Bytes encode_state_chunk(const StateChunk& piece) {
+Bytes encode_state_chunk(const StateChunk& chunk) {
     rlp::Writer out;
     out.begin_list()
-        .uint(uint64_t{piece.ok})
-        .uint(uint64_t{piece.crc32c})
-        .string(piece.data)
+        .uint(uint64_t{chunk.ok})
+        .uint(uint64_t{chunk.crc32c})
+        .string(chunk.data)
         .end_list();
     return out.take();
 }
@@ -425,7 +425,7 @@ Result<Anchor, rlp::Error> decode_anchor(BytesView in) {
     return out;
 }
 
-Bytes encode_texts(const std::vector<std::string>& texts) {
+Bytes encode_handoff_response(const std::vector<std::string>& texts) {
     rlp::Writer out;
     out.begin_list();
     for (const std::string& text : texts) {
@@ -434,14 +434,14 @@ Bytes encode_texts(const std::vector<std::string>& texts) {
     return out.end_list().take();
 }
 
-Result<std::vector<std::string>, rlp::Error> decode_texts(BytesView in) {
+Result<std::vector<std::string>, rlp::Error> decode_handoff_response(BytesView in) {
     rlp::Reader outer(in);
     TRY(rlp::Reader items, outer.read_list());
     TRY_VOID(outer.finish());
     std::vector<std::string> out;
     while (!items.at_end()) {
         TRY(const BytesView text, items.read_string());
-        if (out.size() == HAND_ON_COUNT_MAX) {
+        if (out.size() == HANDOFF_COUNT_MAX) {
             return Err(rlp::Error::overflow);
         }
         out.emplace_back(as_text(text));

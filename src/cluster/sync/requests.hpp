@@ -3,7 +3,7 @@
 #pragma once
 
 #include <cluster/consensus/member.hpp>
-#include <cluster/sync/founding.hpp>
+#include <cluster/sync/bootstrap_protocol.hpp>
 #include <common/base/rlp.hpp>
 #include <ledger/chain/block_store.hpp>
 
@@ -25,7 +25,7 @@ struct JoinRequest {
 struct OpenState {};
 
 /// Maximum payload of one state chunk or one batch of blocks.
-inline constexpr size_t PIECE_BYTES_MAX = size_t{1} << 20;
+inline constexpr size_t CHUNK_BYTES_MAX = size_t{1} << 20;
 
 /// Requests a byte range of one file of a checkpoint; the response is a StateChunk.
 struct ReadState {
@@ -61,7 +61,7 @@ struct HoldLog {
 struct HandoffRequest {
     std::vector<Bytes> transactions{};  ///< The transactions in their wire encoding.
 };
-inline constexpr size_t HAND_ON_COUNT_MAX = 1'000;
+inline constexpr size_t HANDOFF_COUNT_MAX = 1'000;
 /// Maximum size of one request: the largest transaction that any rule set allows, plus its
 /// envelope.
 inline constexpr size_t REQUEST_BYTES_MAX = size_t{1} << 20;
@@ -71,13 +71,13 @@ inline constexpr size_t REQUEST_BYTES_MAX = size_t{1} << 20;
 struct GetLogStatus {};
 
 using Request = std::variant<JoinRequest, OpenState, ReadState, GetBlocks, GetAnchor, HoldLog,
-                             HandoffRequest, FoundRequest, GetLogStatus>;
+                             HandoffRequest, BootstrapRequest, GetLogStatus>;
 
-[[nodiscard]] Bytes encode_request(const Request& question);
+[[nodiscard]] Bytes encode_request(const Request& request);
 [[nodiscard]] Result<Request, rlp::Error> decode_request(BytesView in);
 
-[[nodiscard]] Bytes encode_found_response(const FoundResponse& response);
-[[nodiscard]] Result<FoundResponse, rlp::Error> decode_found_response(BytesView in);
+[[nodiscard]] Bytes encode_bootstrap_response(const BootstrapResponse& response);
+[[nodiscard]] Result<BootstrapResponse, rlp::Error> decode_bootstrap_response(BytesView in);
 
 /// A member's response to a JoinRequest.
 struct JoinResponse {
@@ -97,7 +97,7 @@ struct JoinResponse {
     uint16_t raft_port = 0;
 };
 
-[[nodiscard]] Bytes encode_join_response(const JoinResponse& answer);
+[[nodiscard]] Bytes encode_join_response(const JoinResponse& response);
 [[nodiscard]] Result<JoinResponse, rlp::Error> decode_join_response(BytesView in);
 
 /// The end of a member's Raft log and chain, and the leader that it knows.
@@ -109,7 +109,7 @@ struct LogStatus {
     uint64_t last_index = 0;
     uint64_t number = 0;  ///< The number of the member's newest block.
 };
-[[nodiscard]] Bytes encode_log_status(const LogStatus& standing);
+[[nodiscard]] Bytes encode_log_status(const LogStatus& status);
 [[nodiscard]] Result<LogStatus, rlp::Error> decode_log_status(BytesView in);
 
 struct StateFile {
@@ -125,7 +125,8 @@ struct StateOffer {
     uint64_t applied_index = 0;
     uint64_t bytes = 0;  ///< Total size of the files; 0 if the member cannot provide a state.
     std::vector<StateFile> files{};
-    uint64_t made_ms = 0;  ///< When the server created the checkpoint (monotonic). It is not sent.
+    uint64_t created_ms =
+        0;  ///< When the server created the checkpoint (monotonic). It is not sent.
 };
 [[nodiscard]] Bytes encode_state_offer(const StateOffer& offer);
 /// Decodes a StateOffer. Rejects file names that contain a slash or start with a dot, so that a
@@ -139,7 +140,7 @@ struct StateChunk {
     uint32_t crc32c = 0;
     Bytes data{};
 };
-[[nodiscard]] Bytes encode_state_chunk(const StateChunk& piece);
+[[nodiscard]] Bytes encode_state_chunk(const StateChunk& chunk);
 [[nodiscard]] Result<StateChunk, rlp::Error> decode_state_chunk(BytesView in);
 
 [[nodiscard]] Bytes encode_blocks(const std::vector<chain::StoredBlock>& blocks);
@@ -157,7 +158,7 @@ struct Anchor {
 
 /// Encodes the response to a HandoffRequest: one rejection reason per transaction, empty if it was
 /// accepted.
-[[nodiscard]] Bytes encode_texts(const std::vector<std::string>& texts);
-[[nodiscard]] Result<std::vector<std::string>, rlp::Error> decode_texts(BytesView in);
+[[nodiscard]] Bytes encode_handoff_response(const std::vector<std::string>& texts);
+[[nodiscard]] Result<std::vector<std::string>, rlp::Error> decode_handoff_response(BytesView in);
 
 }  // namespace otento::sync

@@ -17,7 +17,7 @@ constexpr size_t TARGET_AT = 6;
 
 }  // namespace
 
-Result<std::vector<JoinTarget>, std::string> read_service_answer(BytesView message) {
+Result<std::vector<JoinTarget>, std::string> parse_srv_response(BytesView message) {
     ns_msg parsed;
     if (message.size() > NS_MAXMSG ||
         ns_initparse(message.data(), static_cast<int>(message.size()), &parsed) != 0) {
@@ -53,14 +53,14 @@ Result<std::vector<JoinTarget>, std::string> look_up_service(const std::string& 
         return Err(std::string("cannot initialize the DNS resolver; check /etc/resolv.conf"));
     }
     const std::unique_ptr<struct __res_state, decltype(&res_nclose)> owned(&state, res_nclose);
-    Bytes answer(NS_MAXMSG);
-    const int size = res_nsearch(&state, name.c_str(), ns_c_in, ns_t_srv, answer.data(),
-                                 static_cast<int>(answer.size()));
+    Bytes response(NS_MAXMSG);
+    const int size = res_nsearch(&state, name.c_str(), ns_c_in, ns_t_srv, response.data(),
+                                 static_cast<int>(response.size()));
     if (size < 0) {
         return Err(fmt::format("{}: {}", name, hstrerror(state.res_h_errno)));
     }
-    return read_service_answer(
-        BytesView(answer).first(std::min(static_cast<size_t>(size), answer.size())));
+    return parse_srv_response(
+        BytesView(response).first(std::min(static_cast<size_t>(size), response.size())));
 }
 
 }  // namespace otento::sync

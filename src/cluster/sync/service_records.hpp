@@ -7,7 +7,7 @@
 namespace otento::sync {
 
 /// Returns the hosts and ports of the SRV records in a DNS response. Other records are ignored.
-[[nodiscard]] Result<std::vector<JoinTarget>, std::string> read_service_answer(BytesView message);
+[[nodiscard]] Result<std::vector<JoinTarget>, std::string> parse_srv_response(BytesView message);
 
 /// Queries the system's DNS resolver for SRV records. Blocks until it responds or times out.
 /// @param name  For example `_otento._tcp.prod.internal`.

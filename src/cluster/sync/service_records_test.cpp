@@ -15,7 +15,7 @@ void add_name(Bytes& out, std::initializer_list<std::string_view> labels) {
 
 /// Returns a DNS response for `_x._tcp.y` with one SRV record per host. An empty host stands for
 /// the root.
-Bytes answer(const std::vector<std::pair<std::string, uint16_t>>& hosts) {
+Bytes response(const std::vector<std::pair<std::string, uint16_t>>& hosts) {
     Bytes out = {0, 1, 0x81, 0x80, 0, 1, 0, static_cast<uint8_t>(hosts.size()), 0, 0, 0, 0};
     add_name(out, {"_x", "_tcp", "y"});
     append(out, Bytes{0, 33, 0, 1});
@@ -35,23 +35,23 @@ Bytes answer(const std::vector<std::pair<std::string, uint16_t>>& hosts) {
 }
 
 TEST(ServiceRecords, name_hosts_and_their_ports) {
-    const auto found = read_service_answer(answer({{"a", 30303}, {"b", 30304}}));
+    const auto found = parse_srv_response(response({{"a", 30303}, {"b", 30304}}));
     EXPECT_EQ(found.value(), (std::vector<JoinTarget>{{.host = "a.y", .p2p_port = 30303},
                                                       {.host = "b.y", .p2p_port = 30304}}));
-    EXPECT_TRUE(read_service_answer(answer({{"", 0}}))->empty()) << "no such service";
-    EXPECT_TRUE(read_service_answer(answer({}))->empty());
+    EXPECT_TRUE(parse_srv_response(response({{"", 0}}))->empty()) << "no such service";
+    EXPECT_TRUE(parse_srv_response(response({}))->empty());
 }
 
-TEST(ServiceRecords, of_a_broken_answer_are_none) {
-    const Bytes whole = answer({{"a", 30303}});
+TEST(ServiceRecords, reject_a_malformed_response) {
+    const Bytes whole = response({{"a", 30303}});
     for (size_t size = 0; size < whole.size(); ++size) {
-        EXPECT_FALSE(read_service_answer(BytesView(whole).first(size))) << size;
+        EXPECT_FALSE(parse_srv_response(BytesView(whole).first(size))) << size;
     }
     for (size_t at = 12; at < whole.size(); ++at) {
         Bytes wrong = whole;
         wrong[at] = 0xff;
         // Any result is acceptable, as long as it does not crash.
-        static_cast<void>(read_service_answer(wrong).has_value());
+        static_cast<void>(parse_srv_response(wrong).has_value());
     }
 }
 

@@ -17,14 +17,14 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr uint32_t OPEN_MS = 60'000;  // Creating a checkpoint may have to wait for a flush.
-constexpr uint32_t PIECE_MS = 20'000;
+constexpr uint32_t OPEN_TIMEOUT_MS = 60'000;  // Creating a checkpoint may have to wait for a flush.
+constexpr uint32_t CHUNK_TIMEOUT_MS = 20'000;
 constexpr uint64_t MB = 1 << 20;
 /// Marker files in the download directory. Their names start with a dot, which no checkpoint file
 /// does.
 constexpr const char* OFFER_FILE = "/.offer";
-constexpr const char* WHOLE_FILE = "/.whole";
-constexpr const char* DONE_FILE = "/.done";
+constexpr const char* DOWNLOAD_COMPLETE_FILE = "/.whole";
+constexpr const char* VERIFIED_FILE = "/.done";
 
 uint64_t size_of(const std::string& path) {
     std::error_code error;
@@ -38,7 +38,7 @@ class Fetch {
 
     [[nodiscard]] Result<void, std::string> run() {
         std::error_code ignored;
-        if (fs::exists(options_.directory + WHOLE_FILE, ignored)) {
+        if (fs::exists(options_.directory + DOWNLOAD_COMPLETE_FILE, ignored)) {
             return {};
         }
         if (!resumes()) {
@@ -48,7 +48,7 @@ class Fetch {
             TRY_VOID(fetch(file));
         }
         // Opening the database modifies its files, so none may be fetched again after this point.
-        TRY_VOID(storage::write_durably(options_.directory + WHOLE_FILE, {}));
+        TRY_VOID(storage::write_durably(options_.directory + DOWNLOAD_COMPLETE_FILE, {}));
         fs::remove(options_.directory + OFFER_FILE, ignored);
         return storage::sync_folder(options_.directory);
     }
@@ -70,7 +70,7 @@ class Fetch {
             return false;
         }
         offer_ = *std::move(offer);
-        return ask(0, 0, 1).has_value();
+        return read_chunk(0, 0, 1).has_value();
     }
 
     [[nodiscard]] Result<void, std::string> begin() {
@@ -80,8 +80,8 @@ class Fetch {
         if (error) {
             return Err(options_.directory + ": " + error.message());
         }
-        TRY(const Bytes answer, from_.ask(encode_request(OpenState{}), OPEN_MS));
-        auto offer = decode_state_offer(answer);
+        TRY(const Bytes response, from_.ask(encode_request(OpenState{}), OPEN_TIMEOUT_MS));
+        auto offer = decode_state_offer(response);
         if (!offer || offer->bytes == 0) {
             return Err(
                 std::string("the member could not provide a checkpoint of its state; see its log"));
@@ -93,24 +93,25 @@ class Fetch {
                 fmt::format("not enough disk space: the state needs {} MB, but {} has {} MB free",
                             offer_.bytes / MB, options_.directory, space.available / MB));
         }
-        return storage::write_durably(options_.directory + OFFER_FILE, answer);
+        return storage::write_durably(options_.directory + OFFER_FILE, response);
     }
 
-    [[nodiscard]] Result<Bytes, std::string> ask(uint64_t file, uint64_t offset, uint64_t length) {
-        TRY(const Bytes answer,
+    [[nodiscard]] Result<Bytes, std::string> read_chunk(uint64_t file, uint64_t offset,
+                                                        uint64_t length) {
+        TRY(const Bytes response,
             from_.ask(
                 encode_request(ReadState{
                     .handle = offer_.handle, .file = file, .offset = offset, .length = length}),
-                PIECE_MS));
-        auto piece = decode_state_chunk(answer);
-        if (!piece || !piece->ok) {
+                CHUNK_TIMEOUT_MS));
+        auto chunk = decode_state_chunk(response);
+        if (!chunk || !chunk->ok) {
             return Err(
                 std::string("the member has discarded the checkpoint that was being downloaded"));
         }
-        if (storage::crc32c(piece->data) != piece->crc32c || piece->data.size() > length) {
+        if (storage::crc32c(chunk->data) != chunk->crc32c || chunk->data.size() > length) {
             return Err(std::string("a chunk of the state was corrupted in transit"));
         }
-        return std::move(piece->data);
+        return std::move(chunk->data);
     }
 
     [[nodiscard]] Result<void, std::string> fetch(uint64_t file) {
@@ -130,18 +131,18 @@ class Fetch {
                 return Err(std::string("stopped"));
             }
             options_.alive();
-            const uint64_t wanted = std::min<uint64_t>(size - have, PIECE_BYTES_MAX);
-            Bytes piece;
+            const uint64_t wanted = std::min<uint64_t>(size - have, CHUNK_BYTES_MAX);
+            Bytes chunk;
             if (wanted != 0) {
-                TRY(piece, ask(file, have, wanted));
-                if (piece.empty()) {
+                TRY(chunk, read_chunk(file, have, wanted));
+                if (chunk.empty()) {
                     return Err(
                         std::string("a file of the member's checkpoint is shorter than announced"));
                 }
             }
-            have += piece.size();
-            have_ += piece.size();
-            TRY_VOID(storage::append_piece(path_of(file), piece, have == size));
+            have += chunk.size();
+            have_ += chunk.size();
+            TRY_VOID(storage::append_chunk(path_of(file), chunk, have == size));
             report();
         } while (have < size);
         return {};
@@ -193,10 +194,10 @@ Result<void, std::string> fetch_state(p2p::Conversation& from, const FetchOption
     return Fetch(from, options).run();
 }
 
-bool has_begun(const std::string& directory) {
+bool has_download(const std::string& directory) {
     std::error_code ignored;
     return fs::exists(directory + OFFER_FILE, ignored) ||
-           fs::exists(directory + WHOLE_FILE, ignored);
+           fs::exists(directory + DOWNLOAD_COMPLETE_FILE, ignored);
 }
 
 Result<std::unique_ptr<chain::Chain>, std::string> open_fetched(
@@ -214,26 +215,27 @@ Result<std::unique_ptr<chain::Chain>, std::string> open_fetched(
     return *std::move(opened);
 }
 
-Result<ProvenState, std::string> prove_state(chain::Chain& chain) {
-    if (const auto proven = chain.prove_state(); !proven) {
-        return Err("the fetched state does not match its head block: " + proven.error().detail);
+Result<VerifiedState, std::string> verify_state(chain::Chain& chain) {
+    if (const auto verified_state = chain.prove_state(); !verified_state) {
+        return Err("the fetched state does not match its head block: " +
+                   verified_state.error().detail);
     }
-    return ProvenState{.applied_index = chain.applied_index(),
-                       .number = chain.head_number(),
-                       .block_hash = chain.head()->hash};
+    return VerifiedState{.applied_index = chain.applied_index(),
+                         .number = chain.head_number(),
+                         .block_hash = chain.head()->hash};
 }
 
 Result<void, std::string> finish_state(const std::string& directory) {
-    return storage::write_durably(directory + DONE_FILE, {});
+    return storage::write_durably(directory + VERIFIED_FILE, {});
 }
 
 Result<void, std::string> adopt_state(const std::string& directory, const std::string& chain,
                                       const std::string& former) {
     std::error_code error;
-    if (fs::exists(directory + DONE_FILE, error)) {
-        if (damage_of(chain)) {
-            TRY(const std::string place, set_aside(chain));
-            logger::info("start", "the damaged database is kept in {}", place);
+    if (fs::exists(directory + VERIFIED_FILE, error)) {
+        if (read_damage_reason(chain)) {
+            TRY(const std::string moved_to, quarantine_chain(chain));
+            logger::info("start", "the damaged database is kept in {}", moved_to);
         }
         // If `former` exists, keep it: it is still being read from and has the older blocks.
         if (fs::exists(chain, error) && !fs::exists(former, error)) {
@@ -245,7 +247,7 @@ Result<void, std::string> adopt_state(const std::string& directory, const std::s
             return Err(fmt::format("cannot move {} to {}: {}", directory, chain, error.message()));
         }
     }
-    for (const char* mark : {OFFER_FILE, WHOLE_FILE, DONE_FILE}) {
+    for (const char* mark : {OFFER_FILE, DOWNLOAD_COMPLETE_FILE, VERIFIED_FILE}) {
         fs::remove(chain + mark, error);
     }
     return storage::sync_folder(fs::path(chain).parent_path().string());

@@ -27,10 +27,10 @@ struct FetchOptions {
 
 /// Returns true if `directory` holds a partial or complete download. It can only be resumed from
 /// the same member.
-[[nodiscard]] bool has_begun(const std::string& directory);
+[[nodiscard]] bool has_download(const std::string& directory);
 
 /// The log index and head block of a fetched state that has been verified.
-struct ProvenState {
+struct VerifiedState {
     uint64_t applied_index = 0;
     uint64_t number = 0;
     Hash block_hash;
@@ -43,7 +43,7 @@ struct ProvenState {
     const chain::ChainOptions& options, const consensus::MemberKeys& members);
 /// Verifies the state, the body and the receipts against the head block's header. Another thread
 /// may add older blocks at the same time.
-[[nodiscard]] Result<ProvenState, std::string> prove_state(chain::Chain& chain);
+[[nodiscard]] Result<VerifiedState, std::string> verify_state(chain::Chain& chain);
 
 /// Marks the download in `directory` as complete and verified, so that adopt_state() installs it at
 /// the next start.

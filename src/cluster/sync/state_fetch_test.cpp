@@ -55,8 +55,8 @@ class FetchedSealTest : public ::testing::Test {
         if (!fetched) {
             return fetched.error();
         }
-        const auto proven = prove_state(**fetched);
-        return proven ? std::string() : proven.error();
+        const auto verified_state = verify_state(**fetched);
+        return verified_state ? std::string() : verified_state.error();
     }
 
     chain::testing::TempFolder folder;

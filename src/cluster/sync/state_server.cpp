@@ -33,7 +33,7 @@ Result<std::vector<chain::StoredBlock>, std::string> read_blocks(const chain::Bl
         }
         auto block = found ? *std::move(found) : std::nullopt;
         const size_t size = block ? block->block.size() + block->receipts.size() : 0;
-        if (!block || (!out.empty() && bytes + size > PIECE_BYTES_MAX)) {
+        if (!block || (!out.empty() && bytes + size > CHUNK_BYTES_MAX)) {
             break;
         }
         bytes += size;
@@ -65,8 +65,8 @@ void StateServer::stop() {
     }
 }
 
-void StateServer::ask(const Question& question, Answer answer) {
-    (void)jobs_.try_push({.question = question, .answer = std::move(answer)});
+void StateServer::enqueue(const StateRequest& request, Respond respond) {
+    (void)jobs_.try_push({.request = request, .respond = std::move(respond)});
 }
 
 void StateServer::run() {
@@ -77,19 +77,19 @@ void StateServer::run() {
             if (jobs_.closed()) {
                 break;
             }
-            Bytes answer =
-                std::visit([this](const auto& question) { return serve(question); }, job.question);
-            pace(answer.size());
-            job.answer(std::move(answer));
+            Bytes response =
+                std::visit([this](const auto& request) { return serve(request); }, job.request);
+            pace(response.size());
+            job.respond(std::move(response));
         }
         if (checkpoint_ && now_ms() > checkpoint_->used_ms + options_.idle_ms) {
-            drop();
+            delete_checkpoint();
         }
     }
-    drop();
+    delete_checkpoint();
 }
 
-void StateServer::drop() {
+void StateServer::delete_checkpoint() {
     if (checkpoint_) {
         std::error_code ignored;
         fs::remove_all(checkpoint_->path, ignored);
@@ -97,7 +97,7 @@ void StateServer::drop() {
     }
 }
 
-Result<StateServer::Checkpoint, std::string> StateServer::make() {
+Result<StateServer::Checkpoint, std::string> StateServer::create_checkpoint() {
     Checkpoint out;
     uint8_t random[8];
     secure_random(random);
@@ -123,9 +123,9 @@ Result<StateServer::Checkpoint, std::string> StateServer::make() {
 }
 
 Bytes StateServer::serve(const OpenState&) {
-    if (!checkpoint_ || now_ms() > checkpoint_->offer.made_ms + SHARE_MS) {
-        drop();
-        auto made = make();
+    if (!checkpoint_ || now_ms() > checkpoint_->offer.created_ms + SHARE_MS) {
+        delete_checkpoint();
+        auto made = create_checkpoint();
         if (!made) {
             logger::warn("state",
                          "cannot create a checkpoint for a member that requested the state: {}",
@@ -133,7 +133,7 @@ Bytes StateServer::serve(const OpenState&) {
             return encode_state_offer({});
         }
         checkpoint_ = *std::move(made);
-        checkpoint_->offer.made_ms = now_ms();
+        checkpoint_->offer.created_ms = now_ms();
         logger::info("state", "sending the state to a member: {} files, {} MB",
                      checkpoint_->offer.files.size(), checkpoint_->offer.bytes >> 20);
     }
@@ -141,26 +141,26 @@ Bytes StateServer::serve(const OpenState&) {
     return encode_state_offer(checkpoint_->offer);
 }
 
-Bytes StateServer::serve(const ReadState& question) {
-    StateChunk piece;
-    if (checkpoint_ && checkpoint_->offer.handle == question.handle &&
-        question.file < checkpoint_->offer.files.size()) {
-        const StateFile& file = checkpoint_->offer.files[question.file];
-        const size_t length = std::min<uint64_t>(question.length, PIECE_BYTES_MAX);
+Bytes StateServer::serve(const ReadState& request) {
+    StateChunk chunk;
+    if (checkpoint_ && checkpoint_->offer.handle == request.handle &&
+        request.file < checkpoint_->offer.files.size()) {
+        const StateFile& file = checkpoint_->offer.files[request.file];
+        const size_t length = std::min<uint64_t>(request.length, CHUNK_BYTES_MAX);
         auto read =
-            storage::read_piece(checkpoint_->path + "/" + file.name, question.offset, length);
+            storage::read_chunk(checkpoint_->path + "/" + file.name, request.offset, length);
         if (read) {
-            piece.ok = true;
-            piece.data = *std::move(read);
-            piece.crc32c = storage::crc32c(piece.data);
+            chunk.ok = true;
+            chunk.data = *std::move(read);
+            chunk.crc32c = storage::crc32c(chunk.data);
         }
         checkpoint_->used_ms = now_ms();
     }
-    return encode_state_chunk(piece);
+    return encode_state_chunk(chunk);
 }
 
-Bytes StateServer::serve(const GetBlocks& question) {
-    const auto blocks = read_blocks(blocks_, question.from);
+Bytes StateServer::serve(const GetBlocks& request) {
+    const auto blocks = read_blocks(blocks_, request.from);
     if (!blocks) {
         logger::warn("state", "cannot read the blocks that a member requested: {}", blocks.error());
     }

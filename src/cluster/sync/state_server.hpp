@@ -28,8 +28,8 @@ struct StateServerOptions {
 
 class StateServer {
   public:
-    using Question = std::variant<OpenState, ReadState, GetBlocks>;
-    using Answer = std::function<void(Bytes)>;
+    using StateRequest = std::variant<OpenState, ReadState, GetBlocks>;
+    using Respond = std::function<void(Bytes)>;
     using AppliedIndex = std::function<uint64_t()>;
 
     /// Starts the server's thread.
@@ -42,13 +42,13 @@ class StateServer {
 
     /// Queues a request. Any thread may call it. `respond` is called on the server's thread, or
     /// never if the server is stopped or its queue is full.
-    void ask(const Question& question, Answer answer);
+    void enqueue(const StateRequest& request, Respond respond);
     void stop();
 
   private:
     struct Job {
-        Question question;
-        Answer answer;
+        StateRequest request;
+        Respond respond;
     };
     struct Checkpoint {
         StateOffer offer;
@@ -58,10 +58,10 @@ class StateServer {
 
     void run();
     [[nodiscard]] Bytes serve(const OpenState&);
-    [[nodiscard]] Bytes serve(const ReadState& question);
-    [[nodiscard]] Bytes serve(const GetBlocks& question);
-    [[nodiscard]] Result<Checkpoint, std::string> make();
-    void drop();
+    [[nodiscard]] Bytes serve(const ReadState& request);
+    [[nodiscard]] Bytes serve(const GetBlocks& request);
+    [[nodiscard]] Result<Checkpoint, std::string> create_checkpoint();
+    void delete_checkpoint();
     void pace(size_t bytes);
     [[nodiscard]] uint64_t now_ms() const { return clock_.monotonic_ns() / 1'000'000; }
 

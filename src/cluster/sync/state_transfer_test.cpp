@@ -41,14 +41,14 @@ class ToServer final : public p2p::Conversation {
   public:
     explicit ToServer(StateServer& server) : server_(server) {}
 
-    uint64_t pieces = 0;
+    uint64_t chunks = 0;
     uint64_t bytes = 0;
     uint64_t opened = 0;
     uint64_t lost_after = UINT64_MAX;  ///< The connection fails after this many chunks.
     std::function<void(StateChunk&)> change;
 
-    Result<Bytes, std::string> ask(Bytes question, uint32_t) override {
-        auto decoded = decode_request(question);
+    Result<Bytes, std::string> ask(Bytes request, uint32_t) override {
+        auto decoded = decode_request(request);
         if (!decoded) {
             return Err(std::string("does not decode"));
         }
@@ -59,26 +59,27 @@ class ToServer final : public p2p::Conversation {
         if (const auto* blocks = std::get_if<GetBlocks>(&*decoded)) {
             return answer_of(*blocks);
         }
-        if (pieces == lost_after) {
+        if (chunks == lost_after) {
             return Err(std::string("the member is gone"));
         }
-        ++pieces;
+        ++chunks;
         const Bytes answer = answer_of(std::get<ReadState>(*decoded));
-        auto piece = decode_state_chunk(answer);
-        EXPECT_TRUE(piece);
-        bytes += piece->data.size();
+        auto chunk = decode_state_chunk(answer);
+        EXPECT_TRUE(chunk);
+        bytes += chunk->data.size();
         if (change) {
-            change(*piece);
+            change(*chunk);
         }
-        return encode_state_chunk(*piece);
+        return encode_state_chunk(*chunk);
     }
     [[nodiscard]] const p2p::NodeKey& peer_key() const noexcept override { return key_; }
 
   private:
-    Bytes answer_of(const StateServer::Question& question) {
+    Bytes answer_of(const StateServer::Question& request) {
         auto promise = std::make_shared<std::promise<Bytes>>();
         auto future = promise->get_future();
-        server_.ask(question, [promise](Bytes answer) { promise->set_value(std::move(answer)); });
+        server_.enqueue(request,
+                        [promise](Bytes answer) { promise->set_value(std::move(answer)); });
         return future.get();
     }
     StateServer& server_;
@@ -117,10 +118,10 @@ class StateTransferTest : public ::testing::Test {
                                   .alive = [] {},
                                   .stopping = stopping});
     }
-    [[nodiscard]] Result<ProvenState, std::string> prove(uint64_t balance = 1) {
+    [[nodiscard]] Result<VerifiedState, std::string> prove(uint64_t balance = 1) {
         TRY(const auto fetched,
             open_fetched({.path = path("incoming"), .genesis = genesis(balance)}, {}));
-        return prove_state(*fetched);
+        return verify_state(*fetched);
     }
     static uint64_t bytes_in(const std::string& folder) {
         uint64_t sum = 0;
@@ -131,27 +132,27 @@ class StateTransferTest : public ::testing::Test {
     }
 };
 
-TEST_F(StateTransferTest, what_arrives_is_the_state_and_proves_itself) {
+TEST_F(StateTransferTest, the_fetched_state_passes_verification) {
     ToServer member(*server);
     const auto fetched = fetch(member);
     ASSERT_TRUE(fetched) << fetched.error();
-    EXPECT_GT(member.bytes, PIECE_BYTES_MAX) << "several pieces, or the test says little";
+    EXPECT_GT(member.bytes, CHUNK_BYTES_MAX) << "several pieces, or the test says little";
     EXPECT_EQ(bytes_in(path("incoming")), member.bytes);
     EXPECT_NE(reports.back().find("100 %"), std::string::npos);
-    const auto proven = prove();
-    ASSERT_TRUE(proven) << proven.error();
-    EXPECT_EQ(proven->number, 0u);
-    EXPECT_EQ(proven->block_hash, chain->head()->hash);
-    EXPECT_EQ(proven->applied_index, chain->applied_index());
+    const auto verified_state = prove();
+    ASSERT_TRUE(verified_state) << verified_state.error();
+    EXPECT_EQ(verified_state->number, 0u);
+    EXPECT_EQ(verified_state->block_hash, chain->head()->hash);
+    EXPECT_EQ(verified_state->applied_index, chain->applied_index());
 }
 
-TEST_F(StateTransferTest, the_state_of_another_genesis_is_refused) {
+TEST_F(StateTransferTest, rejects_the_state_of_another_genesis) {
     ToServer member(*server);
     ASSERT_TRUE(fetch(member));
     EXPECT_FALSE(prove(2));
 }
 
-TEST_F(StateTransferTest, goes_on_where_it_was) {
+TEST_F(StateTransferTest, resumes_an_interrupted_download) {
     ToServer member(*server);
     ASSERT_TRUE(fetch(member));
     const uint64_t whole = member.bytes;
@@ -170,7 +171,7 @@ TEST_F(StateTransferTest, goes_on_where_it_was) {
     EXPECT_TRUE(prove());
 }
 
-TEST_F(StateTransferTest, a_copy_that_was_given_up_is_begun_anew) {
+TEST_F(StateTransferTest, starts_over_when_the_checkpoint_was_deleted) {
     ToServer member(*server);
     member.lost_after = 2;
     ASSERT_FALSE(fetch(member));
@@ -183,7 +184,7 @@ TEST_F(StateTransferTest, a_copy_that_was_given_up_is_begun_anew) {
     EXPECT_TRUE(prove());
 }
 
-TEST_F(StateTransferTest, leftovers_of_an_older_attempt_do_not_get_in) {
+TEST_F(StateTransferTest, discards_files_of_an_older_attempt) {
     fs::create_directories(path("incoming"));
     std::ofstream(path("incoming") + "/000001.sst") << "of another time";
     std::ofstream(path("incoming") + "/.offer") << "nonsense";
@@ -193,11 +194,11 @@ TEST_F(StateTransferTest, leftovers_of_an_older_attempt_do_not_get_in) {
     EXPECT_TRUE(prove());
 }
 
-TEST_F(StateTransferTest, a_damaged_piece_is_noticed) {
+TEST_F(StateTransferTest, detects_a_corrupted_chunk) {
     ToServer member(*server);
-    member.change = [](StateChunk& piece) {
-        if (!piece.data.empty()) {
-            piece.data.back() ^= 1;
+    member.change = [](StateChunk& chunk) {
+        if (!chunk.data.empty()) {
+            chunk.data.back() ^= 1;
         }
     };
     const auto fetched = fetch(member);
@@ -205,27 +206,27 @@ TEST_F(StateTransferTest, a_damaged_piece_is_noticed) {
     EXPECT_EQ(fetched.error(), "a piece of the state was damaged on the way");
 }
 
-TEST_F(StateTransferTest, a_member_that_sends_less_than_it_said_ends_the_attempt) {
+TEST_F(StateTransferTest, fails_when_a_file_is_shorter_than_announced) {
     ToServer member(*server);
-    member.change = [](StateChunk& piece) {
-        piece.data.clear();
-        piece.crc32c = 0;
+    member.change = [](StateChunk& chunk) {
+        chunk.data.clear();
+        chunk.crc32c = 0;
     };
     const auto fetched = fetch(member);
     ASSERT_FALSE(fetched);
     EXPECT_NE(fetched.error().find("shorter than it said"), std::string::npos);
 }
 
-TEST_F(StateTransferTest, stops_between_two_pieces) {
+TEST_F(StateTransferTest, stops_between_two_chunks) {
     ToServer member(*server);
     const std::atomic<bool> stopping = true;
     const auto fetched = fetch(member, &stopping);
     ASSERT_FALSE(fetched);
     EXPECT_EQ(fetched.error(), "stopped");
-    EXPECT_EQ(member.pieces, 0u);
+    EXPECT_EQ(member.chunks, 0u);
 }
 
-TEST_F(StateTransferTest, several_members_share_a_young_copy_and_an_old_one_is_made_anew) {
+TEST_F(StateTransferTest, shares_a_recent_checkpoint_and_replaces_an_old_one) {
     ToServer member(*server);
     const auto offer = [&] {
         const auto answer = member.ask(encode_request(OpenState{}), 0);
@@ -237,16 +238,16 @@ TEST_F(StateTransferTest, several_members_share_a_young_copy_and_an_old_one_is_m
     clock.pass_ms(20'001);
     const StateOffer second = offer();
     EXPECT_NE(second.handle, first.handle);
-    const auto piece = decode_state_chunk(
+    const auto chunk = decode_state_chunk(
         *member.ask(encode_request(ReadState{.handle = first.handle, .length = 1}), 0));
-    EXPECT_FALSE(piece->ok) << "one copy at a time";
+    EXPECT_FALSE(chunk->ok) << "one copy at a time";
 }
 
-TEST_F(StateTransferTest, what_is_not_in_the_copy_is_not_read) {
+TEST_F(StateTransferTest, serves_nothing_outside_the_checkpoint) {
     ToServer member(*server);
     const StateOffer offer = *decode_state_offer(*member.ask(encode_request(OpenState{}), 0));
-    const auto read = [&](const ReadState& question) {
-        return *decode_state_chunk(*member.ask(encode_request(question), 0));
+    const auto read = [&](const ReadState& request) {
+        return *decode_state_chunk(*member.ask(encode_request(request), 0));
     };
     EXPECT_FALSE(read({.handle = offer.handle + 1, .length = 1}).ok);
     EXPECT_FALSE(read({.handle = offer.handle, .file = offer.files.size(), .length = 1}).ok);
@@ -257,10 +258,10 @@ TEST_F(StateTransferTest, what_is_not_in_the_copy_is_not_read) {
         largest = offer.files[i].size > offer.files[largest].size ? i : largest;
     }
     EXPECT_EQ(read({.handle = offer.handle, .file = largest, .length = UINT64_MAX}).data.size(),
-              std::min<uint64_t>(offer.files[largest].size, PIECE_BYTES_MAX));
+              std::min<uint64_t>(offer.files[largest].size, CHUNK_BYTES_MAX));
 }
 
-TEST_F(StateTransferTest, a_copy_that_nobody_asks_for_goes_away) {
+TEST_F(StateTransferTest, deletes_an_idle_checkpoint) {
     ToServer member(*server);
     ASSERT_TRUE(member.ask(encode_request(OpenState{}), 0));
     ASSERT_FALSE(fs::is_empty(path("outgoing")));
@@ -272,7 +273,7 @@ TEST_F(StateTransferTest, a_copy_that_nobody_asks_for_goes_away) {
     EXPECT_TRUE(fs::is_empty(path("outgoing")));
 }
 
-TEST_F(StateTransferTest, only_a_finished_state_takes_the_place_of_ours) {
+TEST_F(StateTransferTest, adopts_only_a_finished_state) {
     ToServer member(*server);
     ASSERT_TRUE(fetch(member));
     fs::create_directories(path("ours"));

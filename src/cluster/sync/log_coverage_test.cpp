@@ -2,7 +2,7 @@
 #include <cluster/consensus/member.hpp>
 #include <cluster/storage/hard_state.hpp>
 #include <cluster/storage/segment_log.hpp>
-#include <cluster/sync/log_reach.hpp>
+#include <cluster/sync/log_coverage.hpp>
 #include <ledger/chain/testing/fixture.hpp>
 #include <ledger/types/block.hpp>
 
@@ -11,7 +11,7 @@
 namespace otento::sync {
 namespace {
 
-class LogReachTest : public ::testing::Test {
+class LogCoverageTest : public ::testing::Test {
   protected:
     chain::testing::TempFolder folder;
     std::string log = folder.path("raft-wal");
@@ -19,7 +19,7 @@ class LogReachTest : public ::testing::Test {
     Hash genesis;
     std::vector<storage::LogRecord> records;
 
-    LogReachTest() { genesis[0] = 7; }
+    LogCoverageTest() { genesis[0] = 7; }
 
     static Bytes members(uint64_t count) {
         raft::Configuration out;
@@ -62,7 +62,7 @@ class LogReachTest : public ::testing::Test {
     }
 };
 
-TEST_F(LogReachTest, a_whole_log_makes_the_chain_again) {
+TEST_F(LogCoverageTest, a_complete_log_rebuilds_the_chain) {
     add(raft::EntryType::noop, {});
     add_block(genesis);
     add(raft::EntryType::configuration, members(3));
@@ -70,7 +70,7 @@ TEST_F(LogReachTest, a_whole_log_makes_the_chain_again) {
     write({.configuration = members(1)});
     const auto reach = inspect_log(*disk, log);
     ASSERT_TRUE(reach);
-    EXPECT_TRUE(reach->makes_chain);
+    EXPECT_TRUE(reach->rebuilds_chain);
     EXPECT_EQ(reach->first_index, 1U);
     EXPECT_EQ(reach->last_index, 4U);
     ASSERT_EQ(reach->others.size(), 2U) << "those of the newest configuration";
@@ -78,41 +78,41 @@ TEST_F(LogReachTest, a_whole_log_makes_the_chain_again) {
     EXPECT_FALSE(is_behind_log(*disk, log, 0));
 }
 
-TEST_F(LogReachTest, a_log_on_imported_blocks_does_not) {
+TEST_F(LogCoverageTest, a_log_on_imported_blocks_cannot_rebuild_the_chain) {
     Hash imported;
     imported[0] = 9;
     add_block(imported);
     write({.configuration = members(1)});
     const auto reach = inspect_log(*disk, log);
     ASSERT_TRUE(reach);
-    EXPECT_FALSE(reach->makes_chain);
+    EXPECT_FALSE(reach->rebuilds_chain);
     EXPECT_TRUE(reach->has_blocks);
     EXPECT_TRUE(reach->others.empty());
 }
 
-TEST_F(LogReachTest, nor_does_one_without_a_block) {
+TEST_F(LogCoverageTest, a_log_without_blocks_cannot_rebuild_the_chain) {
     add(raft::EntryType::noop, {});
     write({.configuration = members(2)});
     const auto reach = inspect_log(*disk, log);
     ASSERT_TRUE(reach);
-    EXPECT_FALSE(reach->makes_chain) << "nobody knows what it began on";
+    EXPECT_FALSE(reach->rebuilds_chain) << "nobody knows what it began on";
     EXPECT_FALSE(reach->has_blocks);
 }
 
-TEST_F(LogReachTest, a_log_that_was_cut_needs_a_state_up_to_its_begin) {
+TEST_F(LogCoverageTest, a_compacted_log_needs_a_state_up_to_its_first_entry) {
     add_block(genesis, 101);
     add_block(Hash{}, 101);
     write({.index = 100, .term = 1, .configuration = members(2)});
     const auto reach = inspect_log(*disk, log);
     ASSERT_TRUE(reach);
-    EXPECT_FALSE(reach->makes_chain);
+    EXPECT_FALSE(reach->rebuilds_chain);
     EXPECT_EQ(reach->first_index, 101U);
     EXPECT_TRUE(is_behind_log(*disk, log, 0));
     EXPECT_TRUE(is_behind_log(*disk, log, 99));
     EXPECT_FALSE(is_behind_log(*disk, log, 100));
 }
 
-TEST_F(LogReachTest, a_folder_without_a_replica_says_nothing) {
+TEST_F(LogCoverageTest, a_directory_without_a_log_gives_no_result) {
     EXPECT_FALSE(inspect_log(*disk, log));
     EXPECT_FALSE(is_behind_log(*disk, log, 0));
 }

@@ -1,4 +1,4 @@
-#include <cluster/sync/log_reach.hpp>
+#include <cluster/sync/log_coverage.hpp>
 
 #include <cluster/storage/hard_state.hpp>
 #include <cluster/storage/log_recovery.hpp>
@@ -13,10 +13,10 @@ using storage::LogSegment;
 
 std::optional<Bytes> read_payload(storage::Disk& disk, const LogSegment& segment,
                                   raft::Index index) {
-    const storage::RecordPlace& place = segment.place(index);
-    Bytes out(place.length);
+    const storage::RecordPlace& location = segment.place(index);
+    Bytes out(location.length);
     const auto file = disk.open(segment.path, storage::OpenMode::read_only);
-    const auto read = file ? (*file)->pread(place.offset() + storage::RECORD_HEADER_BYTES, out)
+    const auto read = file ? (*file)->pread(location.offset() + storage::RECORD_HEADER_BYTES, out)
                            : storage::DiskResult<size_t>(size_t{0});
     return read && *read == out.size() ? std::optional(std::move(out)) : std::nullopt;
 }
@@ -36,25 +36,26 @@ std::optional<Hash> parent_of(BytesView block) {
 
 namespace {
 
-struct Begin {
+struct LogStart {
     storage::Identity identity;
     storage::LogBase base;
 };
 
-std::optional<Begin> begin_of(storage::Disk& disk, const std::string& directory) {
+std::optional<LogStart> read_log_start(storage::Disk& disk, const std::string& directory) {
     const auto identity = storage::HardStateStore::read_identity(disk, directory);
     if (!identity || !*identity) {
         return std::nullopt;
     }
     const auto hard_state = storage::HardStateStore::open(disk, directory, **identity);
-    return hard_state && hard_state->base() ? std::optional(Begin{**identity, *hard_state->base()})
-                                            : std::nullopt;
+    return hard_state && hard_state->base()
+               ? std::optional(LogStart{**identity, *hard_state->base()})
+               : std::nullopt;
 }
 
 }  // namespace
 
 bool is_behind_log(storage::Disk& disk, const std::string& directory, raft::Index applied_index) {
-    const auto begin = begin_of(disk, directory);
+    const auto begin = read_log_start(disk, directory);
     if (!begin || begin->base.index <= applied_index) {
         return false;  // This is the case after every clean shutdown.
     }
@@ -62,8 +63,8 @@ bool is_behind_log(storage::Disk& disk, const std::string& directory, raft::Inde
     return log && applied_index + 1 < log->first_index;
 }
 
-std::optional<LogReach> inspect_log(storage::Disk& disk, const std::string& directory) {
-    const auto begin = begin_of(disk, directory);
+std::optional<LogCoverage> inspect_log(storage::Disk& disk, const std::string& directory) {
+    const auto begin = read_log_start(disk, directory);
     if (!begin) {
         return std::nullopt;
     }
@@ -74,7 +75,7 @@ std::optional<LogReach> inspect_log(storage::Disk& disk, const std::string& dire
     if (!log || !configuration) {
         return std::nullopt;
     }
-    LogReach out;
+    LogCoverage out;
     out.last_index = log->next_index - 1;
     out.first_index = log->segments.empty() ? log->next_index : log->segments[0].name.first_index;
     std::optional<Hash> built_on;
@@ -96,7 +97,7 @@ std::optional<LogReach> inspect_log(storage::Disk& disk, const std::string& dire
         }
     }
     out.has_blocks = built_on.has_value();
-    out.makes_chain = out.first_index == 1 && built_on == begin->identity.cluster;
+    out.rebuilds_chain = out.first_index == 1 && built_on == begin->identity.cluster;
     out.others = endpoints_of(*configuration, begin->identity.raft_id);
     return out;
 }

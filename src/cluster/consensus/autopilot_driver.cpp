@@ -1,4 +1,4 @@
-#include <cluster/consensus/pilot.hpp>
+#include <cluster/consensus/autopilot_driver.hpp>
 
 #include <cluster/consensus/cluster_settings.hpp>
 #include <common/base/logger.hpp>
@@ -12,9 +12,9 @@ namespace {
 
 using autopilot::Decision;
 
-constexpr uint64_t LOOK_EVERY_MS = 1'000;
+constexpr uint64_t POLL_INTERVAL_MS = 1'000;
 /// The poll interval while a promotion or removal is pending.
-constexpr uint64_t LOOK_SOON_MS = 100;
+constexpr uint64_t FAST_POLL_INTERVAL_MS = 100;
 constexpr size_t EVENTS_MAX = 50;
 
 /// Returns the sentence that describes a decision in the log and in the autopilot's report.
@@ -22,54 +22,57 @@ std::string describe(const Decision& decision) {
     const std::string_view did = decision.action == Decision::Action::promote  ? "becomes a voter"
                                  : decision.action == Decision::Action::remove ? "is removed"
                                                                                : "stays";
-    return fmt::format("member {} {}: it {}", decision.id, did, decision.why);
+    return fmt::format("member {} {}: it {}", decision.id, did, decision.reason);
 }
 
 }  // namespace
 
-void Pilot::look(const ordering::Status& status, const std::vector<Sighting>& sightings,
-                 uint64_t now_ms) {
+void AutopilotDriver::observe(const ordering::Status& status,
+                              const std::vector<PeerObservation>& peer_observations,
+                              uint64_t now_ms) {
     const auto agreed = decode_cluster_settings(status.configuration.settings).autopilot;
     settings_ = agreed.value_or(autopilot::Settings{});
-    unsettled_ = !agreed && wished_.has_value();
-    const uint64_t since_ms = now_ms > patience_ms_ ? now_ms - patience_ms_ : 0;
+    must_propose_settings_ = !agreed && initial_settings_.has_value();
+    const uint64_t since_ms = now_ms > peer_timeout_ms_ ? now_ms - peer_timeout_ms_ : 0;
     bool waits = false;
     std::vector<autopilot::Member> seen;
     for (const raft::Member& member : status.configuration.members) {
         const auto address = decode_member(member.address);
-        const auto found = std::ranges::find(sightings, member.id, &Sighting::raft_id);
-        const Sighting says = found == sightings.end() ? Sighting{} : *found;
+        const auto found =
+            std::ranges::find(peer_observations, member.id, &PeerObservation::raft_id);
+        const PeerObservation reported =
+            found == peer_observations.end() ? PeerObservation{} : *found;
         autopilot::Member& one = seen.emplace_back(autopilot::Member{
             .id = member.id,
             .voter = member.voter,
             .wants_vote = address && address->wants_vote,
             .spare = address && address->spare,
-            .gone = address && address->gone,
-            .answers = says.answers,
-            .in_sync = says.in_sync,
+            .marked_failed = address && address->gone,
+            .reachable = reported.reachable,
+            .in_sync = reported.in_sync,
         });
         if (member.id == status.self) {
-            one.answers = one.in_sync = true;
+            one.reachable = one.in_sync = true;
         } else if (status.leads()) {
             // The leader's replication state is more current than the status reports, which come
             // once a second.
-            one.answers = answered_since(status, member.id, since_ms);
-            one.in_sync =
-                has_log(status, member.id) && !says.other_chain && (!one.spare || says.in_sync);
+            one.reachable = answered_since(status, member.id, since_ms);
+            one.in_sync = has_log(status, member.id) && !reported.other_chain &&
+                          (!one.spare || reported.in_sync);
         }
-        waits = waits || one.gone || (!one.voter && one.wants_vote && !one.spare);
+        waits = waits || one.marked_failed || (!one.voter && one.wants_vote && !one.spare);
     }
-    pilot_.look(status.self, seen, now_ms);
-    next_ = pilot_.decide(settings_, now_ms);
-    look_at_ms_ = now_ms + (waits && status.leads() ? LOOK_SOON_MS : LOOK_EVERY_MS);
+    autopilot_.observe(status.self, seen, now_ms);
+    next_ = autopilot_.decide(settings_, now_ms);
+    next_poll_ms_ = now_ms + (waits && status.leads() ? FAST_POLL_INTERVAL_MS : POLL_INTERVAL_MS);
 }
 
-MemberPlan Pilot::next_plan(const ordering::Status& status, std::vector<uint64_t> complete,
-                            uint64_t now_ms) const {
-    if (unsettled_) {
+MemberPlan AutopilotDriver::next_plan(const ordering::Status& status,
+                                      std::vector<uint64_t> complete, uint64_t now_ms) const {
+    if (must_propose_settings_) {
         return plan({.action = MemberAction::set_autopilot,
                      .asker = status.self,
-                     .settings = autopilot::encode_settings(*wished_)},
+                     .settings = autopilot::encode_settings(*initial_settings_)},
                     status, {.self = status.self});
     }
     MemberRequest request{.asker = status.self, .raft_id = next_.id};
@@ -88,17 +91,17 @@ MemberPlan Pilot::next_plan(const ordering::Status& status, std::vector<uint64_t
     }
     return plan(request, status,
                 {.self = status.self,
-                 .alive_since_ms = now_ms > patience_ms_ ? now_ms - patience_ms_ : 0,
+                 .alive_since_ms = now_ms > peer_timeout_ms_ ? now_ms - peer_timeout_ms_ : 0,
                  .complete = std::move(complete)});
 }
 
-void Pilot::done(const ordering::Status& status, uint64_t now_ms) {
-    look_at_ms_ = now_ms + LOOK_SOON_MS;
-    if (unsettled_) {
-        unsettled_ = false;
+void AutopilotDriver::done(const ordering::Status& status, uint64_t now_ms) {
+    next_poll_ms_ = now_ms + FAST_POLL_INTERVAL_MS;
+    if (must_propose_settings_) {
+        must_propose_settings_ = false;
         return;
     }
-    pilot_.done(next_, now_ms);
+    autopilot_.done(next_, now_ms);
     events_.push_back({.at_ms = now_ms, .text = describe(next_)});
     logger::info("autopilot", "{}; the cluster now has {} voters", events_.back().text,
                  status.configuration.voters());
@@ -108,11 +111,11 @@ void Pilot::done(const ordering::Status& status, uint64_t now_ms) {
     next_ = {};
 }
 
-std::shared_ptr<const AutopilotReport> Pilot::report(uint64_t now_ms) const {
+std::shared_ptr<const AutopilotReport> AutopilotDriver::report(uint64_t now_ms) const {
     auto out = std::make_shared<AutopilotReport>();
     out->settings = settings_;
     out->next = next_;
-    for (const auto& [id, record] : pilot_.records()) {
+    for (const auto& [id, record] : autopilot_.records()) {
         out->members.push_back(record);
     }
     out->events.assign(events_.begin(), events_.end());

@@ -2,7 +2,7 @@
 // in an order determined by a seed.
 #pragma once
 
-#include <cluster/sync/founding.hpp>
+#include <cluster/sync/bootstrap_protocol.hpp>
 #include <common/base/random.hpp>
 
 #include <fmt/format.h>
@@ -13,10 +13,10 @@
 
 namespace otento::sync::testing {
 
-class FoundingWorld {
+class BootstrapSimulation {
   public:
     /// @param nodes  The total number of nodes, at least `expect`.
-    FoundingWorld(uint64_t seed, size_t nodes, uint64_t expect)
+    BootstrapSimulation(uint64_t seed, size_t nodes, uint64_t expect)
         : random_(seed),
           delivery_(seed % 2 == 0 ? 150 : 700),
           expect_(expect),
@@ -55,25 +55,25 @@ class FoundingWorld {
     static constexpr uint64_t QUIET_MAX = 200;
 
     struct Node {
-        std::unique_ptr<Founding> engine;  ///< Null while the node is down.
-        uint64_t life = 0;
+        std::unique_ptr<BootstrapProtocol> engine;  ///< Null while the node is down.
+        uint64_t restarts = 0;
         config::NodeId key;
         InitialMembers disk;
         InitialMembers writing;  ///< Initial members that are agreed but not yet on disk.
         bool outside = false;
         bool in_round = false;
-        FoundRequest question;
-        std::vector<std::string> places;
+        BootstrapRequest request;
+        std::vector<std::string> addresses;
         size_t open = 0;   ///< The number of requests that await a response.
         size_t quiet = 0;  ///< How many turns the node skips after it has made a promise.
     };
     struct Message {
         size_t from;
         size_t to;
-        uint64_t life;  ///< The sender's restart count when it sent the request.
+        uint64_t restarts;  ///< The sender's restart count when it sent the request.
         uint64_t round;
-        FoundRequest request;
-        std::optional<FoundResponse> response;
+        BootstrapRequest request;
+        std::optional<BootstrapResponse> response;
     };
 
     static std::string host(size_t node) { return fmt::format("node{}", node); }
@@ -95,8 +95,8 @@ class FoundingWorld {
 
     void start(size_t at) {
         Node& node = nodes_[at];
-        ++node.life;
-        node.engine = std::make_unique<Founding>(enode(at), expect_, node.disk);
+        ++node.restarts;
+        node.engine = std::make_unique<BootstrapProtocol>(enode(at), expect_, node.disk);
         node.writing.clear();
         node.outside = node.in_round = false;
     }
@@ -109,24 +109,24 @@ class FoundingWorld {
 
     void begin(size_t at) {
         Node& node = nodes_[at];
-        node.places = node.engine->places();
+        node.addresses = node.engine->known_addresses();
         for (size_t to = 0; to < nodes_.size(); ++to) {
-            const std::string place = fmt::format("{}:1", host(to));
-            if (to != at && std::ranges::find(node.places, place) == node.places.end()) {
-                node.places.push_back(place);
+            const std::string address = fmt::format("{}:1", host(to));
+            if (to != at && std::ranges::find(node.addresses, address) == node.addresses.end()) {
+                node.addresses.push_back(address);
             }
         }
-        node.question = node.engine->begin();
+        node.request = node.engine->begin();
         node.in_round = true;
-        send(at, node.question);
+        send(at, node.request);
     }
 
-    void send(size_t from, const FoundRequest& request) {
+    void send(size_t from, const BootstrapRequest& request) {
         nodes_[from].open = nodes_.size() - 1;
         for (size_t to = 0; to < nodes_.size(); ++to) {
             if (to != from) {
                 messages_.push_back(
-                    {from, to, nodes_[from].life, request.ballot.round, request, {}});
+                    {from, to, nodes_[from].restarts, request.ballot.round, request, {}});
             }
         }
     }
@@ -135,36 +135,37 @@ class FoundingWorld {
         const size_t at = random_.below(messages_.size());
         Message message = std::move(messages_[at]);
         messages_.erase(messages_.begin() + static_cast<std::ptrdiff_t>(at));
-        Node& asker = nodes_[message.from];
-        const bool waits = asker.engine && asker.life == message.life && asker.in_round &&
-                           asker.question.ballot.round == message.round;
+        Node& requester = nodes_[message.from];
+        const bool waits = requester.engine && requester.restarts == message.restarts &&
+                           requester.in_round && requester.request.ballot.round == message.round;
         if (message.response) {
             if (waits) {
-                --asker.open;
-                asker.engine->hear(fmt::format("{}:1", host(message.to)), *message.response);
+                --requester.open;
+                requester.engine->record_response(fmt::format("{}:1", host(message.to)),
+                                                  *message.response);
             }
             return;
         }
-        Node& asked = nodes_[message.to];
-        if (!asked.engine || !reaches(message.from, message.to)) {
-            asker.open -= waits ? 1 : 0;  // The connection is refused or times out.
+        Node& responder = nodes_[message.to];
+        if (!responder.engine || !reaches(message.from, message.to)) {
+            requester.open -= waits ? 1 : 0;  // The connection is refused or times out.
             return;
         }
-        message.response = asked.engine->answer(message.request, host(message.from));
+        message.response = responder.engine->handle_request(message.request, host(message.from));
         if (message.response->promised) {
-            asked.quiet = random_.below(QUIET_MAX);
+            responder.quiet = random_.below(QUIET_MAX);
         }
-        if (InitialMembers told = asked.engine->take_told(); !told.empty()) {
-            take(message.to, std::move(told));
+        if (InitialMembers announced = responder.engine->take_announced(); !announced.empty()) {
+            take(message.to, std::move(announced));
         }
         messages_.push_back(std::move(message));
     }
 
-    void take(size_t at, InitialMembers founders) {
+    void take(size_t at, InitialMembers initial_members) {
         Node& node = nodes_[at];
         node.in_round = false;
-        if (contains(founders, node.key)) {
-            node.writing = std::move(founders);
+        if (contains(initial_members, node.key)) {
+            node.writing = std::move(initial_members);
         } else {
             node.outside = true;
         }
@@ -173,11 +174,11 @@ class FoundingWorld {
     void decide(size_t at) {
         Node& node = nodes_[at];
         node.in_round = false;
-        const Verdict verdict = node.engine->decide(node.places);
-        if (const auto* founded = std::get_if<Founded>(&verdict)) {
-            take(at, founded->founders);
+        const Verdict verdict = node.engine->decide(node.addresses);
+        if (const auto* bootstrapped = std::get_if<Bootstrapped>(&verdict)) {
+            take(at, bootstrapped->initial_members);
         } else {
-            node.outside = std::holds_alternative<LedgerExists>(verdict);
+            node.outside = std::holds_alternative<ClusterExists>(verdict);
         }
     }
 

@@ -38,23 +38,25 @@ struct ChainHead {
 };
 
 /// Asks a node to support a bootstrap round, or announces the result of that round.
-struct FoundRequest {
+struct BootstrapRequest {
     Ballot ballot{};
     uint64_t expect = 0;
-    config::Enode self{};       ///< The sender. The host is empty if the sender does not know it.
-    InitialMembers founders{};  ///< The agreed members if this announces a result; otherwise empty.
+    config::Enode self{};  ///< The sender. The host is empty if the sender does not know it.
+    InitialMembers
+        initial_members{};  ///< The agreed members if this announces a result; otherwise empty.
 };
 
 /// A node's response to a BootstrapRequest.
-struct FoundResponse {
+struct BootstrapResponse {
     bool promised = false;
     uint64_t round = 0;  ///< The highest round that the responder has promised to support.
     uint64_t expect = 0;
     config::Enode self{};
-    bool formed = false;        ///< True if the responder belongs to an existing cluster.
-    InitialMembers founders{};  ///< The initial members of the existing cluster, if they are known.
-    InitialMembers others{};    ///< Other nodes that have recently sent requests to the responder.
-    std::string seen_host;      ///< The requester's address as the responder sees it.
+    bool formed = false;  ///< True if the responder belongs to an existing cluster.
+    InitialMembers
+        initial_members{};    ///< The initial members of the existing cluster, if they are known.
+    InitialMembers others{};  ///< Other nodes that have recently sent requests to the responder.
+    std::string seen_host;    ///< The requester's address as the responder sees it.
     ChainHead head{};
 };
 
@@ -64,56 +66,57 @@ struct KeepWaiting {
 };
 /// Verdict of a bootstrap round: the initial members are agreed. The caller must store them and
 /// then announce them to the other nodes.
-struct Founded {
-    InitialMembers founders;
+struct Bootstrapped {
+    InitialMembers initial_members;
 };
 /// Verdict of a bootstrap round: a cluster exists without this node, which should join it.
-struct LedgerExists {};
-using Verdict = std::variant<KeepWaiting, Founded, LedgerExists>;
+struct ClusterExists {};
+using Verdict = std::variant<KeepWaiting, Bootstrapped, ClusterExists>;
 
 /// One node's state in the bootstrap protocol. The caller sends the messages and stores the result.
-class Founding {
+class BootstrapProtocol {
   public:
     /// @param expect  The number of initial members.
     /// @param initial_members  Those of the cluster that this node already belongs to; empty if it
     ///     belongs to none.
-    Founding(config::Enode self, uint64_t expect, InitialMembers founders = {},
-             ChainHead head = {});
+    BootstrapProtocol(config::Enode self, uint64_t expect, InitialMembers initial_members = {},
+                      ChainHead head = {});
 
     /// Handles a request from another node, which connected from `seen_host`, and returns the
     /// response.
-    [[nodiscard]] FoundResponse answer(const FoundRequest& request, const std::string& seen_host);
+    [[nodiscard]] BootstrapResponse handle_request(const BootstrapRequest& request,
+                                                   const std::string& seen_host);
     /// Returns and clears the initial members that another node has announced; empty if there was
     /// no announcement. The caller must store them if they include this node.
-    [[nodiscard]] InitialMembers take_told();
+    [[nodiscard]] InitialMembers take_announced();
 
     /// Starts a round and returns its request. The caller sends it to all nodes named by --join and
     /// to known_addresses().
-    [[nodiscard]] FoundRequest begin();
+    [[nodiscard]] BootstrapRequest begin();
     /// Returns the HOST:PORT of the nodes that have recently sent requests or that responses in the
     /// last round mentioned.
-    [[nodiscard]] std::vector<std::string> places() const;
+    [[nodiscard]] std::vector<std::string> known_addresses() const;
     /// Records the response that the node at `address` (HOST:PORT) gave in the current round.
-    void hear(const std::string& place, FoundResponse response);
+    void record_response(const std::string& address, BootstrapResponse response);
     /// Evaluates the responses of the current round and returns the verdict.
     /// @param addresses  The nodes that must all have responded.
     /// @param objection  A reason why no new cluster may be created; empty if there is none.
-    [[nodiscard]] Verdict decide(const std::vector<std::string>& places,
+    [[nodiscard]] Verdict decide(const std::vector<std::string>& addresses,
                                  const std::string& objection = {});
     /// Records that the initial members are durably stored. They are not revealed to other nodes
     /// before that, because a crash could lose them and leave the others trying to join a cluster
     /// that never started.
     /// @return  The announcement to send to the other nodes.
-    [[nodiscard]] FoundRequest written();
+    [[nodiscard]] BootstrapRequest written();
 
   private:
-    struct Asker {
+    struct Requester {
         config::Enode node;
         uint64_t rounds_left = 0;  ///< Number of this node's rounds after which the entry expires.
     };
 
-    [[nodiscard]] bool is_self(const std::string& place) const;
-    [[nodiscard]] Verdict found();
+    [[nodiscard]] bool is_self(const std::string& address) const;
+    [[nodiscard]] Verdict choose_members();
 
     config::Enode self_;
     const uint64_t expect_;
@@ -121,17 +124,17 @@ class Founding {
     Ballot promise_;             ///< The highest ballot promised so far, including this node's own.
     Ballot own_;                 ///< The ballot of this node's current round.
     uint64_t latest_round_ = 0;  ///< The highest round that any response has reported.
-    std::map<std::string, FoundResponse> heard_;
-    std::map<config::NodeId, Asker> askers_;
+    std::map<std::string, BootstrapResponse> responses_;
+    std::map<config::NodeId, Requester> requesters_;
     /// Addresses of nodes that responses in the last round mentioned.
     std::vector<std::string> mentioned_;
-    InitialMembers founders_;
+    InitialMembers initial_members_;
     bool written_ = false;
-    InitialMembers told_;
+    InitialMembers announced_;
 };
 
 /// Returns the node's p2p address as HOST:PORT.
-[[nodiscard]] std::string place_of(const config::Enode& node);
-[[nodiscard]] bool contains(const InitialMembers& founders, const config::NodeId& node);
+[[nodiscard]] std::string p2p_address_of(const config::Enode& node);
+[[nodiscard]] bool contains(const InitialMembers& initial_members, const config::NodeId& node);
 
 }  // namespace otento::sync

@@ -6,22 +6,22 @@
 
 namespace otento::sync {
 
-enum class FoundingFault : uint8_t {
+enum class BootstrapFault : uint8_t {
     none,
     majority_is_enough,    ///< Bootstraps although some nodes have not responded.
     promise_is_forgotten,  ///< Continues its own round after promising to support a later one.
-    ledger_is_hidden,      ///< Supports a new bootstrap although it already belongs to a cluster.
+    cluster_is_hidden,     ///< Supports a new bootstrap although it already belongs to a cluster.
     /// Accepts initial members from a response to a round that a later promise has aborted.
-    late_answer_is_believed,
+    stale_response_is_accepted,
 };
 
 #ifdef OTENTO_MUTATIONS
-inline FoundingFault selected_fault = FoundingFault::none;
-[[nodiscard]] inline bool broken(FoundingFault fault) noexcept {
+inline BootstrapFault selected_fault = BootstrapFault::none;
+[[nodiscard]] inline bool broken(BootstrapFault fault) noexcept {
     return selected_fault == fault;
 }
 #else
-[[nodiscard]] constexpr bool broken(FoundingFault /*fault*/) noexcept {
+[[nodiscard]] constexpr bool broken(BootstrapFault /*fault*/) noexcept {
     return false;
 }
 #endif

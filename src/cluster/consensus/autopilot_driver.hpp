@@ -12,9 +12,9 @@
 namespace otento::consensus {
 
 /// The health of another member, derived from its recent status reports.
-struct Sighting {
+struct PeerObservation {
     uint64_t raft_id = 0;
-    bool answers = false;
+    bool reachable = false;
     bool in_sync = false;  ///< True if the member has the blocks that this node had a moment ago.
     /// True if the member's newest block conflicts with this node's chain.
     bool other_chain = false;
@@ -36,19 +36,19 @@ struct AutopilotReport {
     uint64_t seen_ms = 0;
 };
 
-class Pilot {
+class AutopilotDriver {
   public:
     /// @param initial_settings  The settings from this node's flags, proposed if the cluster has
     ///     none yet.
     /// @param peer_timeout_ms   How long a member may be silent and still count as reachable.
-    Pilot(std::optional<autopilot::Settings> wished, uint64_t patience_ms)
-        : wished_(wished), patience_ms_(patience_ms) {}
+    AutopilotDriver(std::optional<autopilot::Settings> initial_settings, uint64_t peer_timeout_ms)
+        : initial_settings_(initial_settings), peer_timeout_ms_(peer_timeout_ms) {}
 
-    [[nodiscard]] uint64_t next_look_ms() const noexcept { return look_at_ms_; }
+    [[nodiscard]] uint64_t next_poll_ms() const noexcept { return next_poll_ms_; }
     /// Updates the autopilot's observations and its next decision. Every member calls it at
     /// next_poll_ms().
-    void look(const ordering::Status& status, const std::vector<Sighting>& sightings,
-              uint64_t now_ms);
+    void observe(const ordering::Status& status,
+                 const std::vector<PeerObservation>& peer_observations, uint64_t now_ms);
     /// Returns the plan for the autopilot's next change. Only the leader calls it, when the
     /// configuration is committed and no request is waiting.
     /// @param complete  The members that have all blocks; the last of them is never removed.
@@ -59,15 +59,15 @@ class Pilot {
     [[nodiscard]] std::shared_ptr<const AutopilotReport> report(uint64_t now_ms) const;
 
   private:
-    const std::optional<autopilot::Settings> wished_;
-    const uint64_t patience_ms_;
-    autopilot::Autopilot pilot_;
+    const std::optional<autopilot::Settings> initial_settings_;
+    const uint64_t peer_timeout_ms_;
+    autopilot::Autopilot autopilot_;
     autopilot::Settings settings_;
     autopilot::Decision next_;
     /// True if the cluster has no autopilot settings and this node has some to propose.
-    bool unsettled_ = false;
+    bool must_propose_settings_ = false;
     std::deque<AutopilotReport::Event> events_;
-    uint64_t look_at_ms_ = 0;
+    uint64_t next_poll_ms_ = 0;
 };
 
 }  // namespace otento::consensus
