@@ -49,39 +49,38 @@ TEST_F(AutopilotTest, an_unreachable_member_keeps_its_vote) {
 TEST_F(AutopilotTest, removes_a_failed_voter_once_a_spare_is_ready) {
     const Decision waits = after(0, {VOTER, VOTER, marked_failed(dead(VOTER))});
     EXPECT_EQ(waits.action, Action::none);
-    EXPECT_EQ(
-        waits.reason,
-        "member 3 is gone, but only 2 voters would stay, 3 is the least, and no other member is "
-        "in sync that could take its place: start another node");
+    EXPECT_EQ(waits.reason,
+              "member 3 has failed or is leaving, but removing it would leave 2 voters, the "
+              "minimum is 3, and no other member is in sync to replace it: start another node");
     EXPECT_EQ(after(5, {VOTER, VOTER, marked_failed(dead(VOTER)), SPARE}).action, Action::none);
     const Decision goes = after(5, {VOTER, VOTER, marked_failed(dead(VOTER)), SPARE});
     EXPECT_EQ(goes.action, Action::remove);
     EXPECT_EQ(goes.id, 3u);
-    EXPECT_EQ(goes.reason, "is gone for good");
+    EXPECT_EQ(goes.reason, "has failed permanently");
 }
 
 TEST_F(AutopilotTest, promotes_the_replacement_before_removing_a_leaving_voter) {
     const Decision first = after(20, {VOTER, VOTER, marked_failed(VOTER), SPARE});
-    EXPECT_EQ(first, (Decision{Action::promote, 4, "takes the place of member 3"}));
+    EXPECT_EQ(first, (Decision{Action::promote, 4, "replaces member 3"}));
     const Decision then = after(0, {VOTER, VOTER, marked_failed(VOTER), VOTER});
-    EXPECT_EQ(then, (Decision{Action::remove, 3, "leaves for good"}));
+    EXPECT_EQ(then, (Decision{Action::remove, 3, "is leaving permanently"}));
 }
 
 TEST_F(AutopilotTest, never_loses_the_quorum) {
     const Decision decision =
         after(20, {VOTER, VOTER, marked_failed(dead(VOTER)), dead(VOTER), dead(VOTER)});
     EXPECT_EQ(decision.reason,
-              "member 3 is gone, but of the 4 voters that would stay 2 answer, and 3 are needed: "
-              "bring one of them back");
+              "member 3 has failed or is leaving, but of the 4 remaining voters only 2 are "
+              "reachable and 3 are needed: bring another voter back");
 }
 
 TEST_F(AutopilotTest, spares_keep_the_number_of_voters_odd) {
     EXPECT_EQ(after(20, {VOTER, VOTER, VOTER, SPARE}).reason,
-              "member 4 stands by: 4 voters bear no more failures than 3");
+              "member 4 stays a spare: 4 voters tolerate no more failures than 3");
     EXPECT_EQ(after(20, {VOTER, VOTER, VOTER, SPARE, SPARE}).action, Action::promote);
     EXPECT_EQ(after(0, {VOTER, VOTER, VOTER, VOTER, SPARE}).id, 5u);
     EXPECT_EQ(after(20, {VOTER, VOTER, VOTER, VOTER, VOTER, SPARE, SPARE}).reason,
-              "2 spares stand by: 5 voters are enough");
+              "2 spares are on standby: the cluster already has 5 voters");
 }
 
 TEST_F(AutopilotTest, promotes_an_added_peer_as_soon_as_it_is_in_sync) {
@@ -94,7 +93,7 @@ TEST_F(AutopilotTest, promotes_an_added_peer_as_soon_as_it_is_in_sync) {
 TEST_F(AutopilotTest, keeps_a_failed_member_that_is_reachable_again) {
     EXPECT_EQ(after(0, {VOTER, VOTER, marked_failed(dead(VOTER)), SPARE}).action, Action::none);
     EXPECT_EQ(after(5, {VOTER, VOTER, marked_failed(VOTER), SPARE}).reason,
-              "member 3 was said to be gone, and answers again");
+              "member 3 was reported as failed, but is reachable again");
     EXPECT_EQ(after(20, {VOTER, VOTER, marked_failed(VOTER), SPARE}).action, Action::keep);
 }
 
@@ -104,7 +103,7 @@ TEST_F(AutopilotTest, removes_unreachable_members_after_the_timeout_at_a_limited
     EXPECT_EQ(after(590, {VOTER, VOTER, VOTER, dead(VOTER), dead(VOTER)}).action, Action::none);
     const Decision first = after(20, {VOTER, VOTER, VOTER, dead(VOTER), dead(VOTER)});
     EXPECT_EQ(first.action, Action::remove);
-    EXPECT_TRUE(first.reason.starts_with("has been silent for 61")) << first.reason;
+    EXPECT_TRUE(first.reason.starts_with("has been unreachable for 61")) << first.reason;
     autopilot_.done(first, now_ms_);
     std::vector<Member> rest{VOTER, VOTER, VOTER, dead(VOTER)};
     rest[3].id = 5;
@@ -112,14 +111,15 @@ TEST_F(AutopilotTest, removes_unreachable_members_after_the_timeout_at_a_limited
         rest[i].id = i + 1;
     }
     autopilot_.observe(1, rest, now_ms_);
-    EXPECT_EQ(autopilot_.decide(settings_, now_ms_).reason,
-              "member 5 is silent, but another one was forgotten less than half a minute ago");
+    EXPECT_EQ(
+        autopilot_.decide(settings_, now_ms_).reason,
+        "member 5 is unreachable, but another unreachable member was removed less than 30 s ago");
 }
 
 TEST_F(AutopilotTest, does_nothing_when_it_is_switched_off) {
     settings_.enabled = false;
     EXPECT_EQ(after(20, {VOTER, VOTER, marked_failed(dead(VOTER)), SPARE}).reason,
-              "switched off by otento_setAutopilot");
+              "the autopilot was disabled with otento_setAutopilot");
 }
 
 }  // namespace

@@ -21,10 +21,10 @@ TEST(AutopilotSettings, round_trip_and_empty_input_gives_the_defaults) {
 
 TEST(AutopilotSettings, invalid_values_are_explained) {
     EXPECT_EQ(problem_of({}), "");
-    EXPECT_EQ(problem_of({.voters_min = 0}), "at least one voter has to stay");
+    EXPECT_EQ(problem_of({.voters_min = 0}), "the minimum number of voters must be at least 1");
     EXPECT_EQ(problem_of({.voters_min = 5, .voters_max = 3}),
-              "at least 5 voters and at most 3 exclude each other");
-    EXPECT_NE(problem_of({.forget_after_ms = 1'000}).find("60 s is the least"), std::string::npos);
+              "the minimum number of voters (5) must not exceed the maximum (3)");
+    EXPECT_NE(problem_of({.forget_after_ms = 1'000}).find("use at least 60 s"), std::string::npos);
     EXPECT_EQ(problem_of({.forget_after_ms = 60'000}), "");
 }
 

@@ -168,8 +168,8 @@ Ledger::Applied Ledger::compare(const ordering::Committed& entry) {
 Ledger::Applied Ledger::halt_before(const types::Header& header, const Hash& hash) {
     return halt(
         fmt::format("the cluster has committed block {} {}, which does not extend this node's "
-                    "block {} {}: their chains have diverged. Keep this data directory, and rejoin "
-                    "the node with an empty one",
+                    "block {} {}: the two chains have different histories. Keep this data "
+                    "directory, and rejoin the node with an empty one",
                     header.number, to_hex0x(hash), parts_.chain.head_number(),
                     to_hex0x(parts_.chain.head()->hash)));
 }

@@ -149,7 +149,7 @@ TEST(Membership, a_list_that_no_log_could_hold_is_refused_and_gets_shorter_by_re
         status.configuration.members.push_back(
             {.id = id, .voter = false, .address = encode_member(address)});
     }
-    EXPECT_NE(refusal(plan(add(address_of(200)), status, LEADER)).find("is full with 699"),
+    EXPECT_NE(refusal(plan(add(address_of(200)), status, LEADER)).find("size limit with 699"),
               std::string::npos);
     EXPECT_TRUE(
         std::holds_alternative<Change>(plan(about(MemberAction::remove, 600), status, LEADER)));
@@ -169,8 +169,9 @@ TEST(Membership, a_learner_that_lags_is_promoted_only_by_force) {
     EXPECT_TRUE(
         std::holds_alternative<Change>(plan(about(MemberAction::promote, 4), status, LEADER)));
     status.progress.back().alive_ms = NOW - 1;
-    EXPECT_NE(refusal(plan(about(MemberAction::promote, 4), status, LEADER)).find("not answer"),
-              std::string::npos);
+    EXPECT_NE(
+        refusal(plan(about(MemberAction::promote, 4), status, LEADER)).find("it is unreachable"),
+        std::string::npos);
 }
 
 TEST(Membership, promoting_a_voter_is_an_error_unless_it_was_asked_before) {
@@ -259,8 +260,8 @@ TEST(Membership, a_member_is_gone_once_it_is_silent_or_says_so_itself) {
     ordering::Status status = cluster(3);
     MemberRequest report = about(MemberAction::report_gone, 2);
     EXPECT_EQ(refusal(plan(report, status, LEADER)),
-              "member 2 answers, so it is not gone. To take a living member out for good: "
-              "raft_removePeer(2)");
+              "member 2 is reachable, so it cannot be reported as permanently failed. To remove a "
+              "running member, call raft_removePeer(2)");
     report.asker = 2;
     EXPECT_TRUE(std::holds_alternative<Change>(plan(report, status, LEADER))) << "it leaves";
     report.asker = 3;
@@ -288,7 +289,8 @@ TEST(Membership, the_log_keeps_the_settings_of_the_autopilot) {
     const auto back = raft::decode_configuration(raft::encode_configuration(next));
     EXPECT_FALSE(autopilot::decode_settings(back->settings)->enabled);
     wish.settings = autopilot::encode_settings({.voters_min = 0});
-    EXPECT_EQ(refusal(plan(wish, status, LEADER)), "at least one voter has to stay");
+    EXPECT_EQ(refusal(plan(wish, status, LEADER)),
+              "the minimum number of voters must be at least 1");
     wish.settings = {1, 2, 3};
     EXPECT_EQ(refusal(plan(wish, status, LEADER)), "malformed settings");
 }
@@ -298,7 +300,8 @@ TEST(Membership, a_member_moves_with_a_newer_version_only) {
     MemberAddress moved = address_of(2);
     moved.host = "new.example";
     MemberRequest request = add(moved, MemberAction::move);
-    EXPECT_NE(refusal(plan(request, status, LEADER)).find("nobody else's"), std::string::npos);
+    EXPECT_NE(refusal(plan(request, status, LEADER)).find("only change its own address"),
+              std::string::npos);
     request.asker = 2;
     EXPECT_EQ(answered(plan(request, status, LEADER)), 2u) << "version 0 is not newer";
     request.address.version = 1;

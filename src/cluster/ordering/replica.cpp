@@ -133,8 +133,8 @@ void Replica::receive(NodeId from, raft::Message message) {
         curable_ = false;
         fail(fmt::format(
             "the raft log of member {} conflicts with the entries that this node has applied up to "
-            "index {}: their histories have diverged. Keep this data directory, determine which "
-            "history is correct, and rejoin the other node with an empty data directory",
+            "index {}: the two nodes have different histories. Keep this data directory, determine "
+            "which history is correct, and rejoin the other node with an empty data directory",
             from, raft_.commit_index()));
     } else if (taken.error() == raft::StepError::bad_change) {
         if (std::exchange(forbidden_change_from_, from) != from) {

@@ -20,8 +20,10 @@ TEST(ClockWatch, an_hour_apart_is_told_once_and_on_both_sides) {
         if (ours) {
             ++told;
             EXPECT_EQ(i, 2u);
-            EXPECT_EQ(ours->find("the clock of member 2 is 3599 s ahead of ours"), 0u) << *ours;
-            EXPECT_EQ(theirs->find("the clock of member 1 is 3600 s behind ours"), 0u) << *theirs;
+            EXPECT_EQ(ours->find("the clock of member 2 is 3599 s ahead of this machine's"), 0u)
+                << *ours;
+            EXPECT_EQ(theirs->find("the clock of member 1 is 3600 s behind this machine's"), 0u)
+                << *theirs;
         }
     }
     EXPECT_EQ(told, 1);

@@ -323,7 +323,7 @@ TEST_F(NetworkTest, another_node_at_the_address_is_not_taken_for_the_member) {
     wrong.p2p_port = node(3).endpoint.p2p_port;
     wrong.raft_port = node(3).endpoint.raft_port;
     node(1).network->set_members({node(1).endpoint, wrong});
-    EXPECT_TRUE(node(1).wait_error(2, "answered").starts_with("answered with node key "));
+    EXPECT_TRUE(node(1).wait_error(2, "has node key").starts_with("the peer has node key "));
 }
 
 TEST_F(NetworkTest, moved_member_is_followed) {

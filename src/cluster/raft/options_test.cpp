@@ -30,7 +30,7 @@ TEST(Options, election_timeouts_in_the_wrong_order_are_named) {
 
 TEST(Options, too_long_or_zero_heartbeat_intervals_are_rejected) {
     EXPECT_NE(problem({.heartbeat_ms = 0}), "");
-    EXPECT_NE(problem({.heartbeat_ms = 150}).find("election timeout of 150 ms"), std::string::npos);
+    EXPECT_NE(problem({.heartbeat_ms = 150}).find("election timeout (150 ms)"), std::string::npos);
     EXPECT_NE(problem({.election_timeout_min_ms = 0}), "");
 }
 

@@ -42,7 +42,8 @@ TEST(HardState, refuses_another_identity_and_says_which) {
     auto refused = HardStateStore::open(disk, "d", other);
     ASSERT_FALSE(refused);
     EXPECT_EQ(refused.error().code, HardStateError::other_identity);
-    EXPECT_NE(refused.error().text.find("raft id 3 there, 4 here"), std::string::npos);
+    EXPECT_NE(refused.error().text.find("raft id 3 in the directory, 4 on this node"),
+              std::string::npos);
     other = SELF;
     other.cluster[0] = 1;
     EXPECT_EQ(HardStateStore::open(disk, "d", other).error().code, HardStateError::other_identity);

@@ -39,7 +39,7 @@ TEST(BootstrapProtocol, needs_the_expected_number_of_nodes) {
     BootstrapProtocol a(node(1), 3);
     BootstrapProtocol b(node(2), 3);
     BootstrapProtocol c(node(3), 3);
-    EXPECT_EQ(reason(round(a, {&b})), "2 of 3 nodes are here");
+    EXPECT_EQ(reason(round(a, {&b})), "2 of 3 expected nodes have been found");
     const Verdict verdict = round(c, {&a, &b});
     ASSERT_TRUE(std::holds_alternative<Bootstrapped>(verdict));
     EXPECT_EQ(std::get<Bootstrapped>(verdict).initial_members,
@@ -68,7 +68,8 @@ TEST(BootstrapProtocol, counts_a_node_with_two_addresses_once) {
     for (const char* name : {"node2:1", "10.0.0.2:1"}) {
         alone.record_response(name, BootstrapProtocol(node(2), 3).handle_request(again, "node3"));
     }
-    EXPECT_EQ(reason(alone.decide({"node2:1", "10.0.0.2:1"})), "2 of 3 nodes are here");
+    EXPECT_EQ(reason(alone.decide({"node2:1", "10.0.0.2:1"})),
+              "2 of 3 expected nodes have been found");
 }
 
 TEST(BootstrapProtocol, reports_disagreeing_and_missing_nodes) {
@@ -77,7 +78,7 @@ TEST(BootstrapProtocol, reports_disagreeing_and_missing_nodes) {
     EXPECT_NE(reason(round(a, {&b})).find("--bootstrap-expect 5, this node with 3"),
               std::string::npos);
     static_cast<void>(a.begin());
-    EXPECT_NE(reason(a.decide({"node7:1"})).find("nothing came from node7:1"), std::string::npos);
+    EXPECT_NE(reason(a.decide({"node7:1"})).find("no response from node7:1"), std::string::npos);
 }
 
 TEST(BootstrapProtocol, a_late_node_learns_of_the_cluster) {

@@ -87,7 +87,7 @@ TEST_F(MemberIdentityTest, rejects_another_key_or_id_with_an_explanation) {
     options.join_existing = 5;
     const auto other = find(8);
     ASSERT_FALSE(other);
-    EXPECT_NE(other.error().find("--raftjoinexisting 5 does not fit"), std::string::npos);
+    EXPECT_NE(other.error().find("--raftjoinexisting 5 conflicts with"), std::string::npos);
     options.join_existing = 2;
     EXPECT_TRUE(find(8));
 }

@@ -203,7 +203,7 @@ TEST_F(StateTransferTest, detects_a_corrupted_chunk) {
     };
     const auto fetched = fetch(member);
     ASSERT_FALSE(fetched);
-    EXPECT_EQ(fetched.error(), "a piece of the state was damaged on the way");
+    EXPECT_EQ(fetched.error(), "a chunk of the state was corrupted in transit");
 }
 
 TEST_F(StateTransferTest, fails_when_a_file_is_shorter_than_announced) {
@@ -214,7 +214,7 @@ TEST_F(StateTransferTest, fails_when_a_file_is_shorter_than_announced) {
     };
     const auto fetched = fetch(member);
     ASSERT_FALSE(fetched);
-    EXPECT_NE(fetched.error().find("shorter than it said"), std::string::npos);
+    EXPECT_NE(fetched.error().find("shorter than announced"), std::string::npos);
 }
 
 TEST_F(StateTransferTest, stops_between_two_chunks) {
