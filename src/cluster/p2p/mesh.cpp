@@ -284,6 +284,7 @@ void Mesh::on_frame(net::Session& session, uint8_t kind, Bytes body) {
         refuse(info, Refusal::not_member);
     } else if (kind == static_cast<uint8_t>(FrameKind::refusal)) {
         const Refusal reason = decode_refusal(body);
+        info.rejection = reason;
         if (info.raft_id != 0) {
             events_.on_refused(info.raft_id, reason);
         }
@@ -418,6 +419,7 @@ void Mesh::accept(SessionInfo& info, Peer& peer, uint64_t instance) {
     line.attempts = info.dialed ? 0 : line.attempts;
     info.session->confirm(options_.frame_bytes_max);
     line.last_error.clear();
+    line.last_rejection.reset();
     if (info.dialed) {
         line.dialing = nullptr;
         line.outgoing = info.session;
@@ -545,6 +547,7 @@ void Mesh::on_closed(net::Session& session, const std::string& reason) {
         }
         line.attempts += info.stage == Stage::member ? 0 : 1;
         note_error(*peer, info.lane, reason);
+        line.last_rejection = info.rejection;
         schedule_redial(*peer, info.lane);
     }
     update(*peer);
@@ -642,6 +645,7 @@ void Mesh::publish() {
         for (const Line& line : peer.lines) {
             if (line.carrier() == nullptr && status.last_error.empty()) {
                 status.last_error = line.last_error;
+                status.last_rejection = line.last_rejection;
             }
         }
         index[raft_id] = view->peers.size();

@@ -75,6 +75,7 @@ class Mesh {
         Backoff backoff;
         std::unique_ptr<net::Timer> redial;
         std::string last_error;
+        std::optional<Refusal> last_rejection;  // Set if the peer's rejection caused `last_error`.
         [[nodiscard]] net::Session* carrier() const noexcept {
             return outgoing != nullptr ? outgoing : incoming;
         }
@@ -108,7 +109,8 @@ class Mesh {
         Stage stage = Stage::handshake;
         uint64_t accepted_ms = 0;
         uint64_t instance = 0;
-        uint64_t heard_ms = 0;  // Its last frame, keep-alives not counted.
+        uint64_t heard_ms = 0;                  // Its last frame, keep-alives not counted.
+        std::optional<Refusal> rejection = {};  // Set once the peer has rejected the session.
     };
     class Events;
 

@@ -140,7 +140,9 @@ struct PeerStatus {
     uint64_t raft_id = 0;
     bool p2p_connected = false;
     bool raft_connected = false;
-    std::string last_error = {};  ///< Why it is not, in words.
+    std::string last_error = {};  ///< Why the peer is not connected. Do not branch on this text.
+    /// The peer's reason for rejecting this node, if that caused `last_error`; otherwise empty.
+    std::optional<Refusal> last_rejection = {};
     uint64_t frames_sent = 0;
     uint64_t frames_dropped = 0;
     size_t queued_bytes = 0;

@@ -276,9 +276,11 @@ TEST_F(NetworkTest, stranger_is_refused_and_told_why) {
     node(1).network->set_members(members());
     EXPECT_EQ(node(1).wait_error(2, "not a member"),
               "refused by the peer: node key is not a member of the cluster");
+    EXPECT_EQ(node(1).network->peers().at(0).last_rejection, Refusal::not_member);
     // It is let in as soon as it is a member.
     node(2).network->set_members(members());
     wait_mesh();
+    EXPECT_EQ(node(1).network->peers().at(0).last_rejection, std::nullopt);
 }
 
 TEST_F(NetworkTest, removed_member_is_cut_off_and_may_come_back) {
