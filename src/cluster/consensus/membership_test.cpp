@@ -241,8 +241,8 @@ TEST(Membership, the_autopilot_keeps_the_last_member_with_old_blocks) {
     MemberAddress leaving = *decode_member(status.configuration.members[3].address);
     leaving.gone = true;
     status.configuration.members[3].address = encode_member(leaving);
-    Pilot pilot(std::nullopt, 1'000);
-    pilot.look(status, {}, NOW);
+    AutopilotDriver pilot(std::nullopt, 1'000);
+    pilot.observe(status, {}, NOW);
     EXPECT_NE(refusal(pilot.next_plan(status, {4}, NOW)).find("the only one with all blocks"),
               std::string::npos);
     EXPECT_TRUE(std::holds_alternative<Change>(pilot.next_plan(status, {2, 4}, NOW)));

@@ -78,7 +78,7 @@ TEST_F(LedgerLogTest, gives_each_member_a_unique_id) {
         });
     }
     for (std::thread& thread : threads) {
-        thread.update();
+        thread.join();
     }
     LedgerLog own(order, stopping);
     const auto entries = own.read(1, 100);

@@ -20,7 +20,7 @@ StartError unreadable(std::string text) {
     return {StartError::damaged, storage::DiskError::io, std::move(text)};
 }
 
-StartError disk_error(const storage::DiskError& error) {
+StartError to_start_error(const storage::DiskError& error) {
     return {StartError::disk, error.code, error.text};
 }
 
@@ -35,7 +35,7 @@ Result<raft::Configuration, StartError> newest_members(storage::SegmentLog& log,
         }
         const auto record = log.read(index);
         if (!record) {
-            return Err(disk_error(record.error()));
+            return Err(to_start_error(record.error()));
         }
         encoded = record->payload == nullptr ? Bytes{} : *record->payload;
         break;
@@ -64,7 +64,7 @@ Result<std::optional<Files>, StartError> open_files(storage::Disk& disk,
     auto log = storage::SegmentLog::open(disk, {.directory = directory, .salt_seed = random_seed()},
                                          {.index = base.index, .term = base.term});
     if (!log) {
-        return Err(disk_error(log.error()));
+        return Err(to_start_error(log.error()));
     }
     LogFacts facts{.identity = **identity,
                    .last_index = log->last_index(),
@@ -159,13 +159,13 @@ Result<void, StartError> begin_epoch(storage::Disk& disk, const std::string& dir
         done = files->log.sync();
     }
     if (!done) {
-        return Err(disk_error(done.error()));
+        return Err(to_start_error(done.error()));
     }
     auto provenance = storage::Provenance::open(disk, directory);
     if (provenance) {
         done = provenance->remember();
     }
-    return done ? Result<void, StartError>() : Err(disk_error(done.error()));
+    return done ? Result<void, StartError>() : Err(to_start_error(done.error()));
 }
 
 }  // namespace otento::ordering

@@ -75,7 +75,7 @@ class ToServer final : public p2p::Conversation {
     [[nodiscard]] const p2p::NodeKey& peer_key() const noexcept override { return key_; }
 
   private:
-    Bytes answer_of(const StateServer::Question& request) {
+    Bytes answer_of(const StateServer::StateRequest& request) {
         auto promise = std::make_shared<std::promise<Bytes>>();
         auto future = promise->get_future();
         server_.enqueue(request,
