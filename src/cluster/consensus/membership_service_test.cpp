@@ -54,11 +54,11 @@ class ServedNode final : public MembershipPort {
         return {};
     }
     void send_request(uint64_t to, Bytes frame) override { requests.emplace_back(to, frame); }
-    void send_response(uint64_t to, Bytes frame) override { answers.emplace_back(to, frame); }
+    void send_response(uint64_t to, Bytes frame) override { responses.emplace_back(to, frame); }
 
     void submit(const MemberRequest& request, uint64_t now_ms = 0) {
         service.submit(
-            request, [this](MemberAnswer got) { heard.push_back(std::move(got)); }, now_ms);
+            request, [this](MemberAnswer got) { received.push_back(std::move(got)); }, now_ms);
     }
 
     ordering::Status status_;
@@ -69,16 +69,16 @@ class ServedNode final : public MembershipPort {
     int changes = 0;
     std::vector<uint64_t> transfers;
     std::deque<std::pair<uint64_t, Bytes>> requests;
-    std::deque<std::pair<uint64_t, Bytes>> answers;
-    std::vector<MemberAnswer> heard;
+    std::deque<std::pair<uint64_t, Bytes>> responses;
+    std::vector<MemberAnswer> received;
 };
 
 void deliver(ServedNode& from, ServedNode& to, uint64_t now_ms) {
     for (; !from.requests.empty(); from.requests.pop_front()) {
         to.service.on_request(from.status_.self, from.requests.front().second, now_ms);
     }
-    for (; !from.answers.empty(); from.answers.pop_front()) {
-        to.service.on_response(from.status_.self, from.answers.front().second);
+    for (; !from.responses.empty(); from.responses.pop_front()) {
+        to.service.on_response(from.status_.self, from.responses.front().second);
     }
 }
 
@@ -92,12 +92,12 @@ TEST(MembershipService, responds_only_after_the_commit) {
     leader.submit(add_learner(7));
     leader.service.run(1);
     EXPECT_EQ(leader.changes, 1);
-    EXPECT_TRUE(leader.heard.empty());
+    EXPECT_TRUE(leader.received.empty());
     leader.commit();
     leader.service.run(2);
-    ASSERT_EQ(leader.heard.size(), 1u);
-    EXPECT_EQ(leader.heard[0].kind, MemberAnswer::done);
-    EXPECT_EQ(leader.heard[0].raft_id, 4u);
+    ASSERT_EQ(leader.received.size(), 1u);
+    EXPECT_EQ(leader.received[0].kind, MemberAnswer::done);
+    EXPECT_EQ(leader.received[0].raft_id, 4u);
 }
 
 TEST(MembershipService, serves_one_after_the_other_and_gives_no_id_twice) {
@@ -113,9 +113,9 @@ TEST(MembershipService, serves_one_after_the_other_and_gives_no_id_twice) {
     EXPECT_EQ(leader.changes, 2);
     leader.commit();
     leader.service.run(4);
-    ASSERT_EQ(leader.heard.size(), 2u);
-    EXPECT_EQ(leader.heard[0].raft_id, 4u);
-    EXPECT_EQ(leader.heard[1].raft_id, 5u);
+    ASSERT_EQ(leader.received.size(), 2u);
+    EXPECT_EQ(leader.received[0].raft_id, 4u);
+    EXPECT_EQ(leader.received[1].raft_id, 5u);
 }
 
 TEST(MembershipService, a_restarted_node_ignores_responses_to_its_previous_process) {
@@ -133,12 +133,12 @@ TEST(MembershipService, a_restarted_node_ignores_responses_to_its_previous_proce
     leader.commit();
     leader.service.run(3);
     deliver(leader, restarted, 3);
-    EXPECT_TRUE(restarted.heard.empty());
+    EXPECT_TRUE(restarted.received.empty());
     leader.commit();
     leader.service.run(4);
     deliver(leader, restarted, 4);
-    ASSERT_EQ(restarted.heard.size(), 1u);
-    EXPECT_EQ(restarted.heard[0].raft_id, 5u);
+    ASSERT_EQ(restarted.received.size(), 1u);
+    EXPECT_EQ(restarted.received[0].raft_id, 5u);
 }
 
 TEST(MembershipService, a_follower_forwards_to_the_leader_and_relays_the_response) {
@@ -152,8 +152,8 @@ TEST(MembershipService, a_follower_forwards_to_the_leader_and_relays_the_respons
     leader.commit();
     leader.service.run(2);
     deliver(leader, follower, 2);
-    ASSERT_EQ(follower.heard.size(), 1u);
-    EXPECT_EQ(follower.heard[0].raft_id, 4u);
+    ASSERT_EQ(follower.received.size(), 1u);
+    EXPECT_EQ(follower.received[0].raft_id, 4u);
 }
 
 TEST(MembershipService, asks_the_next_leader_when_one_is_lost) {
@@ -174,8 +174,8 @@ TEST(MembershipService, asks_the_next_leader_when_one_is_lost) {
     next.service.run(5);
     EXPECT_EQ(next.changes, 0);
     deliver(next, follower, 6);
-    ASSERT_EQ(follower.heard.size(), 1u);
-    EXPECT_EQ(follower.heard[0].raft_id, 4u) << "the id it was given in the first place";
+    ASSERT_EQ(follower.received.size(), 1u);
+    EXPECT_EQ(follower.received[0].raft_id, 4u) << "the id it was given in the first place";
 }
 
 TEST(MembershipService, a_deposed_leader_redirects_its_requests) {
@@ -185,7 +185,7 @@ TEST(MembershipService, a_deposed_leader_redirects_its_requests) {
     leader.service.run(1);
     leader.follow(3, 2);
     leader.service.run(2);
-    EXPECT_TRUE(leader.heard.empty());
+    EXPECT_TRUE(leader.received.empty());
     leader.service.run(3);
     ASSERT_EQ(leader.requests.size(), 1u);
     EXPECT_EQ(leader.requests[0].first, 3u);
@@ -197,7 +197,7 @@ TEST(MembershipService, waits_while_the_engine_takes_no_change) {
     leader.refuse = raft::StepError::change_in_progress;
     leader.submit(add_learner(7));
     leader.service.run(1);
-    EXPECT_TRUE(leader.heard.empty());
+    EXPECT_TRUE(leader.received.empty());
     EXPECT_LT(leader.service.next_deadline_ms(), 100u);
     leader.refuse.reset();
     leader.service.run(leader.service.next_deadline_ms());
@@ -222,25 +222,25 @@ TEST(MembershipService, every_request_eventually_gets_a_response) {
     lonely.submit(add_learner(7), 0);
     lonely.service.run(1);
     lonely.service.run(10'000);
-    ASSERT_EQ(lonely.heard.size(), 1u);
-    EXPECT_EQ(lonely.heard[0].text, "no leader is currently elected");
+    ASSERT_EQ(lonely.received.size(), 1u);
+    EXPECT_EQ(lonely.received[0].text, "no leader is currently elected");
 
     ServedNode cut_off(1);
     cut_off.lead(1);
     cut_off.submit(add_learner(7), 0);
     cut_off.service.run(1);
     cut_off.service.run(10'000);
-    ASSERT_EQ(cut_off.heard.size(), 1u);
-    EXPECT_NE(cut_off.heard[0].text.find("not committed within 10 s"), std::string::npos);
+    ASSERT_EQ(cut_off.received.size(), 1u);
+    EXPECT_NE(cut_off.received[0].text.find("not committed within 10 s"), std::string::npos);
 
     ServedNode stopping(1);
     stopping.lead(1);
     stopping.submit(add_learner(7), 0);
     stopping.service.run(1);
     stopping.service.stop();
-    ASSERT_EQ(stopping.heard.size(), 1u);
+    ASSERT_EQ(stopping.received.size(), 1u);
     stopping.submit(add_learner(8), 0);
-    EXPECT_EQ(stopping.heard.size(), 2u);
+    EXPECT_EQ(stopping.received.size(), 2u);
 }
 
 TEST(MembershipService, waits_for_unresponsive_voters) {
@@ -250,7 +250,7 @@ TEST(MembershipService, waits_for_unresponsive_voters) {
     leader.status_.progress[2].alive_ms = 0;
     leader.submit({.action = MemberAction::remove, .asker = 0, .raft_id = 3, .address = {}}, 1);
     leader.service.run(1);
-    EXPECT_TRUE(leader.heard.empty());
+    EXPECT_TRUE(leader.received.empty());
     leader.status_.progress[1].alive_ms = 40;
     leader.service.run(40);
     EXPECT_EQ(leader.changes, 1);
@@ -274,8 +274,8 @@ TEST(MembershipService, a_leader_transfers_leadership_before_it_is_removed) {
     next.commit();
     next.service.run(8);
     deliver(next, leader, 8);
-    ASSERT_EQ(leader.heard.size(), 1u);
-    EXPECT_EQ(leader.heard[0].kind, MemberAnswer::done);
+    ASSERT_EQ(leader.received.size(), 1u);
+    EXPECT_EQ(leader.received[0].kind, MemberAnswer::done);
 }
 
 }  // namespace

@@ -34,7 +34,7 @@ class ReadingNode final : public ReadPort {
         requests.emplace_back(to, std::move(frame));
     }
     void send_read_response(uint64_t to, Bytes frame) override {
-        answers.emplace_back(to, std::move(frame));
+        responses.emplace_back(to, std::move(frame));
     }
 
     const uint64_t self;
@@ -42,7 +42,7 @@ class ReadingNode final : public ReadPort {
     ReadService service{*this, self * 1000};
     std::vector<uint64_t> reads;
     std::vector<std::pair<uint64_t, Bytes>> requests;
-    std::vector<std::pair<uint64_t, Bytes>> answers;
+    std::vector<std::pair<uint64_t, Bytes>> responses;
     std::string results;  ///< One character per completed read: y if it was fresh, n if not.
 };
 
@@ -59,7 +59,7 @@ class ReadServiceTest : public ::testing::Test {
             }
         }
         for (ReadingNode& from : nodes) {
-            for (auto& [to, frame] : std::exchange(from.answers, {})) {
+            for (auto& [to, frame] : std::exchange(from.responses, {})) {
                 nodes.at(to - 1).service.on_response(from.self, frame, now_ms);
             }
         }

@@ -73,7 +73,7 @@ class Member final : public RelayPort {
                       [this](const txpool::Outcome& outcome) { note(outcome); });
     }
     void note(const txpool::Outcome& outcome) {
-        answers.push_back(outcome ? std::string() : to_string(outcome.error()));
+        responses.push_back(outcome ? std::string() : to_string(outcome.error()));
     }
 
     [[nodiscard]] std::vector<NodeId> others() const override {
@@ -116,12 +116,12 @@ class Member final : public RelayPort {
     SimDisk disk;
     std::set<Hash> pool;
     std::vector<Hash> offered;
-    std::vector<std::string> answers;
+    std::vector<std::string> responses;
     size_t room = 1000;
     std::unique_ptr<Relay> relay;
 };
 
-using Answers = std::vector<std::string>;
+using Responses = std::vector<std::string>;
 
 class RelayTest : public ::testing::Test {
   protected:
@@ -201,10 +201,10 @@ TEST_F(RelayTest, a_hash_waits_until_another_member_has_the_transaction_written)
     for (const NodeId taker : {2U, 1U}) {  // A follower, and the leader.
         Member& member = node(taker);
         member.accept(accepted(static_cast<uint8_t>(taker)));
-        EXPECT_EQ(member.answers, Answers{});
+        EXPECT_EQ(member.responses, Responses{});
         EXPECT_EQ(receivers(), std::vector<NodeId>{taker == 1 ? 2U : 1U});
         deliver();
-        EXPECT_EQ(member.answers, Answers{""});
+        EXPECT_EQ(member.responses, Responses{""});
     }
     EXPECT_EQ(node(1).offered, std::vector{accepted(2).hash}) << "the leader mints it";
     EXPECT_TRUE(node(2).offered.empty());
@@ -214,34 +214,34 @@ TEST_F(RelayTest, a_commit_also_releases_the_response) {
     node(2).accept(accepted(1));
     shared.in_flight.clear();
     commit(accepted(1));
-    EXPECT_EQ(node(2).answers, Answers{""});
+    EXPECT_EQ(node(2).responses, Responses{""});
     EXPECT_EQ(node(2).relay->unsettled_count(), 0U);
 }
 
 TEST_F(RelayTest, a_repeated_submission_waits_with_the_first) {
     node(2).accept(accepted(1));
     node(2).accept(accepted(1), true);
-    EXPECT_EQ(node(2).answers, Answers{});
+    EXPECT_EQ(node(2).responses, Responses{});
     EXPECT_EQ(shared.in_flight.size(), 1U);
     deliver();
-    EXPECT_EQ(node(2).answers, (Answers{"", "already known"}));
+    EXPECT_EQ(node(2).responses, (Responses{"", "already known"}));
     node(2).accept(accepted(1), true);
-    EXPECT_EQ(node(2).answers.size(), 3U) << "it is safe already";
+    EXPECT_EQ(node(2).responses.size(), 3U) << "it is safe already";
     node(1).accept(accepted(1), true);
-    EXPECT_EQ(node(1).answers, Answers{"already known"}) << "the leader has it, and its giver";
+    EXPECT_EQ(node(1).responses, Responses{"already known"}) << "the leader has it, and its giver";
 }
 
 TEST_F(RelayTest, a_known_transaction_is_not_rejected) {
     node(2).reject(accepted(1), txpool::PoolError::pool_full);
-    EXPECT_EQ(node(2).answers, Answers{"txpool is full"});
+    EXPECT_EQ(node(2).responses, Responses{"txpool is full"});
     node(2).accept(accepted(1));
     node(2).reject(accepted(1), txpool::PoolError::pool_full);
-    EXPECT_EQ(node(2).answers.size(), 1U);
+    EXPECT_EQ(node(2).responses.size(), 1U);
     deliver();
-    EXPECT_EQ(node(2).answers, (Answers{"txpool is full", "", "already known"}));
+    EXPECT_EQ(node(2).responses, (Responses{"txpool is full", "", "already known"}));
     commit(accepted(1));
     node(2).reject(accepted(1), txpool::TxError::nonce_too_low);
-    EXPECT_EQ(node(2).answers.back(),
+    EXPECT_EQ(node(2).responses.back(),
               "nonce too low: the transaction is already known, it is in a block");
 }
 
@@ -254,19 +254,19 @@ TEST_F(RelayTest, a_lost_frame_is_resent_and_also_sent_to_another_member) {
     EXPECT_EQ(receivers(), (std::vector<NodeId>{1, 3}));
     lose(1);
     deliver();
-    EXPECT_EQ(node(2).answers, Answers{""});
+    EXPECT_EQ(node(2).responses, Responses{""});
 }
 
 TEST_F(RelayTest, a_member_with_a_full_disk_confirms_nothing) {
     node(1).accept(accepted(1));
     node(2).disk.set_free_bytes(0);
     deliver();
-    EXPECT_EQ(node(1).answers, Answers{});
+    EXPECT_EQ(node(1).responses, Responses{});
     EXPECT_EQ(node(2).relay->unsettled_count(), 0U);
     pass_ms(1300);
     EXPECT_EQ(receivers(), std::vector<NodeId>{3});
     deliver();
-    EXPECT_EQ(node(1).answers, Answers{""});
+    EXPECT_EQ(node(1).responses, Responses{""});
     node(1).accept(accepted(2));
     EXPECT_EQ(receivers(), std::vector<NodeId>{3}) << "who answered is asked first from then on";
 }
@@ -274,7 +274,7 @@ TEST_F(RelayTest, a_member_with_a_full_disk_confirms_nothing) {
 TEST_F(RelayTest, what_the_leader_had_accepted_outlives_its_machine) {
     node(1).accept(accepted(1));
     deliver();
-    ASSERT_EQ(node(1).answers, Answers{""});
+    ASSERT_EQ(node(1).responses, Responses{""});
     lose(1);
     lead(3);
     EXPECT_EQ(receivers(), std::vector<NodeId>{3}) << "at once";
@@ -296,7 +296,7 @@ TEST_F(RelayTest, a_copy_survives_the_process_and_a_committed_one_does_not_come_
     node(1).accept(accepted(2));
     pass_ms(100);
     deliver();
-    ASSERT_EQ(node(1).answers.size(), 2U);
+    ASSERT_EQ(node(1).responses.size(), 2U);
     node(2).disk.kill();
     shared.committed.insert(accepted(2).hash);
     node(2).start();
@@ -337,7 +337,7 @@ TEST_F(RelayTest, without_a_leader_another_member_stores_the_copy) {
     node(2).relay->on_leadership({.role = raft::Role::follower, .term = 9, .leader = 0});
     node(2).accept(accepted(1));
     deliver();
-    EXPECT_EQ(node(2).answers, Answers{""});
+    EXPECT_EQ(node(2).responses, Responses{""});
     lead(3);
     EXPECT_EQ(receivers(), std::vector<NodeId>{3});
 }
@@ -345,7 +345,7 @@ TEST_F(RelayTest, without_a_leader_another_member_stores_the_copy) {
 TEST_F(RelayTest, a_cluster_of_one_needs_no_other_disk) {
     shared.members = {1};
     node(1).accept(accepted(1));
-    EXPECT_EQ(node(1).answers, Answers{""});
+    EXPECT_EQ(node(1).responses, Responses{""});
     EXPECT_TRUE(shared.in_flight.empty());
 }
 
@@ -358,8 +358,8 @@ TEST_F(RelayTest, without_wait_for_copy_it_responds_at_once_and_still_forwards) 
     lead(1);
     node(1).accept(accepted(1));
     node(2).accept(accepted(2));
-    EXPECT_EQ(node(1).answers, Answers{""});
-    EXPECT_EQ(node(2).answers, Answers{""});
+    EXPECT_EQ(node(1).responses, Responses{""});
+    EXPECT_EQ(node(2).responses, Responses{""});
     EXPECT_EQ(receivers(), std::vector<NodeId>{1});
 }
 
@@ -370,18 +370,18 @@ TEST_F(RelayTest, a_leader_of_an_older_release_confirms_by_committing) {
     EXPECT_EQ(shared.in_flight[0].kind, FrameKind::transactions);
     EXPECT_EQ(decode_transactions(shared.in_flight[0].frame, 0).at(0).hash, accepted(1).hash);
     shared.in_flight.clear();
-    EXPECT_EQ(node(2).answers, Answers{});
+    EXPECT_EQ(node(2).responses, Responses{});
     pass_ms(1'300);
     EXPECT_EQ(receivers(), std::vector<NodeId>{1}) << "and is sent it again until then";
     commit(accepted(1));
-    EXPECT_EQ(node(2).answers, Answers{""});
+    EXPECT_EQ(node(2).responses, Responses{""});
     // Meanwhile a member that supports copies is asked to store one.
     shared.in_flight.clear();
     shared.old_release = {1};
     node(2).accept(accepted(2));
     EXPECT_EQ(receivers(), (std::vector<NodeId>{1, 3}));
     deliver();
-    EXPECT_EQ(node(2).answers.size(), 2U);
+    EXPECT_EQ(node(2).responses.size(), 2U);
 }
 
 TEST_F(RelayTest, a_pending_response_fails_only_when_another_transaction_uses_the_nonce) {
@@ -389,11 +389,11 @@ TEST_F(RelayTest, a_pending_response_fails_only_when_another_transaction_uses_th
     shared.in_flight.clear();
     node(2).pool.clear();  // The sender replaced it, but another member has a copy.
     pass_ms(5'000);
-    EXPECT_EQ(node(2).answers, Answers{});
+    EXPECT_EQ(node(2).responses, Responses{});
     EXPECT_TRUE(shared.in_flight.empty()) << "nobody wants it any more";
     shared.impossible.insert(accepted(1).hash);
     pass_ms(5'000);
-    EXPECT_EQ(node(2).answers, Answers{"nonce too low"});
+    EXPECT_EQ(node(2).responses, Responses{"nonce too low"});
 }
 
 TEST_F(RelayTest, the_pool_is_offered_what_it_has_room_for) {
@@ -403,7 +403,7 @@ TEST_F(RelayTest, the_pool_is_offered_what_it_has_room_for) {
     }
     pass_ms(100);
     deliver();
-    EXPECT_EQ(node(2).answers.size(), 3U) << "safe is one thing, minted another";
+    EXPECT_EQ(node(2).responses.size(), 3U) << "safe is one thing, minted another";
     EXPECT_TRUE(node(1).offered.empty());
     node(1).room = 2;
     node(1).relay->run();
@@ -434,7 +434,7 @@ TEST_F(RelayTest, too_many_overdue_responses_cause_overload) {
     deliver();
     pass_ms(300);
     EXPECT_FALSE(node(2).relay->is_overloaded());
-    EXPECT_EQ(node(2).answers.size(), 3U);
+    EXPECT_EQ(node(2).responses.size(), 3U);
 }
 
 TEST_F(RelayTest, only_the_member_that_was_asked_can_confirm) {
@@ -446,9 +446,9 @@ TEST_F(RelayTest, only_the_member_that_was_asked_can_confirm) {
         node(2).relay->on_kept(1, nonsense);
         node(2).relay->on_keep(1, nonsense);
     }
-    EXPECT_EQ(node(2).answers, Answers{});
+    EXPECT_EQ(node(2).responses, Responses{});
     node(2).relay->on_kept(1, encode_kept(std::vector{number}));
-    EXPECT_EQ(node(2).answers, Answers{""});
+    EXPECT_EQ(node(2).responses, Responses{""});
 }
 
 TEST_F(RelayTest, sends_a_single_transaction_at_once_and_batches_many) {
@@ -460,7 +460,7 @@ TEST_F(RelayTest, sends_a_single_transaction_at_once_and_batches_many) {
     EXPECT_EQ(shared.in_flight.size(), 1U) << "the others gather until it is confirmed";
     constexpr size_t FRAMES = 1 + 200 * 2'000 / (128 << 10) + 1;
     EXPECT_EQ(deliver(), 2 * FRAMES);
-    EXPECT_EQ(node(2).answers.size(), 201U);
+    EXPECT_EQ(node(2).responses.size(), 201U);
     node(2).accept(accepted(201));
     EXPECT_TRUE(shared.in_flight.empty()) << "where there was a crowd, there will be one again";
     pass_ms(5);
@@ -474,20 +474,20 @@ TEST_F(RelayTest, sends_a_single_transaction_at_once_and_batches_many) {
 
 TEST_F(RelayTest, a_full_batch_waits_only_for_the_previous_acknowledgement) {
     uint8_t next = 0;
-    const auto bring = [&](size_t count) {
+    const auto submit_at = [&](size_t count) {
         for (size_t i = 0; i < count; ++i) {
             node(2).accept(accepted(next++));
         }
         return shared.in_flight.size();
     };
-    bring(3);
+    submit_at(3);
     deliver();
-    EXPECT_EQ(bring(15), 0U);
+    EXPECT_EQ(submit_at(15), 0U);
     EXPECT_EQ(node(2).relay->missing_for_frame(), 1U);
-    EXPECT_EQ(bring(1), 1U);
-    EXPECT_EQ(bring(30), 1U);
+    EXPECT_EQ(submit_at(1), 1U);
+    EXPECT_EQ(submit_at(30), 1U);
     deliver();
-    EXPECT_EQ(node(2).answers.size(), next);
+    EXPECT_EQ(node(2).responses.size(), next);
 }
 
 TEST_F(RelayTest, handed_off_transactions_are_settled) {
@@ -495,7 +495,7 @@ TEST_F(RelayTest, handed_off_transactions_are_settled) {
     shared.in_flight.clear();
     ASSERT_EQ(node(2).relay->unsettled().size(), 1U);
     node(2).relay->settle(std::vector{accepted(1).hash});
-    EXPECT_EQ(node(2).answers, Answers{""});
+    EXPECT_EQ(node(2).responses, Responses{""});
     EXPECT_EQ(node(2).relay->unsettled().size(), 0U);
     pass_ms(5'000);
     EXPECT_TRUE(shared.in_flight.empty());

@@ -12,11 +12,11 @@ KeyValue stored(std::initializer_list<uint8_t> head, std::string_view rest) {
 }
 
 TEST(EtcdRecords, an_entry_holds_its_payload_or_the_prefix_of_its_parts) {
-    const auto whole = decode_entry(stored({1, 0, 0, 0, 0, 0, 0, 0, 7}, "block"));
-    ASSERT_TRUE(whole);
-    EXPECT_EQ(whole->entry.index, 0x102U);
-    EXPECT_EQ(whole->entry.term, 7U);
-    EXPECT_EQ(as_text(*whole->entry.payload), "block");
+    const auto complete = decode_entry(stored({1, 0, 0, 0, 0, 0, 0, 0, 7}, "block"));
+    ASSERT_TRUE(complete);
+    EXPECT_EQ(complete->entry.index, 0x102U);
+    EXPECT_EQ(complete->entry.term, 7U);
+    EXPECT_EQ(as_text(*complete->entry.payload), "block");
     const auto split = decode_entry(stored({IN_PARTS | 1, 0, 0, 0, 0, 0, 0, 0, 7}, "part/102/ab/"));
     ASSERT_TRUE(split);
     EXPECT_EQ(split->parts, "part/102/ab/");

@@ -136,9 +136,9 @@ TEST(Forgetful, a_unanimous_election_includes_learners) {
     EXPECT_NE(cluster.current_leader(), 0U);
 }
 
-Disk founder(const Configuration& founders) {
+Disk initial_member(const Configuration& initial_members) {
     Disk disk;
-    disk.snapshot.configuration = founders;
+    disk.snapshot.configuration = initial_members;
     disk.forgetful = true;
     return disk;
 }
@@ -146,11 +146,11 @@ Disk founder(const Configuration& founders) {
 TEST(Forgetful, bootstrap_needs_all_initial_members) {
     Cluster cluster;
     for (const NodeId id : {1U, 2U}) {
-        cluster.add(id, founder(THREE));
+        cluster.add(id, initial_member(THREE));
     }
     cluster.run(5000);
     EXPECT_EQ(cluster.current_leader(), 0U) << "the third may have a ledger already";
-    cluster.add(3, founder(THREE));
+    cluster.add(3, initial_member(THREE));
     cluster.run(2000);
     EXPECT_NE(cluster.current_leader(), 0U);
     EXPECT_TRUE(cluster.raft(1).trusted() && cluster.raft(2).trusted() &&
@@ -160,7 +160,7 @@ TEST(Forgetful, bootstrap_needs_all_initial_members) {
 TEST(Forgetful, does_not_wait_for_permanently_failed_members) {
     Cluster cluster(Cluster::Settings{.options = {.gone = {3}}});
     for (const NodeId id : {1U, 2U}) {
-        cluster.add(id, founder(THREE));
+        cluster.add(id, initial_member(THREE));
     }
     cluster.run(2000);
     EXPECT_NE(cluster.current_leader(), 0U);
@@ -168,7 +168,7 @@ TEST(Forgetful, does_not_wait_for_permanently_failed_members) {
 
 TEST(Forgetful, election_needs_a_majority_however_many_members_have_failed) {
     Cluster cluster(Cluster::Settings{.options = {.gone = {2, 3}}});
-    cluster.add(1, founder(THREE));
+    cluster.add(1, initial_member(THREE));
     cluster.run(3000);
     EXPECT_EQ(cluster.current_leader(), 0U);
 }

@@ -21,7 +21,7 @@ constexpr uint64_t FORMER_HEIGHT = 200;
 /// Counts the requests that a member receives over all connections.
 struct RequestCounts {
     std::atomic<uint64_t> lowest = UINT64_MAX;
-    std::atomic<uint64_t> questions = 0;
+    std::atomic<uint64_t> requests = 0;
 };
 
 /// A fake member that serves blocks from a chain in this process.
@@ -39,7 +39,7 @@ class FakeBlockServer final : public p2p::Conversation {
         if (lies) {
             blocks.back().receipts = blocks.front().block;
         }
-        ++asked_.questions;
+        ++asked_.requests;
         asked_.lowest = std::min<uint64_t>(asked_.lowest, from + 1 - blocks.size());
         return encode_blocks(blocks);
     }

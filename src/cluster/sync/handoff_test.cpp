@@ -24,7 +24,7 @@ types::EncodedTransaction pooled(uint64_t nonce, size_t data = 0) {
 /// A fake member that responds to each handoff request with the result of a callback.
 class FakeHandoffMember final : public p2p::Conversation {
   public:
-    std::function<Result<Bytes, std::string>(const std::vector<Bytes>&)> answer;
+    std::function<Result<Bytes, std::string>(const std::vector<Bytes>&)> respond;
     std::vector<size_t> asked;  ///< The number of transactions in each request.
 
     Result<Bytes, std::string> ask(Bytes request, uint32_t) override {
@@ -36,7 +36,7 @@ class FakeHandoffMember final : public p2p::Conversation {
             return Err(std::string("?"));
         }
         asked.push_back(given->transactions.size());
-        return answer(given->transactions);
+        return respond(given->transactions);
     }
     [[nodiscard]] const p2p::NodeKey& peer_key() const noexcept override { return key_; }
 
@@ -69,7 +69,7 @@ TEST_F(HandoffTest, sends_no_request_without_transactions) {
 
 TEST_F(HandoffTest, settles_what_the_member_takes_and_keeps_the_rest) {
     waiting = {pooled(0), pooled(1), pooled(2)};
-    member.answer = [](const std::vector<Bytes>& given) {
+    member.respond = [](const std::vector<Bytes>& given) {
         EXPECT_EQ(given[1], types::encode_transaction(transaction(1)));
         return encode_handoff_response({"", "txpool is full", ""});
     };
@@ -88,7 +88,7 @@ TEST_F(HandoffTest, splits_many_or_large_transactions_into_several_requests) {
     for (uint64_t nonce = 0; nonce < 20; ++nonce) {
         waiting.push_back(pooled(nonce, 130'000));
     }
-    member.answer = [](const std::vector<Bytes>& given) { return all_taken(given.size()); };
+    member.respond = [](const std::vector<Bytes>& given) { return all_taken(given.size()); };
     const auto handed = hand_off(member, unsettled);
     ASSERT_TRUE(handed);
     EXPECT_EQ(handed->settled, waiting.size());
@@ -99,10 +99,10 @@ TEST_F(HandoffTest, splits_many_or_large_transactions_into_several_requests) {
 TEST_F(HandoffTest, a_malformed_response_settles_nothing) {
     waiting = {pooled(0), pooled(1)};
     for (const Bytes& nonsense : {Bytes{}, Bytes{1, 2, 3}, all_taken(1), all_taken(3)}) {
-        member.answer = [&](const std::vector<Bytes>&) { return nonsense; };
+        member.respond = [&](const std::vector<Bytes>&) { return nonsense; };
         EXPECT_FALSE(hand_off(member, unsettled));
     }
-    member.answer = [](const std::vector<Bytes>&) -> Result<Bytes, std::string> {
+    member.respond = [](const std::vector<Bytes>&) -> Result<Bytes, std::string> {
         return Err(std::string("gone"));
     };
     EXPECT_FALSE(hand_off(member, unsettled));
@@ -112,31 +112,31 @@ TEST_F(HandoffTest, a_malformed_response_settles_nothing) {
 TEST(AcceptHandoff, responds_once_with_all_results_in_order) {
     std::deque<txpool::SubmitDone> open;
     std::vector<std::string> texts;
-    int answers = 0;
+    int responses = 0;
     accept_handoff(
         {Bytes{1}, Bytes{2}, Bytes{3}, Bytes{4}},
         [&](const Bytes&, txpool::SubmitDone done) { open.push_back(std::move(done)); },
         [&](std::vector<std::string> all) {
-            ++answers;
+            ++responses;
             texts = std::move(all);
         });
     ASSERT_EQ(open.size(), 4u);
     open[3](Err(txpool::PoolError::already_mined));
     open[1](Err(txpool::PoolError::already_known));
     open[0]({});
-    EXPECT_EQ(answers, 0);
+    EXPECT_EQ(responses, 0);
     open[2](Err(txpool::TxError::insufficient_funds));
-    EXPECT_EQ(answers, 1);
+    EXPECT_EQ(responses, 1);
     EXPECT_EQ(texts,
               (std::vector<std::string>{"", "", "insufficient funds for gas * price + value", ""}));
 }
 
 TEST(AcceptHandoff, responds_to_an_empty_request_at_once) {
-    bool answered = false;
+    bool responded = false;
     accept_handoff(
         {}, [](const Bytes&, const txpool::SubmitDone&) { FAIL(); },
-        [&](const std::vector<std::string>& all) { answered = all.empty(); });
-    EXPECT_TRUE(answered);
+        [&](const std::vector<std::string>& all) { responded = all.empty(); });
+    EXPECT_TRUE(responded);
 }
 
 }  // namespace

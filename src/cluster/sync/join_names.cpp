@@ -53,7 +53,7 @@ void add(JoinNames::Found& out, JoinTarget target) {
 }
 
 /// Resolves a host name and adds all its addresses to `out`.
-void look_up(const JoinTarget& name, JoinNames::Found& out) {
+void resolve_host(const JoinTarget& name, JoinNames::Found& out) {
     addrinfo hints{};
     hints.ai_socktype = SOCK_STREAM;
     addrinfo* found = nullptr;
@@ -72,8 +72,8 @@ void look_up(const JoinTarget& name, JoinNames::Found& out) {
     }
 }
 
-void look_up_records(const std::string& name, JoinNames::Found& out) {
-    const auto targets = look_up_service(name);
+void add_srv_targets(const std::string& name, JoinNames::Found& out) {
+    const auto targets = resolve_srv(name);
     if (!targets) {
         out.problem = targets.error();
         return;
@@ -85,7 +85,7 @@ void look_up_records(const std::string& name, JoinNames::Found& out) {
 
 void resolve_one(const std::string& text, JoinNames::Found& out) {
     if (text.starts_with(SERVICE)) {
-        look_up_records(text.substr(SERVICE.size()), out);
+        add_srv_targets(text.substr(SERVICE.size()), out);
         return;
     }
     const bool many = text.starts_with(DNS);
@@ -93,7 +93,7 @@ void resolve_one(const std::string& text, JoinNames::Found& out) {
     if (!target) {
         out.problem = target.error();
     } else if (many) {
-        look_up(*target, out);
+        resolve_host(*target, out);
     } else {
         add(out, *target);
     }

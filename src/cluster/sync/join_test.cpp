@@ -85,11 +85,11 @@ TEST(Requests, round_trip) {
     ASSERT_TRUE(decoded);
     EXPECT_EQ(std::get<JoinRequest>(*decoded).address, who.address);
     EXPECT_EQ(std::get<JoinRequest>(*decoded).token, who.token);
-    JoinResponse answer;
-    answer.raft_id = 7;
-    answer.removed = true;
-    answer.text = "why";
-    const auto back = decode_join_response(encode_join_response(answer));
+    JoinResponse response;
+    response.raft_id = 7;
+    response.removed = true;
+    response.text = "why";
+    const auto back = decode_join_response(encode_join_response(response));
     ASSERT_TRUE(back);
     EXPECT_EQ(back->raft_id, 7u);
     EXPECT_TRUE(back->removed);

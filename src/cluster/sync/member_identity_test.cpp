@@ -55,13 +55,13 @@ class MemberIdentityTest : public ::testing::Test {
 
 TEST_F(MemberIdentityTest, the_first_start_uses_the_position_of_the_key) {
     list({7, 8, 9});
-    const auto place = find(8);
-    ASSERT_TRUE(place) << place.error();
-    EXPECT_EQ(place->raft_id, 2u);
-    EXPECT_FALSE(place->remembered);
-    EXPECT_EQ(place->bootstrap.members.size(), 3u);
-    ASSERT_EQ(place->contacts.size(), 2u);
-    EXPECT_EQ(place->contacts[1].raft_id, 3u);
+    const auto identity = find(8);
+    ASSERT_TRUE(identity) << identity.error();
+    EXPECT_EQ(identity->raft_id, 2u);
+    EXPECT_FALSE(identity->remembered);
+    EXPECT_EQ(identity->bootstrap.members.size(), 3u);
+    ASSERT_EQ(identity->contacts.size(), 2u);
+    EXPECT_EQ(identity->contacts[1].raft_id, 3u);
 }
 
 TEST_F(MemberIdentityTest, a_restart_uses_the_log_and_ignores_the_list) {
@@ -73,17 +73,17 @@ TEST_F(MemberIdentityTest, a_restart_uses_the_log_and_ignores_the_list) {
     std::ofstream(datadir.root + "/static-nodes.json") << "not JSON";
     EXPECT_EQ(find(8)->raft_id, 2u);
     std::filesystem::remove(datadir.root + "/static-nodes.json");
-    const auto place = find(8);
-    EXPECT_EQ(place->raft_id, 2u);
-    EXPECT_TRUE(place->remembered);
-    EXPECT_TRUE(place->bootstrap.members.empty());
+    const auto identity = find(8);
+    EXPECT_EQ(identity->raft_id, 2u);
+    EXPECT_TRUE(identity->remembered);
+    EXPECT_TRUE(identity->bootstrap.members.empty());
 }
 
 TEST_F(MemberIdentityTest, rejects_another_key_or_id_with_an_explanation) {
     start_as(2, 8);
-    const auto stranger = find(9);
-    ASSERT_FALSE(stranger);
-    EXPECT_NE(stranger.error().find("mixed up"), std::string::npos);
+    const auto non_member = find(9);
+    ASSERT_FALSE(non_member);
+    EXPECT_NE(non_member.error().find("mixed up"), std::string::npos);
     options.join_existing = 5;
     const auto other = find(8);
     ASSERT_FALSE(other);
@@ -114,13 +114,13 @@ TEST_F(MemberIdentityTest, uses_the_stored_join_response) {
          .voter = true,
          .address = consensus::encode_member({.raft_id = 1, .node_key = key(7), .host = "h"})});
     ASSERT_TRUE(write_joined(datadir.joined(), joined));
-    const auto place = find(9);
-    ASSERT_TRUE(place) << place.error();
-    EXPECT_EQ(place->raft_id, 5u);
-    EXPECT_TRUE(place->bootstrap.members.empty());
-    ASSERT_EQ(place->contacts.size(), 1u);
-    EXPECT_EQ(place->contacts[0].node_key, key(7));
-    EXPECT_EQ(place->member_keys, joined.member_keys);
+    const auto identity = find(9);
+    ASSERT_TRUE(identity) << identity.error();
+    EXPECT_EQ(identity->raft_id, 5u);
+    EXPECT_TRUE(identity->bootstrap.members.empty());
+    ASSERT_EQ(identity->contacts.size(), 1u);
+    EXPECT_EQ(identity->contacts[0].node_key, key(7));
+    EXPECT_EQ(identity->member_keys, joined.member_keys);
 }
 
 }  // namespace

@@ -47,7 +47,7 @@ Result<std::vector<JoinTarget>, std::string> parse_srv_response(BytesView messag
     return out;
 }
 
-Result<std::vector<JoinTarget>, std::string> look_up_service(const std::string& name) {
+Result<std::vector<JoinTarget>, std::string> resolve_srv(const std::string& name) {
     struct __res_state state = {};
     if (res_ninit(&state) != 0) {
         return Err(std::string("cannot initialize the DNS resolver; check /etc/resolv.conf"));

@@ -11,6 +11,6 @@ namespace otento::sync {
 
 /// Queries the system's DNS resolver for SRV records. Blocks until it responds or times out.
 /// @param name  For example `_otento._tcp.prod.internal`.
-[[nodiscard]] Result<std::vector<JoinTarget>, std::string> look_up_service(const std::string& name);
+[[nodiscard]] Result<std::vector<JoinTarget>, std::string> resolve_srv(const std::string& name);
 
 }  // namespace otento::sync

@@ -43,12 +43,12 @@ TEST(ServiceRecords, name_hosts_and_their_ports) {
 }
 
 TEST(ServiceRecords, reject_a_malformed_response) {
-    const Bytes whole = response({{"a", 30303}});
-    for (size_t size = 0; size < whole.size(); ++size) {
-        EXPECT_FALSE(parse_srv_response(BytesView(whole).first(size))) << size;
+    const Bytes complete = response({{"a", 30303}});
+    for (size_t size = 0; size < complete.size(); ++size) {
+        EXPECT_FALSE(parse_srv_response(BytesView(complete).first(size))) << size;
     }
-    for (size_t at = 12; at < whole.size(); ++at) {
-        Bytes wrong = whole;
+    for (size_t at = 12; at < complete.size(); ++at) {
+        Bytes wrong = complete;
         wrong[at] = 0xff;
         // Any result is acceptable, as long as it does not crash.
         static_cast<void>(parse_srv_response(wrong).has_value());

@@ -54,17 +54,17 @@ class ToServer final : public p2p::Conversation {
         }
         if (std::holds_alternative<OpenState>(*decoded)) {
             ++opened;
-            return answer_of(OpenState{});
+            return response_to(OpenState{});
         }
         if (const auto* blocks = std::get_if<GetBlocks>(&*decoded)) {
-            return answer_of(*blocks);
+            return response_to(*blocks);
         }
         if (chunks == lost_after) {
             return Err(std::string("the member is gone"));
         }
         ++chunks;
-        const Bytes answer = answer_of(std::get<ReadState>(*decoded));
-        auto chunk = decode_state_chunk(answer);
+        const Bytes response = response_to(std::get<ReadState>(*decoded));
+        auto chunk = decode_state_chunk(response);
         EXPECT_TRUE(chunk);
         bytes += chunk->data.size();
         if (change) {
@@ -75,11 +75,11 @@ class ToServer final : public p2p::Conversation {
     [[nodiscard]] const p2p::NodeKey& peer_key() const noexcept override { return key_; }
 
   private:
-    Bytes answer_of(const StateServer::StateRequest& request) {
+    Bytes response_to(const StateServer::StateRequest& request) {
         auto promise = std::make_shared<std::promise<Bytes>>();
         auto future = promise->get_future();
         server_.enqueue(request,
-                        [promise](Bytes answer) { promise->set_value(std::move(answer)); });
+                        [promise](Bytes response) { promise->set_value(std::move(response)); });
         return future.get();
     }
     StateServer& server_;
@@ -155,7 +155,7 @@ TEST_F(StateTransferTest, rejects_the_state_of_another_genesis) {
 TEST_F(StateTransferTest, resumes_an_interrupted_download) {
     ToServer member(*server);
     ASSERT_TRUE(fetch(member));
-    const uint64_t whole = member.bytes;
+    const uint64_t complete = member.bytes;
     fs::remove_all(path("incoming"));
     uint64_t bytes = 0;
     uint64_t attempts = 0;
@@ -167,7 +167,7 @@ TEST_F(StateTransferTest, resumes_an_interrupted_download) {
         bytes += attempt.bytes;
     }
     EXPECT_GT(attempts, 2u);
-    EXPECT_LE(bytes, whole + attempts) << "a byte each time, to ask whether it can go on";
+    EXPECT_LE(bytes, complete + attempts) << "a byte each time, to ask whether it can go on";
     EXPECT_TRUE(prove());
 }
 
@@ -229,8 +229,8 @@ TEST_F(StateTransferTest, stops_between_two_chunks) {
 TEST_F(StateTransferTest, shares_a_recent_checkpoint_and_replaces_an_old_one) {
     ToServer member(*server);
     const auto offer = [&] {
-        const auto answer = member.ask(encode_request(OpenState{}), 0);
-        return *decode_state_offer(*answer);
+        const auto response = member.ask(encode_request(OpenState{}), 0);
+        return *decode_state_offer(*response);
     };
     const StateOffer first = offer();
     EXPECT_EQ(first.applied_index, 7u);
