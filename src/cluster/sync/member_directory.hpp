@@ -25,7 +25,7 @@ class MemberDirectory {
     /// Returns the new peer list if it may have changed since the last call, or else nothing.
     [[nodiscard]] std::optional<std::vector<p2p::Endpoint>> follow(const ordering::Status& status,
                                                                    uint64_t now_ms);
-    /// Takes the members that other nodes have reported (member_discovery.hpp). They add addresses
+    /// Stores the members that other nodes have reported (member_discovery.hpp). They add addresses
     /// to known members, and members that joined after the end of this node's log.
     void set_discovered(std::vector<p2p::Endpoint> discovered);
     /// Returns when follow() must next be called to drop a removed member, or UINT64_MAX if there

@@ -23,18 +23,19 @@ namespace otento::sync {
 struct PeerView {
     JoinTarget address;
     p2p::NodeKey node_key;
-    bool named = false;  ///< --join names the address, so the operator vouches for the node.
+    bool named = false;  ///< True if --join names the address, which makes the node trusted.
     JoinResponse response;
 };
 
-/// What a member concludes from the views of other nodes.
+/// The membership changes that a member has learned from other nodes' responses.
 struct Discovery {
     std::vector<p2p::Endpoint> members{};  ///< The current voters, and the members that responded.
-    bool removed = false;                  ///< The cluster no longer has this node's Raft ID.
+    bool removed = false;                  ///< True if this node's Raft ID was removed.
     uint64_t later_generation = 0;         ///< A generation that supersedes this node's, or 0.
 };
 
-/// Evaluates the views. A view counts only if --join names its node or `trusted` has its key.
+/// Derives the current members and this node's status from other nodes' responses. A response
+/// counts only if --join names its node or `trusted` has its key.
 [[nodiscard]] Discovery evaluate_views(const std::vector<PeerView>& views,
                                        const std::vector<p2p::Endpoint>& trusted,
                                        const ordering::Status& own);
@@ -68,7 +69,7 @@ class MemberDiscovery {
 
     const DiscoveryOptions options_;
     std::vector<p2p::Endpoint> discovered_;  ///< The members from the latest round that found any.
-    size_t next_target_ = 0;                 ///< Where the next round starts in a long list.
+    size_t next_target_ = 0;  ///< Index of the next node to contact, if a round cannot reach all.
     std::atomic<bool> checked_ = false;
     Inbox<bool> stop_{1};  ///< Closed to stop the thread.
     std::thread thread_;
