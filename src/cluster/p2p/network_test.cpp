@@ -276,9 +276,11 @@ TEST_F(NetworkTest, stranger_is_refused_and_told_why) {
     node(1).network->set_members(members());
     EXPECT_EQ(node(1).wait_error(2, "not a member"),
               "refused by the peer: node key is not a member of the cluster");
+    EXPECT_EQ(node(1).network->peers().at(0).last_rejection, Refusal::not_member);
     // It is let in as soon as it is a member.
     node(2).network->set_members(members());
     wait_mesh();
+    EXPECT_EQ(node(1).network->peers().at(0).last_rejection, std::nullopt);
 }
 
 TEST_F(NetworkTest, removed_member_is_cut_off_and_may_come_back) {
@@ -323,7 +325,7 @@ TEST_F(NetworkTest, another_node_at_the_address_is_not_taken_for_the_member) {
     wrong.p2p_port = node(3).endpoint.p2p_port;
     wrong.raft_port = node(3).endpoint.raft_port;
     node(1).network->set_members({node(1).endpoint, wrong});
-    EXPECT_TRUE(node(1).wait_error(2, "answered").starts_with("answered with node key "));
+    EXPECT_TRUE(node(1).wait_error(2, "has node key").starts_with("the peer has node key "));
 }
 
 TEST_F(NetworkTest, moved_member_is_followed) {

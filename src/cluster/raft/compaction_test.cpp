@@ -1,4 +1,5 @@
-// Compaction, and followers that need what is gone: they get the state and go on with the log.
+// Tests compaction, and followers that need compacted entries: they fetch the state and then resume
+// replication.
 #include <cluster/raft/testing/cluster.hpp>
 #include <cluster/raft/testing/solo.hpp>
 
@@ -24,7 +25,8 @@ struct Behind : ::testing::Test {
         EXPECT_EQ(cluster.raft(1).first_index(), 22U);
     }
 
-    /// A heartbeat of the leader and what follows from it, but for fetching the state.
+    /// Runs one heartbeat of the leader and delivers the resulting messages, without fetching the
+    /// state.
     void beat() {
         cluster.tick(1);
         cluster.deliver();
@@ -79,7 +81,7 @@ TEST_F(Behind, lost_and_doubled_messages_do_no_harm) {
     EXPECT_TRUE(cluster.agreed({1, 2, 3}));
 }
 
-TEST_F(Behind, is_told_again_after_a_crash) {
+TEST_F(Behind, is_notified_again_after_a_crash) {
     cluster.heal();
     beat();
     ASSERT_NE(cluster.node(3).state_needed, 0U);
@@ -92,7 +94,7 @@ TEST_F(Behind, is_told_again_after_a_crash) {
     EXPECT_TRUE(cluster.agreed({1, 2, 3}));
 }
 
-TEST_F(Behind, is_told_again_by_the_next_leader_whose_log_begins_later) {
+TEST_F(Behind, is_notified_again_by_a_leader_whose_log_begins_later) {
     cluster.heal();
     beat();
     ASSERT_EQ(cluster.node(3).state_needed, 21U);
@@ -130,8 +132,8 @@ TEST_F(Behind, does_not_win_an_election_nor_disturb_the_others) {
     EXPECT_EQ(cluster.raft(1).term(), term);
 }
 
-// The host stops between having the state and dropping the old log.
-TEST_F(Behind, old_log_beside_a_fetched_state_gives_way) {
+// The host stops after it has installed the state but before it has dropped the old log.
+TEST_F(Behind, old_log_is_dropped_for_a_fetched_state) {
     cluster.heal();
     beat();
     EXPECT_FALSE(cluster.node(3).disk.log.empty());
@@ -143,7 +145,7 @@ TEST_F(Behind, old_log_beside_a_fetched_state_gives_way) {
     EXPECT_TRUE(cluster.agreed({1, 2, 3}));
 }
 
-TEST_F(Behind, log_that_is_cut_while_the_state_travels_sends_for_another) {
+TEST_F(Behind, needs_another_state_if_the_log_is_compacted_during_the_transfer) {
     cluster.heal();
     beat();
     cluster.fetch_state(3);
@@ -159,7 +161,7 @@ TEST_F(Behind, log_that_is_cut_while_the_state_travels_sends_for_another) {
     EXPECT_GE(cluster.raft(3).snapshot_index(), 22U);
 }
 
-TEST_F(Behind, dead_peer_is_not_told) {
+TEST_F(Behind, dead_peer_is_not_notified) {
     cluster.pass(50);
     cluster.tick(1);
     for (int i = 0; i < 30; ++i) {
@@ -168,8 +170,8 @@ TEST_F(Behind, dead_peer_is_not_told) {
     }
 }
 
-/// Server 3 is slow: its leader compacts what is still on the way to it.
-TEST(Compaction, of_entries_on_their_way_costs_no_state_if_they_arrive) {
+/// Server 3 is slow, and its leader compacts entries that are still in flight to it.
+TEST(Compaction, of_entries_in_flight_needs_no_state_if_they_arrive) {
     Cluster cluster;
     cluster.add_all(THREE);
     cluster.elect(1);
@@ -200,7 +202,7 @@ TEST(StateNeeded, of_an_earlier_term_is_ignored) {
     EXPECT_EQ(solo->leader(), 0U);
 }
 
-// Members of earlier releases go on with the log when that is acknowledged.
+// Members of earlier releases resume replication when they receive this acknowledgement.
 TEST(StateNeeded, of_entries_we_have_is_answered_by_acknowledging_them) {
     DurableState durable{.term = 1};
     durable.entries.resize(3, {.term = 1});
@@ -226,7 +228,7 @@ TEST(StateNeeded, is_reported_where_our_log_contradicts_the_leaders) {
     EXPECT_EQ(only<AppendEntriesReply>(beat).match_index, 0U);
 }
 
-TEST(Compaction, keeps_what_trails_and_forgets_the_rest) {
+TEST(Compaction, keeps_trailing_entries_and_drops_the_rest) {
     Cluster cluster;
     cluster.add_all(THREE);
     cluster.elect(1);
@@ -250,7 +252,7 @@ TEST(Compaction, keeps_the_configuration_of_the_snapshots_index) {
     EXPECT_EQ(cluster.raft(1).configuration_at(1), THREE);
     EXPECT_EQ(cluster.raft(1).configuration_at(2).members.size(), 4U);
     EXPECT_EQ(cluster.node(1).disk.snapshot.configuration, THREE);
-    // Restarted from there, the change is found in the log again.
+    // After a restart from the snapshot, the change is found in the log again.
     cluster.crash_and_restart(1, Crash::keep_unsynced);
     EXPECT_EQ(cluster.raft(1).configuration().members.size(), 4U);
 }
@@ -272,7 +274,7 @@ TEST(Compaction, slow_learner_catches_up_or_is_given_up) {
     ASSERT_EQ(progress.size(), 3U);
     EXPECT_EQ(progress[2].match_index, 0U);
     EXPECT_FALSE(progress[2].recently_active) << "what an operator sees before giving it up";
-    // Given up: the id is burnt, and the next one makes it.
+    // The learner is abandoned and its ID is never reused. The next learner catches up.
     ASSERT_TRUE(cluster.change(1, THREE).has_value());
     cluster.run(100);
     cluster.add(5, Configuration{});

@@ -1,5 +1,5 @@
-// Members that may have forgotten what they promised: restored backups, emptied disks, founders.
-// Their votes count only where everybody votes alike.
+// Tests members that may have lost votes or acknowledged entries: restored backups, erased disks
+// and initial members. Their votes count only in a unanimous election.
 #include <cluster/raft/testing/cluster.hpp>
 #include <cluster/raft/testing/solo.hpp>
 
@@ -10,7 +10,8 @@ namespace {
 
 using namespace testing;
 
-/// A ledger of three with some entries; each node's disk as it was before the last of them.
+/// A cluster of three with some entries, and a backup of each node's disk from before the last
+/// ones.
 struct Backups {
     Cluster cluster;
     std::map<NodeId, Disk> old;
@@ -37,10 +38,10 @@ struct Backups {
     }
 };
 
-TEST(Forgetful, restored_copy_does_not_help_to_forget) {
+TEST(Forgetful, restored_copy_cannot_elect_a_leader_that_lacks_committed_entries) {
     Backups backups;
     Cluster& cluster = backups.cluster;
-    cluster.crash(3);  // Away while the others go on.
+    cluster.crash(3);  // Node 3 is down while the others continue.
     backups.work("after");
     const Index committed = cluster.raft(1).commit_index();
     cluster.crash(1);
@@ -79,7 +80,8 @@ TEST(Forgetful, copy_that_has_not_caught_up_stays_one) {
     durable.applied_index = 1;
     Solo solo(2, THREE, durable);
     EXPECT_EQ(solo->commit_index(), 1U) << "what was applied is committed";
-    // The leader has sent up to entry 9 before: an earlier life may have confirmed it.
+    // The leader has already sent entries up to 9, which the node may have acknowledged before the
+    // restore.
     (void)solo.append(1, 3, 9, 3, {}, 2);
     (void)solo.append(1, 3, 2, 3, {normal(3, 3, "a")}, 3);
     (void)solo.persist();
@@ -94,7 +96,7 @@ TEST(Forgetful, copy_that_has_not_caught_up_stays_one) {
     EXPECT_TRUE(solo->trusted());
 }
 
-TEST(Forgetful, cluster_restored_as_a_whole_goes_on_from_the_most_complete_log) {
+TEST(Forgetful, fully_restored_cluster_continues_from_the_most_complete_log) {
     Backups backups;
     Cluster& cluster = backups.cluster;
     backups.work("after");
@@ -117,7 +119,7 @@ TEST(Forgetful, cluster_restored_as_a_whole_goes_on_from_the_most_complete_log) 
                 cluster.raft(3).trusted());
 }
 
-TEST(Forgetful, a_learner_is_asked_too_where_everybody_is) {
+TEST(Forgetful, a_unanimous_election_includes_learners) {
     Backups backups(with(THREE, 4, false));
     Cluster& cluster = backups.cluster;
     for (const NodeId id : {1U, 2U, 3U, 4U}) {
@@ -134,44 +136,44 @@ TEST(Forgetful, a_learner_is_asked_too_where_everybody_is) {
     EXPECT_NE(cluster.current_leader(), 0U);
 }
 
-Disk founder(const Configuration& founders) {
+Disk initial_member(const Configuration& initial_members) {
     Disk disk;
-    disk.snapshot.configuration = founders;
+    disk.snapshot.configuration = initial_members;
     disk.forgetful = true;
     return disk;
 }
 
-TEST(Forgetful, founding_takes_all_founders_at_once) {
+TEST(Forgetful, bootstrap_needs_all_initial_members) {
     Cluster cluster;
     for (const NodeId id : {1U, 2U}) {
-        cluster.add(id, founder(THREE));
+        cluster.add(id, initial_member(THREE));
     }
     cluster.run(5000);
     EXPECT_EQ(cluster.current_leader(), 0U) << "the third may have a ledger already";
-    cluster.add(3, founder(THREE));
+    cluster.add(3, initial_member(THREE));
     cluster.run(2000);
     EXPECT_NE(cluster.current_leader(), 0U);
     EXPECT_TRUE(cluster.raft(1).trusted() && cluster.raft(2).trusted() &&
                 cluster.raft(3).trusted());
 }
 
-TEST(Forgetful, who_is_said_to_be_gone_is_not_waited_for) {
+TEST(Forgetful, does_not_wait_for_permanently_failed_members) {
     Cluster cluster(Cluster::Settings{.options = {.gone = {3}}});
     for (const NodeId id : {1U, 2U}) {
-        cluster.add(id, founder(THREE));
+        cluster.add(id, initial_member(THREE));
     }
     cluster.run(2000);
     EXPECT_NE(cluster.current_leader(), 0U);
 }
 
-TEST(Forgetful, nobody_leads_without_a_majority_however_many_are_gone) {
+TEST(Forgetful, election_needs_a_majority_however_many_members_have_failed) {
     Cluster cluster(Cluster::Settings{.options = {.gone = {2, 3}}});
-    cluster.add(1, founder(THREE));
+    cluster.add(1, initial_member(THREE));
     cluster.run(3000);
     EXPECT_EQ(cluster.current_leader(), 0U);
 }
 
-TEST(Forgetful, leader_of_another_history_is_told_from_nonsense) {
+TEST(Forgetful, distinguishes_a_diverged_leader_from_a_malformed_message) {
     DurableState durable{.term = 3};
     durable.entries = {{.term = 1}, {.term = 2}, {.term = 3}};
     durable.applied_index = 2;

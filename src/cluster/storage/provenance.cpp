@@ -9,12 +9,12 @@ namespace otento::storage {
 namespace {
 
 constexpr uint8_t INODES_VERSION = 1;
-constexpr size_t INODES_HEADER_BYTES = 2;  // Version, copied.
+constexpr size_t INODES_HEADER_BYTES = 2;  // One byte for the version and one for the copy flag.
 constexpr size_t FILE_BYTES = 4 + 8;
 constexpr size_t FILES_MAX = 100;
 
-/// Files that keep their inode for as long as they exist: written in place, never replaced.
-bool is_lasting(const std::string& name) {
+/// Returns true for files that are written in place and never replaced, and so keep their inode.
+bool keeps_inode(const std::string& name) {
     return name == "vote" || name == "base" || parse_segment_name(name).has_value();
 }
 
@@ -32,7 +32,7 @@ DiskResult<Provenance> Provenance::open(Disk& disk, const std::string& directory
         return out;
     }
     out.copied_ = (*known)[1] != 0;
-    TRY(const Inodes present, out.look());
+    TRY(const Inodes present, out.read_inodes());
     for (size_t at = INODES_HEADER_BYTES; at + FILE_BYTES <= known->size(); at += FILE_BYTES) {
         const auto file_now = present.find(load_be<uint32_t>(known->data() + at));
         out.copied_ =
@@ -42,10 +42,11 @@ DiskResult<Provenance> Provenance::open(Disk& disk, const std::string& directory
     return out;
 }
 
-DiskResult<Provenance::Inodes> Provenance::look() const {
+DiskResult<Provenance::Inodes> Provenance::read_inodes() const {
     TRY(std::vector<std::string> names, disk_->list(directory_));
-    std::erase_if(names, [](const std::string& name) { return !is_lasting(name); });
-    // Sorted: `vote` and `base` come behind the segments, of which the newest say most.
+    std::erase_if(names, [](const std::string& name) { return !keeps_inode(name); });
+    // The names are sorted, so this keeps `vote`, `base` and the newest segments, which matter
+    // most.
     if (names.size() > FILES_MAX) {
         names.erase(names.begin(), names.end() - FILES_MAX);
     }
@@ -66,7 +67,7 @@ DiskResult<void> Provenance::write(const Inodes& inodes) {
 }
 
 DiskResult<void> Provenance::remember() {
-    TRY(const Inodes present, look());
+    TRY(const Inodes present, read_inodes());
     return write(present);
 }
 

@@ -14,16 +14,16 @@
 namespace otento::sync {
 namespace {
 
-constexpr uint32_t BLOCKS_MS = 10'000;
+constexpr uint32_t BLOCKS_TIMEOUT_MS = 10'000;
 constexpr auto FETCH_PAUSE = std::chrono::seconds(3);
 constexpr uint64_t REPORT_BLOCKS = 50'000;
 
 }  // namespace
 
-BlockSource blocks_of(p2p::Conversation& member) {
+BlockSource member_block_source(p2p::Conversation& member) {
     return [&member](uint64_t number) -> Result<std::vector<chain::StoredBlock>, std::string> {
-        TRY(const Bytes answer, member.ask(encode_request(GetBlocks{number}), BLOCKS_MS));
-        auto blocks = decode_blocks(answer);
+        TRY(const Bytes response, member.ask(encode_request(GetBlocks{number}), BLOCKS_TIMEOUT_MS));
+        auto blocks = decode_blocks(response);
         if (!blocks) {
             return Err(std::string("malformed response from a member"));
         }
@@ -31,21 +31,23 @@ BlockSource blocks_of(p2p::Conversation& member) {
     };
 }
 
-Result<void, BlockFetchProblem> fetch_blocks(
+Result<void, BlockFetchError> fetch_blocks(
     chain::Backfill& missing, const BlockSource& source,
-    const std::function<bool(uint64_t blocks, uint64_t bytes)>& go_on) {
+    const std::function<bool(uint64_t blocks, uint64_t bytes)>& should_continue) {
     uint64_t count = 0;
     uint64_t bytes = 0;
-    for (auto wanted = missing.wanted(); wanted && go_on(count, bytes); wanted = missing.wanted()) {
+    for (auto wanted = missing.wanted(); wanted && should_continue(count, bytes);
+         wanted = missing.wanted()) {
         const auto blocks = source(*wanted);
         if (!blocks) {
-            return Err(BlockFetchProblem{.text = blocks.error()});
+            return Err(BlockFetchError{.text = blocks.error()});
         }
         if (blocks->empty()) {
-            return Err(BlockFetchProblem{.text = fmt::format("block {} is not there", *wanted)});
+            return Err(
+                BlockFetchError{.text = fmt::format("the source does not have block {}", *wanted)});
         }
         if (auto added = missing.add(*blocks); !added) {
-            return Err(BlockFetchProblem{.text = std::move(added).error(), .untrue = true});
+            return Err(BlockFetchError{.text = std::move(added).error(), .invalid = true});
         }
         count += blocks->size();
         for (const chain::StoredBlock& block : *blocks) {
@@ -58,8 +60,8 @@ Result<void, BlockFetchProblem> fetch_blocks(
 BlockFetcher::BlockFetcher(chain::Backfill missing, std::vector<FormerChain> former,
                            std::function<Dialer::Members()> members)
     : missing_(std::move(missing)), members_(std::move(members)) {
-    for (FormerChain& place : former) {
-        former_.push_back({.place = std::move(place), .source = nullptr});
+    for (FormerChain& database : former) {
+        former_.push_back({.database = std::move(database), .source = nullptr});
     }
     thread_ = std::thread([this] { run(); });
 }
@@ -71,9 +73,10 @@ BlockFetcher::~BlockFetcher() {
 }
 
 void BlockFetcher::repair(uint64_t number) {
-    // Our own attempts meet the damage, too.
+    // Ignore reports from the fetcher's own thread, whose repair attempts read the damaged block.
     if (std::this_thread::get_id() != worker_.load()) {
-        static_cast<void>(requests_.try_push(uint64_t{number}));  // Full: it is asked for again.
+        // If the inbox is full, the next failed read reports the block again.
+        static_cast<void>(requests_.try_push(uint64_t{number}));
     }
 }
 
@@ -89,57 +92,62 @@ void BlockFetcher::run() {
         if (!missing_.wanted()) {
             close_former();
         }
-        rest(!repaired);
+        wait_for_work(!repaired);
     }
 }
 
-/// Until there is something to do. After an attempt `in_vain` not at once, however often readers
-/// ask.
-void BlockFetcher::rest(bool in_vain) {
+/// Sleeps until there is work. After a failed repair it always sleeps for FETCH_PAUSE, however many
+/// new reports arrive.
+void BlockFetcher::wait_for_work(bool repair_failed) {
     const auto now = std::chrono::steady_clock::now();
-    const auto until = in_vain || missing_.wanted() ? now + FETCH_PAUSE
-                                                    : std::chrono::steady_clock::time_point::max();
+    const auto until = repair_failed || missing_.wanted()
+                           ? now + FETCH_PAUSE
+                           : std::chrono::steady_clock::time_point::max();
     do {
         for (const uint64_t number : requests_.wait_until(until)) {
             damaged_.insert(number);
         }
-    } while (in_vain && !stopping_ && std::chrono::steady_clock::now() < until);
+    } while (repair_failed && !stopping_ && std::chrono::steady_clock::now() < until);
 }
 
-// --- The chains of before
+// --- Replaced chain databases
 
 void BlockFetcher::open_former() {
     for (OpenChain& former : former_) {
         std::error_code ignored;
-        if (!missing_.wanted() || !std::filesystem::exists(former.place.path, ignored)) {
+        if (!missing_.wanted() || !std::filesystem::exists(former.database.path, ignored)) {
             continue;
         }
         chain::ChainOptions options;
-        options.path = former.place.path;
+        options.path = former.database.path;
         options.create = false;
         options.read_only = true;
-        options.on_damage = [](const chain::ChainDamage&) {};  // Members have what it has lost.
+        // Damaged blocks are fetched from members.
+        options.on_damage = [](const chain::ChainDamage&) {};
         auto opened = chain::ViewSource::open(options);
         if (opened) {
             former.source = *std::move(opened);
         } else {
-            logger::warn("blocks", "the chain of before gives no blocks: {}", opened.error().text);
+            logger::warn("blocks",
+                         "cannot read old blocks from the replaced chain database; fetching them "
+                         "from other members instead: {}",
+                         opened.error().text);
         }
     }
 }
 
 void BlockFetcher::close_former() {
-    asked_last_ = nullptr;
+    last_source_ = nullptr;
     for (const OpenChain& former : std::exchange(former_, {})) {
         std::error_code ignored;
-        if (!former.place.damaged) {
-            std::filesystem::remove_all(former.place.path, ignored);
-        } else if (std::filesystem::exists(former.place.path, ignored)) {
-            mark_superseded(former.place.path);
+        if (!former.database.damaged) {
+            std::filesystem::remove_all(former.database.path, ignored);
+        } else if (std::filesystem::exists(former.database.path, ignored)) {
+            mark_superseded(former.database.path);
         }
     }
     if (reported_ != 0) {
-        logger::info("blocks", "all blocks are here");
+        logger::info("blocks", "finished fetching old blocks; the chain is complete");
         reported_ = 0;
     }
 }
@@ -150,12 +158,13 @@ BlockSource BlockFetcher::source_with(p2p::Conversation* member) {
             auto own = former.source ? read_blocks(former.source->blocks, number)
                                      : Result<std::vector<chain::StoredBlock>, std::string>({});
             if (own && !own->empty()) {
-                asked_last_ = &former;
+                last_source_ = &former;
                 return own;
             }
         }
-        asked_last_ = nullptr;
-        return member == nullptr ? std::vector<chain::StoredBlock>() : blocks_of(*member)(number);
+        last_source_ = nullptr;
+        return member == nullptr ? std::vector<chain::StoredBlock>()
+                                 : member_block_source(*member)(number);
     };
 }
 
@@ -177,18 +186,19 @@ void BlockFetcher::fetch_from(p2p::Conversation* member) {
     if (fetched) {
         return;
     }
-    if (fetched.error().untrue && asked_last_ != nullptr) {
-        asked_last_->source.reset();  // It is not what it was.
+    if (fetched.error().invalid && last_source_ != nullptr) {
+        last_source_->source.reset();  // The database returned invalid blocks, so stop using it.
     }
-    if (member != nullptr && fetched.error().text != last_problem_) {
-        last_problem_ = fetched.error().text;
-        logger::warn("blocks", "a member gives no more old blocks: {}", last_problem_);
+    if (member != nullptr && fetched.error().text != last_error_) {
+        last_error_ = fetched.error().text;
+        logger::warn("blocks", "cannot fetch more old blocks from a member, will retry: {}",
+                     last_error_);
     }
 }
 
 void BlockFetcher::report(uint64_t missing) {
     if (reported_ == 0 || missing + REPORT_BLOCKS <= reported_) {
-        logger::info("blocks", "fetching old blocks while in service, {} to go", missing);
+        logger::info("blocks", "fetching old blocks in the background, {} remaining", missing);
         reported_ = missing;
     }
 }
@@ -202,17 +212,19 @@ bool BlockFetcher::repair_damaged() {
     const Dialer::Members members = members_();
     bool all = true;
     for (const uint64_t number : std::exchange(damaged_, {})) {
-        Result<void, std::string> repaired = Err(std::string("no other member answers"));
+        Result<void, std::string> repaired = Err(std::string("no other member is reachable"));
         for (size_t i = 0; i < members.size() && !repaired && !stopping_; ++i) {
             repaired = repair_from(members[i].get(), number);
         }
         if (repaired) {
-            logger::warn("blocks", "block {} was damaged on this disk and is repaired", number);
-        } else if (repaired.error() != last_problem_) {
-            last_problem_ = repaired.error();
-            logger::error("blocks",
-                          "block {} is damaged on this disk, and no member could help: {}", number,
-                          last_problem_);
+            logger::warn("blocks", "block {} was damaged on this disk and has been repaired",
+                         number);
+        } else if (repaired.error() != last_error_) {
+            last_error_ = repaired.error();
+            logger::error(
+                "blocks",
+                "block {} is damaged on this disk and could not be fetched from another member: {}",
+                number, last_error_);
         }
         all = all && repaired;
     }
@@ -223,7 +235,7 @@ Result<void, std::string> BlockFetcher::repair_from(p2p::Conversation* member, u
     TRY(auto repair, missing_.repair(number));
     TRY(const auto blocks, source_with(member)(repair.wanted()));
     if (blocks.empty()) {
-        return Err(fmt::format("block {} is not there either", repair.wanted()));
+        return Err(fmt::format("the member does not have block {} either", repair.wanted()));
     }
     return repair.apply(blocks);
 }

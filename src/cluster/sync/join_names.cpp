@@ -18,10 +18,11 @@ namespace {
 constexpr std::string_view DNS = "dns:";
 constexpr std::string_view SERVICE = "srv:";
 constexpr std::string_view FILE_NAME = "file:";
-constexpr uint16_t USUAL_PORT = 30303;
+constexpr uint16_t DEFAULT_P2P_PORT = 30303;
 constexpr size_t TARGETS_MAX = 1'000;
 
-/// Without the blanks around them; empty ones are passed over.
+/// Splits `text` at `separator` and calls `use` with each part, trimmed of blanks. Empty parts are
+/// skipped.
 template <typename Use>
 void for_each_part(std::string_view text, char separator, const Use& use) {
     constexpr std::string_view BLANKS = " \t";
@@ -37,11 +38,11 @@ void for_each_part(std::string_view text, char separator, const Use& use) {
     }
 }
 
-/// `NAME` or `NAME:PORT`.
+/// Parses `dns:NAME` or `dns:NAME:PORT`. The port defaults to DEFAULT_P2P_PORT.
 Result<JoinTarget, std::string> parse_dns(std::string_view text) {
     const std::string name(text.substr(DNS.size()));
     return name.find(':') == std::string::npos && !name.empty()
-               ? JoinTarget{.host = name, .p2p_port = USUAL_PORT}
+               ? JoinTarget{.host = name, .p2p_port = DEFAULT_P2P_PORT}
                : parse_join_target(name);
 }
 
@@ -51,8 +52,8 @@ void add(JoinNames::Found& out, JoinTarget target) {
     }
 }
 
-/// Every address behind a name.
-void look_up(const JoinTarget& name, JoinNames::Found& out) {
+/// Resolves a host name and adds all its addresses to `out`.
+void resolve_host(const JoinTarget& name, JoinNames::Found& out) {
     addrinfo hints{};
     hints.ai_socktype = SOCK_STREAM;
     addrinfo* found = nullptr;
@@ -71,8 +72,8 @@ void look_up(const JoinTarget& name, JoinNames::Found& out) {
     }
 }
 
-void look_up_records(const std::string& name, JoinNames::Found& out) {
-    const auto targets = look_up_service(name);
+void add_srv_targets(const std::string& name, JoinNames::Found& out) {
+    const auto targets = resolve_srv(name);
     if (!targets) {
         out.problem = targets.error();
         return;
@@ -84,7 +85,7 @@ void look_up_records(const std::string& name, JoinNames::Found& out) {
 
 void resolve_one(const std::string& text, JoinNames::Found& out) {
     if (text.starts_with(SERVICE)) {
-        look_up_records(text.substr(SERVICE.size()), out);
+        add_srv_targets(text.substr(SERVICE.size()), out);
         return;
     }
     const bool many = text.starts_with(DNS);
@@ -92,7 +93,7 @@ void resolve_one(const std::string& text, JoinNames::Found& out) {
     if (!target) {
         out.problem = target.error();
     } else if (many) {
-        look_up(*target, out);
+        resolve_host(*target, out);
     } else {
         add(out, *target);
     }
@@ -141,7 +142,7 @@ Result<JoinTarget, std::string> parse_join_target(const std::string& text) {
     }
     if (out.host.empty() || out.p2p_port == 0) {
         return Err(
-            fmt::format("--join {}: want HOST:PORT with a member's p2p port, its enode URL, "
+            fmt::format("--join {}: expected HOST:PORT with a member's p2p port, an enode URL, "
                         "dns:NAME, srv:NAME or file:PATH",
                         text));
     }
@@ -157,7 +158,7 @@ Result<JoinNames, std::string> JoinNames::parse(const std::vector<std::string>& 
     for (const std::string& text : out.texts_) {
         if (text.starts_with(FILE_NAME) ||
             (text.starts_with(SERVICE) && text.size() > SERVICE.size())) {
-            continue;  // It may come later, and change.
+            continue;  // The file or record may be created or changed later.
         }
         const auto target = text.starts_with(DNS) ? parse_dns(text) : parse_join_target(text);
         if (!target) {

@@ -13,10 +13,11 @@
 namespace otento::sync {
 namespace {
 
-constexpr uint32_t ANSWER_MS = 15'000;  // With a token the answer waits for a commit.
-/// Entries that are replayed rather than fetched.
+constexpr uint32_t JOIN_TIMEOUT_MS = 15'000;  // A request with a join token waits for a commit.
+/// A node that is at most this many log entries behind replays them instead of fetching the state.
 constexpr uint64_t REPLAY_MAX = 2'000;
-/// Entries kept before the one that was committed when we asked: the state may be a little older.
+/// How many log entries before the reported commit index the members must retain during a fetch,
+/// because the fetched state may be slightly older than that index.
 constexpr uint64_t HELD_BEFORE = 100;
 constexpr auto HOLD_PAUSE = std::chrono::seconds(5);
 constexpr auto CONFIRM_TIMEOUT = std::chrono::seconds(15);
@@ -24,13 +25,13 @@ constexpr auto CONFIRM_PAUSE = std::chrono::milliseconds(50);
 constexpr size_t FAILURES_SHOWN_MAX = 3;
 constexpr auto PAUSE = std::chrono::milliseconds(500);
 constexpr auto LONG_PAUSE = std::chrono::seconds(10);
-constexpr auto SAY_AGAIN = std::chrono::seconds(30);
+constexpr auto LOG_REPEAT_INTERVAL = std::chrono::seconds(30);
 
 }  // namespace
 
 Joiner::Joiner(JoinOptions options, std::function<void(std::string)> finished)
     : options_(std::move(options)), finished_(std::move(finished)) {
-    progress_.set(std::make_shared<const std::string>("joining: asking the cluster"));
+    progress_.set(std::make_shared<const std::string>("joining: contacting the cluster"));
     thread_ = std::thread([this] { run(); });
 }
 
@@ -48,7 +49,8 @@ void Joiner::stop() {
 
 void Joiner::log(const std::string& text) {
     const auto now = std::chrono::steady_clock::now();
-    std::erase_if(logged_, [now](const auto& entry) { return entry.second + SAY_AGAIN < now; });
+    std::erase_if(logged_,
+                  [now](const auto& entry) { return entry.second + LOG_REPEAT_INTERVAL < now; });
     if (logged_.try_emplace(text, now).second) {
         logger::info("join", "{}", text);
     }
@@ -69,109 +71,110 @@ void Joiner::run() {
             named.targets.insert(named.targets.end(), others.begin(), others.end());
         }
         if (named.targets.empty() && options_.advice_if_unreachable.empty()) {
-            report("joining: nobody to ask: " + named.problem);
+            report("joining: --join resolves to no address: " + named.problem);
         }
-        answered_ = false;
+        responded_ = false;
         failures_.clear();
         for (const JoinTarget& target : named.targets) {
-            if (stopping_ || ask(target) == Step::done) {
+            if (stopping_ || try_target(target) == Step::done) {
                 return;
             }
         }
-        if (!answered_ && !options_.advice_if_unreachable.empty()) {
+        if (!responded_ && !options_.advice_if_unreachable.empty()) {
             report(options_.advice_if_unreachable);
-        } else if (!answered_ && !failures_.empty()) {
+        } else if (!responded_ && !failures_.empty()) {
             // While any member responds, its response is more useful than these errors.
             failures_.resize(std::min(failures_.size(), FAILURES_SHOWN_MAX));
             report(fmt::format("joining: no member accepted the connection: {}",
                                fmt::join(failures_, "; ")));
         }
-        heard_ = true;
-        // A member that was called a stranger by mistake has no hurry.
-        const bool idle = options_.former_id != 0 && !stranger_ && !options_.log_lost &&
+        membership_checked_ = true;
+        // Poll slowly if the node still seems to be a member, because the rejection was probably a
+        // mistake.
+        const bool idle = options_.former_id != 0 && !non_member_ && !options_.log_lost &&
                           !(options_.successor && options_.successor() != 0);
         (void)wake_.wait_until(std::chrono::steady_clock::now() + (idle ? LONG_PAUSE : PAUSE));
     }
 }
 
-Joiner::Step Joiner::ask(const JoinTarget& target) {
+Joiner::Step Joiner::try_target(const JoinTarget& target) {
     auto member = options_.dialer.dial(target.host, target.p2p_port);
     if (member && (*member)->peer_key() == options_.dialer.own_key) {
-        return Step::again;  // A list of everybody names us, too.
+        return Step::again;  // The --join list may include this node.
     }
-    auto answer =
+    auto response =
         member ? request_to_join(**member) : Result<JoinResponse, std::string>(Err(member.error()));
-    if (!answer) {
-        std::string failure = fmt::format("{} ({})", to_string(target), answer.error());
+    if (!response) {
+        std::string failure = fmt::format("{} ({})", to_string(target), response.error());
         if (std::ranges::find(failures_, failure) == failures_.end()) {
-            log("joining: cannot ask " + failure);
+            log("joining: request failed: " + failure);
             failures_.push_back(std::move(failure));
         }
         return Step::again;
     }
-    if (options_.successor && answer->epoch < options_.successor()) {
+    if (options_.successor && response->epoch < options_.successor()) {
         return Step::again;  // This is another machine of the superseded cluster.
     }
-    answered_ = true;
-    return take_in(**member, *answer);
+    responded_ = true;
+    return handle_join_response(**member, *response);
 }
 
 Result<JoinResponse, std::string> Joiner::request_to_join(p2p::Conversation& member) {
-    TRY(const Bytes heard,
+    TRY(const Bytes body,
         member.ask(encode_request(JoinRequest{.token = to_bytes(bytes_of(options_.token)),
                                               .address = options_.own}),
-                   ANSWER_MS));
-    auto answer = decode_join_response(heard);
-    if (!answer) {
-        return Err(std::string("it does not decode"));
+                   JOIN_TIMEOUT_MS));
+    auto response = decode_join_response(body);
+    if (!response) {
+        return Err(std::string("malformed response"));
     }
-    return *std::move(answer);
+    return *std::move(response);
 }
 
-Joiner::Step Joiner::take_in(p2p::Conversation& member, const JoinResponse& answer) {
-    if (answer.removed || answer.raft_id > options_.former_id) {
-        notice_epoch(member, answer.epoch);
+Joiner::Step Joiner::handle_join_response(p2p::Conversation& member, const JoinResponse& response) {
+    if (response.removed || response.raft_id > options_.former_id) {
+        notice_epoch(member, response.epoch);
     }
-    stranger_ = answer.raft_id == 0;
+    non_member_ = response.raft_id == 0;
     // The IDs of a cluster that superseded this node's log say nothing about the former ID.
     const bool in_successor = options_.successor && options_.successor() != 0;
-    if (answer.raft_id != 0 && answer.raft_id <= options_.former_id && !in_successor) {
-        // We are what we were, and whoever refused us did not know yet. Or, as IDs only grow, this
-        // one is behind and knows us from before.
+    if (response.raft_id != 0 && response.raft_id <= options_.former_id && !in_successor) {
+        // Either this node is still a member and the peer that rejected it was out of date, or the
+        // responder is out of date and reports an older ID (IDs only grow).
         return Step::again;
     }
-    heard_ = true;
-    if (answer.raft_id == 0) {
-        if (answer.removed) {
-            hand_on_accepted(member);
+    membership_checked_ = true;
+    if (response.raft_id == 0) {
+        if (response.removed) {
+            hand_off_accepted(member);
         }
         consensus::MemberAddress own = options_.own;
         if (own.host.empty()) {
-            own.host = answer.seen_host;
+            own.host = response.seen_host;
         }
-        report(
-            fmt::format("joining: not a member of the cluster{}{}. On a member run "
-                        "raft_addPeer(\"{}\"), or raft_addLearner; this node notices by itself",
-                        answer.text.empty() ? "" : ": ", answer.text, consensus::enode_text(own)));
+        report(fmt::format(
+            "joining: not a member of the cluster{}{}. On a member run raft_addPeer(\"{}\"), or "
+            "raft_addLearner; this node then joins automatically",
+            response.text.empty() ? "" : ": ", response.text, consensus::enode_text(own)));
         return Step::again;
     }
-    auto configuration = raft::decode_configuration(answer.configuration);
-    auto keys = consensus::decode_member_keys(answer.member_keys);
+    auto configuration = raft::decode_configuration(response.configuration);
+    auto keys = consensus::decode_member_keys(response.member_keys);
     if (!configuration || !keys) {
         report("joining: malformed response from the cluster");
         return Step::again;
     }
-    if (options_.expected_id != 0 && options_.expected_id != answer.raft_id) {
+    if (options_.expected_id != 0 && options_.expected_id != response.raft_id) {
         finished_(
-            fmt::format("--raftjoinexisting {} is not true: the cluster knows this node as "
-                        "raft ID {}. Start without the flag",
-                        options_.expected_id, answer.raft_id));
+            fmt::format("--raftjoinexisting {} is wrong: the cluster knows this node as raft ID "
+                        "{}. Start without the flag",
+                        options_.expected_id, response.raft_id));
         return Step::done;
     }
-    Joined joined{.raft_id = answer.raft_id,
+    Joined joined{.raft_id = response.raft_id,
                   .configuration = *std::move(configuration),
                   .member_keys = *std::move(keys)};
-    auto ready = get_state(member, answer, joined);
+    auto ready = get_state(member, response, joined);
     if (ready) {
         ready = write_joined(options_.files.joined, joined);
     }
@@ -181,13 +184,14 @@ Joiner::Step Joiner::take_in(p2p::Conversation& member, const JoinResponse& answ
     }
     std::error_code ignored;
     std::filesystem::remove(options_.files.fetch_wanted, ignored);
-    report(fmt::format("joining: raft ID {} of {} members, with the state up to entry {}",
+    report(fmt::format("joining: raft ID {} of {} members, with the state up to log entry {}",
                        joined.raft_id, joined.configuration.members.size(), joined.base.index));
     finished_({});
     return Step::done;
 }
 
-/// Only whom our own log knows may end our part in the cluster.
+/// Calls `superseded` if `epoch` is later than this node's. Only a member listed in this node's own
+/// log is trusted to report that.
 void Joiner::notice_epoch(const p2p::Conversation& member, uint64_t epoch) {
     if (!superseded_ && options_.superseded && epoch > options_.known.epoch &&
         consensus::find_member(options_.known, member.peer_key())) {
@@ -196,36 +200,40 @@ void Joiner::notice_epoch(const p2p::Conversation& member, uint64_t epoch) {
     }
 }
 
-/// What this node has accepted and is not committed goes to the members that are left.
-void Joiner::hand_on_accepted(p2p::Conversation& member) {
+/// Hands off this node's accepted, uncommitted transactions to `member`.
+void Joiner::hand_off_accepted(p2p::Conversation& member) {
     const auto now = std::chrono::steady_clock::now();
-    if (!options_.unsettled || now < hand_on_at_) {
+    if (!options_.unsettled || now < next_handoff_at_) {
         return;
     }
     const auto handed = hand_off(member, *options_.unsettled);
     if (!handed) {
-        logger::warn("join", "the accepted transactions were not handed on: {}", handed.error());
+        logger::warn("join",
+                     "cannot hand off the accepted transactions to a member, will retry: {}",
+                     handed.error());
         return;
     }
     if (handed->settled != 0) {
-        logger::info("join", "handed {} accepted transactions on to the members", handed->settled);
+        logger::info("join", "handed off {} accepted transactions to the remaining members",
+                     handed->settled);
     }
-    if (handed->refused != 0) {
-        logger::warn("join", "{} accepted transactions are still here, the members say: {}",
-                     handed->refused, handed->first_refusal);
-        hand_on_at_ = now + (handed->settled != 0 ? PAUSE : LONG_PAUSE);
+    if (handed->rejected != 0) {
+        logger::warn("join",
+                     "a member rejected the handoff of {} accepted transactions, will retry: {}",
+                     handed->rejected, handed->first_rejection);
+        next_handoff_at_ = now + (handed->settled != 0 ? PAUSE : LONG_PAUSE);
     }
 }
 
-// --- The state
+// --- Fetching the state
 
 namespace {
 
 Result<Anchor, std::string> fetch_anchor(p2p::Conversation& member, uint64_t index,
                                          uint64_t number) {
-    TRY(const Bytes answer,
-        member.ask(encode_request(GetAnchor{.index = index, .number = number}), ANSWER_MS));
-    auto anchor = decode_anchor(answer);
+    TRY(const Bytes response,
+        member.ask(encode_request(GetAnchor{.index = index, .number = number}), JOIN_TIMEOUT_MS));
+    auto anchor = decode_anchor(response);
     if (!anchor) {
         return Err(std::string("malformed response from a member"));
     }
@@ -241,7 +249,8 @@ Result<ordering::SnapshotMeta, std::string> to_base(uint64_t index, const Anchor
         .index = index, .term = anchor.term, .configuration = *std::move(configuration)};
 }
 
-/// Keeps the logs of all voters from an entry on while a state is fetched, whoever leads then.
+/// Asks all voters to retain their logs from an index on while the state is fetched, so that any of
+/// them can send the later entries if it becomes the leader.
 class LogHold {
   public:
     LogHold(std::vector<std::unique_ptr<p2p::Conversation>> members, uint64_t index)
@@ -255,7 +264,7 @@ class LogHold {
         }
         next_ = now + HOLD_PAUSE;
         for (auto& member : members_) {
-            if (member && !member->ask(encode_request(HoldLog{index_}), ANSWER_MS)) {
+            if (member && !member->ask(encode_request(HoldLog{index_}), JOIN_TIMEOUT_MS)) {
                 member.reset();
             }
         }
@@ -272,13 +281,14 @@ class LogHold {
 
 }  // namespace
 
-/// True if what we have is of the cluster's chain and the rest comes sooner by the log.
+/// Returns true, and sets `joined.base`, if the local chain matches the cluster's and is recent
+/// enough to catch up from the log.
 Result<bool, std::string> Joiner::keep_own_state(p2p::Conversation& member, Joined& joined,
                                                  uint64_t commit_index) {
     const OwnState& have = options_.have;
     std::error_code ignored;
-    // A chain that has applied nothing may still differ from the one the cluster's log began on,
-    // which may have been imported.
+    // A chain that has applied no entries may still differ from the cluster's starting chain, which
+    // may have been imported.
     if (have.applied_index == 0 || std::filesystem::exists(options_.files.fetch_wanted, ignored) ||
         have.applied_index + REPLAY_MAX < commit_index) {
         return false;
@@ -291,31 +301,31 @@ Result<bool, std::string> Joiner::keep_own_state(p2p::Conversation& member, Join
     return true;
 }
 
-Result<void, std::string> Joiner::get_state(p2p::Conversation& member, const JoinResponse& answer,
+Result<void, std::string> Joiner::get_state(p2p::Conversation& member, const JoinResponse& response,
                                             Joined& joined) {
     // Log indexes of different generations cannot be compared.
-    if (answer.epoch == options_.known.epoch || options_.former_id == 0) {
-        TRY(const bool keeps, keep_own_state(member, joined, answer.commit_index));
+    if (response.epoch == options_.known.epoch || options_.former_id == 0) {
+        TRY(const bool keeps, keep_own_state(member, joined, response.commit_index));
         if (keeps) {
             return {};
         }
     }
-    const raft::Member* found = joined.configuration.find(answer.leader);
+    const raft::Member* found = joined.configuration.find(response.leader);
     const auto leader = found == nullptr ? std::nullopt : to_endpoint(*found);
-    const uint64_t held_from = answer.commit_index - std::min(answer.commit_index, HELD_BEFORE);
+    const uint64_t held_from = response.commit_index - std::min(response.commit_index, HELD_BEFORE);
     if (!leader || leader->node_key != member.peer_key()) {
         return fetch_from(member, joined, held_from);
     }
-    // From a member that does not lead where there is one, so that the ledger is not held up; from
-    // the next one where its state is not what it should be.
-    const auto others = options_.dialer.reach(joined.configuration, answer.leader);
+    // Prefer a follower as the source, so that the leader is not slowed down. If a source fails and
+    // leaves no partial download to resume, try the next one.
+    const auto others = options_.dialer.reach(joined.configuration, response.leader);
     if (others.empty()) {
         return fetch_from(member, joined, held_from);
     }
     Result<void, std::string> fetched;
     for (const auto& other : others) {
         fetched = fetch_from(*other, joined, held_from);
-        if (fetched || stopping_ || has_begun(options_.files.incoming)) {
+        if (fetched || stopping_ || has_download(options_.files.incoming)) {
             break;
         }
     }
@@ -329,45 +339,49 @@ Result<void, std::string> Joiner::fetch_from(p2p::Conversation& source, Joined& 
                                   .report = [this](std::string text) { report(std::move(text)); },
                                   .alive = [&hold] { hold.renew(); },
                                   .stopping = &stopping_}));
-    const auto proven = check_state(source, joined.member_keys, [&hold] { hold.renew(); });
-    if (!proven) {
-        return proven.error().untrue ? discard_state(proven.error().text)
-                                     : Err(proven.error().text);
+    const auto verified_state = check_state(source, joined.member_keys, [&hold] { hold.renew(); });
+    if (!verified_state) {
+        return verified_state.error().invalid ? discard_state(verified_state.error().text)
+                                              : Err(verified_state.error().text);
     }
-    TRY(const Anchor anchor, fetch_anchor(source, proven->applied_index, proven->number));
+    TRY(const Anchor anchor,
+        fetch_anchor(source, verified_state->applied_index, verified_state->number));
     if (!anchor.ok) {
-        return discard_state("the member's log has moved on beyond the state; fetching again");
-    }
-    if (anchor.block_hash != proven->block_hash) {
         return discard_state(
-            fmt::format("the member's own block {} differs from the one it sent", proven->number));
+            "the member has compacted the log entries that follow the fetched state; fetching the "
+            "state again");
     }
-    TRY_VOID(confirm_head(hold.members(), source.peer_key(), *proven));
-    TRY(joined.base, to_base(proven->applied_index, anchor));
+    if (anchor.block_hash != verified_state->block_hash) {
+        return discard_state(fmt::format("the member's own block {} differs from the one it sent",
+                                         verified_state->number));
+    }
+    TRY_VOID(confirm_head(hold.members(), source.peer_key(), *verified_state));
+    TRY(joined.base, to_base(verified_state->applied_index, anchor));
     return finish_state(options_.files.incoming);
 }
 
 /// Waits until a majority of the reachable voters, including the source, have the fetched head
 /// block. A voter that does not have the block yet counts as reachable, but not as agreeing.
-Result<void, std::string> Joiner::confirm_head(const Dialer::Members& witnesses,
+Result<void, std::string> Joiner::confirm_head(const Dialer::Members& voters,
                                                const p2p::NodeKey& source,
-                                               const ProvenState& proven) {
+                                               const VerifiedState& verified_state) {
     const auto deadline = std::chrono::steady_clock::now() + CONFIRM_TIMEOUT;
     for (;;) {
         size_t reachable = 1;
         size_t agreeing = 1;
-        for (const auto& witness : witnesses) {
-            if (!witness || witness->peer_key() == source) {
+        for (const auto& voter : voters) {
+            if (!voter || voter->peer_key() == source) {
                 continue;
             }
-            const auto anchor = fetch_anchor(*witness, proven.applied_index, proven.number);
+            const auto anchor =
+                fetch_anchor(*voter, verified_state.applied_index, verified_state.number);
             if (anchor && !anchor->block_hash.is_zero() &&
-                anchor->block_hash != proven.block_hash) {
+                anchor->block_hash != verified_state.block_hash) {
                 return discard_state(
-                    fmt::format("two members disagree about block {}", proven.number));
+                    fmt::format("two members disagree about block {}", verified_state.number));
             }
             reachable += anchor ? 1 : 0;
-            agreeing += anchor && anchor->block_hash == proven.block_hash ? 1 : 0;
+            agreeing += anchor && anchor->block_hash == verified_state.block_hash ? 1 : 0;
         }
         if (2 * agreeing > reachable) {
             return {};
@@ -379,64 +393,67 @@ Result<void, std::string> Joiner::confirm_head(const Dialer::Members& witnesses,
             return discard_state(fmt::format(
                 "only {} of {} reachable voters have block {} of the fetched state; stop or repair "
                 "the members that apply no blocks",
-                agreeing, reachable, proven.number));
+                agreeing, reachable, verified_state.number));
         }
         (void)wake_.wait_for(CONFIRM_PAUSE);
     }
 }
 
-/// The state is proven while the newest blocks come in: either takes seconds on a large ledger.
-Result<ProvenState, BlockFetchProblem> Joiner::check_state(p2p::Conversation& source,
+/// Verifies the fetched state while downloading the newest blocks. Both take seconds on a large
+/// chain, so they run in parallel.
+Result<VerifiedState, BlockFetchError> Joiner::check_state(p2p::Conversation& source,
                                                            const consensus::MemberKeys& members,
                                                            const std::function<void()>& alive) {
-    const auto untrue = [](std::string text) {
-        return Err(BlockFetchProblem{.text = std::move(text), .untrue = true});
+    const auto invalid = [](std::string text) {
+        return Err(BlockFetchError{.text = std::move(text), .invalid = true});
     };
     const auto opened = open_fetched(options_.chain, members);
     if (!opened) {
-        return untrue(opened.error());
+        return invalid(opened.error());
     }
     chain::Chain& chain = **opened;
     auto missing = chain.backfill();
     if (!missing) {
-        return untrue(missing.error());
+        return invalid(missing.error());
     }
-    auto proving = std::async(std::launch::async, [&chain] { return prove_state(chain); });
+    auto verifying = std::async(std::launch::async, [&chain] { return verify_state(chain); });
     const auto fetched = fetch_newest_blocks(source, *missing, alive);
-    report("joining: checking the state that was fetched");
-    while (proving.wait_for(PAUSE) != std::future_status::ready) {
+    report("joining: verifying the fetched state");
+    while (verifying.wait_for(PAUSE) != std::future_status::ready) {
         alive();
     }
-    auto proven = proving.get();
-    if (!proven) {
-        return untrue(std::move(proven).error());
+    auto verified_state = verifying.get();
+    if (!verified_state) {
+        return invalid(std::move(verified_state).error());
     }
     TRY_VOID(fetched);
-    if (const auto flushed = chain.flush(); !flushed) {  // Or the next start reads it all again.
-        return Err(BlockFetchProblem{.text = flushed.error().detail});
+    // Without a flush the next start would read it all again.
+    if (const auto flushed = chain.flush(); !flushed) {
+        return Err(BlockFetchError{.text = flushed.error().detail});
     }
-    return *std::move(proven);
+    return *std::move(verified_state);
 }
 
-/// So many that a short chain is whole at once.
-Result<void, BlockFetchProblem> Joiner::fetch_newest_blocks(p2p::Conversation& source,
-                                                            chain::Backfill& missing,
-                                                            const std::function<void()>& alive) {
+/// Fetches the newest blocks, up to `options_.block_bytes`. A short chain is then already complete.
+Result<void, BlockFetchError> Joiner::fetch_newest_blocks(p2p::Conversation& source,
+                                                          chain::Backfill& missing,
+                                                          const std::function<void()>& alive) {
     const auto wanted = [&](uint64_t blocks, uint64_t bytes) {
         alive();
-        report(fmt::format("joining: fetching the newest blocks, {} are here", blocks));
+        report(fmt::format("joining: fetching the newest blocks, {} received", blocks));
         return !stopping_ && bytes < options_.block_bytes;
     };
-    TRY_VOID(fetch_blocks(missing, blocks_of(source), wanted));
-    return stopping_ ? Result<void, BlockFetchProblem>(Err(BlockFetchProblem{.text = "stopped"}))
-                     : Result<void, BlockFetchProblem>();
+    TRY_VOID(fetch_blocks(missing, member_block_source(source), wanted));
+    return stopping_ ? Result<void, BlockFetchError>(Err(BlockFetchError{.text = "stopped"}))
+                     : Result<void, BlockFetchError>();
 }
 
-/// So that the next attempt begins anew.
-Err<std::string> Joiner::discard_state(std::string why) const {
+/// Deletes the downloaded state, so that the next attempt starts over, and returns `reason` as an
+/// error.
+Err<std::string> Joiner::discard_state(std::string reason) const {
     std::error_code ignored;
     std::filesystem::remove_all(options_.files.incoming, ignored);
-    return Err(std::move(why));
+    return Err(std::move(reason));
 }
 
 }  // namespace otento::sync

@@ -7,8 +7,9 @@
 namespace otento::sync {
 namespace {
 
-/// Longer than the engine keeps telling a removed peer about it, and than an answer needs.
-constexpr uint64_t FAREWELL_MS = 5'000;
+/// How long a removed member stays in the peer list. This is longer than Raft keeps notifying it of
+/// the removal, and long enough for a response.
+constexpr uint64_t REMOVED_PEER_GRACE_MS = 5'000;
 
 }  // namespace
 
@@ -24,14 +25,15 @@ std::optional<p2p::Endpoint> to_endpoint(const raft::Member& member) {
                          .raft_port = address->raft_port};
 }
 
-/// An address is a rumour: the key proves who is there. After all members have moved at once the
-/// log's are wrong everywhere, and only the operator's list can know better.
+/// Adds the addresses that static-nodes.json lists for the member's key. If all members move at
+/// once, every address in the log is wrong and only that file can be right. Trying them is safe,
+/// because peers are authenticated by key.
 void MemberDirectory::add_listed(p2p::Endpoint& member) const {
     for (const p2p::Endpoint& listed : listed_) {
-        const p2p::PeerAddress place{listed.host, listed.p2p_port, listed.raft_port};
+        const p2p::PeerAddress address{listed.host, listed.p2p_port, listed.raft_port};
         const p2p::PeerAddress known{member.host, member.p2p_port, member.raft_port};
-        if (listed.node_key == member.node_key && listed.raft_port != 0 && place != known) {
-            member.others.push_back(place);
+        if (listed.node_key == member.node_key && listed.raft_port != 0 && address != known) {
+            member.others.push_back(address);
         }
     }
 }
@@ -76,11 +78,11 @@ std::optional<std::vector<p2p::Endpoint>> MemberDirectory::follow(const ordering
     }
     for (const p2p::Endpoint& old : members_) {
         if (status.configuration.find(old.raft_id) == nullptr) {
-            leaving_.push_back({.endpoint = old, .until_ms = now_ms + FAREWELL_MS});
+            leaving_.push_back({.endpoint = old, .until_ms = now_ms + REMOVED_PEER_GRACE_MS});
         }
     }
     members_ = members;
-    // By key: whoever came back under a new id is a member and no longer leaving.
+    // Compare by key: a node that rejoined under a new ID is a member again.
     std::erase_if(leaving_, [&](const Leaving& leaving) {
         return now_ms >= leaving.until_ms ||
                std::ranges::any_of(members, [&](const p2p::Endpoint& member) {

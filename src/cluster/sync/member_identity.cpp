@@ -14,7 +14,8 @@
 namespace otento::sync {
 namespace {
 
-/// The position of our key counts from 1, as raft ids of a first start do; 0 if it is not listed.
+/// Returns the position of `own_key` in the list, counted from 1 like the Raft IDs of a new
+/// cluster, or 0 if it is not listed.
 uint64_t position(const std::vector<config::Enode>& enodes, const p2p::NodeKey& own_key) {
     for (size_t i = 0; i < enodes.size(); ++i) {
         if (enodes[i].node_id == own_key) {
@@ -58,7 +59,8 @@ raft::Configuration bootstrap_of(const std::vector<config::Enode>& enodes) {
     return out;
 }
 
-/// The raft log keeps its first configuration in a file of fixed size.
+/// Checks that the initial configuration fits into the fixed-size file in which the Raft log stores
+/// it.
 Result<void, std::string> check_size(raft::Configuration bootstrap) {
     const size_t members = bootstrap.members.size();
     while (raft::encode_configuration(bootstrap).size() >
@@ -69,27 +71,28 @@ Result<void, std::string> check_size(raft::Configuration bootstrap) {
         return {};
     }
     return Err(fmt::format(
-        "static-nodes.json has {} members, but a cluster can begin with {} at most (with addresses "
-        "as long as these)",
+        "static-nodes.json has {} members, but a cluster can start with at most {} that have "
+        "addresses of this length. List fewer, and add the others after the start",
         members, bootstrap.members.size()));
 }
 
-Result<void, std::string> leave_behind(const std::string& log_directory, uint64_t raft_id) {
-    const std::string place = fmt::format("{}.left-{}", log_directory, raft_id);
+Result<void, std::string> retire_log(const std::string& log_directory, uint64_t raft_id) {
+    const std::string moved_to = fmt::format("{}.left-{}", log_directory, raft_id);
     std::error_code error;
-    std::filesystem::remove_all(place, error);
-    std::filesystem::rename(log_directory, place, error);
+    std::filesystem::remove_all(moved_to, error);
+    std::filesystem::rename(log_directory, moved_to, error);
     if (error) {
-        return Err(fmt::format("cannot move {} away: {}", log_directory, error.message()));
+        return Err(
+            fmt::format("cannot rename the old raft log {}: {}", log_directory, error.message()));
     }
-    logger::info("start", "the log of raft ID {} is in {}", raft_id, place);
+    logger::info("start", "the log of the former raft ID {} was moved to {}", raft_id, moved_to);
     return {};
 }
 
 std::string contradiction(uint64_t wanted, uint64_t remembered, const std::string& directory) {
     return fmt::format(
-        "--raftjoinexisting {} does not fit: {} belongs to raft ID {} of this node. Start without "
-        "the flag to go on under {}; to join again under {}, move {} away first",
+        "--raftjoinexisting {} conflicts with {}, which belongs to raft ID {}. Start without the "
+        "flag to continue as {}; to rejoin as {}, move {} away first",
         wanted, directory, remembered, remembered, wanted, directory);
 }
 
@@ -109,7 +112,8 @@ Result<MemberIdentity, std::string> find_member_identity(const config::NodeOptio
         if (!*stored) {
             return Err(enodes.error().message);
         }
-        logger::warn("start", "{}; it is not needed any more and not looked at",
+        logger::warn("start",
+                     "{}; ignoring the file, because the raft log already lists the members",
                      enodes.error().message);
         enodes = std::vector<config::Enode>{};
     }
@@ -119,8 +123,8 @@ Result<MemberIdentity, std::string> find_member_identity(const config::NodeOptio
     const bool joined_successor =
         joined && successor.value_or(0) != 0 && joined->configuration.epoch >= *successor;
     if (*stored && joined && (joined->raft_id != (*stored)->raft_id || joined_successor)) {
-        // The cluster has given us a new id; the log of the old one is of no use any more.
-        TRY_VOID(leave_behind(log_directory, (*stored)->raft_id));
+        // The cluster has assigned a new ID, so the log of the old ID is obsolete.
+        TRY_VOID(retire_log(log_directory, (*stored)->raft_id));
         stored = std::optional<storage::Identity>{};
     }
     MemberIdentity out;
@@ -130,8 +134,8 @@ Result<MemberIdentity, std::string> find_member_identity(const config::NodeOptio
         const storage::Identity& identity = **stored;
         if (identity.node_key != own_key) {
             return Err(fmt::format(
-                "{} belongs to the node key {}..., this node has {}...: two data directories have "
-                "been mixed up",
+                "{} belongs to the node key {}..., but this node has the key {}...: two data "
+                "directories have been mixed up. Use the node key that belongs to this log",
                 log_directory, to_hex(BytesView(identity.node_key).first(8)),
                 to_hex(BytesView(own_key).first(8))));
         }
@@ -155,7 +159,7 @@ Result<MemberIdentity, std::string> find_member_identity(const config::NodeOptio
     }
     if (joined && joined->raft_id == out.raft_id) {
         out.contacts = endpoints_of(joined->configuration, out.raft_id);
-        out.founders = joined->member_keys;
+        out.member_keys = joined->member_keys;
         if (joined->base.index != 0) {
             out.fetched = joined->base;
         }
