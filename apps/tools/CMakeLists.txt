@@ -1,5 +1,5 @@
 otento_program(otento-tools DEPS node archiver conformance benchmarks migrate
-  SOURCES archive_command.cpp archive_head_command.cpp archive_place.cpp audit_command.cpp bench_block_command.cpp
+  SOURCES archive_command.cpp archive_head_command.cpp archive_location.cpp audit_command.cpp bench_block_command.cpp
     bench_block_file.cpp bench_block_load.cpp bench_block_run.cpp bench_command.cpp cutover_command.cpp
     export_command.cpp follow_command.cpp follow_options.cpp import_command.cpp import_progress.cpp recover_archive.cpp
     recover_command.cpp restore_command.cpp restore_rules.cpp statetest_command.cpp tools_main.cpp

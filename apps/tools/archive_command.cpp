@@ -1,7 +1,7 @@
 // otento archive: copies blocks out of running nodes as they come, or repairs an archive.
 // otento archive verify: checks an archive's files.
 #include <apps/shared/stop_signal.hpp>
-#include <apps/tools/archive_place.hpp>
+#include <apps/tools/archive_location.hpp>
 
 #include <tools/archive/catalog.hpp>
 #include <tools/archive/verify.hpp>
@@ -35,7 +35,7 @@ class ArchiveTeller {
   public:
     ArchiveTeller(bool json, const Clock& clock) : json_(json), clock_(clock) {}
 
-    void tell(const Status& status) {
+    void report(const Status& status) {
         const uint64_t now_ns = clock_.monotonic_ns();
         const bool news = status.state != state_ || (status.ahead != 0) != was_ahead_;
         const bool moved = status.number != number_;
@@ -45,8 +45,8 @@ class ArchiveTeller {
         }
         // A trouble may be told in other words each time, for hours.
         if (news ||
-            ((moved || status.text != text_) && now_ns - told_ns_ >= every_s * NS_PER_SECOND)) {
-            told_ns_ = now_ns;
+            ((moved || status.text != text_) && now_ns - reported_ns_ >= every_s * NS_PER_SECOND)) {
+            reported_ns_ = now_ns;
             text_ = status.text;
             log(status);
         }
@@ -57,7 +57,7 @@ class ArchiveTeller {
 
   private:
     static void log(const Status& status) {
-        if (status.state == State::lie || status.state == State::failed) {
+        if (status.state == State::inconsistent || status.state == State::failed) {
             return;  // The last line says why.
         }
         if (!status.text.empty()) {
@@ -104,7 +104,7 @@ class ArchiveTeller {
     std::string text_;
     std::optional<uint64_t> number_;
     bool was_ahead_ = false;
-    uint64_t told_ns_ = 0;
+    uint64_t reported_ns_ = 0;
 };
 
 Result<std::vector<std::unique_ptr<follow::Source>>, std::string> open_sources(
@@ -129,7 +129,7 @@ int run_archiver(archiver::Archiver& archiver, ArchiveTeller& teller) {
         if (stop_wanted()) {
             break;  // Nor is anybody away because we are.
         }
-        teller.tell(status);
+        teller.report(status);
         switch (status.state) {
             case State::copying:
             case State::following:
@@ -141,32 +141,34 @@ int run_archiver(archiver::Archiver& archiver, ArchiveTeller& teller) {
                 break;
             case State::done:
                 return 0;
-            case State::lie:
+            case State::inconsistent:
             case State::failed:
                 return fail(status.text);
         }
     }
     const Status& status = archiver.finish();
-    teller.tell(status);
-    return status.state == State::lie || status.state == State::failed ? fail(status.text) : 0;
+    teller.report(status);
+    return status.state == State::inconsistent || status.state == State::failed ? fail(status.text)
+                                                                                : 0;
 }
 
-int run_repair(archive::Place& place, std::span<const std::unique_ptr<follow::Source>> sources,
-               std::string genesis, bool json) {
+int run_repair(archive::ObjectStore& store,
+               std::span<const std::unique_ptr<follow::Source>> sources, std::string genesis,
+               bool json) {
     std::vector<std::string> repaired;
     const auto note_repair = [&repaired](const std::string& file) {
         logger::info("archive", "repaired {}", file);
         repaired.push_back(file);
     };
     const auto report = archiver::repair(
-        place, sources,
+        store, sources,
         {.genesis = std::move(genesis), .repaired = note_repair, .stop = stop_wanted});
     logger::flush();
     if (!report) {
         return fail(report.error().text);
     }
     if (!json) {
-        fmt::print("{} is intact up to block {}; files repaired: {}\n", place.name(), report->head,
+        fmt::print("{} is intact up to block {}; files repaired: {}\n", store.name(), report->head,
                    repaired.size());
         return 0;
     }
@@ -187,7 +189,7 @@ int run_repair(archive::Place& place, std::span<const std::unique_ptr<follow::So
 
 int run_archive(const config::CommandLine& line) {
     const config::ToolOptions& tool = line.tool;
-    if (tool.from.empty() || tool.place.empty()) {
+    if (tool.from.empty() || tool.archive_location.empty()) {
         return misused("--from and --to are needed", line.command);
     }
     listen_to_stop_signals();
@@ -199,9 +201,9 @@ int run_archive(const config::CommandLine& line) {
         }
         genesis = *std::move(text);
     }
-    const auto place = open_archive(tool);
-    if (!place) {
-        return fail(place.error());
+    const auto store = open_archive(tool);
+    if (!store) {
+        return fail(store.error());
     }
     auto sources = open_sources(tool.from);
     if (!sources) {
@@ -211,14 +213,14 @@ int run_archive(const config::CommandLine& line) {
         return misused("--from names no node", line.command);
     }
     if (tool.repair) {
-        return run_repair(**place, *sources, std::move(genesis), tool.json);
+        return run_repair(**store, *sources, std::move(genesis), tool.json);
     }
     const SystemClock clock;
     ArchiveTeller teller(tool.json, clock);
     archiver::Archiver archiver(
-        **place, *std::move(sources), clock,
+        **store, *std::move(sources), clock,
         {.once = tool.once, .genesis = std::move(genesis), .pause = pause_ms, .stop = stop_wanted});
-    logger::info("archive", "from {} to {}", tool.from, tool.place);
+    logger::info("archive", "from {} to {}", tool.from, tool.archive_location);
     const int code = run_archiver(archiver, teller);
     logger::flush();
     return code;
@@ -227,15 +229,15 @@ int run_archive(const config::CommandLine& line) {
 int run_archive_verify(const config::CommandLine& line) {
     const config::ToolOptions& tool = line.tool;
     std::signal(SIGPIPE, SIG_IGN);
-    const auto place = open_archive(tool);
-    if (!place) {
-        return fail(place.error());
+    const auto store = open_archive(tool);
+    if (!store) {
+        return fail(store.error());
     }
     const SystemClock clock;
-    uint64_t told_ns = clock.monotonic_ns();
-    const auto report = archive::verify(**place, [&](const archive::VerifyProgress& at) {
-        if (clock.monotonic_ns() - told_ns >= 2 * NS_PER_SECOND) {
-            told_ns = clock.monotonic_ns();
+    uint64_t reported_ns = clock.monotonic_ns();
+    const auto report = archive::verify(**store, [&](const archive::VerifyProgress& at) {
+        if (clock.monotonic_ns() - reported_ns >= 2 * NS_PER_SECOND) {
+            reported_ns = clock.monotonic_ns();
             logger::info("archive", "{} of {} blocks are sound, {} MB", at.next, at.end,
                          at.bytes >> 20);
         }
@@ -247,8 +249,8 @@ int run_archive_verify(const config::CommandLine& line) {
     if (tool.json) {
         jsonrpc::Writer out;
         out.begin_object();
-        out.key("chainId").number(report->mark.chain_id);
-        out.key("genesis").data(report->mark.genesis);
+        out.key("chainId").number(report->identity.chain_id);
+        out.key("genesis").data(report->identity.genesis);
         out.key("number").number(report->head);
         out.key("head").data(report->hash);
         out.key("files").number(report->files);
@@ -256,10 +258,11 @@ int run_archive_verify(const config::CommandLine& line) {
         out.end_object();
         print_json(out.view());
     } else if (report->files == 0) {
-        fmt::print("{} is whole, but has no block yet\n", tool.place);
+        fmt::print("{} is whole, but has no block yet\n", tool.archive_location);
     } else {
         fmt::print("{} is whole: blocks 0 to {}, {} bytes in {} files, the newest block is {}\n",
-                   tool.place, report->head, report->bytes, report->files, to_hex0x(report->hash));
+                   tool.archive_location, report->head, report->bytes, report->files,
+                   to_hex0x(report->hash));
     }
     fmt::print(tool.json ? stderr : stdout,
                "Not checked: seals ('otento audit' checks them) and execution ('otento restore' "

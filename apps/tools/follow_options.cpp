@@ -56,7 +56,7 @@ Result<FollowOptions, std::string> follow_options(const config::CommandLine& lin
                          .height = tool.height,
                          .poll_ms = tool.poll_ms,
                          .quiet_ms = tool.quiet_ms,
-                         .patience_ms = tool.patience_ms,
+                         .patience_ms = tool.wait_timeout_ms,
                          .leave_behind = tool.leave_behind,
                          .json = tool.json};
 }

@@ -1,6 +1,6 @@
 #include <apps/tools/recover_archive.hpp>
 
-#include <apps/tools/archive_place.hpp>
+#include <apps/tools/archive_location.hpp>
 
 #include <cluster/consensus/seal.hpp>
 #include <cluster/ordering/new_epoch.hpp>
@@ -31,8 +31,8 @@ std::optional<Hash> next_block_hash(const raft::Entry& entry, const Hash& parent
                                             : std::optional(types::header_hash(block->header));
 }
 
-std::string recovery_remedy(archiver::RecoverObjection objection, const std::string& place) {
-    const std::string restore = fmt::format("'otento restore --from {} --datadir NEW_DIR'", place);
+std::string recovery_remedy(archiver::RecoverObjection objection, const std::string& store) {
+    const std::string restore = fmt::format("'otento restore --from {} --datadir NEW_DIR'", store);
     switch (objection) {
         case archiver::RecoverObjection::later_generation:
             return fmt::format(
@@ -89,14 +89,14 @@ Result<uint64_t, std::string> check_archive_for_recovery(const config::CommandLi
     }
     std::signal(SIGPIPE, SIG_IGN);  // The object store may close its connection.
     config::ToolOptions location;
-    location.place = options.archive;
+    location.archive_location = options.archive;
     location.endpoint = options.archive_endpoint;
     location.region = options.archive_region;
-    const auto place = open_archive(location);
+    const auto store = open_archive(location);
     const archiver::RecoverCheck check =
-        place ? archiver::check_recovery(**place, survivor)
+        store ? archiver::check_recovery(**store, survivor)
               : archiver::RecoverCheck{.objection = archiver::RecoverObjection::unreadable,
-                                       .text = "the archive cannot be opened: " + place.error()};
+                                       .text = "the archive cannot be opened: " + store.error()};
     if (check.objection == archiver::RecoverObjection::none) {
         fmt::print("\n{}.\n", printable(check.text));
     } else if (line.tool.ignore_archive) {

@@ -1,6 +1,6 @@
 // otento restore: a data directory from an archive.
 #include <apps/shared/stop_signal.hpp>
-#include <apps/tools/archive_place.hpp>
+#include <apps/tools/archive_location.hpp>
 #include <apps/tools/import_progress.hpp>
 #include <apps/tools/restore_rules.hpp>
 
@@ -40,7 +40,7 @@ bool exists(const std::string& path) {
 
 /// Looks at the directory without touching it: it has nothing, or a part of this ledger.
 Result<void, std::string> check_datadir(const config::NodeOptions& options, const Datadir& datadir,
-                                        const archive::Mark& mark) {
+                                        const archive::ChainIdentity& identity) {
     if (exists(node::raft_log_directory(options))) {
         return Err(fmt::format("{} is that of a node that has run: restore into a new directory",
                                datadir.root));
@@ -57,25 +57,25 @@ Result<void, std::string> check_datadir(const config::NodeOptions& options, cons
         return Err(text.error().message);
     }
     TRY(const auto document, archiver::read_genesis_document(*text, datadir.genesis()));
-    if (document.mark.genesis != mark.genesis) {
-        return Err(
-            fmt::format("{} holds another ledger: its genesis block is {}, that of the "
-                        "archive {}; restore into a new directory",
-                        datadir.root, to_hex0x(document.mark.genesis), to_hex0x(mark.genesis)));
+    if (document.identity.genesis != identity.genesis) {
+        return Err(fmt::format(
+            "{} holds another ledger: its genesis block is {}, that of the "
+            "archive {}; restore into a new directory",
+            datadir.root, to_hex0x(document.identity.genesis), to_hex0x(identity.genesis)));
     }
     return {};
 }
 
 /// The chain of the data directory, begun with the archive's genesis document if there is none.
 Result<node::OpenedChain, std::string> open_restored_chain(const config::NodeOptions& options,
-                                                           archive::Place& place,
+                                                           archive::ObjectStore& store,
                                                            const archive::Catalog& catalog) {
     const Datadir datadir{.root = options.datadir};
-    TRY_VOID(check_datadir(options, datadir, catalog.mark));
+    TRY_VOID(check_datadir(options, datadir, catalog.identity));
     if (exists(datadir.genesis())) {
-        TRY_VOID(check_initialized_rules(datadir, place, catalog));
+        TRY_VOID(check_initialized_rules(datadir, store, catalog));
     } else {
-        const auto text = genesis_for_restore(place, catalog);
+        const auto text = genesis_for_restore(store, catalog);
         if (!text && text.error().damaged) {
             return Err(fmt::format(
                 "{}; or run 'otento init --datadir {} GENESIS.json' with a copy of the genesis "
@@ -112,8 +112,8 @@ void tell_outcome(const chain::Chain& chain, const std::string& datadir, uint64_
 }
 
 /// Tells the user what a restore without the manifest cannot check.
-void warn_without_manifest(const archive::Place& place, const archive::Catalog& catalog) {
-    if (const auto checked = archive::check_manifest(place, catalog); !checked) {
+void warn_without_manifest(const archive::ObjectStore& store, const archive::Catalog& catalog) {
+    if (const auto checked = archive::check_manifest(store, catalog); !checked) {
         logger::warn("restore", "{}", checked.error().text);
         logger::warn("restore",
                      "continuing without the manifest. Every block is checked and executed, but "
@@ -124,8 +124,8 @@ void warn_without_manifest(const archive::Place& place, const archive::Catalog& 
 }
 
 /// Executes the archive's blocks and reports the result. Returns the exit code.
-int restore_blocks(const config::CommandLine& line, archive::Place& place, archive::Catalog catalog,
-                   node::OpenedChain& opened, uint64_t generation) {
+int restore_blocks(const config::CommandLine& line, archive::ObjectStore& store,
+                   archive::Catalog catalog, node::OpenedChain& opened, uint64_t generation) {
     const config::ToolOptions& tool = line.tool;
     const std::string& datadir = line.options.datadir;
     chain::Chain& chain = *opened.chain;
@@ -140,7 +140,7 @@ int restore_blocks(const config::CommandLine& line, archive::Place& place, archi
     };
     node::ThreadPool pool(std::max(1U, std::thread::hardware_concurrency()) - 1);
     SystemClock clock;
-    const auto report = archiver::restore(place, std::move(catalog), chain, pool, clock, options);
+    const auto report = archiver::restore(store, std::move(catalog), chain, pool, clock, options);
     const auto flushed = chain.flush();
     std::string error;
     if (!report && report.error().block_rejected) {
@@ -169,38 +169,38 @@ int restore_blocks(const config::CommandLine& line, archive::Place& place, archi
 int run_restore(const config::CommandLine& line) {
     const config::ToolOptions& tool = line.tool;
     const std::string& datadir = line.options.datadir;
-    if (tool.place.empty() || datadir.empty()) {
+    if (tool.archive_location.empty() || datadir.empty()) {
         return misused("--from and --datadir are needed", line.command);
     }
     listen_to_stop_signals();
-    const auto place = open_archive(tool, stop_wanted);
-    if (!place) {
-        return fail(place.error());
+    const auto store = open_archive(tool, stop_wanted);
+    if (!store) {
+        return fail(store.error());
     }
-    auto catalog = archive::read_catalog(**place);
+    auto catalog = archive::read_catalog(**store);
     if (!catalog || !*catalog) {
-        return fail(catalog ? fmt::format("{}: there is no archive here", tool.place)
+        return fail(catalog ? fmt::format("{}: there is no archive here", tool.archive_location)
                             : catalog.error().text);
     }
     const auto newest = (*catalog)->newest_file();
     const uint64_t archived = newest ? newest->last : 0;
     if (tool.if_ends_at.value_or(archived) != archived) {
-        logger::info("restore", "nothing restored: {} ends at block {}, not {}", tool.place,
-                     archived, *tool.if_ends_at);
+        logger::info("restore", "nothing restored: {} ends at block {}, not {}",
+                     tool.archive_location, archived, *tool.if_ends_at);
         logger::flush();
         return ENDS_ELSEWHERE;
     }
-    warn_without_manifest(**place, **catalog);
+    warn_without_manifest(**store, **catalog);
     if (const auto checked = archiver::check_restore_target(
-            **place, **catalog, {.block = tool.to_block, .time_ns = tool.to_time_ns});
+            **store, **catalog, {.block = tool.to_block, .time_ns = tool.to_time_ns});
         !checked) {
         return fail(checked.error());
     }
-    const auto generation = archiver::restored_generation(**place, **catalog);
+    const auto generation = archiver::restored_generation(**store, **catalog);
     if (!generation) {
         return fail(generation.error().text);
     }
-    auto opened = open_restored_chain(line.options, **place, **catalog);
+    auto opened = open_restored_chain(line.options, **store, **catalog);
     if (!opened) {
         return fail(opened.error());
     }
@@ -219,8 +219,8 @@ int run_restore(const config::CommandLine& line) {
         return fail(written.error());
     }
     logger::info("restore", "from {}, which ends at block {}, into {}, which has block {}",
-                 tool.place, archived, datadir, chain.head_number());
-    return restore_blocks(line, **place, **std::move(catalog), *opened, *generation);
+                 tool.archive_location, archived, datadir, chain.head_number());
+    return restore_blocks(line, **store, **std::move(catalog), *opened, *generation);
 }
 
 }  // namespace otento::apps

@@ -31,37 +31,37 @@ bool has_rules(std::string_view document, const types::ChainConfig& config) {
 
 }  // namespace
 
-archive::PlaceResult<std::string> genesis_for_restore(archive::Place& place,
+archive::PlaceResult<std::string> genesis_for_restore(archive::ObjectStore& store,
                                                       const archive::Catalog& catalog) {
-    TRY(const Bytes text, archive::read_genesis_file(place, catalog));
-    TRY(const auto rules, archive::read_rules_file(place));
+    TRY(const Bytes text, archive::read_genesis_file(store, catalog));
+    TRY(const auto rules, archive::read_rules_file(store));
     auto document = rules ? archiver::with_rules(as_text(text), *rules)
                           : archiver::read_genesis_document(as_text(text), archive::GENESIS_FILE);
     if (!document) {
-        return Err(archive::damage(place, document.error()));
+        return Err(archive::damage(store, document.error()));
     }
-    if (document->mark != catalog.mark) {
+    if (document->identity != catalog.identity) {
         return Err(archive::damage(
-            place, fmt::format("{} does not match the genesis block and chain ID in {}",
-                               archive::GENESIS_FILE, archive::MARK_FILE)));
+            store, fmt::format("{} does not match the genesis block and chain ID in {}",
+                               archive::GENESIS_FILE, archive::IDENTITY_FILE)));
     }
     if (!rules) {
         logger::warn("restore",
                      "{} has no {}, so the restore uses the chain rules from the time when the "
                      "archive was created. If a fork has been scheduled since then, {}",
-                     place.name(), archive::RULES_FILE, INIT_BEFORE_RESTORE);
+                     store.name(), archive::RULES_FILE, INIT_BEFORE_RESTORE);
     }
     return std::move(document->text);
 }
 
 Result<void, std::string> check_initialized_rules(const config::Datadir& datadir,
-                                                  archive::Place& place,
+                                                  archive::ObjectStore& store,
                                                   const archive::Catalog& catalog) {
     const auto own = config::load_genesis_outline(datadir.genesis(), true);
     if (!own) {
         return Err(own.error().message);
     }
-    const auto recorded = archive::read_rules_file(place);
+    const auto recorded = archive::read_rules_file(store);
     if (!recorded && !recorded.error().damaged) {
         return Err(recorded.error().text);
     }
@@ -69,13 +69,13 @@ Result<void, std::string> check_initialized_rules(const config::Datadir& datadir
         logger::warn("restore",
                      "{} has no intact {}, so the restore cannot check that {} has the ledger's "
                      "current fork schedule",
-                     place.name(), archive::RULES_FILE, datadir.genesis());
+                     store.name(), archive::RULES_FILE, datadir.genesis());
         return {};
     }
     if (has_rules(**recorded, own->config)) {
         return {};
     }
-    const auto original = archive::read_genesis_file(place, catalog);
+    const auto original = archive::read_genesis_file(store, catalog);
     if (!original && !original.error().damaged) {
         return Err(original.error().text);
     }
@@ -84,13 +84,13 @@ Result<void, std::string> check_initialized_rules(const config::Datadir& datadir
             "{} has outdated chain rules: the ledger has changed its fork schedule or other rules "
             "since {} was created. Restore into a new directory without 'otento init' to use the "
             "current rules",
-            datadir.genesis(), place.name()));
+            datadir.genesis(), store.name()));
     }
     logger::warn("restore",
                  "the chain rules in {} differ from the newest ones in {}. The restore uses those "
                  "of the data directory; to use the archive's, restore into a new directory "
                  "without 'otento init'",
-                 datadir.genesis(), place.name());
+                 datadir.genesis(), store.name());
     return {};
 }
 

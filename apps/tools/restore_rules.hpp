@@ -17,13 +17,13 @@ inline constexpr std::string_view INIT_BEFORE_RESTORE =
 /// Returns the archive's genesis document with the newest rules that the archive has recorded.
 /// Logs a warning if it has recorded none.
 [[nodiscard]] archive::PlaceResult<std::string> genesis_for_restore(
-    archive::Place& place, const archive::Catalog& catalog);
+    archive::ObjectStore& store, const archive::Catalog& catalog);
 
 /// Compares the rules of an initialized data directory with those that the archive has recorded.
 /// Fails if the directory has the ledger's original rules although the ledger has replaced them.
 /// Any other difference is a warning, because the directory may have newer rules than the archive.
 [[nodiscard]] Result<void, std::string> check_initialized_rules(const config::Datadir& datadir,
-                                                                archive::Place& place,
+                                                                archive::ObjectStore& store,
                                                                 const archive::Catalog& catalog);
 
 }  // namespace otento::apps

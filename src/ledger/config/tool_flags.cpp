@@ -100,7 +100,7 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
     add(followers, {"poll"}, {milliseconds, tool.poll_ms}, "Pause between questions for news");
     add(followers, {"quiet"}, {milliseconds, tool.quiet_ms},
         "Time without a new block that counts as standstill");
-    add(followers, {"patience"}, {milliseconds, tool.patience_ms},
+    add(followers, {"patience"}, {milliseconds, tool.wait_timeout_ms},
         "Time to wait for a standstill, and for a follower to end");
     add(followers, {"leave-behind"}, {toggle, tool.leave_behind},
         "Passes though the source has blocks that are left out");
@@ -114,19 +114,20 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
     add({"archive"}, {"from"}, {text, tool.from},
         "Nodes to copy, separated by commas: URLs, HOST:PORT or local sockets. One is asked, the "
         "others stand in for it");
-    add({"archive"}, {"to"}, {path, tool.place},
+    add({"archive"}, {"to"}, {path, tool.archive_location},
         "Where the archive lies: a folder, or s3://BUCKET/PREFIX");
     add({"archive"}, {"once"}, {toggle, tool.once}, "Copies to the newest block and ends");
     add({"archive"}, {"repair"}, {toggle, tool.repair},
         "Fetches the archive's missing and damaged files again, verifies it and exits");
-    add({"restore"}, {"from"}, {path, tool.place}, "The archive: a folder, or s3://BUCKET/PREFIX");
+    add({"restore"}, {"from"}, {path, tool.archive_location},
+        "The archive: a folder, or s3://BUCKET/PREFIX");
     add({"restore"}, {"to-block"}, {number, tool.to_block}, "Last block (default: the newest)");
     add({"restore"}, {"if-ends-at"}, {number, tool.if_ends_at},
         "Only while this is the archive's last block; exit code 3 if it is not");
     add({"restore"}, {"to-time"},
         {text, [&tool](std::string_view value) { return set_moment(tool.to_time_ns, value); }},
         "No block made later than this: 2026-12-23T16:05:00Z, or Unix seconds");
-    add({"archive head", "archive verify"}, {"PLACE"}, {path, tool.place},
+    add({"archive head", "archive verify"}, {"PLACE"}, {path, tool.archive_location},
         "The archive: a folder, or s3://BUCKET/PREFIX");
     const Names archivers = {"archive", "archive head", "archive verify", "restore"};
     add(archivers, {"endpoint"}, {text, tool.endpoint},

@@ -69,11 +69,11 @@ struct ToolOptions {
     std::optional<uint64_t> height;
     uint32_t poll_ms = 250;
     uint32_t quiet_ms = 2'000;
-    uint32_t patience_ms = 60'000;
+    uint32_t wait_timeout_ms = 60'000;
     bool leave_behind = false;
 
     // archive, archive verify and restore
-    std::string place;  ///< A folder, or s3://BUCKET/PREFIX.
+    std::string archive_location;  ///< A folder, or s3://BUCKET/PREFIX.
     std::string endpoint;
     std::string region;
     bool once = false;

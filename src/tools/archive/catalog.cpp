@@ -14,16 +14,16 @@ namespace {
 /// A gap counts when two listings in a row show it, or after this many listings.
 constexpr int LISTINGS_MAX = 4;
 
-PlaceFailure newer_format(const Place& place, const char* file, const std::string& error) {
-    return {.text = fmt::format("{}: {} {}", place.name(), file, error)};
+PlaceFailure newer_format(const ObjectStore& store, const char* file, const std::string& error) {
+    return {.text = fmt::format("{}: {} {}", store.name(), file, error)};
 }
 
-PlaceResult<std::vector<Piece>> list_block_files(Place& place) {
-    TRY(const auto files, place.list(BLOCKS_FOLDER));
-    std::vector<Piece> out;
+PlaceResult<std::vector<Segment>> list_block_files(ObjectStore& store) {
+    TRY(const auto files, store.list(BLOCKS_FOLDER));
+    std::vector<Segment> out;
     for (const StoredFile& file : files) {
-        if (const auto piece = parse_piece(file.name, file.bytes)) {
-            out.push_back(*piece);
+        if (const auto segment = parse_segment(file.name, file.bytes)) {
+            out.push_back(*segment);
         }
     }
     return out;
@@ -31,56 +31,57 @@ PlaceResult<std::vector<Piece>> list_block_files(Place& place) {
 
 }  // namespace
 
-void Catalog::add(std::span<const Piece> more) {
-    std::vector<Piece> all = std::move(pieces);
-    all.insert(all.end(), others.begin(), others.end());
+void Catalog::add(std::span<const Segment> more) {
+    std::vector<Segment> all = std::move(segments);
+    all.insert(all.end(), extra_segments.begin(), extra_segments.end());
     all.insert(all.end(), more.begin(), more.end());
-    pieces = arrange(all);
-    others.clear();
-    std::ranges::copy_if(all, std::back_inserter(others), [this](const Piece& piece) {
-        const auto at = std::ranges::lower_bound(pieces, piece.first, {}, &Piece::first);
-        return at == pieces.end() || *at != piece;
+    segments = select_contiguous(all);
+    extra_segments.clear();
+    std::ranges::copy_if(all, std::back_inserter(extra_segments), [this](const Segment& segment) {
+        const auto at = std::ranges::lower_bound(segments, segment.first, {}, &Segment::first);
+        return at == segments.end() || *at != segment;
     });
 }
 
-const ListedPiece* Catalog::find(const Piece& piece) const noexcept {
+const ManifestEntry* Catalog::find(const Segment& segment) const noexcept {
     if (!manifest) {
         return nullptr;
     }
-    const auto found = std::ranges::lower_bound(
-        manifest->pieces, piece.first, {}, [](const ListedPiece& one) { return one.piece.first; });
-    return found != manifest->pieces.end() && found->piece == piece ? &*found : nullptr;
+    const auto found =
+        std::ranges::lower_bound(manifest->segments, segment.first, {},
+                                 [](const ManifestEntry& one) { return one.segment.first; });
+    return found != manifest->segments.end() && found->segment == segment ? &*found : nullptr;
 }
 
-std::optional<Piece> Catalog::newest_file() const {
-    std::optional<Piece> out;
-    const auto consider = [&out](const Piece& piece) {
-        if (!out || piece.last > out->last) {
-            out = piece;
+std::optional<Segment> Catalog::newest_file() const {
+    std::optional<Segment> out;
+    const auto consider = [&out](const Segment& segment) {
+        if (!out || segment.last > out->last) {
+            out = segment;
         }
     };
-    if (!pieces.empty()) {
-        consider(pieces.back());
+    if (!segments.empty()) {
+        consider(segments.back());
     }
-    std::ranges::for_each(others, consider);
-    if (manifest && !manifest->pieces.empty()) {
-        consider(manifest->pieces.back().piece);
+    std::ranges::for_each(extra_segments, consider);
+    if (manifest && !manifest->segments.empty()) {
+        consider(manifest->segments.back().segment);
     }
     return out;
 }
 
 std::vector<BlockRange> Catalog::missing_blocks() const {
-    uint64_t next = pieces.empty() ? 0 : pieces.back().last + 1;
-    std::vector<Piece> later;
-    std::ranges::copy_if(others, std::back_inserter(later),
-                         [next](const Piece& piece) { return piece.last >= next; });
-    std::ranges::sort(later, {}, &Piece::first);
+    uint64_t next = segments.empty() ? 0 : segments.back().last + 1;
+    std::vector<Segment> later;
+    std::ranges::copy_if(extra_segments, std::back_inserter(later),
+                         [next](const Segment& segment) { return segment.last >= next; });
+    std::ranges::sort(later, {}, &Segment::first);
     std::vector<BlockRange> out;
-    for (const Piece& piece : later) {
-        if (piece.first > next) {
-            out.push_back({.first = next, .last = piece.first - 1});
+    for (const Segment& segment : later) {
+        if (segment.first > next) {
+            out.push_back({.first = next, .last = segment.first - 1});
         }
-        next = std::max(next, piece.last + 1);
+        next = std::max(next, segment.last + 1);
     }
     if (const auto newest = newest_file(); newest && newest->last >= next) {
         out.push_back({.first = next, .last = newest->last});
@@ -88,38 +89,38 @@ std::vector<BlockRange> Catalog::missing_blocks() const {
     return out;
 }
 
-PlaceResult<std::optional<Mark>> read_mark(Place& place) {
-    TRY(const auto content, place.read(MARK_FILE));
+PlaceResult<std::optional<ChainIdentity>> read_identity(ObjectStore& store) {
+    TRY(const auto content, store.read(IDENTITY_FILE));
     if (!content) {
-        return std::optional<Mark>();
+        return std::optional<ChainIdentity>();
     }
-    const auto mark = parse_mark(as_text(*content));
-    if (!mark) {
+    const auto identity = parse_identity(as_text(*content));
+    if (!identity) {
         return Err(has_newer_format(as_text(*content))
-                       ? newer_format(place, MARK_FILE, mark.error())
-                       : damage(place, fmt::format("{} {}", MARK_FILE, mark.error())));
+                       ? newer_format(store, IDENTITY_FILE, identity.error())
+                       : damage(store, fmt::format("{} {}", IDENTITY_FILE, identity.error())));
     }
-    return std::optional(*mark);
+    return std::optional(*identity);
 }
 
-PlaceResult<Catalog> scan_files(Place& place, const Mark& mark) {
-    Catalog out{.mark = mark};
-    TRY(const auto content, place.read(MANIFEST_FILE));
+PlaceResult<Catalog> scan_files(ObjectStore& store, const ChainIdentity& identity) {
+    Catalog out{.identity = identity};
+    TRY(const auto content, store.read(MANIFEST_FILE));
     if (content) {
         auto manifest = parse_manifest(as_text(*content));
         if (manifest) {
             out.manifest = *std::move(manifest);
         } else if (has_newer_format(as_text(*content))) {
-            return Err(newer_format(place, MANIFEST_FILE, manifest.error()));
+            return Err(newer_format(store, MANIFEST_FILE, manifest.error()));
         } else {
             out.manifest_error = manifest.error();
         }
     }
     std::vector<BlockRange> missing;
     for (int listing = 0; listing < LISTINGS_MAX; ++listing) {
-        TRY(const auto files, list_block_files(place));
-        out.pieces.clear();
-        out.others.clear();
+        TRY(const auto files, list_block_files(store));
+        out.segments.clear();
+        out.extra_segments.clear();
         out.add(files);
         const auto before = std::exchange(missing, out.missing_blocks());
         if (missing.empty() || missing == before) {
@@ -129,28 +130,29 @@ PlaceResult<Catalog> scan_files(Place& place, const Mark& mark) {
     return out;
 }
 
-PlaceResult<std::optional<Catalog>> read_catalog(Place& place) {
-    TRY(auto mark, read_mark(place));
-    if (!mark) {
-        TRY(const auto files, list_block_files(place));
+PlaceResult<std::optional<Catalog>> read_catalog(ObjectStore& store) {
+    TRY(auto identity, read_identity(store));
+    if (!identity) {
+        TRY(const auto files, list_block_files(store));
         if (files.empty()) {
             return std::optional<Catalog>();
         }
-        TRY(mark, read_mark(place));  // An archiver may have started since the first read.
+        TRY(identity, read_identity(store));  // An archiver may have started since the first read.
     }
-    if (!mark) {
-        return Err(damage(place, fmt::format("{} is missing", MARK_FILE)));
+    if (!identity) {
+        return Err(damage(store, fmt::format("{} is missing", IDENTITY_FILE)));
     }
-    TRY(auto catalog, scan_files(place, *mark));
+    TRY(auto catalog, scan_files(store, *identity));
     return std::optional(std::move(catalog));
 }
 
-PlaceResult<ArchivedLedger> summarize(const Place& place, const Catalog& catalog) {
+PlaceResult<ArchiveSummary> summarize(const ObjectStore& store, const Catalog& catalog) {
     if (catalog.manifest_error) {
-        TRY_VOID(check_manifest(place, catalog));
+        TRY_VOID(check_manifest(store, catalog));
     }
-    TRY_VOID(check_file_list(place, catalog));
-    ArchivedLedger out{.mark = catalog.mark, .head = catalog.head().value_or(0), .members = {}};
+    TRY_VOID(check_file_list(store, catalog));
+    ArchiveSummary out{
+        .identity = catalog.identity, .head = catalog.head().value_or(0), .members = {}};
     if (catalog.manifest) {
         out.members = catalog.manifest->members;
         out.generation = catalog.manifest->generation;
@@ -158,13 +160,13 @@ PlaceResult<ArchivedLedger> summarize(const Place& place, const Catalog& catalog
     return out;
 }
 
-PlaceResult<std::optional<ArchivedLedger>> find_ledger(Place& place) {
-    TRY(const auto catalog, read_catalog(place));
+PlaceResult<std::optional<ArchiveSummary>> read_summary(ObjectStore& store) {
+    TRY(const auto catalog, read_catalog(store));
     if (!catalog) {
-        return std::optional<ArchivedLedger>();
+        return std::optional<ArchiveSummary>();
     }
-    TRY(auto ledger, summarize(place, *catalog));
-    return std::optional(std::move(ledger));
+    TRY(auto summary, summarize(store, *catalog));
+    return std::optional(std::move(summary));
 }
 
 }  // namespace otento::archive

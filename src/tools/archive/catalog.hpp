@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tools/archive/manifest.hpp>
-#include <tools/archive/piece.hpp>
-#include <tools/archive/place.hpp>
+#include <tools/archive/object_store.hpp>
+#include <tools/archive/segment.hpp>
 
 #include <optional>
 #include <vector>
@@ -11,41 +11,41 @@
 namespace otento::archive {
 
 struct Catalog {
-    Mark mark;
+    ChainIdentity identity;
     std::optional<Manifest> manifest = {};
     /// Why the manifest cannot be parsed, if it exists but `manifest` is empty.
     std::optional<std::string> manifest_error = {};
-    std::vector<Piece> pieces = {};  ///< As arrange() has them.
-    std::vector<Piece> others = {};  ///< All further ones: superfluous, or behind a gap.
+    std::vector<Segment> segments = {};        ///< As arrange() has them.
+    std::vector<Segment> extra_segments = {};  ///< All further ones: superfluous, or behind a gap.
 
     /// Sorts them into `pieces` and `others`, beside those that are there.
-    void add(std::span<const Piece> more);
+    void add(std::span<const Segment> more);
 
     /// Empty: not even the genesis block.
     [[nodiscard]] std::optional<uint64_t> head() const noexcept {
-        return pieces.empty() ? std::nullopt : std::optional(pieces.back().last);
+        return segments.empty() ? std::nullopt : std::optional(segments.back().last);
     }
     /// What the manifest says of a piece; null if nothing.
-    [[nodiscard]] const ListedPiece* find(const Piece& piece) const noexcept;
+    [[nodiscard]] const ManifestEntry* find(const Segment& segment) const noexcept;
 
     /// Returns the file with the newest block that was ever archived, according to the file names
     /// and the manifest. In a damaged archive that file may be missing or come after a gap.
-    [[nodiscard]] std::optional<Piece> newest_file() const;
+    [[nodiscard]] std::optional<Segment> newest_file() const;
     /// Returns the blocks up to the end of newest_file() that no file contains, in order.
     [[nodiscard]] std::vector<BlockRange> missing_blocks() const;
 };
 
 /// Whose ledger is there. Empty: there is no archive.
-[[nodiscard]] PlaceResult<std::optional<Mark>> read_mark(Place& place);
+[[nodiscard]] PlaceResult<std::optional<ChainIdentity>> read_identity(ObjectStore& store);
 /// Reads the manifest and lists the files, without reading the mark. A manifest that cannot be
 /// parsed sets `manifest_error`; one of a newer format is an error.
-[[nodiscard]] PlaceResult<Catalog> scan_files(Place& place, const Mark& mark);
+[[nodiscard]] PlaceResult<Catalog> scan_files(ObjectStore& store, const ChainIdentity& identity);
 /// Reads the mark and calls scan_files(). Returns nothing if there is no archive. Block files
 /// without a mark are an error.
-[[nodiscard]] PlaceResult<std::optional<Catalog>> read_catalog(Place& place);
+[[nodiscard]] PlaceResult<std::optional<Catalog>> read_catalog(ObjectStore& store);
 
-struct ArchivedLedger {
-    Mark mark;
+struct ArchiveSummary {
+    ChainIdentity identity;
     uint64_t head = 0;  ///< Number of the newest block that is there.
     std::vector<NodeKey> members;
     uint64_t generation = 0;
@@ -55,8 +55,9 @@ struct ArchivedLedger {
 /// means that nobody can tell: whoever is about to found a ledger has to wait.
 /// Missing blocks, files of the wrong size and a manifest that cannot be parsed are failures.
 /// A folder whose disk is not mounted looks like one without an archive.
-[[nodiscard]] PlaceResult<std::optional<ArchivedLedger>> find_ledger(Place& place);
+[[nodiscard]] PlaceResult<std::optional<ArchiveSummary>> read_summary(ObjectStore& store);
 /// Does the same for a catalog that the caller has already read.
-[[nodiscard]] PlaceResult<ArchivedLedger> summarize(const Place& place, const Catalog& catalog);
+[[nodiscard]] PlaceResult<ArchiveSummary> summarize(const ObjectStore& store,
+                                                    const Catalog& catalog);
 
 }  // namespace otento::archive

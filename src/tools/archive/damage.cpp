@@ -25,54 +25,54 @@ std::string describe_ranges(const std::vector<BlockRange>& ranges) {
 
 }  // namespace
 
-PlaceFailure damage(const Place& place, std::string_view problem) {
+PlaceFailure damage(const ObjectStore& store, std::string_view problem) {
     return {.text = fmt::format("{0}: {1}; to repair the archive from running nodes, run 'otento "
                                 "archive --repair --from URL --to {0}'",
-                                place.name(), problem),
+                                store.name(), problem),
             .damaged = true};
 }
 
-PlaceFailure damage(const Place& place, const Piece& file, std::string_view problem) {
-    return damage(place, fmt::format("{}: {}", file.name(), problem));
+PlaceFailure damage(const ObjectStore& store, const Segment& file, std::string_view problem) {
+    return damage(store, fmt::format("{}: {}", file.name(), problem));
 }
 
-PlaceResult<void> check_file_list(const Place& place, const Catalog& catalog) {
+PlaceResult<void> check_file_list(const ObjectStore& store, const Catalog& catalog) {
     if (const auto missing = catalog.missing_blocks(); !missing.empty()) {
-        return Err(damage(place, fmt::format("blocks {} are missing", describe_ranges(missing))));
+        return Err(damage(store, fmt::format("blocks {} are missing", describe_ranges(missing))));
     }
     if (!catalog.manifest) {
         return {};
     }
-    const std::vector<ListedPiece>& listed = catalog.manifest->pieces;
-    for (const Piece& file : catalog.pieces) {
+    const std::vector<ManifestEntry>& listed = catalog.manifest->segments;
+    for (const Segment& file : catalog.segments) {
         const auto entry = std::ranges::lower_bound(
-            listed, file.first, {}, [](const ListedPiece& one) { return one.piece.first; });
-        if (entry != listed.end() && entry->piece.bytes != file.bytes &&
-            entry->piece.name() == file.name()) {
-            return Err(damage(place, file,
+            listed, file.first, {}, [](const ManifestEntry& one) { return one.segment.first; });
+        if (entry != listed.end() && entry->segment.bytes != file.bytes &&
+            entry->segment.name() == file.name()) {
+            return Err(damage(store, file,
                               fmt::format("the file has {} bytes, but the manifest lists {}",
-                                          file.bytes, entry->piece.bytes)));
+                                          file.bytes, entry->segment.bytes)));
         }
     }
     return {};
 }
 
-PlaceResult<void> check_manifest(const Place& place, const Catalog& catalog) {
+PlaceResult<void> check_manifest(const ObjectStore& store, const Catalog& catalog) {
     if (catalog.manifest) {
         return {};
     }
     return Err(damage(
-        place, fmt::format("{} {}", MANIFEST_FILE, catalog.manifest_error.value_or("is missing"))));
+        store, fmt::format("{} {}", MANIFEST_FILE, catalog.manifest_error.value_or("is missing"))));
 }
 
-PlaceResult<Bytes> read_genesis_file(Place& place, const Catalog& catalog) {
-    TRY(auto content, place.read(GENESIS_FILE));
+PlaceResult<Bytes> read_genesis_file(ObjectStore& store, const Catalog& catalog) {
+    TRY(auto content, store.read(GENESIS_FILE));
     if (!content) {
-        return Err(damage(place, fmt::format("{} is missing", GENESIS_FILE)));
+        return Err(damage(store, fmt::format("{} is missing", GENESIS_FILE)));
     }
     if (catalog.manifest && crypto::sha256(*content) != catalog.manifest->genesis_sha256) {
         return Err(damage(
-            place,
+            store,
             fmt::format("{} is damaged: its SHA-256 is not that of the manifest", GENESIS_FILE)));
     }
     return *std::move(content);

@@ -51,19 +51,19 @@ Result<Document, std::string> parse_document(std::string_view json) {
     return *std::move(document);
 }
 
-std::optional<ListedPiece> parse_entry(Value entry) {
+std::optional<ManifestEntry> parse_entry(Value entry) {
     const auto name = entry.find("name");
     const auto bytes = number_member(entry, "bytes");
     const auto sha256 = hex_member<32>(entry, "sha256");
     const auto hash = hex_member<32>(entry, "hash");
-    const auto piece =
-        name && name->is_string() && bytes ? parse_piece(name->text(), *bytes) : std::nullopt;
-    if (!piece || !sha256 || !hash || number_member(entry, "first") != piece->first ||
-        number_member(entry, "last") != piece->last ||
-        !equal(BytesView(*hash).first(piece->tip.size()), piece->tip)) {
+    const auto segment =
+        name && name->is_string() && bytes ? parse_segment(name->text(), *bytes) : std::nullopt;
+    if (!segment || !sha256 || !hash || number_member(entry, "first") != segment->first ||
+        number_member(entry, "last") != segment->last ||
+        !equal(BytesView(*hash).first(segment->hash_prefix.size()), segment->hash_prefix)) {
         return std::nullopt;
     }
-    return ListedPiece{.piece = *piece, .sha256 = *sha256, .hash = *hash};
+    return ManifestEntry{.segment = *segment, .sha256 = *sha256, .hash = *hash};
 }
 
 }  // namespace
@@ -73,19 +73,19 @@ bool has_newer_format(std::string_view json) {
     return document && number_member(document->root(), "format").value_or(0) > FORMAT;
 }
 
-Result<Mark, std::string> parse_mark(std::string_view json) {
+Result<ChainIdentity, std::string> parse_identity(std::string_view json) {
     TRY(const auto document, parse_document(json));
     const auto chain_id = number_member(document.root(), "chainId");
     const auto genesis = hex_member<32>(document.root(), "genesis");
     if (!chain_id || !genesis) {
         return Err(std::string("lacks chainId or genesis"));
     }
-    return Mark{.chain_id = *chain_id, .genesis = *genesis};
+    return ChainIdentity{.chain_id = *chain_id, .genesis = *genesis};
 }
 
-std::string print_mark(const Mark& mark) {
+std::string print_identity(const ChainIdentity& identity) {
     return fmt::format("{{\"format\": {}, \"chainId\": {}, \"genesis\": \"{}\"}}\n", FORMAT,
-                       mark.chain_id, to_hex0x(mark.genesis));
+                       identity.chain_id, to_hex0x(identity.genesis));
 }
 
 Result<Manifest, std::string> parse_manifest(std::string_view json) {
@@ -99,12 +99,12 @@ Result<Manifest, std::string> parse_manifest(std::string_view json) {
     }
     out.genesis_sha256 = *genesis_sha256;
     for (const Value entry : *files) {
-        const auto piece = parse_entry(entry);
-        const uint64_t next = out.pieces.empty() ? 0 : out.pieces.back().piece.last + 1;
-        if (!piece || piece->piece.first > next || piece->piece.last < next) {
-            return Err(fmt::format("is damaged at file {}", out.pieces.size() + 1));
+        const auto segment = parse_entry(entry);
+        const uint64_t next = out.segments.empty() ? 0 : out.segments.back().segment.last + 1;
+        if (!segment || segment->segment.first > next || segment->segment.last < next) {
+            return Err(fmt::format("is damaged at file {}", out.segments.size() + 1));
         }
-        out.pieces.push_back(*piece);
+        out.segments.push_back(*segment);
     }
     const auto members = document.root().find("members");
     if (members && members->is_array() && members->size() <= MEMBERS_MAX) {
@@ -134,19 +134,19 @@ std::string print_manifest(const Manifest& manifest) {
     out.key("file").string(GENESIS_FILE);
     out.key("sha256").string(to_hex(manifest.genesis_sha256));
     out.end_object();
-    if (!manifest.pieces.empty()) {
+    if (!manifest.segments.empty()) {
         out.key("head").begin_object();
-        out.key("number").number(manifest.pieces.back().piece.last);
-        out.key("hash").data(manifest.pieces.back().hash);
+        out.key("number").number(manifest.segments.back().segment.last);
+        out.key("hash").data(manifest.segments.back().hash);
         out.end_object();
     }
     out.key("files").begin_array();
-    for (const ListedPiece& listed : manifest.pieces) {
+    for (const ManifestEntry& listed : manifest.segments) {
         out.begin_object();
-        out.key("name").string(listed.piece.name());
-        out.key("first").number(listed.piece.first);
-        out.key("last").number(listed.piece.last);
-        out.key("bytes").number(listed.piece.bytes);
+        out.key("name").string(listed.segment.name());
+        out.key("first").number(listed.segment.first);
+        out.key("last").number(listed.segment.last);
+        out.key("bytes").number(listed.segment.bytes);
         out.key("sha256").string(to_hex(listed.sha256));
         out.key("hash").data(listed.hash);
         out.end_object();

@@ -3,7 +3,7 @@
 // ledger.json is the mark "this ledger exists": made once, never changed.
 //     {"format": 1, "chainId": 1337, "genesis": "0x…"}
 // manifest.json is replaced now and then. It never names a file that is gone; what came later is
-// found by its name (piece.hpp).
+// found by its name (segment.hpp).
 //     {"format": 1,
 //      "genesis": {"file": "genesis.json", "sha256": "…"},
 //      "head": {"number": 1023, "hash": "0x…"},
@@ -17,7 +17,7 @@
 
 #include <common/base/bytes.hpp>
 #include <common/base/result.hpp>
-#include <tools/archive/piece.hpp>
+#include <tools/archive/segment.hpp>
 
 #include <string>
 #include <string_view>
@@ -26,32 +26,32 @@
 namespace otento::archive {
 
 inline constexpr uint64_t FORMAT = 1;
-inline constexpr const char* MARK_FILE = "ledger.json";
+inline constexpr const char* IDENTITY_FILE = "ledger.json";
 inline constexpr const char* MANIFEST_FILE = "manifest.json";
 inline constexpr const char* GENESIS_FILE = "genesis.json";
 inline constexpr const char* BLOCKS_FOLDER = "blocks";
 /// Largest generation. Every JSON parser reads integers up to this value exactly.
 inline constexpr uint64_t GENERATION_MAX = (uint64_t{1} << 53) - 1;
 
-struct Mark {
+struct ChainIdentity {
     uint64_t chain_id = 0;
     Hash genesis;  ///< Of block 0.
-    friend bool operator==(const Mark&, const Mark&) = default;
+    friend bool operator==(const ChainIdentity&, const ChainIdentity&) = default;
 };
 
 using NodeKey = FixedBytes<64>;
 
-struct ListedPiece {
-    Piece piece;
+struct ManifestEntry {
+    Segment segment;
     Hash sha256;
     Hash hash;  ///< Of its last block.
-    friend bool operator==(const ListedPiece&, const ListedPiece&) = default;
+    friend bool operator==(const ManifestEntry&, const ManifestEntry&) = default;
 };
 
 struct Manifest {
     Hash genesis_sha256;
-    std::vector<ListedPiece> pieces = {};  ///< Without a gap from block 0 on.
-    std::vector<NodeKey> members = {};     ///< As they were when it was written.
+    std::vector<ManifestEntry> segments = {};  ///< Without a gap from block 0 on.
+    std::vector<NodeKey> members = {};         ///< As they were when it was written.
     /// Highest generation of the ledger that an archiver has seen; 0 if the field is absent.
     /// `restore` and `recover` increase the generation to fence the nodes of the old cluster.
     uint64_t generation = 0;
@@ -62,8 +62,8 @@ struct Manifest {
 [[nodiscard]] bool has_newer_format(std::string_view json);
 
 /// The error is a sentence without the document's name.
-[[nodiscard]] Result<Mark, std::string> parse_mark(std::string_view json);
-[[nodiscard]] std::string print_mark(const Mark& mark);
+[[nodiscard]] Result<ChainIdentity, std::string> parse_identity(std::string_view json);
+[[nodiscard]] std::string print_identity(const ChainIdentity& identity);
 [[nodiscard]] Result<Manifest, std::string> parse_manifest(std::string_view json);
 [[nodiscard]] std::string print_manifest(const Manifest& manifest);
 

@@ -6,25 +6,26 @@
 namespace otento::archive {
 namespace {
 
-using testing::MemoryPlace;
+using testing::MemoryStore;
 
 Manifest example() {
-    MemoryPlace place;
+    MemoryStore store;
     const auto blocks = testing::make_blocks(6);
     return {.genesis_sha256 = testing::hash_of(blocks[1]),
-            .pieces = {testing::store(place, blocks, 0, 3), testing::store(place, blocks, 4, 5)},
+            .segments = {testing::write_segment(store, blocks, 0, 3),
+                         testing::write_segment(store, blocks, 4, 5)},
             .members = {NodeKey{}, NodeKey{}},
             .generation = 7};
 }
 
-TEST(Manifest, is_read_as_it_is_written) {
+TEST(Manifest, survives_a_round_trip) {
     const Manifest manifest = example();
     EXPECT_EQ(parse_manifest(print_manifest(manifest)).value_or(Manifest{}), manifest);
-    const Mark mark{.chain_id = 10, .genesis = manifest.genesis_sha256};
-    EXPECT_EQ(parse_mark(print_mark(mark)).value_or(Mark{}), mark);
+    const ChainIdentity identity{.chain_id = 10, .genesis = manifest.genesis_sha256};
+    EXPECT_EQ(parse_identity(print_identity(identity)).value_or(ChainIdentity{}), identity);
 }
 
-TEST(Manifest, of_another_format_or_damaged_is_refused) {
+TEST(Manifest, is_rejected_if_damaged_or_of_another_format) {
     const auto problem = [](std::string text, std::string_view from, std::string_view to) {
         text.replace(text.find(from), from.size(), to);
         const auto parsed = parse_manifest(text);
@@ -49,58 +50,58 @@ TEST(Manifest, without_a_generation_has_generation_zero) {
     EXPECT_EQ(parse_manifest(text)->generation, 0);
 }
 
-TEST(FindLedger, does_not_report_a_damaged_archive_as_shorter_or_absent) {
-    MemoryPlace place;
+TEST(ReadSummary, does_not_report_a_damaged_archive_as_shorter_or_absent) {
+    MemoryStore store;
     const auto blocks = testing::make_blocks(30);
-    testing::fill(place, blocks, {{0, 9}, {10, 19}, {20, 29}});
-    const std::string middle = testing::store(place, blocks, 10, 19).piece.name();
-    const std::string last = testing::store(place, blocks, 20, 29).piece.name();
-    const auto intact = place.files;
+    testing::fill(store, blocks, {{0, 9}, {10, 19}, {20, 29}});
+    const std::string middle = testing::write_segment(store, blocks, 10, 19).segment.name();
+    const std::string last = testing::write_segment(store, blocks, 20, 29).segment.name();
+    const auto intact = store.files;
     const auto is_damaged = [&] {
-        const auto found = find_ledger(place);
-        place.files = intact;
+        const auto found = read_summary(store);
+        store.files = intact;
         return !found && found.error().damaged;
     };
     EXPECT_FALSE(is_damaged());
-    for (const std::string& file : {middle, last, std::string(MARK_FILE)}) {
-        place.files.erase(file);
+    for (const std::string& file : {middle, last, std::string(IDENTITY_FILE)}) {
+        store.files.erase(file);
         EXPECT_TRUE(is_damaged()) << file << " is missing";
-        place.files[file].resize(10);
+        store.files[file].resize(10);
         EXPECT_TRUE(is_damaged()) << file << " is cut";
     }
-    place.files[MANIFEST_FILE].resize(10);
+    store.files[MANIFEST_FILE].resize(10);
     EXPECT_TRUE(is_damaged());
 }
 
-TEST(FindLedger, lists_again_when_a_listing_misses_a_new_file) {
-    MemoryPlace place;
+TEST(ReadSummary, lists_again_when_a_listing_misses_a_new_file) {
+    MemoryStore store;
     const auto blocks = testing::make_blocks(30);
-    testing::fill(place, blocks, {{0, 9}});
-    testing::store(place, blocks, 20, 29);
+    testing::fill(store, blocks, {{0, 9}});
+    testing::write_segment(store, blocks, 20, 29);
     int listings = 0;
-    place.fails = [&](const std::string& operation) {
+    store.fails = [&](const std::string& operation) {
         if (operation.starts_with("list") && ++listings == 2) {
-            testing::store(place, blocks, 10, 19);
+            testing::write_segment(store, blocks, 10, 19);
         }
         return false;
     };
-    const auto ledger = find_ledger(place);
-    ASSERT_TRUE(ledger.has_value()) << ledger.error().text;
-    EXPECT_EQ((*ledger)->head, 29);
+    const auto summary = read_summary(store);
+    ASSERT_TRUE(summary.has_value()) << summary.error().text;
+    EXPECT_EQ((*summary)->head, 29);
 }
 
-TEST(FindLedger, says_whether_there_is_one_and_how_far_it_goes) {
-    MemoryPlace place;
-    EXPECT_FALSE(find_ledger(place)->has_value());
+TEST(ReadSummary, reports_whether_an_archive_exists_and_its_head) {
+    MemoryStore store;
+    EXPECT_FALSE(read_summary(store)->has_value());
     const auto blocks = testing::make_blocks(30);
-    testing::fill(place, blocks, {{0, 9}, {10, 19}});
-    testing::store(place, blocks, 20, 22);  // Newer than the manifest.
-    const auto ledger = find_ledger(place);
-    ASSERT_TRUE(ledger.has_value() && ledger->has_value());
-    EXPECT_EQ((*ledger)->head, 22);
-    EXPECT_EQ((*ledger)->mark.genesis, testing::hash_of(blocks[0]));
-    place.fails = [](const std::string&) { return true; };
-    EXPECT_TRUE(find_ledger(place).error().temporary) << "not the same as none";
+    testing::fill(store, blocks, {{0, 9}, {10, 19}});
+    testing::write_segment(store, blocks, 20, 22);  // Newer than the manifest.
+    const auto summary = read_summary(store);
+    ASSERT_TRUE(summary.has_value() && summary->has_value());
+    EXPECT_EQ((*summary)->head, 22);
+    EXPECT_EQ((*summary)->identity.genesis, testing::hash_of(blocks[0]));
+    store.fails = [](const std::string&) { return true; };
+    EXPECT_TRUE(read_summary(store).error().temporary) << "not the same as none";
 }
 
 }  // namespace

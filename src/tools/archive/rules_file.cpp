@@ -20,8 +20,8 @@ std::string print_rules_file(std::string_view document) {
     return out.take() + "\n";
 }
 
-PlaceResult<std::optional<std::string>> read_rules_file(Place& place) {
-    TRY(const auto content, place.read(RULES_FILE));
+PlaceResult<std::optional<std::string>> read_rules_file(ObjectStore& store) {
+    TRY(const auto content, store.read(RULES_FILE));
     if (!content) {
         return std::optional<std::string>();
     }
@@ -31,7 +31,7 @@ PlaceResult<std::optional<std::string>> read_rules_file(Place& place) {
     if (!document || !checksum ||
         checksum->text() != to_hex(crypto::sha256(bytes_of(document->text())))) {
         return Err(damage(
-            place, fmt::format("{} is damaged: it does not match its checksum", RULES_FILE)));
+            store, fmt::format("{} is damaged: it does not match its checksum", RULES_FILE)));
     }
     return std::optional(std::string(document->text()));
 }

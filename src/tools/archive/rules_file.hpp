@@ -5,7 +5,7 @@
 // rules.json carries its own checksum, so one write replaces it atomically.
 #pragma once
 
-#include <tools/archive/place.hpp>
+#include <tools/archive/object_store.hpp>
 
 #include <optional>
 #include <string>
@@ -20,6 +20,6 @@ inline constexpr const char* RULES_FILE = "rules.json";
 
 /// Returns the document in rules.json, or nothing if the archive has no such file. Fails if the
 /// file is damaged.
-[[nodiscard]] PlaceResult<std::optional<std::string>> read_rules_file(Place& place);
+[[nodiscard]] PlaceResult<std::optional<std::string>> read_rules_file(ObjectStore& store);
 
 }  // namespace otento::archive

@@ -3,27 +3,27 @@
 #include <common/base/hex.hpp>
 #include <tools/archive/damage.hpp>
 #include <tools/archive/rules_file.hpp>
-#include <tools/archive/run_reader.hpp>
+#include <tools/archive/segment_reader.hpp>
 
 #include <fmt/core.h>
 
 namespace otento::archive {
 
-PlaceResult<VerifyReport> verify(Place& place,
+PlaceResult<VerifyReport> verify(ObjectStore& store,
                                  const std::function<void(const VerifyProgress&)>& progress) {
-    TRY(auto found, read_catalog(place));
+    TRY(auto found, read_catalog(store));
     if (!found) {
-        return Err(PlaceFailure{.text = fmt::format("{}: there is no archive here", place.name())});
+        return Err(PlaceFailure{.text = fmt::format("{}: there is no archive here", store.name())});
     }
     Catalog& catalog = *found;
-    TRY_VOID(check_manifest(place, catalog));
-    TRY_VOID(read_genesis_file(place, catalog));
-    TRY_VOID(read_rules_file(place));
-    TRY_VOID(check_file_list(place, catalog));
-    VerifyReport out{.mark = catalog.mark, .head = 0, .hash = {}, .bytes = 0, .files = 0};
-    RunReader reader(place, catalog, 0);
+    TRY_VOID(check_manifest(store, catalog));
+    TRY_VOID(read_genesis_file(store, catalog));
+    TRY_VOID(read_rules_file(store));
+    TRY_VOID(check_file_list(store, catalog));
+    VerifyReport out{.identity = catalog.identity, .head = 0, .hash = {}, .bytes = 0, .files = 0};
+    SegmentReader reader(store, catalog, 0);
     Hash genesis;
-    const EachBlock remember_genesis = [&genesis](const CheckedBlock& block, BytesView) {
+    const BlockVisitor remember_genesis = [&genesis](const CheckedBlock& block, BytesView) {
         genesis = block.header.number == 0 ? block.hash : genesis;
         return true;
     };
@@ -32,10 +32,10 @@ PlaceResult<VerifyReport> verify(Place& place,
         if (!run) {
             return out;
         }
-        if (genesis != catalog.mark.genesis) {
+        if (genesis != catalog.identity.genesis) {
             return Err(damage(
-                place, fmt::format("the genesis block is {}, but {} says {}", to_hex0x(genesis),
-                                   MARK_FILE, to_hex0x(catalog.mark.genesis))));
+                store, fmt::format("the genesis block is {}, but {} says {}", to_hex0x(genesis),
+                                   IDENTITY_FILE, to_hex0x(catalog.identity.genesis))));
         }
         out.head = run->last;
         out.hash = run->hash;

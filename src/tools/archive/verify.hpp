@@ -16,7 +16,7 @@ struct VerifyProgress {
 };
 
 struct VerifyReport {
-    Mark mark;
+    ChainIdentity identity;
     uint64_t head = 0;
     Hash hash;  ///< Of the newest block.
     uint64_t bytes = 0;
@@ -27,6 +27,6 @@ struct VerifyReport {
 /// archive.
 /// @param progress  Called after each file. Empty: never.
 [[nodiscard]] PlaceResult<VerifyReport> verify(
-    Place& place, const std::function<void(const VerifyProgress&)>& progress = {});
+    ObjectStore& store, const std::function<void(const VerifyProgress&)>& progress = {});
 
 }  // namespace otento::archive

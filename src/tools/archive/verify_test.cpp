@@ -8,10 +8,10 @@ namespace {
 
 class VerifyTest : public ::testing::Test {
   protected:
-    VerifyTest() { testing::fill(place, blocks, {{0, 9}, {10, 19}}); }
+    VerifyTest() { testing::fill(store, blocks, {{0, 9}, {10, 19}}); }
 
     std::string problem() {
-        const auto verified = verify(place);
+        const auto verified = verify(store);
         return verified ? std::string() : verified.error().text;
     }
     static std::string with_remedy(const std::string& problem) {
@@ -20,34 +20,34 @@ class VerifyTest : public ::testing::Test {
                "URL --to memory'";
     }
     Bytes& file_of(uint64_t first) {
-        const auto found = std::ranges::find_if(place.files, [first](const auto& file) {
-            const auto piece = parse_piece(file.first, 0);
-            return piece && piece->first == first;
+        const auto found = std::ranges::find_if(store.files, [first](const auto& file) {
+            const auto segment = parse_segment(file.first, 0);
+            return segment && segment->first == first;
         });
         return found->second;
     }
 
     const std::vector<Bytes> blocks = testing::make_blocks(40);
-    testing::MemoryPlace place;
+    testing::MemoryStore store;
 };
 
-TEST_F(VerifyTest, finds_a_whole_archive_whole) {
-    testing::store(place, blocks, 20, 24);
-    testing::store(place, blocks, 23, 29);  // By a second archiver.
-    testing::store(place, blocks, 3, 7);    // Left over from a merge.
-    const auto verified = verify(place);
+TEST_F(VerifyTest, accepts_an_intact_archive) {
+    testing::write_segment(store, blocks, 20, 24);
+    testing::write_segment(store, blocks, 23, 29);  // By a second archiver.
+    testing::write_segment(store, blocks, 3, 7);    // Left over from a merge.
+    const auto verified = verify(store);
     ASSERT_TRUE(verified.has_value()) << verified.error().text;
     EXPECT_EQ(verified->head, 29);
     EXPECT_EQ(verified->hash, testing::hash_of(blocks[29]));
     EXPECT_EQ(verified->files, 4);
 }
 
-TEST_F(VerifyTest, names_what_is_damaged) {
+TEST_F(VerifyTest, reports_the_damaged_file) {
     file_of(10)[5] ^= 1;
     EXPECT_NE(problem().find("blocks/000000000010-000000000019-"), std::string::npos);
     EXPECT_NE(problem().find("the file is damaged: its SHA-256"), std::string::npos);
     file_of(10)[5] ^= 1;
-    testing::store(place, blocks, 20, 24);  // Not in the manifest.
+    testing::write_segment(store, blocks, 20, 24);  // Not in the manifest.
     Bytes& newest = file_of(20);
     newest[newest.size() - 10] ^= 1;
     EXPECT_NE(problem().find("block 24 "), std::string::npos) << problem();
@@ -55,29 +55,30 @@ TEST_F(VerifyTest, names_what_is_damaged) {
     EXPECT_NE(problem().find("does not end with the block that its name says"), std::string::npos);
 }
 
-TEST_F(VerifyTest, names_what_is_missing) {
+TEST_F(VerifyTest, reports_missing_files_and_blocks) {
     const auto without = [this](const std::string& file) {
-        const auto node = place.files.extract(file);
+        const auto node = store.files.extract(file);
         const std::string text = problem();
-        place.files[node.key()] = node.mapped();
+        store.files[node.key()] = node.mapped();
         return text;
     };
-    const auto last = place.files.rbegin();  // manifest.json
+    const auto last = store.files.rbegin();  // manifest.json
     EXPECT_EQ(without(last->first), with_remedy("manifest.json is missing"));
     EXPECT_EQ(without(GENESIS_FILE), with_remedy("genesis.json is missing"));
-    EXPECT_EQ(without(MARK_FILE), with_remedy("ledger.json is missing"));
-    const std::string second = testing::store(place, blocks, 10, 19).piece.name();
+    EXPECT_EQ(without(IDENTITY_FILE), with_remedy("ledger.json is missing"));
+    const std::string second = testing::write_segment(store, blocks, 10, 19).segment.name();
     EXPECT_EQ(without(second), with_remedy("blocks 10 to 19 are missing"));
-    testing::store(place, blocks, 22, 25);
+    testing::write_segment(store, blocks, 22, 25);
     EXPECT_EQ(problem(), with_remedy("blocks 20 to 21 are missing"));
-    testing::store(place, blocks, 30, 31);
+    testing::write_segment(store, blocks, 30, 31);
     EXPECT_EQ(problem(), with_remedy("blocks 20 to 21, 26 to 29 are missing"));
-    place.files.clear();
+    store.files.clear();
     EXPECT_EQ(problem(), "memory: there is no archive here");
 }
 
-TEST_F(VerifyTest, knows_whose_ledger_it_is) {
-    place.files[MARK_FILE] = to_bytes(bytes_of(print_mark({.chain_id = 1337, .genesis = {}})));
+TEST_F(VerifyTest, detects_a_wrong_genesis_hash) {
+    store.files[IDENTITY_FILE] =
+        to_bytes(bytes_of(print_identity({.chain_id = 1337, .genesis = {}})));
     EXPECT_NE(problem().find("the genesis block is 0x"), std::string::npos);
 }
 

@@ -16,77 +16,78 @@ constexpr uint64_t BYTES_PER_MANIFEST_BYTE = 8;
 /// Smaller ones are written after every merge.
 constexpr uint64_t SMALL_MANIFEST_BYTES = 64 << 10;
 
-FixedBytes<8> tip_of(const Hash& hash) {
+FixedBytes<8> hash_prefix_of(const Hash& hash) {
     return FixedBytes<8>::from(BytesView(hash).first(8));
 }
 
 /// Makes the documents of a new archive, the mark last: until then there is none.
-PlaceResult<void> begin_archive(Place& place, const Mark& mark,
-                                const std::optional<std::string>& genesis) {
+PlaceResult<void> create_archive(ObjectStore& store, const ChainIdentity& identity,
+                                 const std::optional<std::string>& genesis) {
     if (!genesis) {
         return Err(PlaceFailure{
             .text = "the source does not give the genesis document, and nothing can be restored "
                     "without it: name the file with --genesis, or serve the module otento there "
                     "(--http.api)"});
     }
-    TRY_VOID(place.create(GENESIS_FILE, bytes_of(*genesis)));
-    TRY(const auto kept, place.read(GENESIS_FILE));
+    TRY_VOID(store.create(GENESIS_FILE, bytes_of(*genesis)));
+    TRY(const auto kept, store.read(GENESIS_FILE));
     if (!kept || as_text(*kept) != *genesis) {
         return Err(
             PlaceFailure{.text = fmt::format(
                              "{} has no archive, but a {} of something else: take another place, "
                              "or remove it",
-                             place.name(), GENESIS_FILE)});
+                             store.name(), GENESIS_FILE)});
     }
     const Manifest manifest{.genesis_sha256 = crypto::sha256(*kept)};
-    TRY_VOID(place.create(MANIFEST_FILE, bytes_of(print_manifest(manifest))));
-    TRY_VOID(place.create(MARK_FILE, bytes_of(print_mark(mark))));
+    TRY_VOID(store.create(MANIFEST_FILE, bytes_of(print_manifest(manifest))));
+    TRY_VOID(store.create(IDENTITY_FILE, bytes_of(print_identity(identity))));
     return {};
 }
 
 }  // namespace
 
-PlaceResult<std::unique_ptr<Writer>> Writer::open(Place& place, const Mark& mark,
+PlaceResult<std::unique_ptr<Writer>> Writer::open(ObjectStore& store, const ChainIdentity& identity,
                                                   const std::optional<std::string>& genesis) {
-    TRY(auto catalog, read_catalog(place));
+    TRY(auto catalog, read_catalog(store));
     if (!catalog) {
-        TRY_VOID(begin_archive(place, mark, genesis));
-        TRY(catalog, read_catalog(place));
+        TRY_VOID(create_archive(store, identity, genesis));
+        TRY(catalog, read_catalog(store));
     }
-    if (!catalog || catalog->mark != mark) {
-        const Mark found = catalog ? catalog->mark : Mark{};
+    if (!catalog || catalog->identity != identity) {
+        const ChainIdentity found = catalog ? catalog->identity : ChainIdentity{};
         return Err(PlaceFailure{
             .text = fmt::format("{} has the archive of another ledger: its chain id is {} and its "
                                 "genesis block {}, the source's are {} and {}; take another place",
-                                place.name(), found.chain_id, to_hex0x(found.genesis),
-                                mark.chain_id, to_hex0x(mark.genesis))});
+                                store.name(), found.chain_id, to_hex0x(found.genesis),
+                                identity.chain_id, to_hex0x(identity.genesis))});
     }
     Hash genesis_sha256;
     if (catalog->manifest) {
         genesis_sha256 = catalog->manifest->genesis_sha256;
     } else if (catalog->manifest_error) {
-        return Err(check_manifest(place, *catalog).error());
+        return Err(check_manifest(store, *catalog).error());
     } else {
-        TRY(const Bytes document, read_genesis_file(place, *catalog));
+        TRY(const Bytes document, read_genesis_file(store, *catalog));
         genesis_sha256 = crypto::sha256(document);
     }
-    std::unique_ptr<Writer> out(new Writer(place, *std::move(catalog), genesis_sha256));
-    TRY_VOID(out->look_again());
+    std::unique_ptr<Writer> out(new Writer(store, *std::move(catalog), genesis_sha256));
+    TRY_VOID(out->reset_from_store());
     return out;
 }
 
 PlaceResult<void> Writer::reload() {
-    TRY(auto catalog, read_catalog(place_));
+    TRY(auto catalog, read_catalog(store_));
     if (!catalog) {
-        return Err(PlaceFailure{.text = fmt::format("{}: the archive is gone", place_.name())});
+        return Err(PlaceFailure{.text = fmt::format("{}: the archive is gone", store_.name())});
     }
     catalog_ = *std::move(catalog);
     merge_.reset();
-    const std::vector<Piece>& pieces = catalog_.pieces;
+    const std::vector<Segment>& segments = catalog_.segments;
     const std::optional<Manifest>& manifest = catalog_.manifest;
-    manifest_outdated_ = !manifest || manifest->pieces.size() != pieces.size() ||
-                         (!pieces.empty() && manifest->pieces.back().piece != pieces.back()) ||
-                         manifest->generation < generation_;
+    manifest_outdated_ =
+        !manifest || manifest->segments.size() != segments.size() ||
+        (!segments.empty() && manifest->segments.back().segment != segments.back()) ||
+        manifest->generation < generation_;
     if (manifest) {
         adopt_generation(*manifest);
     }
@@ -101,7 +102,7 @@ void Writer::adopt_generation(const Manifest& manifest) {
 }
 
 PlaceResult<void> Writer::refresh_generation() {
-    TRY(const auto content, place_.read(MANIFEST_FILE));
+    TRY(const auto content, store_.read(MANIFEST_FILE));
     if (!content) {
         return {};
     }
@@ -121,17 +122,17 @@ PlaceResult<void> Writer::record_generation(uint64_t generation, std::vector<Nod
     return write_manifest();
 }
 
-PlaceResult<void> Writer::look_again() {
+PlaceResult<void> Writer::reset_from_store() {
     TRY_VOID(reload());
-    waiting_.clear();
+    pending_.clear();
     ends_.clear();
     hashes_.clear();
     tip_.reset();
     if (catalog_.manifest && members_.empty()) {
         members_ = catalog_.manifest->members;
     }
-    if (!catalog_.pieces.empty()) {
-        RunReader reader(place_, catalog_, catalog_.pieces.back().last);
+    if (!catalog_.segments.empty()) {
+        SegmentReader reader(store_, catalog_, catalog_.segments.back().last);
         TRY(const auto run, reader.read());
         if (run) {
             tip_ = {.number = run->last, .hash = run->hash};
@@ -141,13 +142,13 @@ PlaceResult<void> Writer::look_again() {
 }
 
 PlaceResult<std::optional<Hash>> Writer::hash_of(uint64_t number) {
-    TRY(const auto block, read_block(place_, catalog_, number));
+    TRY(const auto block, read_block(store_, catalog_, number));
     return block ? std::optional(block->hash) : std::nullopt;
 }
 
 void Writer::add(const CheckedBlock& block, BytesView encoded) {
-    append(waiting_, encoded);
-    ends_.push_back(waiting_.size());
+    append(pending_, encoded);
+    ends_.push_back(pending_.size());
     hashes_.push_back(block.hash);
     tip_ = {.number = block.header.number, .hash = block.hash};
 }
@@ -155,13 +156,15 @@ void Writer::add(const CheckedBlock& block, BytesView encoded) {
 PlaceResult<void> Writer::flush() {
     while (!hashes_.empty()) {
         const uint64_t first = tip_->number + 1 - hashes_.size();
-        const size_t count = piece_length(first, ends_);
+        const size_t count = segment_length(first, ends_);
         const uint64_t bytes = ends_[count - 1];
         const Hash hash = hashes_[count - 1];
-        TRY_VOID(write_piece(
-            {.first = first, .last = first + count - 1, .tip = tip_of(hash), .bytes = bytes}, hash,
-            BytesView(waiting_).first(bytes)));
-        waiting_.erase(waiting_.begin(), waiting_.begin() + static_cast<ptrdiff_t>(bytes));
+        TRY_VOID(write_segment({.first = first,
+                                .last = first + count - 1,
+                                .hash_prefix = hash_prefix_of(hash),
+                                .bytes = bytes},
+                               hash, BytesView(pending_).first(bytes)));
+        pending_.erase(pending_.begin(), pending_.begin() + static_cast<ptrdiff_t>(bytes));
         ends_.erase(ends_.begin(), ends_.begin() + static_cast<ptrdiff_t>(count));
         hashes_.erase(hashes_.begin(), hashes_.begin() + static_cast<ptrdiff_t>(count));
         for (uint64_t& end : ends_) {
@@ -169,39 +172,40 @@ PlaceResult<void> Writer::flush() {
         }
     }
     // A gap may have been closed: what lies behind it need not be copied again.
-    return tip_ && catalog_.head() > tip_->number ? look_again() : PlaceResult<void>();
+    return tip_ && catalog_.head() > tip_->number ? reset_from_store() : PlaceResult<void>();
 }
 
-PlaceResult<void> Writer::write_piece(const Piece& piece, const Hash& hash, BytesView blocks) {
-    TRY(const bool created, place_.create(piece.name(), blocks));
-    rival_ = rival_ || !created;
+PlaceResult<void> Writer::write_segment(const Segment& segment, const Hash& hash,
+                                        BytesView blocks) {
+    TRY(const bool created, store_.create(segment.name(), blocks));
+    duplicate_write_ = duplicate_write_ || !created;
     bytes_written_ += blocks.size();
     bytes_since_manifest_ += blocks.size();
     manifest_outdated_ = true;
-    written_pieces_.push_back({.piece = piece, .sha256 = crypto::sha256(blocks), .hash = hash});
+    new_entries_.push_back({.segment = segment, .sha256 = crypto::sha256(blocks), .hash = hash});
 
-    catalog_.add({&piece, 1});
+    catalog_.add({&segment, 1});
     return {};
 }
 
-PlaceResult<bool> Writer::tidy() {
+PlaceResult<bool> Writer::compact() {
     if (merge_) {
-        TRY_VOID(go_on_merging());
+        TRY_VOID(continue_merge());
         return true;
     }
     if (manifest_is_due()) {
         TRY_VOID(write_manifest());
         return true;
     }
-    if (const auto range = next_merge(catalog_.pieces)) {
+    if (const auto range = next_merge(catalog_.segments)) {
         merge_ = std::make_unique<Merge>(Merge{.range = *range, .catalog = catalog_});
-        merge_->reader.emplace(place_, merge_->catalog, range->first);
+        merge_->reader.emplace(store_, merge_->catalog, range->first);
         return true;
     }
-    return remove_superfluous();
+    return remove_redundant_segment();
 }
 
-PlaceResult<void> Writer::go_on_merging() {
+PlaceResult<void> Writer::continue_merge() {
     auto run = merge_->reader->read();
     if (!run) {
         merge_.reset();
@@ -209,22 +213,22 @@ PlaceResult<void> Writer::go_on_merging() {
     }
     if (!*run || (*run)->last > merge_->range.last) {
         // Another writer has merged them meanwhile.
-        rival_ = true;
+        duplicate_write_ = true;
         return reload();
     }
     append(merge_->blocks, (*run)->blocks());
     merge_->tip = {.number = (*run)->last, .hash = (*run)->hash};
-    return merge_->tip->number == merge_->range.last ? finish_merging() : PlaceResult<void>();
+    return merge_->tip->number == merge_->range.last ? finish_merge() : PlaceResult<void>();
 }
 
-PlaceResult<void> Writer::finish_merging() {
+PlaceResult<void> Writer::finish_merge() {
     const std::unique_ptr<Merge> merge = std::move(merge_);
     const Hash& hash = merge->tip->hash;
-    return write_piece({.first = merge->range.first,
-                        .last = merge->range.last,
-                        .tip = tip_of(hash),
-                        .bytes = merge->blocks.size()},
-                       hash, merge->blocks);
+    return write_segment({.first = merge->range.first,
+                          .last = merge->range.last,
+                          .hash_prefix = hash_prefix_of(hash),
+                          .bytes = merge->blocks.size()},
+                         hash, merge->blocks);
 }
 
 bool Writer::manifest_is_due() const {
@@ -234,42 +238,42 @@ bool Writer::manifest_is_due() const {
     if (generation_ > (catalog_.manifest ? catalog_.manifest->generation : 0)) {
         return true;
     }
-    const bool merged = !catalog_.others.empty();
+    const bool merged = !catalog_.extra_segments.empty();
     return merged && (manifest_bytes_ < SMALL_MANIFEST_BYTES ||
                       bytes_since_manifest_ >= BYTES_PER_MANIFEST_BYTE * manifest_bytes_);
 }
 
-PlaceResult<std::optional<ListedPiece>> Writer::describe(const Piece& piece) {
-    if (const ListedPiece* const listed = catalog_.find(piece)) {
+PlaceResult<std::optional<ManifestEntry>> Writer::describe(const Segment& segment) {
+    if (const ManifestEntry* const listed = catalog_.find(segment)) {
         return std::optional(*listed);
     }
-    const auto known = std::ranges::find(written_pieces_, piece, &ListedPiece::piece);
-    if (known != written_pieces_.end()) {
+    const auto known = std::ranges::find(new_entries_, segment, &ManifestEntry::segment);
+    if (known != new_entries_.end()) {
         return std::optional(*known);
     }
-    TRY(auto file, place_.read(piece.name()));
+    TRY(auto file, store_.read(segment.name()));
     if (!file) {
-        return std::optional<ListedPiece>();
+        return std::optional<ManifestEntry>();
     }
     const Hash sha256 = crypto::sha256(*file);
-    const auto run = check_piece(piece, *std::move(file), piece.first);
+    const auto run = check_segment(segment, *std::move(file), segment.first);
     if (!run) {
-        return Err(damage(place_, piece, run.error()));
+        return Err(damage(store_, segment, run.error()));
     }
-    return std::optional(ListedPiece{.piece = piece, .sha256 = sha256, .hash = run->hash});
+    return std::optional(ManifestEntry{.segment = segment, .sha256 = sha256, .hash = run->hash});
 }
 
 PlaceResult<std::optional<Manifest>> Writer::describe_all() {
     Manifest out{.genesis_sha256 = genesis_sha256_,
-                 .pieces = {},
+                 .segments = {},
                  .members = members_,
                  .generation = generation_};
-    for (const Piece& piece : catalog_.pieces) {
-        TRY(const auto listed, describe(piece));
+    for (const Segment& segment : catalog_.segments) {
+        TRY(const auto listed, describe(segment));
         if (!listed) {
             return std::optional<Manifest>();
         }
-        out.pieces.push_back(*listed);
+        out.segments.push_back(*listed);
     }
     return std::optional(std::move(out));
 }
@@ -282,18 +286,18 @@ PlaceResult<void> Writer::write_manifest() {
     TRY(auto manifest, describe_all());
     if (!manifest) {
         TRY_VOID(reload());
-        TRY_VOID(check_file_list(place_, catalog_));
+        TRY_VOID(check_file_list(store_, catalog_));
         TRY(manifest, describe_all());
     }
     if (!manifest) {
         return Err(PlaceFailure{
-            .text = fmt::format("{}: another archiver is merging files", place_.name()),
+            .text = fmt::format("{}: another archiver is merging files", store_.name()),
             .temporary = true});
     }
     const std::string text = print_manifest(*manifest);
-    TRY_VOID(place_.replace(MANIFEST_FILE, bytes_of(text)));
+    TRY_VOID(store_.replace(MANIFEST_FILE, bytes_of(text)));
     catalog_.manifest = std::move(manifest);
-    written_pieces_.clear();
+    new_entries_.clear();
     manifest_outdated_ = false;
     manifest_bytes_ = text.size();
     bytes_since_manifest_ = 0;
@@ -301,18 +305,19 @@ PlaceResult<void> Writer::write_manifest() {
     return {};
 }
 
-PlaceResult<bool> Writer::remove_superfluous() {
-    const auto removable = [this](const Piece& piece) {
-        const auto larger = std::ranges::lower_bound(catalog_.pieces, piece.last, {}, &Piece::last);
-        return larger != catalog_.pieces.end() && larger->contains(piece) &&
-               catalog_.find(piece) == nullptr;
+PlaceResult<bool> Writer::remove_redundant_segment() {
+    const auto removable = [this](const Segment& segment) {
+        const auto larger =
+            std::ranges::lower_bound(catalog_.segments, segment.last, {}, &Segment::last);
+        return larger != catalog_.segments.end() && larger->contains(segment) &&
+               catalog_.find(segment) == nullptr;
     };
-    const auto found = std::ranges::find_if(catalog_.others, removable);
-    if (found == catalog_.others.end()) {
+    const auto found = std::ranges::find_if(catalog_.extra_segments, removable);
+    if (found == catalog_.extra_segments.end()) {
         return false;
     }
-    TRY_VOID(place_.remove(found->name()));
-    catalog_.others.erase(found);
+    TRY_VOID(store_.remove(found->name()));
+    catalog_.extra_segments.erase(found);
     return true;
 }
 

@@ -1,9 +1,9 @@
 // Adds blocks to an archive and keeps its files few.
 #pragma once
 
-#include <tools/archive/block_run.hpp>
+#include <tools/archive/block_check.hpp>
 #include <tools/archive/catalog.hpp>
-#include <tools/archive/run_reader.hpp>
+#include <tools/archive/segment_reader.hpp>
 
 #include <memory>
 #include <optional>
@@ -25,7 +25,8 @@ class Writer {
     /// @param place    Outlives this.
     /// @param genesis  The document, for a new archive; empty if it is not at hand.
     [[nodiscard]] static PlaceResult<std::unique_ptr<Writer>> open(
-        Place& place, const Mark& mark, const std::optional<std::string>& genesis);
+        ObjectStore& store, const ChainIdentity& identity,
+        const std::optional<std::string>& genesis);
 
     /// The newest block that was written or added; empty: none yet.
     [[nodiscard]] const std::optional<Tip>& tip() const noexcept { return tip_; }
@@ -37,19 +38,21 @@ class Writer {
 
     /// Takes the block that follows tip(). Nothing is written yet.
     void add(const CheckedBlock& block, BytesView encoded);
-    [[nodiscard]] size_t waiting_blocks() const noexcept { return hashes_.size(); }
-    [[nodiscard]] size_t waiting_bytes() const noexcept { return waiting_.size(); }
+    [[nodiscard]] size_t pending_blocks() const noexcept { return hashes_.size(); }
+    [[nodiscard]] size_t pending_bytes() const noexcept { return pending_.size(); }
 
     /// Writes what waits. After a failure it may be called again.
     [[nodiscard]] PlaceResult<void> flush();
     /// Another writer has been here first with what was just written. Asking forgets it.
-    [[nodiscard]] bool met_rival() noexcept { return std::exchange(rival_, false); }
+    [[nodiscard]] bool take_duplicate_write() noexcept {
+        return std::exchange(duplicate_write_, false);
+    }
     /// Looks again at what is there, and goes on from that. What waits is dropped.
-    [[nodiscard]] PlaceResult<void> look_again();
+    [[nodiscard]] PlaceResult<void> reset_from_store();
 
     /// Does a piece of the work that keeps files few; each takes about as long as one file.
     /// @return  False: there is nothing to do.
-    [[nodiscard]] PlaceResult<bool> tidy();
+    [[nodiscard]] PlaceResult<bool> compact();
     /// Brings the manifest up to date, if it is not. Does nothing while blocks are missing,
     /// because the old manifest may be the only record of them.
     [[nodiscard]] PlaceResult<void> write_manifest();
@@ -75,44 +78,44 @@ class Writer {
     struct Merge {
         BlockRange range;
         Catalog catalog;
-        std::optional<RunReader> reader = {};
+        std::optional<SegmentReader> reader = {};
         Bytes blocks = {};
         std::optional<Tip> tip = {};
     };
 
-    Writer(Place& place, Catalog catalog, Hash genesis_sha256)
-        : place_(place), catalog_(std::move(catalog)), genesis_sha256_(genesis_sha256) {}
+    Writer(ObjectStore& store, Catalog catalog, Hash genesis_sha256)
+        : store_(store), catalog_(std::move(catalog)), genesis_sha256_(genesis_sha256) {}
 
-    [[nodiscard]] PlaceResult<void> write_piece(const Piece& piece, const Hash& hash,
-                                                BytesView blocks);
+    [[nodiscard]] PlaceResult<void> write_segment(const Segment& segment, const Hash& hash,
+                                                  BytesView blocks);
     /// Another writer has changed the files: looks which there are, and keeps what waits.
     [[nodiscard]] PlaceResult<void> reload();
     /// What the manifest says of a piece; read from the place where nobody remembers. Empty if
     /// another writer has just merged it.
-    [[nodiscard]] PlaceResult<std::optional<ListedPiece>> describe(const Piece& piece);
+    [[nodiscard]] PlaceResult<std::optional<ManifestEntry>> describe(const Segment& segment);
     /// The manifest of the files as they are; empty if another writer has just changed them.
     [[nodiscard]] PlaceResult<std::optional<Manifest>> describe_all();
-    [[nodiscard]] PlaceResult<void> go_on_merging();
-    [[nodiscard]] PlaceResult<void> finish_merging();
+    [[nodiscard]] PlaceResult<void> continue_merge();
+    [[nodiscard]] PlaceResult<void> finish_merge();
     [[nodiscard]] bool manifest_is_due() const;
     void adopt_generation(const Manifest& manifest);
     /// Removes one superfluous file; false if there is none.
-    [[nodiscard]] PlaceResult<bool> remove_superfluous();
+    [[nodiscard]] PlaceResult<bool> remove_redundant_segment();
 
-    Place& place_;
+    ObjectStore& store_;
     Catalog catalog_;
     const Hash genesis_sha256_;
     std::vector<NodeKey> members_;
     uint64_t generation_ = 0;
-    std::vector<ListedPiece> written_pieces_;  ///< Since the last manifest.
+    std::vector<ManifestEntry> new_entries_;  ///< Since the last manifest.
 
     std::optional<Tip> tip_;
-    Bytes waiting_;               ///< Blocks behind the newest written one,
+    Bytes pending_;               ///< Blocks behind the newest written one,
     std::vector<uint64_t> ends_;  ///< where each ends,
     std::vector<Hash> hashes_;    ///< and its hash.
 
     std::unique_ptr<Merge> merge_;
-    bool rival_ = false;
+    bool duplicate_write_ = false;
     bool manifest_outdated_ = false;
     uint64_t manifest_bytes_ = 0;
     uint64_t bytes_since_manifest_ = 0;

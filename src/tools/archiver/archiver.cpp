@@ -26,7 +26,7 @@ constexpr size_t BATCH_BLOCKS_MAX = 64;
 /// How long a source may be silent before another one is asked whether there is news.
 constexpr uint32_t WAIT_MS = 5'000;
 constexpr uint64_t MEMBERS_EVERY_MS = 60'000;
-constexpr uint32_t RIVAL_MS = 5'000;  ///< Patience with another archiver.
+constexpr uint32_t TAKEOVER_DELAY_MS = 5'000;  ///< Patience with another archiver.
 
 /// Returns how many archived blocks have a higher number than `head`.
 uint64_t blocks_above(std::optional<uint64_t> archived, uint64_t head) noexcept {
@@ -49,7 +49,7 @@ std::string_view to_string(State state) noexcept {
             return "stuck";
         case State::done:
             return "done";
-        case State::lie:
+        case State::inconsistent:
             return "lie";
         case State::failed:
             return "failed";
@@ -57,31 +57,34 @@ std::string_view to_string(State state) noexcept {
     return "unknown";
 }
 
-Archiver::Archiver(archive::Place& place, std::vector<std::unique_ptr<follow::Source>> sources,
-                   const Clock& clock, ArchiverOptions options)
-    : place_(place),
+Archiver::Archiver(archive::ObjectStore& store,
+                   std::vector<std::unique_ptr<follow::Source>> sources, const Clock& clock,
+                   ArchiverOptions options)
+    : store_(store),
       sources_(std::move(sources), clock, options.pause),
       clock_(clock),
       options_(std::move(options)),
       batch_blocks_max_(BATCH_BLOCKS_MAX) {}
 
-const Status& Archiver::end(State state, std::string text) {
+const Status& Archiver::set_state(State state, std::string text) {
     // Whatever else goes well: the place is stuck until it has taken something.
-    const bool stuck = !trouble_.empty() && (state == State::copying || state == State::following);
+    const bool stuck =
+        !store_error_.empty() && (state == State::copying || state == State::following);
     status_.state = stuck ? State::stuck : state;
-    status_.text = stuck ? trouble_ : std::move(text);
+    status_.text = stuck ? store_error_ : std::move(text);
     status_.source = sources_.current().endpoint();
     if (writer_) {
         status_.number = writer_->written();
         status_.bytes_written = writer_->bytes_written();
     }
     std::optional<uint64_t> oldest_ns;  // Of what has just been archived, else of what waits.
-    while (!heard_.empty() && status_.number && heard_.front().head <= *status_.number) {
-        oldest_ns = oldest_ns.value_or(heard_.front().at_ns);
-        heard_.pop_front();
+    while (!pending_heads_.empty() && status_.number &&
+           pending_heads_.front().head <= *status_.number) {
+        oldest_ns = oldest_ns.value_or(pending_heads_.front().at_ns);
+        pending_heads_.pop_front();
     }
-    if (!oldest_ns && !heard_.empty()) {
-        oldest_ns = heard_.front().at_ns;
+    if (!oldest_ns && !pending_heads_.empty()) {
+        oldest_ns = pending_heads_.front().at_ns;
     }
     if (oldest_ns) {
         status_.delay_ms = (clock_.monotonic_ns() - *oldest_ns) / NS_PER_MS;
@@ -94,72 +97,72 @@ void Archiver::set_head(uint64_t head) {
         until_ = until_.value_or(head);
         head = std::min(head, *until_);
     }
-    if (heard_.empty() || heard_.back().head < head) {
-        heard_.push_back({.head = head, .at_ns = clock_.monotonic_ns()});
+    if (pending_heads_.empty() || pending_heads_.back().head < head) {
+        pending_heads_.push_back({.head = head, .at_ns = clock_.monotonic_ns()});
     }
     status_.source_head = std::max(status_.source_head, head);
 }
 
 const Status& Archiver::fail(const PlaceFailure& failure) {
-    trouble_ = failure.temporary ? failure.text : "";
-    return end(failure.temporary ? State::stuck : State::failed, failure.text);
+    store_error_ = failure.temporary ? failure.text : "";
+    return set_state(failure.temporary ? State::stuck : State::failed, failure.text);
 }
 
-const Status& Archiver::leave_source(const SourceFailure& failure) {
+const Status& Archiver::handle_source_failure(const SourceFailure& failure) {
     if (options_.stop && options_.stop()) {
-        return end(status_.state);  // It has not failed, we have.
+        return set_state(status_.state);  // It has not failed, we have.
     }
     if (failure.error == SourceError::too_much && batch_blocks_ > 1) {
         batch_blocks_max_ = batch_blocks_ = batch_blocks_ / 2;
-        return end(State::copying);
+        return set_state(State::copying);
     }
     // A bit may flip on the way; a source that is wrong again has every other one against it.
     const bool wrong = failure.error == SourceError::wrong_block;
-    if (wrong && ++suspicions_ > sources_.size()) {
-        return end(State::lie, failure.text);
+    if (wrong && ++invalid_blocks_ > sources_.size()) {
+        return set_state(State::inconsistent, failure.text);
     }
-    same_ledger_ = false;  // What comes back may be another.
-    const std::string who = sources_.current().endpoint();
-    if (sources_.go_on() || wrong) {
-        logger::warn("archive", "{}: {}; going on with {}", who, failure.text,
+    source_verified_ = false;  // What comes back may be another.
+    const std::string endpoint = sources_.current().endpoint();
+    if (sources_.fail_over() || wrong) {
+        logger::warn("archive", "{}: {}; going on with {}", endpoint, failure.text,
                      sources_.current().endpoint());
-        return end(status_.state == State::unreachable ? State::copying : status_.state);
+        return set_state(status_.state == State::unreachable ? State::copying : status_.state);
     }
     // Whoever refuses will do so tomorrow.
-    const bool hopeless = sources_.size() == 1 && failure.error == SourceError::refused;
-    return end(hopeless ? State::failed : State::unreachable, failure.text);
+    const bool permanent = sources_.size() == 1 && failure.error == SourceError::refused;
+    return set_state(permanent ? State::failed : State::unreachable, failure.text);
 }
 
 const Status& Archiver::reject_source(const std::string& reason) {
-    same_ledger_ = false;
+    source_verified_ = false;
     // The rejected source's head is not a target for the next source.
     status_.source_head = std::min(status_.source_head, std::max<uint64_t>(next_number(), 1) - 1);
-    heard_.clear();
+    pending_heads_.clear();
     until_.reset();
-    if (sources_.go_on()) {
+    if (sources_.fail_over()) {
         logger::warn("archive", "{}; switching to {}", reason, sources_.current().endpoint());
-        return end(status_.state);
+        return set_state(status_.state);
     }
-    return end(options_.once ? State::failed : State::unreachable, reason);
+    return set_state(options_.once ? State::failed : State::unreachable, reason);
 }
 
 const Status& Archiver::step() {
     if (!writer_) {
         return open();
     }
-    if ((generation_due_ || !same_ledger_) && !check_generation()) {
+    if ((generation_due_ || !source_verified_) && !check_generation()) {
         // Blocks that were fetched before the cluster failed may be the last copy.
         const bool last_copy =
-            status_.state == State::unreachable && writer_->waiting_blocks() != 0;
+            status_.state == State::unreachable && writer_->pending_blocks() != 0;
         return last_copy ? flush() : status_;
     }
-    if (!same_ledger_) {
+    if (!source_verified_) {
         if (const auto problem = compare_with_source()) {
             return status_;
         }
-        same_ledger_ = true;
-        if (members_asked_ns_ == 0) {
-            ask_for_members();
+        source_verified_ = true;
+        if (members_refreshed_ns_ == 0) {
+            refresh_members();
         }
     }
     if (standing_by_) {
@@ -167,26 +170,26 @@ const Status& Archiver::step() {
     }
     if (std::exchange(rules_due_, false) && !update_rules()) {
         const bool last_copy =
-            status_.state == State::unreachable && writer_->waiting_blocks() != 0;
+            status_.state == State::unreachable && writer_->pending_blocks() != 0;
         rules_due_ = true;
         return last_copy ? flush() : status_;
     }
     const uint64_t next = next_number();
     const bool more = next <= status_.source_head;
-    if (writer_->waiting_blocks() != 0 && flush_in_ms() == 0) {
+    if (writer_->pending_blocks() != 0 && flush_in_ms() == 0) {
         return flush();
     }
     if (more) {
         return copy(next);
     }
-    const auto tidied = writer_->tidy();
-    if (!tidied) {
-        return fail(tidied.error());
+    const auto compacted = writer_->compact();
+    if (!compacted) {
+        return fail(compacted.error());
     }
-    if (writer_->waiting_blocks() == 0) {
-        trouble_.clear();
+    if (writer_->pending_blocks() == 0) {
+        store_error_.clear();
     }
-    if (*tidied) {
+    if (*compacted) {
         return await_block(next, 0);  // Merging must not keep new blocks waiting.
     }
     if (until_) {
@@ -194,7 +197,7 @@ const Status& Archiver::step() {
     }
     // What waits to be written bounds the wait.
     return await_block(next, options_.once                    ? 0
-                             : writer_->waiting_blocks() != 0 ? std::min(flush_in_ms(), WAIT_MS)
+                             : writer_->pending_blocks() != 0 ? std::min(flush_in_ms(), WAIT_MS)
                                                               : WAIT_MS);
 }
 
@@ -202,75 +205,76 @@ const Status& Archiver::finish() {
     if (!writer_ || standing_by_) {
         return status_;  // The other one does it.
     }
-    if (writer_->waiting_blocks() != 0) {
+    if (writer_->pending_blocks() != 0) {
         flush();
-        if (writer_->waiting_blocks() != 0 || !status_.text.empty()) {
+        if (writer_->pending_blocks() != 0 || !status_.text.empty()) {
             return status_;
         }
     }
     if (const auto written = writer_->write_manifest(); !written) {
         return fail(written.error());
     }
-    return end(State::done);
+    return set_state(State::done);
 }
 
 const Status& Archiver::open() {
     follow::Source& source = sources_.current();
     const auto first = source.header(0);
     if (!first) {
-        return leave_source(first.error());
+        return handle_source_failure(first.error());
     }
     if (!*first) {
-        return leave_source(
+        return handle_source_failure(
             {.error = SourceError::unreachable,
              .text = fmt::format("{} has no genesis block yet", source.endpoint())});
     }
     genesis_ = (*first)->hash;
-    auto mark = archive::read_mark(place_);
-    if (!mark) {
-        return fail(mark.error());
+    auto identity = archive::read_identity(store_);
+    if (!identity) {
+        return fail(identity.error());
     }
     std::optional<std::string> document;
-    archive::Mark wanted = mark->value_or(archive::Mark{});
+    archive::ChainIdentity wanted = identity->value_or(archive::ChainIdentity{});
     wanted.genesis = genesis_;
-    if (!*mark) {
+    if (!*identity) {
         auto found = find_genesis(genesis_, wanted);
         if (!found) {
-            return end(State::failed, found.error());
+            return set_state(State::failed, found.error());
         }
         document = *std::move(found);
     }
-    auto writer = archive::Writer::open(place_, wanted, document);
+    auto writer = archive::Writer::open(store_, wanted, document);
     if (!writer) {
         return fail(writer.error());
     }
     writer_ = *std::move(writer);
-    return end(State::copying);
+    return set_state(State::copying);
 }
 
-Result<std::string, std::string> Archiver::find_genesis(const Hash& wanted, archive::Mark& mark) {
+Result<std::string, std::string> Archiver::find_genesis(const Hash& wanted,
+                                                        archive::ChainIdentity& identity) {
     follow::Source& source = sources_.current();
     std::string text = options_.genesis;
     std::string name = "the document of --genesis";
     if (text.empty()) {
-        auto told = source.genesis_document();
-        if (!told || !*told) {
+        auto served = source.genesis_document();
+        if (!served || !*served) {
             return Err(fmt::format(
                 "{} does not give its genesis document, and nothing can be restored without it: "
                 "name the file with --genesis{}",
-                source.endpoint(), told ? "" : " (" + told.error().text + ")"));
+                source.endpoint(), served ? "" : " (" + served.error().text + ")"));
         }
-        text = **std::move(told);
+        text = **std::move(served);
         name = "the genesis document of " + source.endpoint();
     }
     TRY(auto document, read_genesis_document(text, name));
-    if (document.mark.genesis != wanted) {
+    if (document.identity.genesis != wanted) {
         return Err(fmt::format(
             "{} makes the genesis block {}, but that of {} is {}: it is the "
             "document of another ledger",
-            name, to_hex0x(document.mark.genesis), source.endpoint(), to_hex0x(wanted)));
+            name, to_hex0x(document.identity.genesis), source.endpoint(), to_hex0x(wanted)));
     }
-    mark = document.mark;
+    identity = document.identity;
     return std::move(document.text);
 }
 
@@ -278,13 +282,13 @@ std::optional<std::string> Archiver::compare_with_source() {
     follow::Source& source = sources_.current();
     const auto first = source.header(0);
     if (!first) {
-        return leave_source(first.error()).text;
+        return handle_source_failure(first.error()).text;
     }
     if (!*first || (*first)->hash != genesis_) {
-        return end(State::failed,
-                   fmt::format("{} has another genesis block ({}) than the archive ({})",
-                               source.endpoint(), *first ? to_hex0x((*first)->hash) : "none",
-                               to_hex0x(genesis_)))
+        return set_state(State::failed,
+                         fmt::format("{} has another genesis block ({}) than the archive ({})",
+                                     source.endpoint(), *first ? to_hex0x((*first)->hash) : "none",
+                                     to_hex0x(genesis_)))
             .text;
     }
     if (auto problem = compare_across_gap()) {
@@ -297,16 +301,16 @@ std::optional<std::string> Archiver::compare_with_source() {
     const archive::Tip tip = *writer_->tip();
     const auto named = source.header(tip.number);
     if (!named) {
-        return leave_source(named.error()).text;
+        return handle_source_failure(named.error()).text;
     }
     if (*named && (*named)->hash != tip.hash) {
-        return end(State::lie,
-                   fmt::format(
-                       "block {} is {} in {}, but {} calls it {}: one of the two is not the "
-                       "chain that was archived; if the source is right, archive it to a new "
-                       "place",
-                       tip.number, to_hex0x(tip.hash), place_.name(), source.endpoint(),
-                       to_hex0x((*named)->hash)))
+        return set_state(State::inconsistent,
+                         fmt::format(
+                             "block {} is {} in {}, but {} calls it {}: one of the two is not the "
+                             "chain that was archived; if the source is right, archive it to a new "
+                             "place",
+                             tip.number, to_hex0x(tip.hash), store_.name(), source.endpoint(),
+                             to_hex0x((*named)->hash)))
             .text;
     }
     return *named ? std::nullopt : compare_with_shorter_source();
@@ -318,10 +322,10 @@ std::optional<std::string> Archiver::compare_across_gap() {
         return std::nullopt;
     }
     follow::Source& source = sources_.current();
-    const archive::Piece newest = *catalog.newest_file();
+    const archive::Segment newest = *catalog.newest_file();
     const auto named = source.header(newest.last);
     if (!named) {
-        return leave_source(named.error()).text;
+        return handle_source_failure(named.error()).text;
     }
     if (*named && newest.ends_with((*named)->hash)) {
         return std::nullopt;
@@ -331,7 +335,7 @@ std::optional<std::string> Archiver::compare_across_gap() {
                            "If the ledger was restored to an earlier block, archive it to a new "
                            "place. {}",
                            source.endpoint(), *named ? "has a different" : "does not have",
-                           newest.last, archive::check_file_list(place_, catalog).error().text))
+                           newest.last, archive::check_file_list(store_, catalog).error().text))
         .text;
 }
 
@@ -344,19 +348,19 @@ std::optional<std::string> Archiver::compare_with_shorter_source() {
         head ? source.header(*head)
              : Result<std::optional<follow::SourceHead>, SourceFailure>(Err(head.error()));
     if (!named) {
-        return leave_source(named.error()).text;
+        return handle_source_failure(named.error()).text;
     }
     const auto ours = writer_->hash_of(*head);
     if (!ours) {
         return fail(ours.error()).text;
     }
     if (*named && *ours && (*named)->hash != **ours) {
-        return end(State::lie,
-                   fmt::format(
-                       "block {} is {} in {}, but {} at {}, which ends there: a ledger that "
-                       "was restored to an earlier block needs a new place",
-                       *head, to_hex0x(**ours), place_.name(), to_hex0x((*named)->hash),
-                       source.endpoint()))
+        return set_state(State::inconsistent,
+                         fmt::format(
+                             "block {} is {} in {}, but {} at {}, which ends there: a ledger that "
+                             "was restored to an earlier block needs a new place",
+                             *head, to_hex0x(**ours), store_.name(), to_hex0x((*named)->hash),
+                             source.endpoint()))
             .text;
     }
     status_.ahead = blocks_above(writer_->written(), *head);
@@ -366,7 +370,7 @@ std::optional<std::string> Archiver::compare_with_shorter_source() {
 const Status& Archiver::await_block(uint64_t next, uint32_t wait_ms) {
     const auto head = sources_.await_head(next, wait_ms);
     if (!head) {
-        return leave_source(head.error());
+        return handle_source_failure(head.error());
     }
     set_head(*head);
     // A source without otento_awaitBlock seems to be at `next - 1` whenever it lacks `next`.
@@ -375,10 +379,10 @@ const Status& Archiver::await_block(uint64_t next, uint32_t wait_ms) {
         status_.ahead = blocks_above(writer_->written(), *head);
     }
     if (*head < next && wait_ms == WAIT_MS) {
-        same_ledger_ = !sources_.find_block(next) && !shorter;
+        source_verified_ = !sources_.find_block(next) && !shorter;
         generation_due_ = true;
     }
-    return end(State::following);
+    return set_state(State::following);
 }
 
 const Status& Archiver::copy(uint64_t next) {
@@ -386,24 +390,24 @@ const Status& Archiver::copy(uint64_t next) {
     const size_t count = static_cast<size_t>(std::min<uint64_t>(left, batch_blocks_));
     const auto blocks = sources_.current().blocks(next, count);
     if (!blocks) {
-        return leave_source(blocks.error());
+        return handle_source_failure(blocks.error());
     }
     for (const follow::SourceBlock& block : *blocks) {
         const uint64_t number = next_number();
-        if (const auto problem = take(block, number)) {
-            return leave_source({.error = SourceError::wrong_block,
-                                 .text = fmt::format("block {} {}", number, *problem),
-                                 .number = number});
+        if (const auto problem = add_block(block, number)) {
+            return handle_source_failure({.error = SourceError::wrong_block,
+                                          .text = fmt::format("block {} {}", number, *problem),
+                                          .number = number});
         }
-        waiting_generation_ = source_generation_;
+        pending_generation_ = source_generation_;
         ++status_.copied;
-        suspicions_ = 0;
+        invalid_blocks_ = 0;
     }
     batch_blocks_ = std::min(batch_blocks_ * 2, batch_blocks_max_);
-    return end(left > NEAR_BLOCKS ? State::copying : State::following);
+    return set_state(left > NEAR_BLOCKS ? State::copying : State::following);
 }
 
-std::optional<std::string> Archiver::take(const follow::SourceBlock& block, uint64_t number) {
+std::optional<std::string> Archiver::add_block(const follow::SourceBlock& block, uint64_t number) {
     const auto checked = archive::check_block(*block.encoded);
     if (!checked) {
         return checked.error();
@@ -429,7 +433,7 @@ std::optional<std::string> Archiver::take(const follow::SourceBlock& block, uint
 uint32_t Archiver::flush_in_ms() const noexcept {
     const uint64_t since_ms = (clock_.monotonic_ns() - flushed_ns_) / NS_PER_MS;
     const bool near = status_.source_head + 1 < next_number() + NEAR_BLOCKS;
-    if (writer_->waiting_bytes() >= FLUSH_BYTES || (near && since_ms >= FLUSH_EVERY_MS)) {
+    if (writer_->pending_bytes() >= FLUSH_BYTES || (near && since_ms >= FLUSH_EVERY_MS)) {
         return 0;
     }
     return near ? static_cast<uint32_t>(FLUSH_EVERY_MS - since_ms) : UINT32_MAX;
@@ -442,28 +446,28 @@ const Status& Archiver::flush() {
         return status_;
     }
     const archive::Tip tip = *writer_->tip();
-    if (const auto dissent = sources_.find_dissent(tip.number, tip.hash)) {
-        return end(State::lie,
-                   fmt::format("block {} is {} at {}, but {} at {}: one of the two is "
-                               "not of this ledger, or lies; it is not archived",
-                               tip.number, to_hex0x(tip.hash), sources_.current().endpoint(),
-                               to_hex0x(dissent->hash), dissent->endpoint));
+    if (const auto conflict = sources_.find_conflict(tip.number, tip.hash)) {
+        return set_state(State::inconsistent,
+                         fmt::format("block {} is {} at {}, but {} at {}: one of the two is "
+                                     "not of this ledger, or lies; it is not archived",
+                                     tip.number, to_hex0x(tip.hash), sources_.current().endpoint(),
+                                     to_hex0x(conflict->hash), conflict->endpoint));
     }
-    if (flushed_ns_ - members_asked_ns_ >= MEMBERS_EVERY_MS * NS_PER_MS) {
-        ask_for_members();
+    if (flushed_ns_ - members_refreshed_ns_ >= MEMBERS_EVERY_MS * NS_PER_MS) {
+        refresh_members();
     }
     if (const auto flushed = writer_->flush(); !flushed) {
         return fail(flushed.error());
     }
-    trouble_.clear();
+    store_error_.clear();
     // Once may have been this archiver itself, whose write went through though the answer was lost.
-    rival_writes_ = writer_->met_rival() ? rival_writes_ + 1 : 0;
-    if (rival_writes_ > 1) {
-        logger::info("archive", "another archiver is at work on {}: standing by", place_.name());
+    duplicate_writes_ = writer_->take_duplicate_write() ? duplicate_writes_ + 1 : 0;
+    if (duplicate_writes_ > 1) {
+        logger::info("archive", "another archiver is at work on {}: standing by", store_.name());
         standing_by_ = true;
     }
     const bool near = status_.source_head < tip.number + NEAR_BLOCKS;
-    return end(near ? State::following : State::copying);
+    return set_state(near ? State::following : State::copying);
 }
 
 const Status& Archiver::stand_by() {
@@ -471,35 +475,35 @@ const Status& Archiver::stand_by() {
     const uint64_t next = writer_->written() ? *writer_->written() + 1 : 0;
     const auto head = sources_.await_head(next, WAIT_MS);
     if (!head) {
-        return leave_source(head.error());
+        return handle_source_failure(head.error());
     }
     set_head(*head);
     if (*head < next) {
-        return end(options_.once ? State::done : State::standby);
+        return set_state(options_.once ? State::done : State::standby);
     }
     // There is a block for the other one to archive.
-    if (!options_.pause(RIVAL_MS)) {
-        return end(State::standby);
+    if (!options_.pause(TAKEOVER_DELAY_MS)) {
+        return set_state(State::standby);
     }
-    if (const auto looked = writer_->look_again(); !looked) {
-        return fail(looked.error());
+    if (const auto reloaded = writer_->reset_from_store(); !reloaded) {
+        return fail(reloaded.error());
     }
     const uint64_t now = writer_->written() ? *writer_->written() + 1 : 0;
     if (now <= next) {
         logger::info("archive", "the other archiver has added nothing for {} s: taking over",
-                     RIVAL_MS / 1000);
+                     TAKEOVER_DELAY_MS / 1000);
         standing_by_ = false;
-        rival_writes_ = 0;
-        return end(State::following);
+        duplicate_writes_ = 0;
+        return set_state(State::following);
     }
-    return end(State::standby);
+    return set_state(State::standby);
 }
 
-void Archiver::ask_for_members() {
+void Archiver::refresh_members() {
     if (source_generation_.value_or(writer_->generation()) != writer_->generation()) {
         return;  // The manifest lists the members of its own generation only.
     }
-    members_asked_ns_ = clock_.monotonic_ns();
+    members_refreshed_ns_ = clock_.monotonic_ns();
     auto members = sources_.current().members();
     if (members && *members && !(*members)->empty()) {
         writer_->set_members(**std::move(members));

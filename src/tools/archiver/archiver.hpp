@@ -14,14 +14,14 @@
 namespace otento::archiver {
 
 enum class State {
-    copying,      ///< Far behind: many blocks at a time.
-    following,    ///< All is archived, or will be within a second or two.
-    standby,      ///< Another archiver is at work on the same place; this one takes over from it.
-    unreachable,  ///< No source answers, or none may be used.
-    stuck,        ///< The place does not take anything at the moment.
-    done,         ///< With ArchiverOptions::once.
-    lie,          ///< Sources disagree, or one says what does not add up, again and again.
-    failed,       ///< For good.
+    copying,       ///< Far behind: many blocks at a time.
+    following,     ///< All is archived, or will be within a second or two.
+    standby,       ///< Another archiver is at work on the same place; this one takes over from it.
+    unreachable,   ///< No source answers, or none may be used.
+    stuck,         ///< The place does not take anything at the moment.
+    done,          ///< With ArchiverOptions::once.
+    inconsistent,  ///< Sources disagree, or one says what does not add up, again and again.
+    failed,        ///< For good.
 };
 [[nodiscard]] std::string_view to_string(State state) noexcept;
 
@@ -56,7 +56,7 @@ struct ArchiverOptions {
 class Archiver {
   public:
     /// @param place, clock  Outlive this.
-    Archiver(archive::Place& place, std::vector<std::unique_ptr<follow::Source>> sources,
+    Archiver(archive::ObjectStore& store, std::vector<std::unique_ptr<follow::Source>> sources,
              const Clock& clock, ArchiverOptions options);
 
     /// Does a little: waits for a block, copies some, writes, merges. `unreachable` and `stuck`
@@ -67,9 +67,9 @@ class Archiver {
     [[nodiscard]] const Status& status() const noexcept { return status_; }
 
   private:
-    const Status& end(State state, std::string text = {});
+    const Status& set_state(State state, std::string text = {});
     /// A source has failed: another one, or a pause.
-    const Status& leave_source(const follow::SourceFailure& failure);
+    const Status& handle_source_failure(const follow::SourceFailure& failure);
     const Status& fail(const archive::PlaceFailure& failure);
 
     /// Switches to another source because the current one must not be archived. Without another
@@ -98,7 +98,7 @@ class Archiver {
     const Status& open();
     /// The genesis document, for an archive that does not exist yet.
     [[nodiscard]] Result<std::string, std::string> find_genesis(const Hash& wanted,
-                                                                archive::Mark& mark);
+                                                                archive::ChainIdentity& identity);
     /// Empty if the current source has the blocks that are archived; else why not.
     [[nodiscard]] std::optional<std::string> compare_with_source();
     /// The same where the source ends before the archive does.
@@ -111,8 +111,8 @@ class Archiver {
     const Status& await_block(uint64_t next, uint32_t wait_ms);
     const Status& copy(uint64_t next);
     /// Empty, or what is wrong with the block.
-    [[nodiscard]] std::optional<std::string> take(const follow::SourceBlock& block,
-                                                  uint64_t number);
+    [[nodiscard]] std::optional<std::string> add_block(const follow::SourceBlock& block,
+                                                       uint64_t number);
     const Status& stand_by();
 
     [[nodiscard]] uint64_t next_number() const noexcept {
@@ -122,39 +122,39 @@ class Archiver {
     [[nodiscard]] uint32_t flush_in_ms() const noexcept;
     /// Writes what waits, unless another source contradicts it.
     const Status& flush();
-    void ask_for_members();
+    void refresh_members();
     void set_head(uint64_t head);
 
-    archive::Place& place_;
+    archive::ObjectStore& store_;
     Sources sources_;
     const Clock& clock_;
     const ArchiverOptions options_;
     std::unique_ptr<archive::Writer> writer_;
     Hash genesis_;
     Status status_;
-    bool same_ledger_ = false;    ///< Compared since the source was last changed or away.
-    bool generation_due_ = true;  ///< The next step requests the source's generation.
+    bool source_verified_ = false;  ///< Compared since the source was last changed or away.
+    bool generation_due_ = true;    ///< The next step requests the source's generation.
     std::optional<uint64_t> source_generation_;   ///< Empty if the source reports none.
-    std::optional<uint64_t> waiting_generation_;  ///< Of the source of the unwritten blocks.
+    std::optional<uint64_t> pending_generation_;  ///< Of the source of the unwritten blocks.
     bool rules_due_ = false;    ///< The next step compares source_rules_ with checked_rules_.
     std::string source_rules_;  ///< Digest that the source reports; empty if it reports none.
     std::optional<std::string> checked_rules_;  ///< source_rules_ at the last update of rules.json.
     uint64_t rules_checked_ns_ = 0;
     size_t batch_blocks_ = 1;
     size_t batch_blocks_max_;
-    size_t suspicions_ = 0;  ///< Wrong blocks in a row.
+    size_t invalid_blocks_ = 0;  ///< Wrong blocks in a row.
     bool standing_by_ = false;
-    size_t rival_writes_ = 0;  ///< In a row that another archiver has done before.
-    std::string trouble_;      ///< Why the place takes nothing; empty: it does.
+    size_t duplicate_writes_ = 0;  ///< In a row that another archiver has done before.
+    std::string store_error_;      ///< Why the place takes nothing; empty: it does.
     uint64_t flushed_ns_ = 0;
-    uint64_t members_asked_ns_ = 0;
+    uint64_t members_refreshed_ns_ = 0;
     std::optional<uint64_t> until_;  ///< Last block, with `once`.
     /// Heads that were heard of and are not archived, and when that was.
-    struct Heard {
+    struct PendingHead {
         uint64_t head = 0;
         uint64_t at_ns = 0;
     };
-    std::deque<Heard> heard_;
+    std::deque<PendingHead> pending_heads_;
 };
 
 }  // namespace otento::archiver

@@ -22,13 +22,13 @@ const Status& Archiver::reject_generation(uint64_t generation) {
         "{} has generation {}, but the archive {} has generation {}: the ledger was restored or "
         "recovered without that node, so its blocks are not archived; name nodes of the current "
         "cluster with --from",
-        sources_.current().endpoint(), generation, place_.name(), writer_->generation()));
+        sources_.current().endpoint(), generation, store_.name(), writer_->generation()));
 }
 
 bool Archiver::check_generation() {
     const auto identity = sources_.current().identity();
     if (!identity) {
-        leave_source(identity.error());
+        handle_source_failure(identity.error());
         return false;
     }
     source_generation_ =
@@ -44,7 +44,7 @@ bool Archiver::check_generation() {
         return false;
     }
     // Unwritten blocks are flushed first, and every flush is followed by another check.
-    if (writer_->waiting_blocks() != 0 || record_generation()) {
+    if (writer_->pending_blocks() != 0 || record_generation()) {
         return true;
     }
     generation_due_ = true;
@@ -56,7 +56,7 @@ bool Archiver::record_generation() {
     // The first pass avoids reading the archive for a source that does not qualify. The second
     // pass covers blocks that another archiver has added.
     for (const bool reload : {false, true}) {
-        if (const auto loaded = reload ? writer_->look_again() : archive::PlaceResult<void>();
+        if (const auto loaded = reload ? writer_->reset_from_store() : archive::PlaceResult<void>();
             !loaded) {
             fail(loaded.error());
             return false;
@@ -64,11 +64,11 @@ bool Archiver::record_generation() {
         const auto agrees =
             has_block(source, writer_->tip().value_or(archive::Tip{.number = 0, .hash = genesis_}));
         if (!agrees) {
-            leave_source(agrees.error());
+            handle_source_failure(agrees.error());
             return false;
         }
         if (!*agrees) {
-            same_ledger_ = false;  // compare_with_source() reports whether it lags or differs.
+            source_verified_ = false;  // compare_with_source() reports whether it lags or differs.
             return true;
         }
     }
@@ -82,7 +82,7 @@ bool Archiver::record_generation() {
     }
     auto members = source.members();
     if (!members && members.error().error != follow::SourceError::refused) {
-        leave_source(members.error());
+        handle_source_failure(members.error());
         return false;
     }
     const auto recorded = writer_->record_generation(
@@ -97,18 +97,18 @@ bool Archiver::record_generation() {
 }
 
 bool Archiver::check_generation_before_write() {
-    if (!waiting_generation_) {
+    if (!pending_generation_) {
         return true;
     }
     auto checked = writer_->refresh_generation();
-    if (checked && *waiting_generation_ >= writer_->generation()) {
+    if (checked && *pending_generation_ >= writer_->generation()) {
         return true;
     }
     if (checked) {
-        checked = writer_->look_again();  // Discards the unwritten blocks.
+        checked = writer_->reset_from_store();  // Discards the unwritten blocks.
     }
     if (checked) {
-        reject_generation(*waiting_generation_);
+        reject_generation(*pending_generation_);
     } else {
         fail(checked.error());
     }

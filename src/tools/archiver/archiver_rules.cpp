@@ -24,7 +24,7 @@ bool Archiver::update_rules() {
     if (const auto& tip = writer_->tip()) {
         const auto header = source.header(tip->number);
         if (!header) {
-            leave_source(header.error());
+            handle_source_failure(header.error());
             return false;
         }
         if (!*header || (*header)->hash != tip->hash) {
@@ -33,7 +33,7 @@ bool Archiver::update_rules() {
     }
     const auto served = source.genesis_document();
     if (!served && served.error().error == follow::SourceError::unreachable) {
-        leave_source(served.error());
+        handle_source_failure(served.error());
         return false;
     }
     const bool serves_none =
@@ -59,12 +59,12 @@ bool Archiver::update_rules() {
 
 bool Archiver::record_rules(std::string_view text, const std::string& name) {
     const auto document = read_genesis_document(text, name);
-    if (!document || document->mark != writer_->catalog().mark) {
+    if (!document || document->identity != writer_->catalog().identity) {
         logger::warn("archive", "the chain rules are not recorded: {}",
                      document ? name + " belongs to another ledger" : document.error());
         return true;
     }
-    const auto stored = archive::read_rules_file(place_);
+    const auto stored = archive::read_rules_file(store_);
     if (!stored && !stored.error().damaged) {
         fail(stored.error());
         return false;
@@ -73,7 +73,7 @@ bool Archiver::record_rules(std::string_view text, const std::string& name) {
         return true;
     }
     const auto written =
-        place_.replace(archive::RULES_FILE, bytes_of(archive::print_rules_file(document->rules)));
+        store_.replace(archive::RULES_FILE, bytes_of(archive::print_rules_file(document->rules)));
     if (!written) {
         fail(written.error());
         return false;

@@ -14,7 +14,7 @@
 namespace otento::archiver {
 namespace {
 
-using archive::testing::MemoryPlace;
+using archive::testing::MemoryStore;
 using testing::NodeScript;
 
 /// Time passes when somebody waits.
@@ -45,7 +45,7 @@ class ArchiverTest : public ::testing::Test {
             sources.push_back(std::make_unique<follow::Source>(
                 std::make_unique<testing::NodeTransport>(names[node == &two ? 1 : 0], *node)));
         }
-        return {place,
+        return {store,
                 std::move(sources),
                 clock,
                 {.once = once, .genesis = {}, .pause = [this](uint32_t ms) {
@@ -58,7 +58,7 @@ class ArchiverTest : public ::testing::Test {
         for (int i = 0; i < 5'000; ++i) {
             const Status& status = archiver.step();
             clock.now_ms += 50;  // What a step may take, and what a node makes one wait.
-            const bool ended = status.state == State::done || status.state == State::lie ||
+            const bool ended = status.state == State::done || status.state == State::inconsistent ||
                                status.state == State::failed;
             if (ended || status.number >= number) {
                 return status;
@@ -67,11 +67,11 @@ class ArchiverTest : public ::testing::Test {
         return archiver.status();
     }
     std::string problem() {
-        const auto verified = archive::verify(place);
+        const auto verified = archive::verify(store);
         return verified ? std::string() : verified.error().text;
     }
 
-    archive::Manifest manifest() { return *(*archive::read_catalog(place))->manifest; }
+    archive::Manifest manifest() { return *(*archive::read_catalog(store))->manifest; }
     /// Takes enough steps for the archiver to finish whatever it has to do.
     const Status& settle(Archiver& archiver) {
         for (int i = 0; i < 100; ++i) {
@@ -83,21 +83,21 @@ class ArchiverTest : public ::testing::Test {
 
     NodeScript one;
     NodeScript two;
-    MemoryPlace place;
+    MemoryStore store;
     WaitingClock clock;
 };
 
-TEST_F(ArchiverTest, copies_to_the_head_and_ends) {
+TEST_F(ArchiverTest, copies_to_the_head_and_exits) {
     Archiver archiver = open({&one}, true);
     const Status& status = run(archiver, UINT64_MAX);
     EXPECT_EQ(status.state, State::done) << status.text;
     EXPECT_EQ(status.number, 300);
     EXPECT_EQ(status.copied, 301);
     EXPECT_EQ(problem(), "");
-    const auto ledger = archive::find_ledger(place);
-    EXPECT_EQ((*ledger)->head, 300);
-    EXPECT_EQ((*ledger)->members.size(), 1);
-    EXPECT_EQ(as_text(place.files[archive::GENESIS_FILE]), one.genesis);
+    const auto summary = archive::read_summary(store);
+    EXPECT_EQ((*summary)->head, 300);
+    EXPECT_EQ((*summary)->members.size(), 1);
+    EXPECT_EQ(as_text(store.files[archive::GENESIS_FILE]), one.genesis);
 }
 
 class ArchiverRulesTest : public ArchiverTest {
@@ -111,11 +111,11 @@ class ArchiverRulesTest : public ArchiverTest {
     }
     /// Returns the genesis document that a restore would use.
     std::string restored_genesis() {
-        const auto rules = archive::read_rules_file(place);
+        const auto rules = archive::read_rules_file(store);
         if (!rules || !*rules) {
             return "no rules";
         }
-        const auto document = with_rules(as_text(place.files[archive::GENESIS_FILE]), **rules);
+        const auto document = with_rules(as_text(store.files[archive::GENESIS_FILE]), **rules);
         return document ? document->text : document.error();
     }
 };
@@ -135,7 +135,7 @@ TEST_F(ArchiverRulesTest, fetches_the_rules_only_when_their_digest_changes) {
     one.rules = "0x02";
     settle(archiver);
     EXPECT_EQ(restored_genesis(), one.genesis);
-    EXPECT_EQ(as_text(place.files[archive::GENESIS_FILE]), two.genesis);
+    EXPECT_EQ(as_text(store.files[archive::GENESIS_FILE]), two.genesis);
     EXPECT_EQ(problem(), "");
 }
 
@@ -161,7 +161,7 @@ TEST_F(ArchiverRulesTest, ignores_the_rules_of_a_source_that_lacks_the_newest_bl
 TEST_F(ArchiverRulesTest, verify_reports_damaged_rules_and_the_archiver_rewrites_them) {
     Archiver first = open({&one}, true);
     run(first, UINT64_MAX);
-    Bytes& file = place.files[archive::RULES_FILE];
+    Bytes& file = store.files[archive::RULES_FILE];
     file.at(as_text(file).find("1337")) = '2';
     EXPECT_NE(problem().find("rules.json is damaged"), std::string::npos) << problem();
     Archiver second = open({&one}, true);
@@ -170,18 +170,18 @@ TEST_F(ArchiverRulesTest, verify_reports_damaged_rules_and_the_archiver_rewrites
     EXPECT_EQ(restored_genesis(), one.genesis);
 }
 
-TEST_F(ArchiverTest, gathers_new_blocks_and_writes_nothing_without) {
+TEST_F(ArchiverTest, batches_new_blocks_and_writes_nothing_while_idle) {
     Archiver archiver = open({&one, &two});
     EXPECT_EQ(run(archiver, 300).lag(), 0);
     for (int i = 0; i < 200; ++i) {
         archiver.step();
     }
-    place.operations = 0;
+    store.operations = 0;
     one.calls.clear();
     for (int i = 0; i < 50; ++i) {
         archiver.step();
     }
-    EXPECT_EQ(place.operations, 0);
+    EXPECT_EQ(store.operations, 0);
     EXPECT_LE(one.calls["otento_awaitBlock"], 50);
     EXPECT_EQ(one.calls["eth_blockNumber"], 0) << "that looks like a client who wants more blocks";
     one.head = two.head = 320;
@@ -191,7 +191,7 @@ TEST_F(ArchiverTest, gathers_new_blocks_and_writes_nothing_without) {
     EXPECT_EQ(problem(), "");
 }
 
-TEST_F(ArchiverTest, goes_on_with_another_source_when_one_is_away_or_lags) {
+TEST_F(ArchiverTest, switches_source_when_one_is_down_or_lags) {
     Archiver archiver = open({&one, &two});
     EXPECT_EQ(run(archiver, 300).source, "one");
     one.down = true;
@@ -211,12 +211,12 @@ TEST_F(ArchiverTest, goes_on_with_another_source_when_one_is_away_or_lags) {
     EXPECT_EQ(problem(), "");
 }
 
-TEST_F(ArchiverTest, asks_without_the_module_otento_too) {
+TEST_F(ArchiverTest, polls_a_source_without_the_otento_module) {
     one.otento = false;
-    Archiver unhelped = open({&one}, true);
-    EXPECT_EQ(run(unhelped, 300).state, State::failed);
-    EXPECT_NE(unhelped.status().text.find("--genesis"), std::string::npos);
-    EXPECT_TRUE(place.files.empty());
+    Archiver without_genesis = open({&one}, true);
+    EXPECT_EQ(run(without_genesis, 300).state, State::failed);
+    EXPECT_NE(without_genesis.status().text.find("--genesis"), std::string::npos);
+    EXPECT_TRUE(store.files.empty());
     one.otento = true;
     Archiver first = open({&one}, true);
     run(first, UINT64_MAX);
@@ -226,30 +226,30 @@ TEST_F(ArchiverTest, asks_without_the_module_otento_too) {
     EXPECT_EQ(run(archiver, 350).number, 350) << "the document is there";
 }
 
-TEST_F(ArchiverTest, takes_no_wrong_block_and_names_who_disagrees) {
+TEST_F(ArchiverTest, rejects_invalid_blocks_and_names_conflicting_sources) {
     Archiver archiver = open({&one, &two});
     run(archiver, 300);
     // Wrong in itself: the other one is asked.
-    one.lies[301] = one.blocks[302];
+    one.altered_blocks[301] = one.blocks[302];
     one.head = two.head = 305;
     EXPECT_EQ(run(archiver, 305).source, "two") << archiver.status().text;
     // Sound in itself, but not what the other one has.
     Bytes other = two.blocks[306];
     types::Block block = *types::decode_block(other);
     block.header.timestamp += 1;
-    two.lies[306] = types::encode_block(block);
+    two.altered_blocks[306] = types::encode_block(block);
     one.head = two.head = 306;
-    one.lies.clear();
+    one.altered_blocks.clear();
     clock.now_ms += 10'000;  // The first one is asked again.
     const Status& status = run(archiver, 306);
-    EXPECT_EQ(status.state, State::lie);
+    EXPECT_EQ(status.state, State::inconsistent);
     EXPECT_NE(status.text.find("block 306 is 0x"), std::string::npos) << status.text;
     EXPECT_NE(status.text.find("at two, but 0x"), std::string::npos) << status.text;
     EXPECT_EQ(status.number, 305) << "it is not archived";
     EXPECT_EQ(problem(), "");
 }
 
-TEST_F(ArchiverTest, notices_a_ledger_that_was_restored_to_an_earlier_block) {
+TEST_F(ArchiverTest, detects_a_chain_that_was_restored_to_an_earlier_block) {
     Archiver archiver = open({&one});
     run(archiver, 300);
     one.head = 200;
@@ -258,27 +258,27 @@ TEST_F(ArchiverTest, notices_a_ledger_that_was_restored_to_an_earlier_block) {
     }
     types::Block block = *types::decode_block(one.blocks[201]);
     block.header.timestamp += 1;
-    one.lies[201] = types::encode_block(block);
+    one.altered_blocks[201] = types::encode_block(block);
     one.head = 201;
     const Status& status = run(archiver, 301);
-    EXPECT_EQ(status.state, State::lie);
+    EXPECT_EQ(status.state, State::inconsistent);
     EXPECT_NE(status.text.find("restored to an earlier block needs a new place"), std::string::npos)
         << status.text;
 }
 
-TEST_F(ArchiverTest, ends_where_every_source_is_wrong) {
-    one.lies[150] = one.blocks[151];
+TEST_F(ArchiverTest, stops_when_every_source_sends_invalid_blocks) {
+    one.altered_blocks[150] = one.blocks[151];
     Archiver archiver = open({&one});
     const Status& status = run(archiver, 300);
-    EXPECT_EQ(status.state, State::lie);
+    EXPECT_EQ(status.state, State::inconsistent);
     EXPECT_NE(status.text.find("block 150 "), std::string::npos) << status.text;
 }
 
-TEST_F(ArchiverTest, keeps_to_one_ledger) {
+TEST_F(ArchiverTest, rejects_sources_of_another_chain) {
     Archiver archiver = open({&one}, true);
     run(archiver, UINT64_MAX);
     two.blocks = archive::testing::make_blocks(400);
-    const auto files = place.files;
+    const auto files = store.files;
     Archiver other = open({&two});
     EXPECT_EQ(run(other, 300).state, State::failed);
     EXPECT_NE(other.status().text.find("has the archive of another ledger"), std::string::npos);
@@ -289,19 +289,19 @@ TEST_F(ArchiverTest, keeps_to_one_ledger) {
     EXPECT_EQ(run(mixed, 320).state, State::failed);
     EXPECT_NE(mixed.status().text.find("two has another genesis block"), std::string::npos);
     // One that answers with another document than its own.
-    place.files.clear();
+    store.files.clear();
     two.blocks = one.blocks;
     two.genesis.replace(two.genesis.find("1337"), 4, "1338");
     two.genesis.replace(two.genesis.find("gasLimit"), 13, "gasLimit\": \"0x");
     Archiver wrong = open({&two});
     EXPECT_EQ(run(wrong, 300).state, State::failed);
-    EXPECT_TRUE(place.files.empty());
+    EXPECT_TRUE(store.files.empty());
 }
 
-TEST_F(ArchiverTest, waits_for_a_place_that_is_stuck) {
+TEST_F(ArchiverTest, retries_while_the_store_is_unavailable) {
     Archiver archiver = open({&one});
     run(archiver, 300);
-    place.fails = [](const std::string&) { return true; };
+    store.fails = [](const std::string&) { return true; };
     one.head = 310;
     while (archiver.step().state != State::stuck) {
         clock.now_ms += 50;
@@ -312,13 +312,13 @@ TEST_F(ArchiverTest, waits_for_a_place_that_is_stuck) {
         clock.now_ms += 1'000;
         ASSERT_EQ(archiver.step().state, State::stuck) << "whatever else goes well";
     }
-    place.fails = {};
+    store.fails = {};
     EXPECT_EQ(run(archiver, 320).number, 320);
     EXPECT_EQ(archiver.status().state, State::following);
     EXPECT_EQ(problem(), "");
 }
 
-TEST_F(ArchiverTest, stands_by_where_another_is_at_work_and_takes_over) {
+TEST_F(ArchiverTest, stands_by_for_another_archiver_and_takes_over) {
     Archiver first = open({&one});
     Archiver second = open({&one});
     run(first, 300);
@@ -327,9 +327,9 @@ TEST_F(ArchiverTest, stands_by_where_another_is_at_work_and_takes_over) {
     for (uint64_t head = 301; head <= 400; ++head) {
         one.head = head;
         run(first, head);
-        place.bytes_written = 0;
+        store.bytes_written = 0;
         clock.now_ms += 1'000;
-        standby += second.step().state == State::standby && place.bytes_written == 0 ? 1 : 0;
+        standby += second.step().state == State::standby && store.bytes_written == 0 ? 1 : 0;
     }
     EXPECT_GE(standby, 90);
     one.head = 410;
@@ -353,15 +353,15 @@ TEST_F(ArchiverTest, reports_a_source_that_is_behind_the_archive) {
 TEST_F(ArchiverTest, fills_a_gap_only_with_blocks_of_the_archived_chain) {
     Archiver first = open({&one}, true);
     run(first, UINT64_MAX);
-    place.files.erase(manifest().pieces.back().piece.name());
-    const auto damaged = place.files;
+    store.files.erase(manifest().segments.back().segment.name());
+    const auto damaged = store.files;
     two.blocks = archive::testing::fork_blocks(two.blocks, 290);
     for (const uint64_t head : {uint64_t{295}, uint64_t{310}}) {
         two.head = head;
         Archiver other = open({&two}, true);
         EXPECT_EQ(run(other, UINT64_MAX).state, State::failed);
         EXPECT_NE(other.status().text.find("--repair"), std::string::npos) << other.status().text;
-        EXPECT_EQ(place.files, damaged);
+        EXPECT_EQ(store.files, damaged);
     }
     Archiver both = open({&two, &one}, true);
     EXPECT_EQ(run(both, UINT64_MAX).state, State::done) << both.status().text;
@@ -404,17 +404,17 @@ TEST_F(ArchiverTest, records_no_generation_of_a_source_without_the_archived_head
     two.blocks = archive::testing::fork_blocks(two.blocks, 250);
     two.head = 310;
     Archiver forked = open({&two}, true);
-    EXPECT_EQ(run(forked, UINT64_MAX).state, State::lie);
+    EXPECT_EQ(run(forked, UINT64_MAX).state, State::inconsistent);
     EXPECT_EQ(manifest().generation, 0);
     EXPECT_EQ(manifest().members.at(0)[0], 0xaa);
-    EXPECT_EQ((*archive::find_ledger(place))->head, 300);
+    EXPECT_EQ((*archive::read_summary(store))->head, 300);
 }
 
 TEST_F(ArchiverTest, archives_nothing_from_a_lower_generation) {
     one.generation = 5;
     Archiver first = open({&one}, true);
     run(first, UINT64_MAX);
-    const auto files = place.files;
+    const auto files = store.files;
     two.generation = 4;
     two.blocks = archive::testing::fork_blocks(two.blocks, 301);
     two.head = 320;
@@ -426,7 +426,7 @@ TEST_F(ArchiverTest, archives_nothing_from_a_lower_generation) {
         << once.status().text;
     Archiver service = open({&two});
     EXPECT_EQ(settle(service).state, State::unreachable);
-    EXPECT_EQ(place.files, files);
+    EXPECT_EQ(store.files, files);
 
     one.head = 310;
     Archiver both = open({&two, &one}, true);
@@ -451,7 +451,7 @@ TEST_F(ArchiverTest, stops_when_another_archiver_records_a_higher_generation) {
     one.head = 310;
     EXPECT_EQ(settle(old_cluster).state, State::unreachable);
     old_cluster.finish();
-    EXPECT_EQ((*archive::find_ledger(place))->head, 300);
+    EXPECT_EQ((*archive::read_summary(store))->head, 300);
     EXPECT_EQ(manifest().generation, 2);
 }
 

@@ -1,6 +1,6 @@
 #include <tools/archiver/block_fetcher.hpp>
 
-#include <tools/archive/block_run.hpp>
+#include <tools/archive/block_check.hpp>
 
 #include <fmt/core.h>
 

@@ -1,7 +1,7 @@
 // Fetches blocks that an archive once had, and accepts only those of the archived chain.
 #pragma once
 
-#include <tools/archive/piece.hpp>
+#include <tools/archive/segment.hpp>
 #include <tools/follow/source.hpp>
 
 #include <span>

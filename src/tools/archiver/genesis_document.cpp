@@ -12,10 +12,10 @@ GenesisDocument describe_genesis(types::Genesis genesis) {
     const types::Block block = chain::genesis_block(genesis, state::genesis_root(genesis));
     std::string text = config::print_genesis(genesis);
     genesis.alloc.clear();
-    return {
-        .text = std::move(text),
-        .mark = {.chain_id = genesis.config.chain_id, .genesis = types::header_hash(block.header)},
-        .rules = config::print_genesis(genesis)};
+    return {.text = std::move(text),
+            .identity = {.chain_id = genesis.config.chain_id,
+                         .genesis = types::header_hash(block.header)},
+            .rules = config::print_genesis(genesis)};
 }
 
 }  // namespace

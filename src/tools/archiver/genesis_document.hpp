@@ -10,7 +10,7 @@ namespace otento::archiver {
 
 struct GenesisDocument {
     std::string text;  ///< As `otento init` keeps it: the same from every member.
-    archive::Mark mark;
+    archive::ChainIdentity identity;
     std::string rules;  ///< The same document without its accounts, for rules.json.
 };
 

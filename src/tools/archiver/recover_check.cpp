@@ -1,7 +1,7 @@
 #include <tools/archiver/recover_check.hpp>
 
 #include <tools/archive/damage.hpp>
-#include <tools/archive/run_reader.hpp>
+#include <tools/archive/segment_reader.hpp>
 
 #include <fmt/core.h>
 
@@ -11,9 +11,9 @@ namespace otento::archiver {
 namespace {
 
 /// Returns whether the archive and the survivor have the same block `number`.
-archive::PlaceResult<bool> same_block(archive::Place& place, const archive::Catalog& catalog,
+archive::PlaceResult<bool> same_block(archive::ObjectStore& store, const archive::Catalog& catalog,
                                       const SurvivorChain& survivor, uint64_t number) {
-    TRY(const auto archived, archive::read_block(place, catalog, number));
+    TRY(const auto archived, archive::read_block(store, catalog, number));
     const auto own = survivor.hash_of(number);
     if (!archived || !own) {
         return Err(
@@ -25,12 +25,12 @@ archive::PlaceResult<bool> same_block(archive::Place& place, const archive::Cata
 
 /// Returns the first block number at which the archive and the survivor differ, or at which one of
 /// them has ended. Both must have the same genesis block.
-archive::PlaceResult<uint64_t> first_difference(archive::Place& place,
+archive::PlaceResult<uint64_t> first_difference(archive::ObjectStore& store,
                                                 const archive::Catalog& catalog,
                                                 const SurvivorChain& survivor) {
     uint64_t different = std::min(catalog.head().value_or(0), survivor.head);
     TRY(const bool agree, different == 0 ? archive::PlaceResult<bool>(true)
-                                         : same_block(place, catalog, survivor, different));
+                                         : same_block(store, catalog, survivor, different));
     if (agree) {
         return different + 1;
     }
@@ -38,7 +38,7 @@ archive::PlaceResult<uint64_t> first_difference(archive::Place& place,
     while (different - same > 1) {
         const uint64_t middle = same + (different - same) / 2;
         // A node that joined recently lacks old blocks. The search then reports a later block.
-        const auto result = same_block(place, catalog, survivor, middle);
+        const auto result = same_block(store, catalog, survivor, middle);
         (result.value_or(true) ? same : different) = middle;
     }
     return different;
@@ -50,57 +50,57 @@ RecoverCheck cannot_compare(const archive::PlaceFailure& failure) {
                     failure.text};
 }
 
-RecoverCheck compare_blocks(archive::Place& place, const archive::Catalog& catalog,
+RecoverCheck compare_blocks(archive::ObjectStore& store, const archive::Catalog& catalog,
                             const SurvivorChain& survivor) {
     const auto newest = catalog.newest_file();
     const uint64_t last = newest ? newest->last : 0;
-    auto intact = archive::check_manifest(place, catalog);
+    auto intact = archive::check_manifest(store, catalog);
     if (intact) {
-        intact = archive::check_file_list(place, catalog);
+        intact = archive::check_file_list(store, catalog);
     }
-    const auto first_lost = first_difference(place, catalog, survivor);
+    const auto first_lost = first_difference(store, catalog, survivor);
     if (first_lost && *first_lost <= std::min(catalog.head().value_or(0), survivor.head)) {
         return {.objection = RecoverObjection::blocks_lost,
                 .text = fmt::format("block {0} in the archive {1} differs from this node's block "
                                     "{0}: the archived blocks {0} to {2} would be lost",
-                                    *first_lost, place.name(), last)};
+                                    *first_lost, store.name(), last)};
     }
     if (last > survivor.head) {
         return {.objection = RecoverObjection::blocks_lost,
                 .text = fmt::format("the archive {} ends at block {}, but this node ends at block "
                                     "{}: blocks {} to {} would be lost",
-                                    place.name(), last, survivor.head, survivor.head + 1, last)};
+                                    store.name(), last, survivor.head, survivor.head + 1, last)};
     }
     if (!intact || !first_lost) {
         return cannot_compare(intact ? first_lost.error() : intact.error());
     }
     return {.text = fmt::format("The archive {} ends at block {}, and this node has that block",
-                                place.name(), last)};
+                                store.name(), last)};
 }
 
 }  // namespace
 
-RecoverCheck check_recovery(archive::Place& place, const SurvivorChain& survivor) {
-    const auto found = archive::read_catalog(place);
+RecoverCheck check_recovery(archive::ObjectStore& store, const SurvivorChain& survivor) {
+    const auto found = archive::read_catalog(store);
     if (!found) {
         return cannot_compare(found.error());
     }
     if (!*found) {
-        return cannot_compare({.text = fmt::format("there is no archive at {}", place.name())});
+        return cannot_compare({.text = fmt::format("there is no archive at {}", store.name())});
     }
     const archive::Catalog& catalog = **found;
-    if (catalog.mark.genesis != survivor.genesis) {
+    if (catalog.identity.genesis != survivor.genesis) {
         return {.objection = RecoverObjection::other_ledger,
                 .text = fmt::format("the archive {} has another genesis block than this node",
-                                    place.name())};
+                                    store.name())};
     }
-    RecoverCheck out = compare_blocks(place, catalog, survivor);
+    RecoverCheck out = compare_blocks(store, catalog, survivor);
     out.generation = catalog.manifest ? catalog.manifest->generation : 0;
     if (out.generation > survivor.generation) {
         out.text = fmt::format(
             "the archive {} has generation {}, but this node has generation {}: the ledger has "
             "already been restored or recovered without this node{}",
-            place.name(), out.generation, survivor.generation,
+            store.name(), out.generation, survivor.generation,
             out.objection == RecoverObjection::none ? "" : ", and " + out.text);
         out.objection = RecoverObjection::later_generation;
     }

@@ -1,7 +1,7 @@
 // Decides whether `otento recover` would discard blocks that an archive has.
 #pragma once
 
-#include <tools/archive/place.hpp>
+#include <tools/archive/object_store.hpp>
 
 #include <functional>
 #include <optional>
@@ -33,6 +33,7 @@ struct RecoverCheck {
 };
 
 /// Compares the archive's generation and newest block with the survivor's.
-[[nodiscard]] RecoverCheck check_recovery(archive::Place& place, const SurvivorChain& survivor);
+[[nodiscard]] RecoverCheck check_recovery(archive::ObjectStore& store,
+                                          const SurvivorChain& survivor);
 
 }  // namespace otento::archiver

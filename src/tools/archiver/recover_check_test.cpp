@@ -9,11 +9,11 @@ namespace {
 
 class RecoverCheckTest : public ::testing::Test {
   protected:
-    RecoverCheckTest() { archive::testing::fill(place, blocks, {{0, 9}, {10, 19}, {20, 29}}); }
+    RecoverCheckTest() { archive::testing::fill(store, blocks, {{0, 9}, {10, 19}, {20, 29}}); }
 
     RecoverCheck check(const std::vector<Bytes>& own, uint64_t head, uint64_t generation = 0) {
         return check_recovery(
-            place, {.genesis = archive::testing::hash_of(own[0]),
+            store, {.genesis = archive::testing::hash_of(own[0]),
                     .head = head,
                     .generation = generation,
                     .hash_of = [&own](uint64_t number) {
@@ -24,7 +24,7 @@ class RecoverCheckTest : public ::testing::Test {
     }
 
     const std::vector<Bytes> blocks = archive::testing::make_blocks(40);
-    archive::testing::MemoryPlace place;
+    archive::testing::MemoryStore store;
 };
 
 TEST_F(RecoverCheckTest, accepts_a_survivor_that_has_every_archived_block) {
@@ -44,7 +44,7 @@ TEST_F(RecoverCheckTest, names_the_blocks_that_would_be_lost) {
 }
 
 TEST_F(RecoverCheckTest, rejects_a_survivor_of_an_earlier_generation) {
-    archive::testing::set_generation(place, 7);
+    archive::testing::set_generation(store, 7);
     EXPECT_EQ(check(blocks, 29, 6).objection, RecoverObjection::later_generation);
     EXPECT_EQ(check(blocks, 29, 6).generation, 7);
     EXPECT_EQ(check(blocks, 29, 7).objection, RecoverObjection::none);
@@ -56,12 +56,12 @@ TEST_F(RecoverCheckTest, rejects_what_it_cannot_compare) {
     EXPECT_EQ(check(own, 39).objection, RecoverObjection::unreadable);
     own[0] = blocks[1];
     EXPECT_EQ(check(own, 39).objection, RecoverObjection::other_ledger);
-    place.files.erase(archive::testing::store(place, blocks, 10, 19).piece.name());
+    store.files.erase(archive::testing::write_segment(store, blocks, 10, 19).segment.name());
     EXPECT_EQ(check(blocks, 39).objection, RecoverObjection::unreadable);
     EXPECT_THAT(check(blocks, 15).text, ::testing::HasSubstr("blocks 16 to 29 would be lost"));
-    place.files.clear();
+    store.files.clear();
     EXPECT_EQ(check(blocks, 39).objection, RecoverObjection::unreadable);
-    place.fails = [](const std::string&) { return true; };
+    store.fails = [](const std::string&) { return true; };
     EXPECT_EQ(check(blocks, 39).objection, RecoverObjection::unreadable);
 }
 

@@ -3,7 +3,7 @@
 #include <common/crypto/precompiles.hpp>
 #include <tools/archive/damage.hpp>
 #include <tools/archive/rules_file.hpp>
-#include <tools/archive/run_reader.hpp>
+#include <tools/archive/segment_reader.hpp>
 #include <tools/archiver/block_fetcher.hpp>
 #include <tools/archiver/genesis_document.hpp>
 
@@ -16,13 +16,14 @@ namespace otento::archiver {
 namespace {
 
 using archive::Catalog;
-using archive::ListedPiece;
-using archive::Piece;
+using archive::ManifestEntry;
 using archive::PlaceResult;
+using archive::Segment;
 
-Err<archive::PlaceFailure> cannot_repair(const archive::Place& place, std::string_view reason) {
+Err<archive::PlaceFailure> cannot_repair(const archive::ObjectStore& store,
+                                         std::string_view reason) {
     return Err(
-        archive::PlaceFailure{.text = fmt::format("cannot repair {}: {}", place.name(), reason)});
+        archive::PlaceFailure{.text = fmt::format("cannot repair {}: {}", store.name(), reason)});
 }
 
 /// Returns the source's genesis hash if the source has the archive's newest block.
@@ -37,7 +38,7 @@ Result<Hash, std::string> match_source(follow::Source& source, const Catalog& ca
     if (!*first || !*last) {
         return Err(fmt::format("{} does not have block {}", source.endpoint(), number));
     }
-    if (newest ? !newest->ends_with((*last)->hash) : (*last)->hash != catalog.mark.genesis) {
+    if (newest ? !newest->ends_with((*last)->hash) : (*last)->hash != catalog.identity.genesis) {
         return Err(fmt::format("{} has a different block {}", source.endpoint(), number));
     }
     return (*first)->hash;
@@ -46,34 +47,34 @@ Result<Hash, std::string> match_source(follow::Source& source, const Catalog& ca
 /// One run of repair().
 class Repair {
   public:
-    Repair(archive::Place& place, const RepairOptions& options)
-        : place_(place), options_(options) {}
+    Repair(archive::ObjectStore& store, const RepairOptions& options)
+        : store_(store), options_(options) {}
 
     PlaceResult<void> run(std::span<const std::unique_ptr<follow::Source>> sources) {
         TRY_VOID(open());
         TRY_VOID(choose_sources(sources));
         TRY_VOID(repair_named_files());
         TRY_VOID(fill_gaps());
-        TRY(const Hash genesis_sha256, repair_genesis_and_mark());
+        TRY(const Hash genesis_sha256, repair_genesis_and_identity());
         TRY_VOID(repair_rules());
         return repair_manifest(genesis_sha256);
     }
 
   private:
     struct IntactFile {
-        ListedPiece listed;
+        ManifestEntry listed;
         Hash parent;  ///< Parent hash of its first block.
     };
 
     PlaceResult<void> open() {
-        const auto mark = archive::read_mark(place_);
-        if (!mark && !mark.error().damaged) {
-            return Err(mark.error());
+        const auto identity = archive::read_identity(store_);
+        if (!identity && !identity.error().damaged) {
+            return Err(identity.error());
         }
-        mark_ = mark.value_or(std::nullopt);
+        identity_ = identity.value_or(std::nullopt);
         TRY_VOID(rescan());
-        if (!mark_ && !catalog_.newest_file()) {
-            return cannot_repair(place_,
+        if (!identity_ && !catalog_.newest_file()) {
+            return cannot_repair(store_,
                                  "there is no archive here; run the command without "
                                  "--repair to create one");
         }
@@ -81,7 +82,7 @@ class Repair {
     }
 
     PlaceResult<void> rescan() {
-        TRY(catalog_, archive::scan_files(place_, mark_.value_or(archive::Mark{})));
+        TRY(catalog_, archive::scan_files(store_, identity_.value_or(archive::ChainIdentity{})));
         return {};
     }
 
@@ -97,7 +98,7 @@ class Repair {
             }
         }
         if (sources_.empty()) {
-            return cannot_repair(place_,
+            return cannot_repair(store_,
                                  fmt::format("no source has the archived chain ({}); name an "
                                              "up-to-date node of this ledger with --from",
                                              errors));
@@ -107,13 +108,13 @@ class Repair {
 
     PlaceResult<void> check_stop() const {
         if (options_.stop && options_.stop()) {
-            return cannot_repair(place_, "interrupted; run the same command again to continue");
+            return cannot_repair(store_, "interrupted; run the same command again to continue");
         }
         return {};
     }
 
     PlaceResult<void> write(const std::string& file, BytesView content) {
-        TRY_VOID(place_.replace(file, content));
+        TRY_VOID(store_.replace(file, content));
         if (options_.repaired) {
             options_.repaired(file);
         }
@@ -124,7 +125,7 @@ class Repair {
         TRY_VOID(check_stop());
         auto blocks = fetch_blocks(sources_, range, last_hash);
         if (!blocks) {
-            return cannot_repair(place_, blocks.error());
+            return cannot_repair(store_, blocks.error());
         }
         return *std::move(blocks);
     }
@@ -137,74 +138,77 @@ class Repair {
         const size_t last = index + count - 1;
         const BytesView content =
             BytesView(blocks.encoded).subspan(begin, blocks.ends[last] - begin);
-        const Piece piece{.first = first + index,
-                          .last = first + last,
-                          .tip = FixedBytes<8>::from(BytesView(blocks.hashes[last]).first(8)),
-                          .bytes = content.size()};
-        TRY_VOID(write(piece.name(), content));
-        intact_[piece.name()] = {.listed = {.piece = piece,
-                                            .sha256 = crypto::sha256(content),
-                                            .hash = blocks.hashes[last]},
-                                 .parent = index == 0 ? blocks.parent : blocks.hashes[index - 1]};
+        const Segment segment{
+            .first = first + index,
+            .last = first + last,
+            .hash_prefix = FixedBytes<8>::from(BytesView(blocks.hashes[last]).first(8)),
+            .bytes = content.size()};
+        TRY_VOID(write(segment.name(), content));
+        intact_[segment.name()] = {.listed = {.segment = segment,
+                                              .sha256 = crypto::sha256(content),
+                                              .hash = blocks.hashes[last]},
+                                   .parent = index == 0 ? blocks.parent : blocks.hashes[index - 1]};
         return {};
     }
 
     /// Writes a file again under its old name, which a running archiver may still refer to.
-    PlaceResult<void> refetch(const Piece& piece) {
-        TRY(const auto blocks, fetch({.first = piece.first, .last = piece.last}, piece.tip));
-        return write_blocks(blocks, piece.first, 0, blocks.hashes.size());
+    PlaceResult<void> refetch(const Segment& segment) {
+        TRY(const auto blocks,
+            fetch({.first = segment.first, .last = segment.last}, segment.hash_prefix));
+        return write_blocks(blocks, segment.first, 0, blocks.hashes.size());
     }
 
     /// Reads a file and replaces it if it is damaged. The file's content decides, because the
     /// manifest's checksum may itself be damaged. Returns null if an archiver has just merged the
     /// file into another one.
-    PlaceResult<const IntactFile*> ensure_intact(const Piece& piece) {
-        const std::string name = piece.name();
+    PlaceResult<const IntactFile*> ensure_intact(const Segment& segment) {
+        const std::string name = segment.name();
         if (intact_.contains(name)) {
             return &intact_.at(name);
         }
         TRY_VOID(check_stop());
-        TRY(auto content, place_.read(name));
+        TRY(auto content, store_.read(name));
         if (!content) {
             return nullptr;
         }
-        IntactFile file{.listed = {.piece = piece, .sha256 = crypto::sha256(*content), .hash = {}},
-                        .parent = {}};
-        file.listed.piece.bytes = content->size();
+        IntactFile file{
+            .listed = {.segment = segment, .sha256 = crypto::sha256(*content), .hash = {}},
+            .parent = {}};
+        file.listed.segment.bytes = content->size();
         const auto checked =
-            archive::check_piece(piece, *std::move(content), piece.first, {},
-                                 [&](const archive::CheckedBlock& block, BytesView) {
-                                     if (block.header.number == piece.first) {
-                                         file.parent = block.header.parent_hash;
-                                     }
-                                     return true;
-                                 });
+            archive::check_segment(segment, *std::move(content), segment.first, {},
+                                   [&](const archive::CheckedBlock& block, BytesView) {
+                                       if (block.header.number == segment.first) {
+                                           file.parent = block.header.parent_hash;
+                                       }
+                                       return true;
+                                   });
         if (checked) {
             file.listed.hash = checked->hash;
             intact_[name] = file;
         } else {
-            TRY_VOID(refetch(piece));
+            TRY_VOID(refetch(segment));
         }
         return &intact_.at(name);
     }
 
     /// Repairs the files that exist, and the missing files that the manifest lists.
     PlaceResult<void> repair_named_files() {
-        for (const auto* const files : {&catalog_.pieces, &catalog_.others}) {
-            for (const Piece& piece : *files) {
-                TRY_VOID(ensure_intact(piece));
+        for (const auto* const files : {&catalog_.segments, &catalog_.extra_segments}) {
+            for (const Segment& segment : *files) {
+                TRY_VOID(ensure_intact(segment));
             }
         }
         if (!catalog_.manifest) {
             return {};
         }
         const auto gaps = catalog_.missing_blocks();
-        for (const ListedPiece& listed : catalog_.manifest->pieces) {
+        for (const ManifestEntry& listed : catalog_.manifest->segments) {
             const auto overlaps = [&listed](const archive::BlockRange& gap) {
-                return gap.first <= listed.piece.last && listed.piece.first <= gap.last;
+                return gap.first <= listed.segment.last && listed.segment.first <= gap.last;
             };
             if (std::ranges::any_of(gaps, overlaps)) {
-                TRY_VOID(refetch(listed.piece));
+                TRY_VOID(refetch(listed.segment));
             }
         }
         return {};
@@ -215,8 +219,9 @@ class Repair {
     PlaceResult<void> fill_gaps() {
         TRY_VOID(rescan());
         for (const archive::BlockRange& gap : catalog_.missing_blocks()) {
-            const auto following = std::ranges::find(catalog_.others, gap.last + 1, &Piece::first);
-            TRY(const IntactFile* const file, following == catalog_.others.end()
+            const auto following =
+                std::ranges::find(catalog_.extra_segments, gap.last + 1, &Segment::first);
+            TRY(const IntactFile* const file, following == catalog_.extra_segments.end()
                                                   ? PlaceResult<const IntactFile*>(nullptr)
                                                   : ensure_intact(*following));
             if (file == nullptr) {
@@ -243,7 +248,7 @@ class Repair {
             for (const uint64_t end : std::span(blocks.ends).subspan(index)) {
                 ends.push_back(end - begin);
             }
-            const size_t count = archive::piece_length(first + index, ends);
+            const size_t count = archive::segment_length(first + index, ends);
             TRY_VOID(write_blocks(blocks, first, index, count));
             index += count;
         }
@@ -251,7 +256,7 @@ class Repair {
     }
 
     Err<archive::PlaceFailure> files_changed() const {
-        return cannot_repair(place_,
+        return cannot_repair(store_,
                              "its files changed during the repair; stop the archiver and "
                              "run the same command again");
     }
@@ -259,7 +264,7 @@ class Repair {
     /// Parses a genesis document. Returns nothing unless it produces the chain's genesis block.
     std::optional<GenesisDocument> accept_genesis(std::string_view text) const {
         auto document = read_genesis_document(text, archive::GENESIS_FILE);
-        return document && document->mark.genesis == genesis_hash_
+        return document && document->identity.genesis == genesis_hash_
                    ? std::optional(*std::move(document))
                    : std::nullopt;
     }
@@ -269,9 +274,9 @@ class Repair {
         if (!options_.genesis.empty()) {
             auto document = accept_genesis(options_.genesis);
             // The genesis hash does not cover the chain ID.
-            if (!document ||
-                (mark_ && mark_->genesis == genesis_hash_ && *mark_ != document->mark)) {
-                return cannot_repair(place_,
+            if (!document || (identity_ && identity_->genesis == genesis_hash_ &&
+                              *identity_ != document->identity)) {
+                return cannot_repair(store_,
                                      "the file named by --genesis is not this ledger's "
                                      "genesis document; use geth/genesis.json of a node");
             }
@@ -287,8 +292,8 @@ class Repair {
     }
 
     /// Returns the SHA-256 of the intact genesis document.
-    PlaceResult<Hash> repair_genesis_and_mark() {
-        const auto stored = archive::read_genesis_file(place_, catalog_);
+    PlaceResult<Hash> repair_genesis_and_identity() {
+        const auto stored = archive::read_genesis_file(store_, catalog_);
         if (!stored && !stored.error().damaged) {
             return Err(stored.error());
         }
@@ -305,12 +310,13 @@ class Repair {
         }
         if (!document) {
             return cannot_repair(
-                place_, fmt::format("{} is damaged and no source serves the genesis document; "
+                store_, fmt::format("{} is damaged and no source serves the genesis document; "
                                     "name a node's geth/genesis.json with --genesis",
                                     archive::GENESIS_FILE));
         }
-        if (mark_ != document->mark) {
-            TRY_VOID(write(archive::MARK_FILE, bytes_of(archive::print_mark(document->mark))));
+        if (identity_ != document->identity) {
+            TRY_VOID(write(archive::IDENTITY_FILE,
+                           bytes_of(archive::print_identity(document->identity))));
         }
         return crypto::sha256(content);
     }
@@ -318,7 +324,7 @@ class Repair {
     /// Rewrites a damaged rules.json. A missing one is not damage, because older archives have
     /// none.
     PlaceResult<void> repair_rules() {
-        const auto stored = archive::read_rules_file(place_);
+        const auto stored = archive::read_rules_file(store_);
         if (stored) {
             return {};
         }
@@ -328,7 +334,7 @@ class Repair {
         TRY(const auto document, replacement_genesis());
         if (!document) {
             return cannot_repair(
-                place_, fmt::format("{} is damaged and no source serves the genesis document; "
+                store_, fmt::format("{} is damaged and no source serves the genesis document; "
                                     "name a node's geth/genesis.json with --genesis",
                                     archive::RULES_FILE));
         }
@@ -336,11 +342,11 @@ class Repair {
     }
 
     /// Sets the generation and members from the source with the highest generation.
-    PlaceResult<void> ask_generation(archive::Manifest& manifest) const {
+    PlaceResult<void> fetch_generation(archive::Manifest& manifest) const {
         for (follow::Source* const source : sources_) {
             const auto reported = source->identity();
             if (!reported) {
-                return cannot_repair(place_, reported.error().text);
+                return cannot_repair(store_, reported.error().text);
             }
             const uint64_t generation =
                 std::min(reported->generation.value_or(0), archive::GENERATION_MAX);
@@ -357,13 +363,13 @@ class Repair {
 
     PlaceResult<void> repair_manifest(const Hash& genesis_sha256) {
         TRY_VOID(rescan());
-        const auto is_correct = [this](const ListedPiece& listed) {
-            const auto file = intact_.find(listed.piece.name());
+        const auto is_correct = [this](const ManifestEntry& listed) {
+            const auto file = intact_.find(listed.segment.name());
             return file == intact_.end() || file->second.listed == listed;
         };
         const std::optional<archive::Manifest>& old = catalog_.manifest;
         if (old && old->genesis_sha256 == genesis_sha256 &&
-            std::ranges::all_of(old->pieces, is_correct)) {
+            std::ranges::all_of(old->segments, is_correct)) {
             return {};
         }
         if (!catalog_.missing_blocks().empty()) {
@@ -371,21 +377,21 @@ class Repair {
         }
         archive::Manifest manifest = old.value_or(archive::Manifest{});
         manifest.genesis_sha256 = genesis_sha256;
-        manifest.pieces.clear();
-        for (const Piece& piece : catalog_.pieces) {
-            TRY(const IntactFile* const file, ensure_intact(piece));
+        manifest.segments.clear();
+        for (const Segment& segment : catalog_.segments) {
+            TRY(const IntactFile* const file, ensure_intact(segment));
             if (file == nullptr) {
                 return files_changed();
             }
-            manifest.pieces.push_back(file->listed);
+            manifest.segments.push_back(file->listed);
         }
-        TRY_VOID(ask_generation(manifest));
+        TRY_VOID(fetch_generation(manifest));
         return write(archive::MANIFEST_FILE, bytes_of(archive::print_manifest(manifest)));
     }
 
-    archive::Place& place_;
+    archive::ObjectStore& store_;
     const RepairOptions& options_;
-    std::optional<archive::Mark> mark_;  ///< Empty if the file is missing or damaged.
+    std::optional<archive::ChainIdentity> identity_;  ///< Empty if the file is missing or damaged.
     Catalog catalog_;
     std::vector<follow::Source*> sources_;  ///< Those that have the archived chain.
     Hash genesis_hash_;
@@ -394,14 +400,14 @@ class Repair {
 
 }  // namespace
 
-PlaceResult<archive::VerifyReport> repair(archive::Place& place,
+PlaceResult<archive::VerifyReport> repair(archive::ObjectStore& store,
                                           std::span<const std::unique_ptr<follow::Source>> sources,
                                           const RepairOptions& options) {
-    TRY_VOID(Repair(place, options).run(sources));
-    auto report = archive::verify(place);
+    TRY_VOID(Repair(store, options).run(sources));
+    auto report = archive::verify(store);
     if (!report && report.error().damaged) {
         return cannot_repair(
-            place, fmt::format("it holds intact files of different chains, and a repair never "
+            store, fmt::format("it holds intact files of different chains, and a repair never "
                                "replaces those. Remove the file of the wrong chain first. {}",
                                report.error().text));
     }

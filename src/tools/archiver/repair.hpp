@@ -1,7 +1,7 @@
 // Repairs a damaged archive from running nodes.
 #pragma once
 
-#include <tools/archive/place.hpp>
+#include <tools/archive/object_store.hpp>
 #include <tools/archive/verify.hpp>
 #include <tools/follow/source.hpp>
 
@@ -26,7 +26,7 @@ struct RepairOptions {
 /// that the archive still holds, in a file name or as the parent of a later block. An intact block
 /// file is never replaced. An interrupted repair can be run again.
 [[nodiscard]] archive::PlaceResult<archive::VerifyReport> repair(
-    archive::Place& place, std::span<const std::unique_ptr<follow::Source>> sources,
+    archive::ObjectStore& store, std::span<const std::unique_ptr<follow::Source>> sources,
     const RepairOptions& options);
 
 }  // namespace otento::archiver

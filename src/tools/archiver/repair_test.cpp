@@ -22,9 +22,9 @@ class RepairTest : public ::testing::Test {
         node.genesis = config::print_genesis(genesis);
         node.head = 299;
         node.generation = 7;
-        const archive::Mark mark{.chain_id = genesis.config.chain_id,
-                                 .genesis = archive::testing::hash_of(node.blocks[0])};
-        const auto writer = *archive::Writer::open(place, mark, node.genesis);
+        const archive::ChainIdentity identity{.chain_id = genesis.config.chain_id,
+                                              .genesis = archive::testing::hash_of(node.blocks[0])};
+        const auto writer = *archive::Writer::open(store, identity, node.genesis);
         for (size_t number = 0; number < 30; ++number) {
             writer->add(*archive::check_block(node.blocks[number]), node.blocks[number]);
             if (number % 10 == 9) {
@@ -34,7 +34,7 @@ class RepairTest : public ::testing::Test {
         archive::NodeKey member;
         std::fill_n(member.data(), member.size(), uint8_t{0xaa});
         ASSERT_TRUE(writer->record_generation(7, {member}).has_value());
-        intact = place.files;
+        intact = store.files;
     }
 
     /// Returns the error, or an empty string.
@@ -48,25 +48,25 @@ class RepairTest : public ::testing::Test {
         }
         repaired.clear();
         const auto report =
-            repair(place, sources,
+            repair(store, sources,
                    {.genesis = std::move(genesis),
                     .repaired = [this](const std::string& name) { repaired.push_back(name); }});
         return report ? std::string() : report.error().text;
     }
     std::string file(uint64_t first) {
-        return archive::testing::store(place, node.blocks, first, first + 9).piece.name();
+        return archive::testing::write_segment(store, node.blocks, first, first + 9).segment.name();
     }
 
     testing::NodeScript node;
-    archive::testing::MemoryPlace place;
+    archive::testing::MemoryStore store;
     std::map<std::string, Bytes> intact;
     std::vector<std::string> repaired;
 };
 
 TEST_F(RepairTest, writes_nothing_to_an_intact_archive) {
-    place.bytes_written = 0;
+    store.bytes_written = 0;
     EXPECT_EQ(repair_from({&node}), "");
-    EXPECT_EQ(place.bytes_written, 0);
+    EXPECT_EQ(store.bytes_written, 0);
 }
 
 TEST_F(RepairTest, restores_any_missing_empty_cut_or_corrupted_file) {
@@ -77,56 +77,56 @@ TEST_F(RepairTest, restores_any_missing_empty_cut_or_corrupted_file) {
         const Bytes cut = to_bytes(BytesView(content).first(content.size() / 2));
         for (const auto& damaged :
              std::vector<std::optional<Bytes>>{std::nullopt, Bytes{}, cut, flipped}) {
-            place.files = intact;
-            place.files.erase(name);
+            store.files = intact;
+            store.files.erase(name);
             if (damaged) {
-                place.files[name] = *damaged;
+                store.files[name] = *damaged;
             }
             EXPECT_EQ(repair_from({&node}), "") << name;
             EXPECT_EQ(repaired, std::vector{name});
-            EXPECT_TRUE(place.files == intact) << name;
+            EXPECT_TRUE(store.files == intact) << name;
         }
     }
 }
 
 TEST_F(RepairTest, fills_a_long_gap_although_all_documents_are_lost) {
-    place.files.erase(file(0));
-    archive::testing::store(place, node.blocks, 280, 289);
+    store.files.erase(file(0));
+    archive::testing::write_segment(store, node.blocks, 280, 289);
     for (const char* const name :
-         {archive::MARK_FILE, archive::MANIFEST_FILE, archive::GENESIS_FILE}) {
-        place.files.erase(name);
+         {archive::IDENTITY_FILE, archive::MANIFEST_FILE, archive::GENESIS_FILE}) {
+        store.files.erase(name);
     }
     EXPECT_EQ(repair_from({&node}), "");
-    const auto ledger = archive::find_ledger(place);
-    EXPECT_EQ((*ledger)->head, 289);
-    EXPECT_EQ((*ledger)->generation, 7);
+    const auto summary = archive::read_summary(store);
+    EXPECT_EQ((*summary)->head, 289);
+    EXPECT_EQ((*summary)->generation, 7);
 }
 
-TEST_F(RepairTest, takes_no_block_from_another_chain) {
+TEST_F(RepairTest, accepts_no_block_from_another_chain) {
     testing::NodeScript other = node;
     other.blocks = archive::testing::fork_blocks(node.blocks, 15);
     // This source has the archive's newest block, but serves other blocks for the gap.
     testing::NodeScript inconsistent = node;
     for (uint64_t number = 15; number < 20; ++number) {
-        inconsistent.lies[number] = other.blocks[number];
+        inconsistent.altered_blocks[number] = other.blocks[number];
     }
     for (const bool listed : {true, false}) {
-        place.files.erase(file(10));
+        store.files.erase(file(10));
         if (!listed) {
-            place.files.erase(archive::MANIFEST_FILE);
+            store.files.erase(archive::MANIFEST_FILE);
         }
-        const auto damaged = place.files;
+        const auto damaged = store.files;
         EXPECT_THAT(repair_from({&other}), ::testing::HasSubstr("has a different block 29"));
         EXPECT_THAT(repair_from({&inconsistent}),
                     ::testing::HasSubstr("block 19 is not the block"));
-        EXPECT_TRUE(place.files == damaged);
+        EXPECT_TRUE(store.files == damaged);
         EXPECT_EQ(repair_from({&other, &inconsistent, &node}), "");
-        EXPECT_TRUE(place.files == intact);
+        EXPECT_TRUE(store.files == intact);
     }
 }
 
 TEST_F(RepairTest, needs_the_genesis_document_from_the_user_if_no_source_serves_it) {
-    place.files.erase(archive::GENESIS_FILE);
+    store.files.erase(archive::GENESIS_FILE);
     node.otento = false;
     EXPECT_THAT(repair_from({&node}), ::testing::HasSubstr("with --genesis"));
     types::Genesis other = chain::testing::genesis();
@@ -134,33 +134,33 @@ TEST_F(RepairTest, needs_the_genesis_document_from_the_user_if_no_source_serves_
     EXPECT_THAT(repair_from({&node}, config::print_genesis(other)),
                 ::testing::HasSubstr("is not this ledger's genesis document"));
     EXPECT_EQ(repair_from({&node}, node.genesis), "");
-    EXPECT_TRUE(place.files == intact);
+    EXPECT_TRUE(store.files == intact);
 }
 
-TEST_F(RepairTest, leaves_a_newer_format_and_an_empty_place_alone) {
-    place.files[archive::MANIFEST_FILE] = to_bytes(bytes_of(R"({"format": 2})"));
+TEST_F(RepairTest, does_not_modify_a_newer_format_or_an_empty_store) {
+    store.files[archive::MANIFEST_FILE] = to_bytes(bytes_of(R"({"format": 2})"));
     EXPECT_THAT(repair_from({&node}), ::testing::HasSubstr("has format 2"));
     EXPECT_TRUE(repaired.empty());
-    place.files.clear();
+    store.files.clear();
     EXPECT_THAT(repair_from({&node}), ::testing::HasSubstr("there is no archive here"));
 }
 
 TEST_F(RepairTest, continues_after_a_failure_at_any_operation) {
-    place.files.erase(file(10));
-    place.files[file(20)].resize(10);
-    place.files[archive::MANIFEST_FILE].resize(10);
-    place.files[archive::GENESIS_FILE].resize(10);
-    const auto damaged = place.files;
+    store.files.erase(file(10));
+    store.files[file(20)].resize(10);
+    store.files[archive::MANIFEST_FILE].resize(10);
+    store.files[archive::GENESIS_FILE].resize(10);
+    const auto damaged = store.files;
     for (uint64_t limit = 1;; ++limit) {
-        place.files = damaged;
-        place.operations = 0;
-        place.fails = [&](const std::string&) { return place.operations >= limit; };
+        store.files = damaged;
+        store.operations = 0;
+        store.fails = [&](const std::string&) { return store.operations >= limit; };
         if (repair_from({&node}).empty()) {
             break;
         }
-        place.fails = {};
+        store.fails = {};
         ASSERT_EQ(repair_from({&node}), "") << limit;
-        ASSERT_TRUE(place.files == intact) << limit;
+        ASSERT_TRUE(store.files == intact) << limit;
     }
 }
 

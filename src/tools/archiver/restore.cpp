@@ -2,7 +2,7 @@
 
 #include <cluster/consensus/seal.hpp>
 #include <common/base/clock.hpp>
-#include <tools/archive/run_reader.hpp>
+#include <tools/archive/segment_reader.hpp>
 #include <tools/archiver/restore_plan.hpp>
 #include <tools/migrate/block_file.hpp>
 
@@ -18,20 +18,20 @@ using migrate::ImportProgress;
 using migrate::ImportReport;
 
 /// Blocks of one file that are wanted.
-struct Wanted {
+struct SelectedBlocks {
     size_t bytes = 0;
     bool last = false;  ///< None behind them is.
 };
 
 /// Adds up what the imports of single files tell.
-class Total {
+class ProgressTotal {
   public:
-    Total(const archive::Catalog& catalog, uint64_t next, const RestoreOptions& options,
-          const Clock& clock)
+    ProgressTotal(const archive::Catalog& catalog, uint64_t next, const RestoreOptions& options,
+                  const Clock& clock)
         : options_(options), clock_(clock), started_ns_(clock.monotonic_ns()) {
-        for (const archive::Piece& piece : catalog.pieces) {
-            if (piece.last >= next && piece.first <= options.to_block) {
-                bytes_total_ += piece.bytes;
+        for (const archive::Segment& segment : catalog.segments) {
+            if (segment.last >= next && segment.first <= options.to_block) {
+                bytes_total_ += segment.bytes;
             }
         }
     }
@@ -47,10 +47,10 @@ class Total {
                 .bytes_total = bytes_total_};
     }
     void add(const ImportProgress& file) { before_ = with(file); }
-    void tell(const ImportProgress& file) {
+    void report(const ImportProgress& file) {
         const uint64_t now_ns = clock_.monotonic_ns();
-        if (options_.import.progress && now_ns - told_ns_ >= options_.import.progress_ns) {
-            told_ns_ = now_ns;
+        if (options_.import.progress && now_ns - reported_ns_ >= options_.import.progress_ns) {
+            reported_ns_ = now_ns;
             options_.import.progress(with(file));
         }
     }
@@ -59,7 +59,7 @@ class Total {
     const RestoreOptions& options_;
     const Clock& clock_;
     const uint64_t started_ns_;
-    uint64_t told_ns_ = 0;
+    uint64_t reported_ns_ = 0;
     uint64_t bytes_total_ = 0;
     ImportProgress before_;
 };
@@ -80,11 +80,11 @@ uint64_t block_time_ns(const types::Header& header) noexcept {
     return header.timestamp > SECONDS_MAX ? header.timestamp : header.timestamp * NS_PER_SECOND;
 }
 
-Result<ImportReport, ImportFailure> restore(archive::Place& place, archive::Catalog catalog,
+Result<ImportReport, ImportFailure> restore(archive::ObjectStore& store, archive::Catalog catalog,
                                             chain::Chain& chain, Executor& executor, Clock& clock,
                                             const RestoreOptions& options) {
     const uint64_t next = chain.head_number() + 1;
-    Total total(catalog, next, options, clock);
+    ProgressTotal total(catalog, next, options, clock);
     ImportReport out;
     out.progress.head = chain.head_number();
     const auto failed = [&](std::string text) {
@@ -93,11 +93,12 @@ Result<ImportReport, ImportFailure> restore(archive::Place& place, archive::Cata
 
     migrate::ImportOptions import = options.import;
     import.files = {options.scratch};
-    import.progress = [&total](const ImportProgress& file) { total.tell(file); };
+    import.progress = [&total](const ImportProgress& file) { total.report(file); };
     import.check_last_seal = false;  // The archive has its hash twice.
-    archive::RunReader reader(place, catalog, next, chain.head()->hash);
+    archive::SegmentReader reader(store, catalog, next, chain.head()->hash);
     // A damaged file after the last wanted block must not fail the restore.
-    for (Wanted wanted; !wanted.last && !out.stopped && chain.head_number() < options.to_block;) {
+    for (SelectedBlocks wanted;
+         !wanted.last && !out.stopped && chain.head_number() < options.to_block;) {
         wanted = {};
         const auto run = reader.read([&](const archive::CheckedBlock& block, BytesView encoded) {
             wanted.last = wanted.last || block.header.number > options.to_block ||

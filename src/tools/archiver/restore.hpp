@@ -18,7 +18,7 @@ struct RestoreOptions {
 
 /// Goes on from where the chain is. Progress counts bytes of all files that are needed.
 [[nodiscard]] Result<migrate::ImportReport, migrate::ImportFailure> restore(
-    archive::Place& place, archive::Catalog catalog, chain::Chain& chain, Executor& executor,
+    archive::ObjectStore& store, archive::Catalog catalog, chain::Chain& chain, Executor& executor,
     Clock& clock, const RestoreOptions& options);
 
 /// When a block was made: to the nanosecond where its seal says so.

@@ -3,7 +3,7 @@
 #include <common/base/clock.hpp>
 #include <common/base/utc_time.hpp>
 #include <tools/archive/damage.hpp>
-#include <tools/archive/run_reader.hpp>
+#include <tools/archive/segment_reader.hpp>
 #include <tools/archiver/restore.hpp>
 
 #include <fmt/core.h>
@@ -14,18 +14,19 @@ namespace otento::archiver {
 namespace {
 
 /// Returns the time of a block that is at most the catalog's head.
-Result<uint64_t, std::string> archived_time_ns(archive::Place& place,
+Result<uint64_t, std::string> archived_time_ns(archive::ObjectStore& store,
                                                const archive::Catalog& catalog, uint64_t number) {
-    const auto block = archive::read_block(place, catalog, number);
+    const auto block = archive::read_block(store, catalog, number);
     if (!block || !*block) {
-        return Err(block ? fmt::format("{} does not have block {}", place.name(), number)
+        return Err(block ? fmt::format("{} does not have block {}", store.name(), number)
                          : block.error().text);
     }
     return block_time_ns((*block)->header);
 }
 
 /// Returns whether the restore ends before it needs a block after the catalog's head.
-Result<bool, std::string> ends_before_gap(archive::Place& place, const archive::Catalog& catalog,
+Result<bool, std::string> ends_before_gap(archive::ObjectStore& store,
+                                          const archive::Catalog& catalog,
                                           const RestoreTarget& target) {
     const auto head = catalog.head();
     if (target.block && *target.block <= head.value_or(0)) {
@@ -34,7 +35,7 @@ Result<bool, std::string> ends_before_gap(archive::Place& place, const archive::
     if (!target.time_ns || !head) {
         return false;
     }
-    TRY(const uint64_t head_time_ns, archived_time_ns(place, catalog, *head));
+    TRY(const uint64_t head_time_ns, archived_time_ns(store, catalog, *head));
     return head_time_ns > *target.time_ns;
 }
 
@@ -47,43 +48,43 @@ std::string partial_restore_advice(uint64_t last_intact) {
         last_intact);
 }
 
-Result<void, std::string> check_restore_target(archive::Place& place,
+Result<void, std::string> check_restore_target(archive::ObjectStore& store,
                                                const archive::Catalog& catalog,
                                                const RestoreTarget& target) {
     const uint64_t head = catalog.head().value_or(0);
     if (!catalog.missing_blocks().empty()) {
-        TRY(const bool complete, ends_before_gap(place, catalog, target));
+        TRY(const bool complete, ends_before_gap(store, catalog, target));
         if (!complete) {
-            return Err(fmt::format("{}; {}", archive::check_file_list(place, catalog).error().text,
+            return Err(fmt::format("{}; {}", archive::check_file_list(store, catalog).error().text,
                                    partial_restore_advice(head)));
         }
     } else if (target.block > head) {
-        return Err(fmt::format("{} ends at block {}", place.name(), head));
+        return Err(fmt::format("{} ends at block {}", store.name(), head));
     }
     if (target.time_ns && catalog.head()) {
         // The genesis block's timestamp is usually 0, so block 1 marks the start of the ledger.
         const uint64_t first = std::min<uint64_t>(head, 1);
-        TRY(const uint64_t first_ns, archived_time_ns(place, catalog, first));
+        TRY(const uint64_t first_ns, archived_time_ns(store, catalog, first));
         if (first_ns > *target.time_ns) {
             return Err(fmt::format(
                 "--to-time is before the first block of {}: block {} was made at {}; name a later "
                 "time, or use --to-block 0 for the genesis state",
-                place.name(), first, utc_time_text(first_ns / NS_PER_SECOND)));
+                store.name(), first, utc_time_text(first_ns / NS_PER_SECOND)));
         }
     }
     return {};
 }
 
-archive::PlaceResult<uint64_t> restored_generation(archive::Place& place,
+archive::PlaceResult<uint64_t> restored_generation(archive::ObjectStore& store,
                                                    const archive::Catalog& catalog) {
-    std::vector<archive::Piece> files = catalog.pieces;
-    files.insert(files.end(), catalog.others.begin(), catalog.others.end());
-    std::ranges::sort(files, std::greater<>(), &archive::Piece::last);
+    std::vector<archive::Segment> files = catalog.segments;
+    files.insert(files.end(), catalog.extra_segments.begin(), catalog.extra_segments.end());
+    std::ranges::sort(files, std::greater<>(), &archive::Segment::last);
     uint64_t newest_ms = 0;
-    for (const archive::Piece& file : files) {
+    for (const archive::Segment& file : files) {
         // This catalog lets the reader start at a file that comes after a gap.
-        const archive::Catalog single{.mark = catalog.mark, .pieces = {file}};
-        const auto block = archive::read_block(place, single, file.last);
+        const archive::Catalog single{.identity = catalog.identity, .segments = {file}};
+        const auto block = archive::read_block(store, single, file.last);
         if (!block && !block.error().damaged) {
             return Err(block.error());
         }

@@ -16,14 +16,14 @@ struct RestoreTarget {
 
 /// Fails unless the archive has every block up to the target. The error names the missing blocks
 /// and the remedies. Damage inside a file is found later, when the restore reads that file.
-[[nodiscard]] Result<void, std::string> check_restore_target(archive::Place& place,
+[[nodiscard]] Result<void, std::string> check_restore_target(archive::ObjectStore& store,
                                                              const archive::Catalog& catalog,
                                                              const RestoreTarget& target);
 
 /// Returns the generation of a ledger that is restored from this archive: one more than the
 /// manifest's generation or the newest readable block's time in milliseconds, whichever is higher.
 /// It depends only on the archive, so every restored node gets the same value.
-[[nodiscard]] archive::PlaceResult<uint64_t> restored_generation(archive::Place& place,
+[[nodiscard]] archive::PlaceResult<uint64_t> restored_generation(archive::ObjectStore& store,
                                                                  const archive::Catalog& catalog);
 
 /// Returns the advice for restoring a damaged archive up to block `last_intact`.

@@ -13,27 +13,27 @@ class RestorePlanTest : public ::testing::Test {
     /// Block N of make_blocks() has this timestamp plus N.
     static constexpr uint64_t GENESIS_S = 1'700'000'000;
 
-    RestorePlanTest() { archive::testing::fill(place, blocks, {{0, 9}, {10, 19}, {20, 29}}); }
+    RestorePlanTest() { archive::testing::fill(store, blocks, {{0, 9}, {10, 19}, {20, 29}}); }
 
     std::string file(uint64_t first) {
-        return archive::testing::store(place, blocks, first, first + 9).piece.name();
+        return archive::testing::write_segment(store, blocks, first, first + 9).segment.name();
     }
     std::string error(const RestoreTarget& target) {
-        const auto checked = check_restore_target(place, **archive::read_catalog(place), target);
+        const auto checked = check_restore_target(store, **archive::read_catalog(store), target);
         return checked ? std::string() : checked.error();
     }
-    uint64_t generation() { return *restored_generation(place, **archive::read_catalog(place)); }
+    uint64_t generation() { return *restored_generation(store, **archive::read_catalog(store)); }
     static RestoreTarget time_of(uint64_t number) {
         return {.time_ns = (GENESIS_S + number) * NS_PER_SECOND};
     }
 
     const std::vector<Bytes> blocks = archive::testing::make_blocks(30);
-    archive::testing::MemoryPlace place;
+    archive::testing::MemoryStore store;
 };
 
 TEST_F(RestorePlanTest, rejects_a_gap_unless_the_target_is_before_it) {
     EXPECT_EQ(error({}), "");
-    place.files.erase(file(10));
+    store.files.erase(file(10));
     for (const RestoreTarget& target : {RestoreTarget{}, RestoreTarget{.block = 10}, time_of(9)}) {
         EXPECT_THAT(error(target), ::testing::ContainsRegex(
                                        "blocks 10 to 19 are missing.*--repair.*--to-block 9 "));
@@ -43,7 +43,7 @@ TEST_F(RestorePlanTest, rejects_a_gap_unless_the_target_is_before_it) {
 }
 
 TEST_F(RestorePlanTest, rejects_a_missing_last_file) {
-    place.files.erase(file(20));
+    store.files.erase(file(20));
     EXPECT_THAT(error({}), ::testing::HasSubstr("blocks 20 to 29 are missing"));
 }
 
@@ -55,11 +55,11 @@ TEST_F(RestorePlanTest, rejects_a_target_outside_the_archive) {
 
 TEST_F(RestorePlanTest, generation_exceeds_the_manifest_and_the_newest_readable_block) {
     EXPECT_EQ(generation(), (GENESIS_S + 29) * 1000 + 1);
-    place.files.erase(file(10));
+    store.files.erase(file(10));
     EXPECT_EQ(generation(), (GENESIS_S + 29) * 1000 + 1);
-    place.files[file(20)].resize(10);
+    store.files[file(20)].resize(10);
     EXPECT_EQ(generation(), (GENESIS_S + 9) * 1000 + 1);
-    archive::testing::set_generation(place, 2 * GENESIS_S * 1000);
+    archive::testing::set_generation(store, 2 * GENESIS_S * 1000);
     EXPECT_EQ(generation(), 2 * GENESIS_S * 1000 + 1);
 }
 

@@ -27,8 +27,8 @@ class RestoreTest : public ::testing::Test {
             ASSERT_TRUE(original->commit(built, 0).has_value());
             blocks.push_back(types::encode_block(*original->head()->block));
         }
-        archive::testing::fill(place, blocks, {{0, 9}, {10, 19}});
-        archive::testing::store(place, blocks, 18, BLOCKS);
+        archive::testing::fill(store, blocks, {{0, 9}, {10, 19}});
+        archive::testing::write_segment(store, blocks, 18, BLOCKS);
         copy = chain::testing::open_chain(folder.path("copy"), chain::testing::genesis());
     }
 
@@ -36,7 +36,7 @@ class RestoreTest : public ::testing::Test {
         InlineExecutor executor;
         SystemClock clock;
         const auto restored =
-            restore(place, **archive::read_catalog(place), *copy, executor, clock,
+            restore(store, **archive::read_catalog(store), *copy, executor, clock,
                     {.to_block = block, .to_time_ns = time_ns, .scratch = folder.path("scratch")});
         EXPECT_FALSE(std::filesystem::exists(folder.path("scratch")));
         return restored ? std::string() : restored.error().message;
@@ -46,10 +46,10 @@ class RestoreTest : public ::testing::Test {
     std::unique_ptr<chain::Chain> original;
     std::unique_ptr<chain::Chain> copy;
     std::vector<Bytes> blocks;
-    archive::testing::MemoryPlace place;
+    archive::testing::MemoryStore store;
 };
 
-TEST_F(RestoreTest, goes_to_a_height_to_a_moment_and_to_the_head) {
+TEST_F(RestoreTest, restores_to_a_block_to_a_time_and_to_the_head) {
     EXPECT_EQ(restore_to(5), "");
     EXPECT_EQ(copy->head_number(), 5);
     EXPECT_EQ(restore_to(UINT64_MAX, (BEGIN_S + 120) * 1'000'000'000), "");
@@ -60,8 +60,8 @@ TEST_F(RestoreTest, goes_to_a_height_to_a_moment_and_to_the_head) {
     EXPECT_EQ(restore_to(UINT64_MAX), "") << "there is nothing more to do";
 }
 
-TEST_F(RestoreTest, keeps_what_it_has_when_a_file_is_damaged) {
-    for (auto& [name, content] : place.files) {
+TEST_F(RestoreTest, keeps_the_restored_blocks_when_a_file_is_damaged) {
+    for (auto& [name, content] : store.files) {
         if (name.find("000000000010-") != std::string::npos) {
             content[content.size() / 2] ^= 1;
         }
@@ -75,13 +75,13 @@ TEST_F(RestoreTest, keeps_what_it_has_when_a_file_is_damaged) {
 }
 
 TEST_F(RestoreTest, does_not_read_a_damaged_file_after_the_last_wanted_block) {
-    place.files[archive::testing::store(place, blocks, 10, 19).piece.name()].resize(10);
+    store.files[archive::testing::write_segment(store, blocks, 10, 19).segment.name()].resize(10);
     EXPECT_EQ(restore_to(9), "");
     EXPECT_EQ(copy->head_number(), 9);
 }
 
 TEST_F(RestoreTest, does_not_need_the_manifest) {
-    place.files[archive::MANIFEST_FILE].resize(10);
+    store.files[archive::MANIFEST_FILE].resize(10);
     EXPECT_EQ(restore_to(UINT64_MAX), "");
     EXPECT_EQ(copy->head()->hash, original->head()->hash);
 }

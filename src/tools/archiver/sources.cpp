@@ -10,10 +10,10 @@ namespace {
 
 using follow::SourceFailure;
 
-constexpr uint64_t AWAY_NS = 5'000 * NS_PER_MS;  ///< Before one that failed is asked again.
-constexpr unsigned DOUBLINGS_MAX = 6;            ///< Of that.
-constexpr uint32_t POLL_MS = 250;                ///< Of those that cannot wait.
-constexpr uint32_t PATIENCE_MS = 1'000;          ///< With one that lacks what another has.
+constexpr uint64_t BACKOFF_NS = 5'000 * NS_PER_MS;  ///< Before one that failed is asked again.
+constexpr unsigned DOUBLINGS_MAX = 6;               ///< Of that.
+constexpr uint32_t POLL_MS = 250;                   ///< Of those that cannot wait.
+constexpr uint32_t LAG_GRACE_MS = 1'000;            ///< With one that lacks what another has.
 
 }  // namespace
 
@@ -26,22 +26,22 @@ Sources::Sources(std::vector<std::unique_ptr<follow::Source>> all, const Clock& 
 }
 
 void Sources::note_failure(Entry& entry) const noexcept {
-    entry.away_until_ns =
-        clock_.monotonic_ns() + (AWAY_NS << std::min(entry.failures, DOUBLINGS_MAX));
+    entry.backoff_until_ns =
+        clock_.monotonic_ns() + (BACKOFF_NS << std::min(entry.failures, DOUBLINGS_MAX));
     ++entry.failures;
 }
 
-bool Sources::go_on() {
+bool Sources::fail_over() {
     note_failure(all_[at_]);
     all_[at_].cannot_wait = false;  // What comes back may be another version.
     for (size_t step = 1; step < all_.size(); ++step) {
         const size_t next = (at_ + step) % all_.size();
-        if (!is_away(next)) {
+        if (!is_backing_off(next)) {
             at_ = next;
             return true;
         }
     }
-    const auto first = std::ranges::min_element(all_, {}, &Entry::away_until_ns);
+    const auto first = std::ranges::min_element(all_, {}, &Entry::backoff_until_ns);
     at_ = static_cast<size_t>(first - all_.begin());
     return false;
 }
@@ -75,14 +75,14 @@ Result<uint64_t, SourceFailure> Sources::await_head(uint64_t number, uint32_t wa
 bool Sources::find_block(uint64_t number) {
     for (size_t step = 1; step < all_.size(); ++step) {
         const size_t other = (at_ + step) % all_.size();
-        if (is_away(other)) {
+        if (is_backing_off(other)) {
             continue;
         }
         const auto header = all_[other].source->header(number);
         if (!header) {
             note_failure(all_[other]);
         } else if (*header) {
-            const auto late = await_head(number, PATIENCE_MS);
+            const auto late = await_head(number, LAG_GRACE_MS);
             if (late && *late >= number) {
                 return false;
             }
@@ -95,12 +95,12 @@ bool Sources::find_block(uint64_t number) {
     return false;
 }
 
-std::optional<Dissent> Sources::find_dissent(uint64_t number, const Hash& hash) {
+std::optional<HashConflict> Sources::find_conflict(uint64_t number, const Hash& hash) {
     witness_ = (witness_ + 1) % all_.size();
     if (witness_ == at_) {
         witness_ = (witness_ + 1) % all_.size();
     }
-    if (witness_ == at_ || is_away(witness_)) {
+    if (witness_ == at_ || is_backing_off(witness_)) {
         return std::nullopt;
     }
     Entry& witness = all_[witness_];
@@ -111,7 +111,7 @@ std::optional<Dissent> Sources::find_dissent(uint64_t number, const Hash& hash) 
     }
     witness.failures = 0;
     return *header && (*header)->hash != hash
-               ? std::optional(Dissent{witness.source->endpoint(), (*header)->hash})
+               ? std::optional(HashConflict{witness.source->endpoint(), (*header)->hash})
                : std::nullopt;
 }
 

@@ -14,7 +14,7 @@
 namespace otento::archiver {
 
 /// Another source's name for a block.
-struct Dissent {
+struct HashConflict {
     std::string endpoint;
     Hash hash;
 };
@@ -33,7 +33,7 @@ class Sources {
 
     /// Goes on to the next one that has not failed lately. False: there is none, and the one that
     /// failed first is asked again next time.
-    [[nodiscard]] bool go_on();
+    [[nodiscard]] bool fail_over();
 
     /// Number of the newest block as soon as it is `number` or above, else after `wait_ms`.
     [[nodiscard]] Result<uint64_t, follow::SourceFailure> await_head(uint64_t number,
@@ -43,18 +43,18 @@ class Sources {
     [[nodiscard]] bool find_block(uint64_t number);
     /// Asks another one, each time the next, what it calls a block. Empty: the same, or it does not
     /// have it, or nobody else is there.
-    [[nodiscard]] std::optional<Dissent> find_dissent(uint64_t number, const Hash& hash);
+    [[nodiscard]] std::optional<HashConflict> find_conflict(uint64_t number, const Hash& hash);
 
   private:
     struct Entry {
         std::unique_ptr<follow::Source> source;
-        uint64_t away_until_ns = 0;
+        uint64_t backoff_until_ns = 0;
         unsigned failures = 0;  ///< In a row.
         bool cannot_wait = false;
     };
 
-    [[nodiscard]] bool is_away(size_t index) const noexcept {
-        return all_[index].away_until_ns > clock_.monotonic_ns();
+    [[nodiscard]] bool is_backing_off(size_t index) const noexcept {
+        return all_[index].backoff_until_ns > clock_.monotonic_ns();
     }
     /// Leaves a source alone for a while, longer each time: one that hangs costs its whole timeout.
     void note_failure(Entry& entry) const noexcept;

@@ -3,7 +3,7 @@
 #include <common/crypto/precompiles.hpp>
 #include <ledger/trie/ordered_root.hpp>
 #include <ledger/types/block.hpp>
-#include <tools/archive/block_run.hpp>
+#include <tools/archive/block_check.hpp>
 
 namespace otento::archive::testing {
 
@@ -56,45 +56,46 @@ std::vector<Bytes> fork_blocks(std::vector<Bytes> blocks, size_t first) {
     return blocks;
 }
 
-void set_generation(MemoryPlace& place, uint64_t generation) {
-    Manifest manifest = *parse_manifest(as_text(place.files.at(MANIFEST_FILE)));
+void set_generation(MemoryStore& store, uint64_t generation) {
+    Manifest manifest = *parse_manifest(as_text(store.files.at(MANIFEST_FILE)));
     manifest.generation = generation;
-    place.files[MANIFEST_FILE] = to_bytes(bytes_of(print_manifest(manifest)));
+    store.files[MANIFEST_FILE] = to_bytes(bytes_of(print_manifest(manifest)));
 }
 
 Hash hash_of(BytesView block) {
     return check_block(block)->hash;
 }
 
-ListedPiece store(MemoryPlace& place, const std::vector<Bytes>& blocks, uint64_t first,
-                  uint64_t last) {
+ManifestEntry write_segment(MemoryStore& store, const std::vector<Bytes>& blocks, uint64_t first,
+                            uint64_t last) {
     Bytes content;
     for (uint64_t number = first; number <= last; ++number) {
         append(content, blocks[number]);
     }
     const Hash hash = hash_of(blocks[last]);
-    const ListedPiece out{.piece = {.first = first,
-                                    .last = last,
-                                    .tip = FixedBytes<8>::from(BytesView(hash).first(8)),
-                                    .bytes = content.size()},
-                          .sha256 = crypto::sha256(content),
-                          .hash = hash};
-    place.files[out.piece.name()] = std::move(content);
+    const ManifestEntry out{
+        .segment = {.first = first,
+                    .last = last,
+                    .hash_prefix = FixedBytes<8>::from(BytesView(hash).first(8)),
+                    .bytes = content.size()},
+        .sha256 = crypto::sha256(content),
+        .hash = hash};
+    store.files[out.segment.name()] = std::move(content);
     return out;
 }
 
-void fill(MemoryPlace& place, const std::vector<Bytes>& blocks,
+void fill(MemoryStore& store, const std::vector<Bytes>& blocks,
           const std::vector<BlockRange>& files) {
     const BytesView genesis = bytes_of("{}");
     Manifest manifest{.genesis_sha256 = crypto::sha256(genesis)};
     for (const BlockRange& range : files) {
-        manifest.pieces.push_back(store(place, blocks, range.first, range.last));
+        manifest.segments.push_back(write_segment(store, blocks, range.first, range.last));
     }
-    const auto put = [&place](const char* name, const std::string& text) {
-        place.files[name] = to_bytes(bytes_of(text));
+    const auto put = [&store](const char* name, const std::string& text) {
+        store.files[name] = to_bytes(bytes_of(text));
     };
-    place.files[GENESIS_FILE] = to_bytes(genesis);
-    put(MARK_FILE, print_mark({.chain_id = 1337, .genesis = hash_of(blocks[0])}));
+    store.files[GENESIS_FILE] = to_bytes(genesis);
+    put(IDENTITY_FILE, print_identity({.chain_id = 1337, .genesis = hash_of(blocks[0])}));
     put(MANIFEST_FILE, print_manifest(manifest));
 }
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tools/archive/manifest.hpp>
-#include <tools/archive/testing/memory_place.hpp>
+#include <tools/archive/testing/memory_store.hpp>
 
 #include <vector>
 
@@ -16,13 +16,13 @@ namespace otento::archive::testing {
 [[nodiscard]] Hash hash_of(BytesView block);
 
 /// Blocks [first, last] as a file of the place.
-ListedPiece store(MemoryPlace& place, const std::vector<Bytes>& blocks, uint64_t first,
-                  uint64_t last);
+ManifestEntry write_segment(MemoryStore& store, const std::vector<Bytes>& blocks, uint64_t first,
+                            uint64_t last);
 /// The place has these files, and all documents.
-void fill(MemoryPlace& place, const std::vector<Bytes>& blocks,
+void fill(MemoryStore& store, const std::vector<Bytes>& blocks,
           const std::vector<BlockRange>& files);
 
 /// Sets the generation in the place's manifest.
-void set_generation(MemoryPlace& place, uint64_t generation);
+void set_generation(MemoryStore& store, uint64_t generation);
 
 }  // namespace otento::archive::testing

@@ -28,16 +28,16 @@ Result<std::string, client::TransportFailure> NodeTransport::exchange(std::strin
     const auto document = jsonrpc::parse(std::string(text));
     const jsonrpc::Value root = document->root();
     if (!root.is_array()) {
-        return answer(root);
+        return respond(root);
     }
     std::string out = "[";
     for (const jsonrpc::Value item : root) {
-        out += (out.size() > 1 ? "," : "") + answer(item);
+        out += (out.size() > 1 ? "," : "") + respond(item);
     }
     return out + "]";
 }
 
-std::string NodeTransport::answer(jsonrpc::Value request) {
+std::string NodeTransport::respond(jsonrpc::Value request) {
     const std::string method(request.find("method")->text());
     ++script_.calls[method];
     const auto result = result_of(method, *request.find("params"));
@@ -47,8 +47,8 @@ std::string NodeTransport::answer(jsonrpc::Value request) {
 }
 
 const Bytes& NodeTransport::block(uint64_t number) const {
-    const auto lie = script_.lies.find(number);
-    return lie == script_.lies.end() ? script_.blocks[number] : lie->second;
+    const auto altered = script_.altered_blocks.find(number);
+    return altered == script_.altered_blocks.end() ? script_.blocks[number] : altered->second;
 }
 
 std::optional<std::string> NodeTransport::result_of(const std::string& method,

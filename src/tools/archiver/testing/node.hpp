@@ -18,13 +18,13 @@ struct NodeScript {
     std::string genesis = {};  ///< Document; empty: not served.
     uint64_t head = 0;
     bool down = false;
-    bool otento = true;                    ///< Serves that module.
-    std::map<uint64_t, Bytes> lies{};      ///< Blocks that it has otherwise.
-    std::map<std::string, int> calls{};    ///< How often each method was asked.
-    std::optional<uint64_t> generation{};  ///< Empty: otento_status has no such field.
-    std::string rules{};                   ///< Digest; reported only together with a generation.
-    char member = 'a';                     ///< The hex digit that fills the key of its only member.
-    bool raft = true;                      ///< Serves the raft module.
+    bool otento = true;                          ///< Serves that module.
+    std::map<uint64_t, Bytes> altered_blocks{};  ///< Blocks that it has otherwise.
+    std::map<std::string, int> calls{};          ///< How often each method was asked.
+    std::optional<uint64_t> generation{};        ///< Empty: otento_status has no such field.
+    std::string rules{};  ///< Digest; reported only together with a generation.
+    char member = 'a';    ///< The hex digit that fills the key of its only member.
+    bool raft = true;     ///< Serves the raft module.
 };
 
 class NodeTransport final : public client::Transport {
@@ -37,7 +37,7 @@ class NodeTransport final : public client::Transport {
     [[nodiscard]] const std::string& endpoint() const noexcept override { return name_; }
 
   private:
-    [[nodiscard]] std::string answer(jsonrpc::Value request);
+    [[nodiscard]] std::string respond(jsonrpc::Value request);
     /// Empty: there is no such method.
     [[nodiscard]] std::optional<std::string> result_of(const std::string& method,
                                                        jsonrpc::Value params);

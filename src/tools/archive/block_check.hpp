@@ -22,14 +22,14 @@ struct CheckedBlock {
 [[nodiscard]] Result<CheckedBlock, std::string> check_block(BytesView encoded);
 
 /// Called for each block with its bytes; false ends the reading.
-using EachBlock = std::function<bool(const CheckedBlock& block, BytesView encoded)>;
+using BlockVisitor = std::function<bool(const CheckedBlock& block, BytesView encoded)>;
 
 /// Checks block after block: roots, numbers without a gap, parents.
 /// @param first   Number of the first block; 0: the genesis block.
 /// @param parent  Of the first block, where it is known.
 /// @return  Nothing, or a sentence that names the block.
-[[nodiscard]] Result<void, std::string> check_run(BytesView run, uint64_t first,
-                                                  const std::optional<Hash>& parent,
-                                                  const EachBlock& each);
+[[nodiscard]] Result<void, std::string> check_blocks(BytesView run, uint64_t first,
+                                                     const std::optional<Hash>& parent,
+                                                     const BlockVisitor& each);
 
 }  // namespace otento::archive

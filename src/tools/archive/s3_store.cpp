@@ -1,5 +1,5 @@
 #include <common/aws/s3.hpp>
-#include <tools/archive/place.hpp>
+#include <tools/archive/object_store.hpp>
 
 #include <fmt/core.h>
 
@@ -27,9 +27,9 @@ PlaceResult<T> translated(Result<T, aws::S3Failure> result) {
     }
 }
 
-class S3Place final : public Place {
+class S3Store final : public ObjectStore {
   public:
-    S3Place(std::string name, std::string prefix, aws::S3Options options,
+    S3Store(std::string name, std::string prefix, aws::S3Options options,
             std::function<bool()> interrupted)
         : name_(std::move(name)),
           prefix_(std::move(prefix)),
@@ -73,12 +73,12 @@ class S3Place final : public Place {
 
 }  // namespace
 
-Result<std::unique_ptr<Place>, std::string> make_s3_place(const std::string& name,
-                                                          const PlaceOptions& options) {
-    const std::string_view place = std::string_view(name).substr(SCHEME.size());
-    const size_t slash = std::min(place.find('/'), place.size());
-    const std::string bucket(place.substr(0, slash));
-    std::string_view folder = place.substr(std::min(slash + 1, place.size()));
+Result<std::unique_ptr<ObjectStore>, std::string> make_s3_store(const std::string& name,
+                                                                const ObjectStoreOptions& options) {
+    const std::string_view path = std::string_view(name).substr(SCHEME.size());
+    const size_t slash = std::min(path.find('/'), path.size());
+    const std::string bucket(path.substr(0, slash));
+    std::string_view folder = path.substr(std::min(slash + 1, path.size()));
     while (folder.ends_with('/')) {
         folder.remove_suffix(1);
     }
@@ -118,7 +118,7 @@ Result<std::unique_ptr<Place>, std::string> make_s3_place(const std::string& nam
             std::string("the region of the bucket is not known: say --region, or set "
                         "AWS_REGION"));
     }
-    return std::make_unique<S3Place>(name, folder.empty() ? "" : std::string(folder) + "/",
+    return std::make_unique<S3Store>(name, folder.empty() ? "" : std::string(folder) + "/",
                                      std::move(s3), options.interrupted);
 }
 

@@ -1,4 +1,4 @@
-#include <tools/archive/piece.hpp>
+#include <tools/archive/segment.hpp>
 
 #include <common/base/hex.hpp>
 
@@ -12,9 +12,9 @@ namespace otento::archive {
 namespace {
 
 constexpr std::string_view FOLDER = "blocks/";
-constexpr std::string_view ENDING = ".rlp";
+constexpr std::string_view EXTENSION = ".rlp";
 constexpr size_t NUMBER_DIGITS = 12;
-constexpr size_t TIP_DIGITS = 16;
+constexpr size_t HASH_PREFIX_DIGITS = 16;
 constexpr unsigned WINDOW_LEVEL = std::countr_zero(WINDOW_BLOCKS);
 constexpr unsigned LEVELS_PER_MERGE = 4;
 
@@ -28,8 +28,8 @@ std::optional<uint64_t> to_number(std::string_view text) noexcept {
 /// Looks for a range to merge among those of 2^level blocks and below.
 class MergeSearch {
   public:
-    explicit MergeSearch(std::span<const Piece> pieces) noexcept
-        : pieces_(pieces), end_(pieces.back().last + 1) {}
+    explicit MergeSearch(std::span<const Segment> segments) noexcept
+        : segments_(segments), end_(segments.back().last + 1) {}
 
     [[nodiscard]] std::optional<BlockRange> run() const {
         return visit(0, static_cast<unsigned>(std::bit_width(end_ - 1)), false);
@@ -41,8 +41,9 @@ class MergeSearch {
                                                   bool closed) const {
         const uint64_t last = first + (uint64_t{1} << level) - 1;
         // Those that reach into the range.
-        const auto begin = std::ranges::lower_bound(pieces_, first, {}, &Piece::last);
-        const auto end = std::ranges::upper_bound(begin, pieces_.end(), last, {}, &Piece::first);
+        const auto begin = std::ranges::lower_bound(segments_, first, {}, &Segment::last);
+        const auto end =
+            std::ranges::upper_bound(begin, segments_.end(), last, {}, &Segment::first);
         if (end - begin < 2 || level < WINDOW_LEVEL) {
             return std::nullopt;
         }
@@ -50,7 +51,7 @@ class MergeSearch {
         for (auto at = begin; at != end; ++at) {
             bytes += at->bytes;
         }
-        const bool fits = bytes <= PIECE_BYTES_MAX;
+        const bool fits = bytes <= SEGMENT_BYTES_MAX;
         if (last < end_ && fits && (closed || level % LEVELS_PER_MERGE == 0)) {
             return BlockRange{.first = first, .last = last};
         }
@@ -62,40 +63,41 @@ class MergeSearch {
         return left ? left : visit(first + half, level - 1, !fits);
     }
 
-    std::span<const Piece> pieces_;
+    std::span<const Segment> segments_;
     uint64_t end_;  ///< Number of the first block that is not there.
 };
 
 }  // namespace
 
-std::string Piece::name() const {
-    return fmt::format("{}{:012}-{:012}-{}{}", FOLDER, first, last, to_hex(tip), ENDING);
+std::string Segment::name() const {
+    return fmt::format("{}{:012}-{:012}-{}{}", FOLDER, first, last, to_hex(hash_prefix), EXTENSION);
 }
 
-std::optional<Piece> parse_piece(std::string_view name, uint64_t bytes) noexcept {
-    constexpr size_t SIZE =
-        FOLDER.size() + NUMBER_DIGITS + 1 + NUMBER_DIGITS + 1 + TIP_DIGITS + ENDING.size();
-    if (name.size() != SIZE || !name.starts_with(FOLDER) || !name.ends_with(ENDING)) {
+std::optional<Segment> parse_segment(std::string_view name, uint64_t bytes) noexcept {
+    constexpr size_t SIZE = FOLDER.size() + NUMBER_DIGITS + 1 + NUMBER_DIGITS + 1 +
+                            HASH_PREFIX_DIGITS + EXTENSION.size();
+    if (name.size() != SIZE || !name.starts_with(FOLDER) || !name.ends_with(EXTENSION)) {
         return std::nullopt;
     }
     name.remove_prefix(FOLDER.size());
     const auto first = to_number(name.substr(0, NUMBER_DIGITS));
     const auto last = to_number(name.substr(NUMBER_DIGITS + 1, NUMBER_DIGITS));
-    const auto tip = fixed_from_hex<8>(name.substr(2 * (NUMBER_DIGITS + 1), TIP_DIGITS));
-    if (!first || !last || !tip || *first > *last) {
+    const auto hash_prefix =
+        fixed_from_hex<8>(name.substr(2 * (NUMBER_DIGITS + 1), HASH_PREFIX_DIGITS));
+    if (!first || !last || !hash_prefix || *first > *last) {
         return std::nullopt;
     }
-    const Piece out{.first = *first, .last = *last, .tip = *tip, .bytes = bytes};
+    const Segment out{.first = *first, .last = *last, .hash_prefix = *hash_prefix, .bytes = bytes};
     return out.name().substr(FOLDER.size()) == name ? std::optional(out) : std::nullopt;
 }
 
-std::vector<Piece> arrange(std::vector<Piece> pieces) {
-    std::ranges::sort(pieces, {}, &Piece::first);
-    std::vector<Piece> out;
+std::vector<Segment> select_contiguous(std::vector<Segment> segments) {
+    std::ranges::sort(segments, {}, &Segment::first);
+    std::vector<Segment> out;
     uint64_t next = 0;
-    for (auto at = pieces.begin(); at != pieces.end();) {
-        const Piece* best = nullptr;
-        for (; at != pieces.end() && at->first <= next; ++at) {
+    for (auto at = segments.begin(); at != segments.end();) {
+        const Segment* best = nullptr;
+        for (; at != segments.end() && at->first <= next; ++at) {
             if (at->last >= next && (best == nullptr || at->last > best->last)) {
                 best = &*at;
             }
@@ -109,15 +111,15 @@ std::vector<Piece> arrange(std::vector<Piece> pieces) {
     return out;
 }
 
-std::optional<BlockRange> next_merge(std::span<const Piece> pieces) {
-    return pieces.empty() ? std::nullopt : MergeSearch(pieces).run();
+std::optional<BlockRange> next_merge(std::span<const Segment> segments) {
+    return segments.empty() ? std::nullopt : MergeSearch(segments).run();
 }
 
-size_t piece_length(uint64_t first, std::span<const uint64_t> ends) {
+size_t segment_length(uint64_t first, std::span<const uint64_t> ends) {
     // A whole range, as large as it fits.
     size_t out = 0;
     for (uint64_t blocks = WINDOW_BLOCKS;
-         blocks <= ends.size() && first % blocks == 0 && ends[blocks - 1] <= PIECE_BYTES_MAX;
+         blocks <= ends.size() && first % blocks == 0 && ends[blocks - 1] <= SEGMENT_BYTES_MAX;
          blocks *= 2) {
         out = blocks;
     }
@@ -127,7 +129,7 @@ size_t piece_length(uint64_t first, std::span<const uint64_t> ends) {
     // Else no further than to the end of the window, and at least one block.
     const uint64_t left = WINDOW_BLOCKS - first % WINDOW_BLOCKS;
     const auto within = ends.first(std::min<size_t>(left, ends.size()));
-    const auto fit = std::ranges::upper_bound(within, PIECE_BYTES_MAX);
+    const auto fit = std::ranges::upper_bound(within, SEGMENT_BYTES_MAX);
     return std::max<size_t>(static_cast<size_t>(fit - within.begin()), 1);
 }
 

@@ -21,33 +21,33 @@
 namespace otento::archive {
 
 /// Files are merged until they are about so large.
-inline constexpr uint64_t PIECE_BYTES_MAX = uint64_t{64} << 20;
+inline constexpr uint64_t SEGMENT_BYTES_MAX = uint64_t{64} << 20;
 /// Blocks of the smallest range that is merged.
 inline constexpr uint64_t WINDOW_BLOCKS = 256;
 
-struct Piece {
+struct Segment {
     uint64_t first = 0;
     uint64_t last = 0;
-    FixedBytes<8> tip = {};  ///< Begin of the last block's hash.
+    FixedBytes<8> hash_prefix = {};  ///< Begin of the last block's hash.
     uint64_t bytes = 0;
 
     [[nodiscard]] std::string name() const;
-    [[nodiscard]] bool contains(const Piece& other) const noexcept {
+    [[nodiscard]] bool contains(const Segment& other) const noexcept {
         return first <= other.first && other.last <= last;
     }
     /// Returns whether `hash` matches the last block's hash prefix in the file name.
     [[nodiscard]] bool ends_with(const Hash& hash) const noexcept {
-        return equal(BytesView(hash).first(tip.size()), tip);
+        return equal(BytesView(hash).first(hash_prefix.size()), hash_prefix);
     }
-    friend bool operator==(const Piece&, const Piece&) = default;
+    friend bool operator==(const Segment&, const Segment&) = default;
 };
 
 /// Empty if the name is not that of a piece.
-[[nodiscard]] std::optional<Piece> parse_piece(std::string_view name, uint64_t bytes) noexcept;
+[[nodiscard]] std::optional<Segment> parse_segment(std::string_view name, uint64_t bytes) noexcept;
 
 /// The largest ones that follow each other from block 0 on; ends before the first block that is
 /// missing. Neighbours overlap where two archivers have cut the newest blocks differently.
-[[nodiscard]] std::vector<Piece> arrange(std::vector<Piece> pieces);
+[[nodiscard]] std::vector<Segment> select_contiguous(std::vector<Segment> segments);
 
 struct BlockRange {
     uint64_t first = 0;
@@ -60,10 +60,10 @@ struct BlockRange {
 /// the range is too large for a file. So each block is written a few times, however long the
 /// ledger.
 /// @param pieces  As arrange() gives them.
-[[nodiscard]] std::optional<BlockRange> next_merge(std::span<const Piece> pieces);
+[[nodiscard]] std::optional<BlockRange> next_merge(std::span<const Segment> segments);
 
 /// How many of the blocks that begin with number `first` go into one file.
 /// @param ends  For each of them the number of bytes up to its end. Not empty.
-[[nodiscard]] size_t piece_length(uint64_t first, std::span<const uint64_t> ends);
+[[nodiscard]] size_t segment_length(uint64_t first, std::span<const uint64_t> ends);
 
 }  // namespace otento::archive

@@ -3,7 +3,7 @@
 
 #include <apps/shared/commands.hpp>
 
-#include <tools/archive/place.hpp>
+#include <tools/archive/object_store.hpp>
 
 #include <functional>
 #include <memory>
@@ -13,7 +13,7 @@ namespace otento::apps {
 
 /// The error is a sentence.
 /// @param interrupted  True ends what is under way. Empty: it is finished whatever signal comes.
-[[nodiscard]] Result<std::unique_ptr<archive::Place>, std::string> open_archive(
+[[nodiscard]] Result<std::unique_ptr<archive::ObjectStore>, std::string> open_archive(
     const config::ToolOptions& tool, std::function<bool()> interrupted = {});
 
 }  // namespace otento::apps

@@ -1,13 +1,13 @@
-#include <tools/archive/place.hpp>
+#include <tools/archive/object_store.hpp>
 
 #include <fmt/core.h>
 
 namespace otento::archive {
 
-Result<std::unique_ptr<Place>, std::string> open_place(const std::string& name,
-                                                       const PlaceOptions& options) {
+Result<std::unique_ptr<ObjectStore>, std::string> open_object_store(
+    const std::string& name, const ObjectStoreOptions& options) {
     if (name.starts_with("s3://")) {
-        return make_s3_place(name, options);
+        return make_s3_store(name, options);
     }
     if (name.empty() || name.find("://") != std::string::npos) {
         return Err(
@@ -15,7 +15,7 @@ Result<std::unique_ptr<Place>, std::string> open_place(const std::string& name,
                         "s3://BUCKET/PREFIX",
                         name));
     }
-    return make_folder_place(name);
+    return make_directory_store(name);
 }
 
 }  // namespace otento::archive

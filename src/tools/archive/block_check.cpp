@@ -1,4 +1,4 @@
-#include <tools/archive/block_run.hpp>
+#include <tools/archive/block_check.hpp>
 
 #include <common/base/hex.hpp>
 #include <common/base/rlp.hpp>
@@ -42,7 +42,7 @@ struct Parts {
     std::optional<Hash> withdrawals_root;
 };
 
-Result<Parts, rlp::Error> take_apart(BytesView encoded) {
+Result<Parts, rlp::Error> split_block(BytesView encoded) {
     Parts out;
     rlp::Reader outer(encoded);
     TRY(rlp::Reader block, outer.read_list());
@@ -63,7 +63,7 @@ Result<Parts, rlp::Error> take_apart(BytesView encoded) {
 }  // namespace
 
 Result<CheckedBlock, std::string> check_block(BytesView encoded) {
-    const auto parts = take_apart(encoded);
+    const auto parts = split_block(encoded);
     if (!parts) {
         return Err(fmt::format("cannot be decoded: {}", to_string(parts.error())));
     }
@@ -80,8 +80,9 @@ Result<CheckedBlock, std::string> check_block(BytesView encoded) {
     return CheckedBlock{.header = *std::move(header), .hash = crypto::keccak256(parts->header)};
 }
 
-Result<void, std::string> check_run(BytesView run, uint64_t first,
-                                    const std::optional<Hash>& parent, const EachBlock& each) {
+Result<void, std::string> check_blocks(BytesView run, uint64_t first,
+                                       const std::optional<Hash>& parent,
+                                       const BlockVisitor& each) {
     rlp::Reader reader(run);
     std::optional<Hash> before = parent;
     for (uint64_t number = first; !reader.at_end(); ++number) {

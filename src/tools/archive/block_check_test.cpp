@@ -1,5 +1,5 @@
 #include <ledger/trie/ordered_root.hpp>
-#include <tools/archive/block_run.hpp>
+#include <tools/archive/block_check.hpp>
 #include <tools/archive/testing/blocks.hpp>
 
 #include <gtest/gtest.h>
@@ -9,7 +9,7 @@ namespace {
 
 std::string problem(BytesView run, uint64_t first, const std::optional<Hash>& parent = {}) {
     const auto checked =
-        check_run(run, first, parent, [](const CheckedBlock&, BytesView) { return true; });
+        check_blocks(run, first, parent, [](const CheckedBlock&, BytesView) { return true; });
     return checked ? std::string() : checked.error();
 }
 
@@ -17,7 +17,7 @@ types::Block decoded(BytesView block) {
     return *types::decode_block(block);
 }
 
-TEST(BlockRun, takes_blocks_that_hang_together) {
+TEST(BlockCheck, accepts_consecutive_blocks) {
     const auto blocks = testing::make_blocks(10);
     Bytes run;
     for (size_t number = 3; number < 10; ++number) {
@@ -31,7 +31,7 @@ TEST(BlockRun, takes_blocks_that_hang_together) {
     EXPECT_NE(problem(run, 3).find("no block 9 can be read"), std::string::npos);
 }
 
-TEST(BlockRun, compares_what_a_header_says_of_its_block) {
+TEST(BlockCheck, compares_the_body_with_the_header_roots) {
     const auto blocks = testing::make_blocks(2);
     types::Block block = decoded(blocks[1]);
     std::swap(block.transactions[0], block.transactions[1]);

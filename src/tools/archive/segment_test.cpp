@@ -1,4 +1,4 @@
-#include <tools/archive/piece.hpp>
+#include <tools/archive/segment.hpp>
 
 #include <gtest/gtest.h>
 
@@ -7,48 +7,50 @@
 namespace otento::archive {
 namespace {
 
-Piece piece(uint64_t first, uint64_t last, uint64_t bytes = 1000) {
-    return {.first = first, .last = last, .tip = {}, .bytes = bytes};
+Segment segment(uint64_t first, uint64_t last, uint64_t bytes = 1000) {
+    return {.first = first, .last = last, .hash_prefix = {}, .bytes = bytes};
 }
 
-TEST(Piece, says_what_it_is_in_its_name) {
-    Piece one = piece(256, 511, 7);
-    one.tip[0] = 0xab;
+TEST(Segment, encodes_its_range_and_hash_in_the_file_name) {
+    Segment one = segment(256, 511, 7);
+    one.hash_prefix[0] = 0xab;
     EXPECT_EQ(one.name(), "blocks/000000000256-000000000511-ab00000000000000.rlp");
-    EXPECT_EQ(parse_piece(one.name(), 7), one);
+    EXPECT_EQ(parse_segment(one.name(), 7), one);
     for (const char* name :
          {"", "blocks/", "manifest.json", "blocks/000000000511-000000000256-ab00000000000000.rlp",
           "blocks/000000000256-000000000511-AB00000000000000.rlp",
           "blocks/000000000256-00000000051x-ab00000000000000.rlp",
           "blocks/000000000256_000000000511-ab00000000000000.rlp",
           "blocks/000000000256-000000000511-ab00000000000000.tmp"}) {
-        EXPECT_EQ(parse_piece(name, 0), std::nullopt) << name;
+        EXPECT_EQ(parse_segment(name, 0), std::nullopt) << name;
     }
 }
 
-TEST(Pieces, are_arranged_up_to_the_first_gap) {
-    EXPECT_TRUE(arrange({}).empty());
-    EXPECT_TRUE(arrange({piece(1, 2)}).empty());
-    EXPECT_EQ(arrange({piece(3, 5), piece(0, 2), piece(0, 1), piece(2, 2), piece(7, 9)}),
-              (std::vector{piece(0, 2), piece(3, 5)}));
-    EXPECT_EQ(arrange({piece(0, 5), piece(1, 2), piece(4, 8), piece(5, 6), piece(9, 9)}),
-              (std::vector{piece(0, 5), piece(4, 8), piece(9, 9)}))
+TEST(Segments, are_selected_up_to_the_first_gap) {
+    EXPECT_TRUE(select_contiguous({}).empty());
+    EXPECT_TRUE(select_contiguous({segment(1, 2)}).empty());
+    EXPECT_EQ(select_contiguous(
+                  {segment(3, 5), segment(0, 2), segment(0, 1), segment(2, 2), segment(7, 9)}),
+              (std::vector{segment(0, 2), segment(3, 5)}));
+    EXPECT_EQ(select_contiguous(
+                  {segment(0, 5), segment(1, 2), segment(4, 8), segment(5, 6), segment(9, 9)}),
+              (std::vector{segment(0, 5), segment(4, 8), segment(9, 9)}))
         << "two archivers at work";
 }
 
-TEST(Pieces, take_whole_ranges_of_blocks_where_many_are_at_hand) {
+TEST(Segments, cover_aligned_ranges_when_enough_blocks_are_pending) {
     std::vector<uint64_t> ends;
     for (uint64_t at = 1; at <= 3000; ++at) {
         ends.push_back(at * 1000);
     }
-    EXPECT_EQ(piece_length(0, ends), 2048);
-    EXPECT_EQ(piece_length(2048, std::span(ends).first(952)), 512);
-    EXPECT_EQ(piece_length(2560, std::span(ends).first(440)), 256);
-    EXPECT_EQ(piece_length(100, ends), 156) << "up to the end of the window";
-    EXPECT_EQ(piece_length(100, std::span(ends).first(5)), 5);
-    const uint64_t huge[] = {PIECE_BYTES_MAX / 2, PIECE_BYTES_MAX, PIECE_BYTES_MAX + 1};
-    EXPECT_EQ(piece_length(0, huge), 2);
-    EXPECT_EQ(piece_length(0, std::span(huge).last(1)), 1) << "a block is never cut";
+    EXPECT_EQ(segment_length(0, ends), 2048);
+    EXPECT_EQ(segment_length(2048, std::span(ends).first(952)), 512);
+    EXPECT_EQ(segment_length(2560, std::span(ends).first(440)), 256);
+    EXPECT_EQ(segment_length(100, ends), 156) << "up to the end of the window";
+    EXPECT_EQ(segment_length(100, std::span(ends).first(5)), 5);
+    const uint64_t huge[] = {SEGMENT_BYTES_MAX / 2, SEGMENT_BYTES_MAX, SEGMENT_BYTES_MAX + 1};
+    EXPECT_EQ(segment_length(0, huge), 2);
+    EXPECT_EQ(segment_length(0, std::span(huge).last(1)), 1) << "a block is never cut";
 }
 
 /// An archiver that gets blocks of some size, so many at a time.
@@ -59,7 +61,7 @@ struct Growth {
 };
 
 Growth grow(uint64_t blocks, uint64_t at_once, const std::function<uint64_t(uint64_t)>& size_of) {
-    std::vector<Piece> pieces;
+    std::vector<Segment> segments;
     Growth out;
     uint64_t total = 0;
     uint64_t written = 0;
@@ -69,37 +71,37 @@ Growth grow(uint64_t blocks, uint64_t at_once, const std::function<uint64_t(uint
         for (uint64_t i = 0; i < at_once; ++i) {
             ends.push_back(bytes += size_of(next + i));
         }
-        const size_t count = piece_length(next, ends);
-        pieces.push_back(piece(next, next + count - 1, ends[count - 1]));
+        const size_t count = segment_length(next, ends);
+        segments.push_back(segment(next, next + count - 1, ends[count - 1]));
         next += count;
         total += ends[count - 1];
         written += ends[count - 1];
-        while (const auto merge = next_merge(pieces)) {
-            const auto inside = [&](const Piece& one) {
+        while (const auto merge = next_merge(segments)) {
+            const auto inside = [&](const Segment& one) {
                 return merge->first <= one.first && one.last <= merge->last;
             };
-            const auto first = std::ranges::find_if(pieces, inside);
+            const auto first = std::ranges::find_if(segments, inside);
             uint64_t sum = 0;
-            const auto last = std::find_if_not(first, pieces.end(), inside);
+            const auto last = std::find_if_not(first, segments.end(), inside);
             EXPECT_GE(last - first, 2);
             EXPECT_EQ(first->first, merge->first);
             EXPECT_EQ(std::prev(last)->last, merge->last);
             for (auto at = first; at != last; ++at) {
                 sum += at->bytes;
             }
-            EXPECT_LE(sum, PIECE_BYTES_MAX);
+            EXPECT_LE(sum, SEGMENT_BYTES_MAX);
             written += sum;
-            *first = piece(merge->first, merge->last, sum);
-            pieces.erase(first + 1, last);
+            *first = segment(merge->first, merge->last, sum);
+            segments.erase(first + 1, last);
         }
-        out.files_most = std::max<uint64_t>(out.files_most, pieces.size());
+        out.files_most = std::max<uint64_t>(out.files_most, segments.size());
     }
-    out.files = pieces.size();
+    out.files = segments.size();
     out.written = static_cast<double>(written) / static_cast<double>(total);
     return out;
 }
 
-TEST(Pieces, stay_few_and_are_written_few_times) {
+TEST(Segments, stay_few_and_are_written_few_times) {
     // One small block at a time.
     const Growth slow = grow(100'000, 1, [](uint64_t) { return 700; });
     EXPECT_LE(slow.files, 300);

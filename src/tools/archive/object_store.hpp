@@ -29,12 +29,12 @@ struct StoredFile {
 };
 
 /// One thread. Names are relative: "manifest.json", "blocks/…".
-class Place {
+class ObjectStore {
   public:
-    Place() = default;
-    Place(const Place&) = delete;
-    Place& operator=(const Place&) = delete;
-    virtual ~Place() = default;
+    ObjectStore() = default;
+    ObjectStore(const ObjectStore&) = delete;
+    ObjectStore& operator=(const ObjectStore&) = delete;
+    virtual ~ObjectStore() = default;
 
     /// As its user has named it.
     [[nodiscard]] virtual const std::string& name() const noexcept = 0;
@@ -53,7 +53,7 @@ class Place {
     [[nodiscard]] virtual PlaceResult<void> remove(const std::string& file) = 0;
 };
 
-struct PlaceOptions {
+struct ObjectStoreOptions {
     std::string endpoint = {};  ///< Of an object store that is not Amazon's; empty: as AWS's tools.
     std::string region = {};    ///< Empty: as AWS's tools.
     /// Waits between tries; false ends them. Empty: nothing is tried twice.
@@ -63,12 +63,12 @@ struct PlaceOptions {
 };
 
 /// A folder, or s3://BUCKET/PREFIX. Nothing is created and nobody asked yet.
-[[nodiscard]] Result<std::unique_ptr<Place>, std::string> open_place(const std::string& name,
-                                                                     const PlaceOptions& options);
+[[nodiscard]] Result<std::unique_ptr<ObjectStore>, std::string> open_object_store(
+    const std::string& name, const ObjectStoreOptions& options);
 
-// The kinds, for open_place.
-[[nodiscard]] std::unique_ptr<Place> make_folder_place(const std::string& folder);
-[[nodiscard]] Result<std::unique_ptr<Place>, std::string> make_s3_place(
-    const std::string& name, const PlaceOptions& options);
+// The kinds, for open_object_store.
+[[nodiscard]] std::unique_ptr<ObjectStore> make_directory_store(const std::string& folder);
+[[nodiscard]] Result<std::unique_ptr<ObjectStore>, std::string> make_s3_store(
+    const std::string& name, const ObjectStoreOptions& options);
 
 }  // namespace otento::archive

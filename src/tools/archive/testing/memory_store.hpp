@@ -1,7 +1,7 @@
 // A place in memory, which fails when the test wants it to.
 #pragma once
 
-#include <tools/archive/place.hpp>
+#include <tools/archive/object_store.hpp>
 
 #include <functional>
 #include <map>
@@ -9,7 +9,7 @@
 
 namespace otento::archive::testing {
 
-class MemoryPlace final : public Place {
+class MemoryStore final : public ObjectStore {
   public:
     [[nodiscard]] const std::string& name() const noexcept override { return name_; }
 

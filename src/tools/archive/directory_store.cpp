@@ -1,5 +1,5 @@
 #include <cluster/storage/durable_file.hpp>
-#include <tools/archive/place.hpp>
+#include <tools/archive/object_store.hpp>
 
 #include <fmt/core.h>
 
@@ -17,7 +17,7 @@ namespace {
 namespace fs = std::filesystem;
 
 /// Of files that are being written. Those that a crash has left are nobody's.
-constexpr std::string_view UNFINISHED = ".unfinished-";
+constexpr std::string_view TEMPORARY_PREFIX = ".unfinished-";
 constexpr size_t READ_BYTES = size_t{1} << 20;
 
 PlaceFailure failure(const std::string& path, int error) {
@@ -26,9 +26,9 @@ PlaceFailure failure(const std::string& path, int error) {
     return {.text = fmt::format("{}: {}", path, std::strerror(error)), .temporary = temporary};
 }
 
-class FolderPlace final : public Place {
+class DirectoryStore final : public ObjectStore {
   public:
-    explicit FolderPlace(const std::string& folder) : folder_(folder) {}
+    explicit DirectoryStore(const std::string& folder) : folder_(folder) {}
 
     [[nodiscard]] const std::string& name() const noexcept override { return folder_; }
 
@@ -58,19 +58,19 @@ class FolderPlace final : public Place {
 
     [[nodiscard]] PlaceResult<bool> create(const std::string& file, BytesView content) override {
         const std::string path = path_of(file);
-        TRY(const std::string beside, write_beside(path, content));
+        TRY(const std::string temporary_path, write_temporary(path, content));
         // Unlike a rename it replaces nothing.
-        const int linked = ::link(beside.c_str(), path.c_str());
+        const int linked = ::link(temporary_path.c_str(), path.c_str());
         const int error = linked == 0 ? 0 : errno;
         if (error == EPERM || error == EOPNOTSUPP) {  // A file system without links.
             if (::access(path.c_str(), F_OK) == 0) {
-                ::unlink(beside.c_str());
+                ::unlink(temporary_path.c_str());
                 return false;
             }
-            TRY_VOID(take_place(beside, path));
+            TRY_VOID(rename_durably(temporary_path, path));
             return true;
         }
-        ::unlink(beside.c_str());
+        ::unlink(temporary_path.c_str());
         if (error != 0 && error != EEXIST) {
             return Err(failure(path, error));
         }
@@ -80,8 +80,8 @@ class FolderPlace final : public Place {
 
     [[nodiscard]] PlaceResult<void> replace(const std::string& file, BytesView content) override {
         const std::string path = path_of(file);
-        TRY(const std::string beside, write_beside(path, content));
-        return take_place(beside, path);
+        TRY(const std::string temporary_path, write_temporary(path, content));
+        return rename_durably(temporary_path, path);
     }
 
     [[nodiscard]] PlaceResult<std::vector<StoredFile>> list(const std::string& folder) override {
@@ -91,9 +91,9 @@ class FolderPlace final : public Place {
         for (fs::directory_iterator at(path, error), end; !error && at != end;
              at.increment(error)) {
             const std::string name = at->path().filename().string();
-            std::error_code gone;
-            const uint64_t bytes = at->file_size(gone);
-            if (!gone && !name.starts_with(UNFINISHED)) {
+            std::error_code size_error;
+            const uint64_t bytes = at->file_size(size_error);
+            if (!size_error && !name.starts_with(TEMPORARY_PREFIX)) {
                 out.push_back({.name = folder + "/" + name, .bytes = bytes});
             }
         }
@@ -118,18 +118,18 @@ class FolderPlace final : public Place {
     }
 
     /// The content in a file that nobody else writes.
-    [[nodiscard]] static PlaceResult<std::string> write_beside(const std::string& path,
-                                                               BytesView content) {
+    [[nodiscard]] static PlaceResult<std::string> write_temporary(const std::string& path,
+                                                                  BytesView content) {
         const fs::path folder = fs::path(path).parent_path();
         std::error_code error;
         fs::create_directories(folder, error);
         if (error) {
             return Err(failure(folder.string(), error.value()));
         }
-        std::string beside = (folder / (std::string(UNFINISHED) + "XXXXXX")).string();
-        const int descriptor = ::mkostemp(beside.data(), O_CLOEXEC);
+        std::string temporary_path = (folder / (std::string(TEMPORARY_PREFIX) + "XXXXXX")).string();
+        const int descriptor = ::mkostemp(temporary_path.data(), O_CLOEXEC);
         if (descriptor < 0) {
-            return Err(failure(beside, errno));
+            return Err(failure(temporary_path, errno));
         }
         int problem = 0;
         while (!content.empty() && problem == 0) {
@@ -146,17 +146,17 @@ class FolderPlace final : public Place {
         }
         ::close(descriptor);
         if (problem != 0) {
-            ::unlink(beside.c_str());
+            ::unlink(temporary_path.c_str());
             return Err(failure(path, problem));
         }
-        return beside;
+        return temporary_path;
     }
 
-    [[nodiscard]] static PlaceResult<void> take_place(const std::string& beside,
-                                                      const std::string& path) {
-        if (::rename(beside.c_str(), path.c_str()) != 0) {
+    [[nodiscard]] static PlaceResult<void> rename_durably(const std::string& temporary_path,
+                                                          const std::string& path) {
+        if (::rename(temporary_path.c_str(), path.c_str()) != 0) {
             const int error = errno;
-            ::unlink(beside.c_str());
+            ::unlink(temporary_path.c_str());
             return Err(failure(path, error));
         }
         return sync_folder_of(path);
@@ -175,8 +175,8 @@ class FolderPlace final : public Place {
 
 }  // namespace
 
-std::unique_ptr<Place> make_folder_place(const std::string& folder) {
-    return std::make_unique<FolderPlace>(folder);
+std::unique_ptr<ObjectStore> make_directory_store(const std::string& folder) {
+    return std::make_unique<DirectoryStore>(folder);
 }
 
 }  // namespace otento::archive

@@ -2,7 +2,7 @@
 // the manifest says of them, blocks against their roots and their parents.
 #pragma once
 
-#include <tools/archive/block_run.hpp>
+#include <tools/archive/block_check.hpp>
 #include <tools/archive/catalog.hpp>
 
 #include <optional>
@@ -10,7 +10,7 @@
 namespace otento::archive {
 
 /// Consecutive blocks, which lie in `file` from `begin` on.
-struct Run {
+struct SegmentBlocks {
     uint64_t first = 0;
     uint64_t last = 0;
     Hash hash;  ///< Of the last one.
@@ -23,35 +23,36 @@ struct Run {
 /// Checks the file of a piece: blocks from number `next` on, which it has, to its end.
 /// @param parent  Hash of the block before, where it is known.
 /// @return  The blocks, or a sentence without the file's name.
-[[nodiscard]] Result<Run, std::string> check_piece(const Piece& piece, Bytes file, uint64_t next,
-                                                   const std::optional<Hash>& parent = {},
-                                                   const EachBlock& each = {});
+[[nodiscard]] Result<SegmentBlocks, std::string> check_segment(
+    const Segment& segment, Bytes file, uint64_t next, const std::optional<Hash>& parent = {},
+    const BlockVisitor& each = {});
 
 /// One thread.
-class RunReader {
+class SegmentReader {
   public:
     /// @param next    Number of the first block to read.
     /// @param parent  Hash of the one before, where it is known.
-    RunReader(Place& place, Catalog& catalog, uint64_t next, const std::optional<Hash>& parent = {})
-        : place_(place), catalog_(catalog), next_(next), parent_(parent) {}
+    SegmentReader(ObjectStore& store, Catalog& catalog, uint64_t next,
+                  const std::optional<Hash>& parent = {})
+        : store_(store), catalog_(catalog), next_(next), parent_(parent) {}
 
     /// What the next file has; empty: that was all. An archiver may merge files meanwhile: then the
     /// catalog is read again.
     /// @param each  Sees every block.
-    [[nodiscard]] PlaceResult<std::optional<Run>> read(const EachBlock& each = {});
+    [[nodiscard]] PlaceResult<std::optional<SegmentBlocks>> read(const BlockVisitor& each = {});
 
   private:
     /// The file's content, or nothing if it has just been merged into another.
-    [[nodiscard]] PlaceResult<std::optional<Bytes>> fetch(const Piece& piece);
+    [[nodiscard]] PlaceResult<std::optional<Bytes>> fetch(const Segment& segment);
 
-    Place& place_;
+    ObjectStore& store_;
     Catalog& catalog_;
     uint64_t next_;
     std::optional<Hash> parent_;
 };
 
 /// Reads and checks one block. Returns nothing if `number` is above the catalog's head.
-[[nodiscard]] PlaceResult<std::optional<CheckedBlock>> read_block(Place& place, Catalog catalog,
-                                                                  uint64_t number);
+[[nodiscard]] PlaceResult<std::optional<CheckedBlock>> read_block(ObjectStore& store,
+                                                                  Catalog catalog, uint64_t number);
 
 }  // namespace otento::archive
