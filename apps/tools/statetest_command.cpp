@@ -1,4 +1,4 @@
-// otento statetest: judges public Ethereum state and block tests.
+// otento statetest: runs the public Ethereum state tests and block tests.
 #include <apps/shared/commands.hpp>
 
 #include <common/base/printable.hpp>

@@ -1,5 +1,5 @@
-// otento-tools: the subcommands of otento that work with ledgers from outside a node. `otento` runs
-// it.
+// otento-tools runs the subcommands that work on chains, archives and data directories outside a
+// running node. `otento` starts it for those subcommands.
 #include <apps/shared/allocator.hpp>
 #include <apps/shared/commands.hpp>
 #include <apps/shared/crash_report.hpp>

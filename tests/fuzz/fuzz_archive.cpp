@@ -1,5 +1,5 @@
-// Whatever lies in an archive: its documents, and blocks one after another. What is accepted is
-// written as it was meant.
+// Fuzzes the parsers of archive content: ledger.json, manifest.json and concatenated blocks. A
+// document that parses must survive a round trip through printing and parsing.
 #include <tools/archive/block_check.hpp>
 #include <tools/archive/manifest.hpp>
 

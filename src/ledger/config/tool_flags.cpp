@@ -15,7 +15,8 @@ using cli::Wrong;
 using enum cli::ValueKind;
 using Names = std::vector<std::string_view>;
 
-/// HOST:P2PPORT:RAFTPORT; each part is read as the value of a flag of its own would be.
+/// Parses HOST:P2PPORT:RAFTPORT and appends the member. Each part is validated like the value of a
+/// host or port flag.
 Wrong add_member(std::vector<MemberEndpoint>& members, std::string_view value) {
     const size_t raft = value.rfind(':');
     const size_t p2p = raft == std::string_view::npos || raft == 0 ? std::string_view::npos
@@ -41,8 +42,8 @@ Wrong add_member(std::vector<MemberEndpoint>& members, std::string_view value) {
     return wrong;
 }
 
-/// A moment in ISO 8601, or Unix seconds.
-Wrong set_moment(std::optional<uint64_t>& out, std::string_view value) {
+/// Parses a time in ISO 8601 format or in Unix seconds, and stores it in Unix nanoseconds.
+Wrong set_time(std::optional<uint64_t>& out, std::string_view value) {
     uint64_t seconds = 0;
     if (!cli::assign(seconds, value) && seconds <= UINT64_MAX / NS_PER_SECOND) {
         out = seconds * NS_PER_SECOND;
@@ -125,7 +126,7 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
     add({"restore"}, {"if-ends-at"}, {number, tool.if_ends_at},
         "Only while this is the archive's last block; exit code 3 if it is not");
     add({"restore"}, {"to-time"},
-        {text, [&tool](std::string_view value) { return set_moment(tool.to_time_ns, value); }},
+        {text, [&tool](std::string_view value) { return set_time(tool.to_time_ns, value); }},
         "No block made later than this: 2026-12-23T16:05:00Z, or Unix seconds");
     add({"archive head", "archive verify"}, {"PLACE"}, {path, tool.archive_location},
         "The archive: a folder, or s3://BUCKET/PREFIX");

@@ -1,4 +1,4 @@
-// What the subcommands can be told beyond what a node can.
+// Options that only the subcommands of `otento` accept.
 #pragma once
 
 #include <cstdint>
@@ -8,16 +8,16 @@
 
 namespace otento::config {
 
-/// A member of a cluster for development: HOST:P2PPORT:RAFTPORT.
+/// The address of a member of a development cluster, given as HOST:P2PPORT:RAFTPORT.
 struct MemberEndpoint {
     std::string host;
     uint16_t p2p_port = 0;
     uint16_t raft_port = 0;
 };
 
-/// `otento bench`.
+/// Options of `otento bench evm` and `otento bench block`.
 struct BenchOptions {
-    // Programs.
+    // bench evm
     std::vector<std::string> vectors;
     std::optional<std::string> code_hex;
     std::string input_hex;
@@ -25,36 +25,41 @@ struct BenchOptions {
     uint64_t gas = 100'000'000'000;
     uint32_t samples = 7;
     double min_time_s = 0.15;
-    // Blocks.
-    std::string blocks;  ///< File of blocks; empty: blocks of `kind` are made.
+    // bench block
+    std::string blocks;  ///< Path of a file of blocks; empty generates blocks of `kind`.
     std::string kind;
     uint32_t repeat = 1;
     uint64_t accounts = 10'000;
     uint64_t count = 10;
-    uint64_t transactions = 1'000;  ///< In each block.
+    uint64_t transactions = 1'000;  ///< Number of transactions per generated block.
     uint64_t seed = 1;
     bool sync = false;
 };
 
+/// The values of all subcommand flags. tool_flags.cpp has the help text of each.
 struct ToolOptions {
     bool json = false;
-    std::string fork;  ///< Of tests and benchmarks; empty: as their files say.
+    std::string fork;  ///< Fork for tests and benchmarks; empty uses the forks in their files.
 
-    bool public_rules = false;  ///< Of init.
-    std::string yes;            ///< Of recover: the chain id, in place of an answer.
+    /// Lets `init` accept the genesis file of a public Ethereum client.
+    bool public_rules = false;
+    std::string yes;  ///< Chain ID that confirms `recover`; empty prompts the user for it.
     /// Lets `recover` continue although the archive is ahead, differs or cannot be read.
     bool ignore_archive = false;
 
     // genesis
     uint64_t chain_id = 1337;
-    std::vector<std::string> funded;  ///< Addresses.
-    std::string organisation;         ///< Whose administrator says who may do what; also of devnet.
-    /// Addresses of the network administrators; empty: the first funded account.
+    std::vector<std::string> funded;  ///< Addresses of the accounts that the genesis funds.
+    /// Name of the organisation that administers on-chain permissions, for `genesis` and `devnet`.
+    /// Empty disables them.
+    std::string organisation;
+    /// Addresses of the network administrators. Empty selects the first funded account.
     std::vector<std::string> administrators;
 
     // import
     std::string rules = "auto";
-    std::vector<std::string> code_sizes;  ///< BLOCK:KIB; empty: as the genesis says.
+    /// Contract size limits as BLOCK:KIB; empty uses the limits in the genesis.
+    std::vector<std::string> code_sizes;
     bool any_seal = false;
 
     // export
@@ -62,10 +67,11 @@ struct ToolOptions {
     std::optional<uint64_t> last_block;
 
     // audit
-    std::vector<std::string> static_nodes;  ///< Files; empty: that of the data directory.
+    /// Paths of member lists; empty uses the data directory's list.
+    std::vector<std::string> static_nodes;
 
     // follow and cutover
-    std::string from;  ///< Endpoint of the source.
+    std::string from;  ///< Endpoint of the node to copy blocks from.
     std::optional<uint64_t> height;
     uint32_t poll_ms = 250;
     uint32_t quiet_ms = 2'000;
@@ -73,7 +79,7 @@ struct ToolOptions {
     bool leave_behind = false;
 
     // archive, archive verify and restore
-    std::string archive_location;  ///< A folder, or s3://BUCKET/PREFIX.
+    std::string archive_location;  ///< The archive's directory, or s3://BUCKET/PREFIX.
     std::string endpoint;
     std::string region;
     bool once = false;
@@ -91,9 +97,11 @@ struct ToolOptions {
     std::string folder;
     std::vector<MemberEndpoint> members;
 
-    uint32_t jobs = 1;                ///< Of statetest.
-    std::vector<std::string> only;    ///< Parts of names of statetest's files; empty: all.
-    std::vector<std::string> except;  ///< Parts of names, too.
+    uint32_t jobs = 1;  ///< Number of files that `statetest` runs in parallel.
+    /// If not empty, `statetest` runs only files whose names contain one of these strings.
+    std::vector<std::string> only;
+    /// `statetest` skips files whose names contain one of these strings.
+    std::vector<std::string> except;
     BenchOptions bench;
 };
 

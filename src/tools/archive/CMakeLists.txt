@@ -1,4 +1,4 @@
-# A ledger outside its nodes: how it is laid out in a folder or in S3, and whether it is whole.
+# The archive format: a copy of a chain in a directory or in S3, with its writer, reader and checks.
 otento_module(archive DEPS aws storage trie types
   SOURCES block_check.cpp catalog.cpp damage.cpp directory_store.cpp manifest.cpp segment.cpp object_store.cpp rules_file.cpp segment_reader.cpp s3_store.cpp
     verify.cpp writer.cpp

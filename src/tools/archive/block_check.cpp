@@ -17,7 +17,8 @@ Result<void, std::string> compare(const char* what, const Hash& computed, const 
     return {};
 }
 
-/// Root over the items of a list as they are hashed: those in a string without it.
+/// Returns the trie root of an RLP list of transactions or withdrawals. A typed transaction is
+/// hashed without the RLP string header that wraps it in the block.
 Result<Hash, rlp::Error> root_of_list(rlp::Reader list) {
     std::vector<BytesView> items;
     while (!list.at_end()) {

@@ -1,5 +1,5 @@
-// Blocks one after another, as `geth export` writes them and as a piece holds them: what can be
-// known of them without executing one.
+// Checks RLP-encoded blocks without executing them. The blocks are concatenated, as in an archive
+// segment or in the output of `geth export`.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -12,22 +12,24 @@
 
 namespace otento::archive {
 
+/// The header and hash of a block whose body matches the roots in its header.
 struct CheckedBlock {
     types::Header header;
     Hash hash;
 };
 
-/// Decodes a block's header and compares the roots that follow from the block alone: transactions,
-/// uncles, withdrawals. The error is a sentence without subject.
+/// Decodes a block's header and checks that the transactions, uncles and withdrawals match its
+/// roots. The error text is meant to follow the words "block N".
 [[nodiscard]] Result<CheckedBlock, std::string> check_block(BytesView encoded);
 
-/// Called for each block with its bytes; false ends the reading.
+/// Receives a checked block and its RLP encoding. Returns false to stop reading.
 using BlockVisitor = std::function<bool(const CheckedBlock& block, BytesView encoded)>;
 
-/// Checks block after block: roots, numbers without a gap, parents.
-/// @param first   Number of the first block; 0: the genesis block.
-/// @param parent  Of the first block, where it is known.
-/// @return  Nothing, or a sentence that names the block.
+/// Checks concatenated blocks: each body matches its header, the numbers are consecutive, and each
+/// parent hash matches the previous block. Calls `each` for every valid block. The error names the
+/// first invalid block.
+/// @param first   Expected number of the first block; 0 is the genesis block.
+/// @param parent  Expected parent hash of the first block; empty skips that check.
 [[nodiscard]] Result<void, std::string> check_blocks(BytesView run, uint64_t first,
                                                      const std::optional<Hash>& parent,
                                                      const BlockVisitor& each);

@@ -10,8 +10,9 @@
 namespace otento::archive {
 namespace {
 
-/// A listing is not atomic: it can miss a file that an archiver creates or merges at that moment.
-/// A gap counts when two listings in a row show it, or after this many listings.
+/// Maximum number of times that the block files are listed. A listing is not atomic, so it can miss
+/// a file that an archiver creates or merges at that moment. A gap counts as real when two
+/// consecutive listings show it, or when this limit is reached.
 constexpr int LISTINGS_MAX = 4;
 
 PlaceFailure newer_format(const ObjectStore& store, const char* file, const std::string& error) {

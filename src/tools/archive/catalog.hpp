@@ -1,4 +1,4 @@
-// What an archive holds, by its documents and the names of its files. No block is read.
+// Describes an archive from its JSON documents and file names, without reading any block.
 #pragma once
 
 #include <tools/archive/manifest.hpp>
@@ -10,22 +10,26 @@
 
 namespace otento::archive {
 
+/// The identity, manifest and block files of an archive at the time when it was listed.
 struct Catalog {
     ChainIdentity identity;
     std::optional<Manifest> manifest = {};
     /// Why the manifest cannot be parsed, if it exists but `manifest` is empty.
     std::optional<std::string> manifest_error = {};
-    std::vector<Segment> segments = {};        ///< As arrange() has them.
-    std::vector<Segment> extra_segments = {};  ///< All further ones: superfluous, or behind a gap.
+    /// The segments that cover the chain from block 0 up to the first gap, in block order.
+    std::vector<Segment> segments = {};
+    /// All other segments: those that a larger segment contains, and those after a gap.
+    std::vector<Segment> extra_segments = {};
 
-    /// Sorts them into `pieces` and `others`, beside those that are there.
+    /// Adds segments to the catalog and recomputes `segments` and `extra_segments`.
     void add(std::span<const Segment> more);
 
-    /// Empty: not even the genesis block.
+    /// Returns the number of the last block before the first gap, or nothing if block 0 is not
+    /// archived.
     [[nodiscard]] std::optional<uint64_t> head() const noexcept {
         return segments.empty() ? std::nullopt : std::optional(segments.back().last);
     }
-    /// What the manifest says of a piece; null if nothing.
+    /// Returns the manifest's entry for a segment, or null if the manifest does not list it.
     [[nodiscard]] const ManifestEntry* find(const Segment& segment) const noexcept;
 
     /// Returns the file with the newest block that was ever archived, according to the file names
@@ -35,28 +39,32 @@ struct Catalog {
     [[nodiscard]] std::vector<BlockRange> missing_blocks() const;
 };
 
-/// Whose ledger is there. Empty: there is no archive.
+/// Reads the chain ID and genesis hash from ledger.json. Returns nothing if the file does not
+/// exist.
 [[nodiscard]] PlaceResult<std::optional<ChainIdentity>> read_identity(ObjectStore& store);
-/// Reads the manifest and lists the files, without reading the mark. A manifest that cannot be
-/// parsed sets `manifest_error`; one of a newer format is an error.
+/// Reads the manifest and lists the block files, without reading ledger.json. A manifest that
+/// cannot be parsed sets `manifest_error`. A manifest of a newer format is an error.
 [[nodiscard]] PlaceResult<Catalog> scan_files(ObjectStore& store, const ChainIdentity& identity);
-/// Reads the mark and calls scan_files(). Returns nothing if there is no archive. Block files
-/// without a mark are an error.
+/// Reads ledger.json and the manifest, and lists the block files. Returns nothing if there is no
+/// archive. Block files without ledger.json are an error.
 [[nodiscard]] PlaceResult<std::optional<Catalog>> read_catalog(ObjectStore& store);
 
+/// The facts about an archive that a node needs before it bootstraps or recovers a cluster.
 struct ArchiveSummary {
     ChainIdentity identity;
-    uint64_t head = 0;  ///< Number of the newest block that is there.
-    std::vector<NodeKey> members;
-    uint64_t generation = 0;
+    uint64_t head = 0;             ///< Number of the newest archived block.
+    std::vector<NodeKey> members;  ///< Cluster members in the manifest; empty if it lists none.
+    uint64_t generation = 0;       ///< Cluster generation in the manifest; 0 if it has none.
 };
 
-/// "This ledger exists, and its head is N." Empty: nobody has ever archived one there. A failure
-/// means that nobody can tell: whoever is about to found a ledger has to wait.
-/// Missing blocks, files of the wrong size and a manifest that cannot be parsed are failures.
-/// A folder whose disk is not mounted looks like one without an archive.
+/// Returns the archived chain's identity and head, or nothing if the store has no archive.
+///
+/// An error means that it is unknown whether the chain exists, so the caller must not bootstrap a
+/// new one. Missing blocks, files of the wrong size and an unparsable manifest are errors. A
+/// directory whose disk is not mounted looks like a store without an archive.
 [[nodiscard]] PlaceResult<std::optional<ArchiveSummary>> read_summary(ObjectStore& store);
-/// Does the same for a catalog that the caller has already read.
+/// Returns the archived chain's identity and head from a catalog that the caller has already read.
+/// Fails if blocks are missing, a file has the wrong size, or the manifest cannot be parsed.
 [[nodiscard]] PlaceResult<ArchiveSummary> summarize(const ObjectStore& store,
                                                     const Catalog& catalog);
 

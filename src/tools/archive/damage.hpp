@@ -7,8 +7,8 @@
 
 namespace otento::archive {
 
-/// Returns the error for a damaged archive.
-/// @param problem  A sentence without the archive's name.
+/// Returns the error for a damaged archive, including the command that repairs it.
+/// @param problem  Describes the damage, without the archive's location.
 [[nodiscard]] PlaceFailure damage(const ObjectStore& store, std::string_view problem);
 /// Returns the error for a damaged block file.
 [[nodiscard]] PlaceFailure damage(const ObjectStore& store, const Segment& file,

@@ -1,3 +1,4 @@
+// An object store that keeps an archive in a local directory.
 #include <cluster/storage/durable_file.hpp>
 #include <tools/archive/object_store.hpp>
 
@@ -16,7 +17,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Of files that are being written. Those that a crash has left are nobody's.
+/// Name prefix of files that are still being written. Listings skip these files, so one that a
+/// crash leaves behind is harmless.
 constexpr std::string_view TEMPORARY_PREFIX = ".unfinished-";
 constexpr size_t READ_BYTES = size_t{1} << 20;
 
@@ -59,10 +61,10 @@ class DirectoryStore final : public ObjectStore {
     [[nodiscard]] PlaceResult<bool> create(const std::string& file, BytesView content) override {
         const std::string path = path_of(file);
         TRY(const std::string temporary_path, write_temporary(path, content));
-        // Unlike a rename it replaces nothing.
+        // Unlike rename(), link() fails if the target exists.
         const int linked = ::link(temporary_path.c_str(), path.c_str());
         const int error = linked == 0 ? 0 : errno;
-        if (error == EPERM || error == EOPNOTSUPP) {  // A file system without links.
+        if (error == EPERM || error == EOPNOTSUPP) {  // The file system has no hard links.
             if (::access(path.c_str(), F_OK) == 0) {
                 ::unlink(temporary_path.c_str());
                 return false;
@@ -117,7 +119,8 @@ class DirectoryStore final : public ObjectStore {
         return folder_ + "/" + file;
     }
 
-    /// The content in a file that nobody else writes.
+    /// Writes and syncs `content` to a new temporary file in the directory of `path`. Returns the
+    /// temporary file's path.
     [[nodiscard]] static PlaceResult<std::string> write_temporary(const std::string& path,
                                                                   BytesView content) {
         const fs::path folder = fs::path(path).parent_path();
@@ -140,7 +143,8 @@ class DirectoryStore final : public ObjectStore {
                 problem = errno;
             }
         }
-        constexpr mode_t READABLE = 0644;  // As a backup that others fetch; mkostemp gives 0600.
+        // Other users must be able to copy the backup, but mkostemp() creates mode 0600.
+        constexpr mode_t READABLE = 0644;
         if (problem == 0 && (::fchmod(descriptor, READABLE) != 0 || ::fsync(descriptor) != 0)) {
             problem = errno;
         }

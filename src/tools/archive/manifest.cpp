@@ -14,7 +14,7 @@ namespace {
 using jsonrpc::Document;
 using jsonrpc::Value;
 
-/// A hundred thousand files.
+/// JSON parser limits that are large enough for a manifest of 100,000 files.
 constexpr jsonrpc::ParseLimits LIMITS{
     .depth_max = 8, .values_max = 1U << 21, .bytes_max = size_t{64} << 20};
 constexpr size_t MEMBERS_MAX = 10'000;

@@ -1,9 +1,10 @@
-// The two documents of an archive, in JSON.
+// The two JSON documents that describe an archive.
 //
-// ledger.json is the mark "this ledger exists": made once, never changed.
+// ledger.json identifies the archived chain. It is written once, and the archive exists from then
+// on.
 //     {"format": 1, "chainId": 1337, "genesis": "0x…"}
-// manifest.json is replaced now and then. It never names a file that is gone; what came later is
-// found by its name (segment.hpp).
+// manifest.json lists the block files with their checksums and is replaced periodically. It never
+// lists a deleted file. Files that are newer than the manifest are found by name (segment.hpp).
 //     {"format": 1,
 //      "genesis": {"file": "genesis.json", "sha256": "…"},
 //      "head": {"number": 1023, "hash": "0x…"},
@@ -11,8 +12,7 @@
 //                 "hash": "0x…" of the last block}, …],
 //      "members": ["128 hex digits, the public key of a member", …],
 //      "generation": 1795330293001}
-// Readers pass over members of JSON that they do not know; what they must know gets another format
-// number.
+// Readers ignore unknown fields. A change that readers must understand needs a new format number.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -25,6 +25,7 @@
 
 namespace otento::archive {
 
+/// Version of the archive format that this program reads and writes.
 inline constexpr uint64_t FORMAT = 1;
 inline constexpr const char* IDENTITY_FILE = "ledger.json";
 inline constexpr const char* MANIFEST_FILE = "manifest.json";
@@ -33,27 +34,32 @@ inline constexpr const char* BLOCKS_FOLDER = "blocks";
 /// Largest generation. Every JSON parser reads integers up to this value exactly.
 inline constexpr uint64_t GENERATION_MAX = (uint64_t{1} << 53) - 1;
 
+/// Identifies the chain that an archive holds. Stored in ledger.json.
 struct ChainIdentity {
     uint64_t chain_id = 0;
-    Hash genesis;  ///< Of block 0.
+    Hash genesis;  ///< Hash of block 0.
     friend bool operator==(const ChainIdentity&, const ChainIdentity&) = default;
 };
 
+/// The uncompressed secp256k1 public key of a cluster member.
 using NodeKey = FixedBytes<64>;
 
+/// One block file as the manifest lists it.
 struct ManifestEntry {
     Segment segment;
-    Hash sha256;
-    Hash hash;  ///< Of its last block.
+    Hash sha256;  ///< Checksum of the file's content.
+    Hash hash;    ///< Hash of the last block in the file.
     friend bool operator==(const ManifestEntry&, const ManifestEntry&) = default;
 };
 
+/// The content of manifest.json.
 struct Manifest {
-    Hash genesis_sha256;
-    std::vector<ManifestEntry> segments = {};  ///< Without a gap from block 0 on.
-    std::vector<NodeKey> members = {};         ///< As they were when it was written.
-    /// Highest generation of the ledger that an archiver has seen; 0 if the field is absent.
-    /// `restore` and `recover` increase the generation to fence the nodes of the old cluster.
+    Hash genesis_sha256;  ///< Checksum of genesis.json.
+    /// Block files in order, from block 0 without a gap.
+    std::vector<ManifestEntry> segments = {};
+    std::vector<NodeKey> members = {};  ///< Cluster members when the manifest was written.
+    /// Highest cluster generation that an archiver has seen; 0 if the field is absent. `restore`
+    /// and `recover` increase the generation so that the nodes of the old cluster are locked out.
     uint64_t generation = 0;
     friend bool operator==(const Manifest&, const Manifest&) = default;
 };
@@ -61,10 +67,13 @@ struct Manifest {
 /// Returns whether a document declares a newer format than this program reads.
 [[nodiscard]] bool has_newer_format(std::string_view json);
 
-/// The error is a sentence without the document's name.
+/// Parses the content of ledger.json. The error text is meant to follow the file name.
 [[nodiscard]] Result<ChainIdentity, std::string> parse_identity(std::string_view json);
+/// Returns the content of ledger.json for a chain.
 [[nodiscard]] std::string print_identity(const ChainIdentity& identity);
+/// Parses the content of manifest.json. The error text is meant to follow the file name.
 [[nodiscard]] Result<Manifest, std::string> parse_manifest(std::string_view json);
+/// Returns the content of manifest.json.
 [[nodiscard]] std::string print_manifest(const Manifest& manifest);
 
 }  // namespace otento::archive

@@ -1,6 +1,5 @@
-// Where an archive lies: a few operations on whole files, which a folder and an object store both
-// have. Files are never changed, only replaced as a whole, so that a reader sees the old or the new
-// one.
+// The storage interface of an archive, implemented for a local directory and for S3. Files are
+// replaced atomically and never modified, so a reader sees either the old or the new content.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -23,12 +22,14 @@ struct PlaceFailure {
 template <typename T>
 using PlaceResult = Result<T, PlaceFailure>;
 
+/// The path and size of a file in an object store.
 struct StoredFile {
     std::string name;
     uint64_t bytes = 0;
 };
 
-/// One thread. Names are relative: "manifest.json", "blocks/…".
+/// Stores the files of one archive. File names are relative, such as "manifest.json" or "blocks/…".
+/// Not thread-safe.
 class ObjectStore {
   public:
     ObjectStore() = default;
@@ -36,38 +37,45 @@ class ObjectStore {
     ObjectStore& operator=(const ObjectStore&) = delete;
     virtual ~ObjectStore() = default;
 
-    /// As its user has named it.
+    /// Returns the store's location as the user wrote it, for messages.
     [[nodiscard]] virtual const std::string& name() const noexcept = 0;
 
-    /// Empty if there is no such file.
+    /// Returns a file's content, or nothing if the file does not exist.
     [[nodiscard]] virtual PlaceResult<std::optional<Bytes>> read(const std::string& file) = 0;
-    /// Durable when it returns. False: there is such a file, which stays as it is. (An object store
-    /// that does not know conditions replaces it.)
+    /// Creates a file durably. Returns false and changes nothing if the file already exists. An S3
+    /// server that does not support conditional writes replaces the file instead.
     [[nodiscard]] virtual PlaceResult<bool> create(const std::string& file, BytesView content) = 0;
-    /// Durable when it returns.
+    /// Creates or replaces a file, atomically and durably.
     [[nodiscard]] virtual PlaceResult<void> replace(const std::string& file, BytesView content) = 0;
-    /// The files in a folder of the place, in the order of their names; none if there is no such
-    /// folder.
+    /// Returns the files in a folder of the store, sorted by name. A missing folder has no files.
     [[nodiscard]] virtual PlaceResult<std::vector<StoredFile>> list(const std::string& folder) = 0;
-    /// Fine if there is no such file.
+    /// Deletes a file. Succeeds if the file does not exist.
     [[nodiscard]] virtual PlaceResult<void> remove(const std::string& file) = 0;
 };
 
+/// Settings for an S3 store. A directory store ignores them.
 struct ObjectStoreOptions {
-    std::string endpoint = {};  ///< Of an object store that is not Amazon's; empty: as AWS's tools.
-    std::string region = {};    ///< Empty: as AWS's tools.
-    /// Waits between tries; false ends them. Empty: nothing is tried twice.
+    /// URL of an S3-compatible server. Empty uses AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL or Amazon
+    /// S3.
+    std::string endpoint = {};
+    /// Region of the bucket. Empty uses the region that the AWS command line would use.
+    std::string region = {};
+    /// Sleeps between retries and returns false to stop retrying. If unset, requests are not
+    /// retried.
     std::function<bool(uint32_t ms)> pause = {};
-    /// Asked while an answer is awaited; true ends the wait. Empty: never.
+    /// Polled while a request is in flight; returns true to abort the request. May be unset.
     std::function<bool()> interrupted = {};
 };
 
-/// A folder, or s3://BUCKET/PREFIX. Nothing is created and nobody asked yet.
+/// Returns the store for a directory path or for s3://BUCKET/PREFIX. Creates no files and sends no
+/// requests.
 [[nodiscard]] Result<std::unique_ptr<ObjectStore>, std::string> open_object_store(
     const std::string& name, const ObjectStoreOptions& options);
 
-// The kinds, for open_object_store.
+/// Returns a store in a local directory, which is created on the first write.
 [[nodiscard]] std::unique_ptr<ObjectStore> make_directory_store(const std::string& folder);
+/// Returns a store for s3://BUCKET/PREFIX. Fails if the bucket name or endpoint is invalid, or if
+/// the region is unknown.
 [[nodiscard]] Result<std::unique_ptr<ObjectStore>, std::string> make_s3_store(
     const std::string& name, const ObjectStoreOptions& options);
 

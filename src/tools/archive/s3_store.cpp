@@ -1,3 +1,4 @@
+// An object store that keeps an archive in an S3 bucket.
 #include <common/aws/s3.hpp>
 #include <tools/archive/object_store.hpp>
 
@@ -64,7 +65,7 @@ class S3Store final : public ObjectStore {
 
   private:
     const std::string name_;
-    const std::string prefix_;  ///< Empty, or ends with a slash.
+    const std::string prefix_;  ///< Key prefix of all files; empty or ending in a slash.
     const SystemClock clock_;
     const std::unique_ptr<aws::Http> http_;
     aws::CredentialSource credentials_;

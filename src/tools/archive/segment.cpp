@@ -25,7 +25,8 @@ std::optional<uint64_t> to_number(std::string_view text) noexcept {
                                                                     : std::nullopt;
 }
 
-/// Looks for a range to merge among those of 2^level blocks and below.
+/// Searches the aligned block ranges, from the largest to the smallest, for one whose segments
+/// should be merged.
 class MergeSearch {
   public:
     explicit MergeSearch(std::span<const Segment> segments) noexcept
@@ -36,11 +37,12 @@ class MergeSearch {
     }
 
   private:
-    /// @param closed  Twice the range is too large for a file: this is as large as it gets.
+    /// Searches the range of 2^level blocks that starts at block `first`, and then its halves.
+    /// @param closed  The enclosing range is too large for one file, so this range is final.
     [[nodiscard]] std::optional<BlockRange> visit(uint64_t first, unsigned level,
                                                   bool closed) const {
         const uint64_t last = first + (uint64_t{1} << level) - 1;
-        // Those that reach into the range.
+        // Find the segments that overlap the range.
         const auto begin = std::ranges::lower_bound(segments_, first, {}, &Segment::last);
         const auto end =
             std::ranges::upper_bound(begin, segments_.end(), last, {}, &Segment::first);
@@ -64,7 +66,7 @@ class MergeSearch {
     }
 
     std::span<const Segment> segments_;
-    uint64_t end_;  ///< Number of the first block that is not there.
+    uint64_t end_;  ///< Number of the first block after the last segment.
 };
 
 }  // namespace
@@ -116,7 +118,7 @@ std::optional<BlockRange> next_merge(std::span<const Segment> segments) {
 }
 
 size_t segment_length(uint64_t first, std::span<const uint64_t> ends) {
-    // A whole range, as large as it fits.
+    // Prefer the largest complete, aligned range that fits into one file.
     size_t out = 0;
     for (uint64_t blocks = WINDOW_BLOCKS;
          blocks <= ends.size() && first % blocks == 0 && ends[blocks - 1] <= SEGMENT_BYTES_MAX;
@@ -126,7 +128,7 @@ size_t segment_length(uint64_t first, std::span<const uint64_t> ends) {
     if (out != 0) {
         return out;
     }
-    // Else no further than to the end of the window, and at least one block.
+    // Otherwise stop at the end of the window or at the size limit, but take at least one block.
     const uint64_t left = WINDOW_BLOCKS - first % WINDOW_BLOCKS;
     const auto within = ends.first(std::min<size_t>(left, ends.size()));
     const auto fit = std::ranges::upper_bound(within, SEGMENT_BYTES_MAX);

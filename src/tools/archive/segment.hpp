@@ -1,12 +1,11 @@
-// The files of blocks in an archive, by their names alone: which blocks are there, which files are
-// superfluous, and which are to be merged next.
+// Segments are the block files of an archive. Their names alone show which blocks are archived,
+// which files are redundant, and which files should be merged next.
 //
-// A piece holds blocks [first, last] and is called
-//     blocks/<first, 12 digits>-<last, 12 digits>-<begin of the last block's hash, 16 hex
-//     digits>.rlp
-// Pieces are ranges of 2^k blocks that begin at a multiple of 2^k, k >= 8, or lie within such a
-// range of 2^8. So two of them lie one within the other or apart, whoever has made them, and
-// whatever lies within a larger one can go.
+// A segment holds the blocks [first, last] and is named
+//     blocks/<first, 12 digits>-<last, 12 digits>-<last block's hash, first 16 hex digits>.rlp
+// A segment is either a range of 2^k blocks that starts at a multiple of 2^k, with k >= 8, or a
+// part of such a range of 2^8 blocks. Merged segments are therefore nested or disjoint, even if
+// different archivers wrote them. A segment that a larger one contains can be deleted.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -20,17 +19,19 @@
 
 namespace otento::archive {
 
-/// Files are merged until they are about so large.
+/// Size limit of a segment file in bytes. Only a file with a single block can be larger.
 inline constexpr uint64_t SEGMENT_BYTES_MAX = uint64_t{64} << 20;
-/// Blocks of the smallest range that is merged.
+/// Number of blocks in a window, the smallest aligned range whose segments are merged.
 inline constexpr uint64_t WINDOW_BLOCKS = 256;
 
+/// A file of consecutive blocks, from number `first` to number `last` inclusive.
 struct Segment {
     uint64_t first = 0;
     uint64_t last = 0;
-    FixedBytes<8> hash_prefix = {};  ///< Begin of the last block's hash.
-    uint64_t bytes = 0;
+    FixedBytes<8> hash_prefix = {};  ///< First 8 bytes of the last block's hash.
+    uint64_t bytes = 0;              ///< Size of the file.
 
+    /// Returns the file's path relative to the root of the archive.
     [[nodiscard]] std::string name() const;
     [[nodiscard]] bool contains(const Segment& other) const noexcept {
         return first <= other.first && other.last <= last;
@@ -42,28 +43,31 @@ struct Segment {
     friend bool operator==(const Segment&, const Segment&) = default;
 };
 
-/// Empty if the name is not that of a piece.
+/// Parses the path of a block file whose size is `bytes`. Returns nothing if the path is not a
+/// valid segment name.
 [[nodiscard]] std::optional<Segment> parse_segment(std::string_view name, uint64_t bytes) noexcept;
 
-/// The largest ones that follow each other from block 0 on; ends before the first block that is
-/// missing. Neighbours overlap where two archivers have cut the newest blocks differently.
+/// Returns the largest segments that cover the chain from block 0 up to the first missing block, in
+/// order. Neighbours overlap if two archivers split the newest blocks differently.
 [[nodiscard]] std::vector<Segment> select_contiguous(std::vector<Segment> segments);
 
+/// The block numbers from `first` to `last` inclusive.
 struct BlockRange {
     uint64_t first = 0;
     uint64_t last = 0;
     friend bool operator==(const BlockRange&, const BlockRange&) = default;
 };
 
-/// What had better be one file; empty: nothing. A range of 2^k blocks is merged as soon as it is
-/// complete for every fourth k, so that there are never many small files; and once more when twice
-/// the range is too large for a file. So each block is written a few times, however long the
-/// ledger.
-/// @param pieces  As arrange() gives them.
+/// Returns the next block range whose segments should be merged into one file, or nothing.
+///
+/// For every fourth k, a range of 2^k blocks is merged as soon as it is complete, which limits the
+/// number of small files. A range is also merged when the range of twice its size is too large for
+/// one file. Each block is therefore written only a few times, however long the chain grows.
+/// @param segments  The result of select_contiguous().
 [[nodiscard]] std::optional<BlockRange> next_merge(std::span<const Segment> segments);
 
-/// How many of the blocks that begin with number `first` go into one file.
-/// @param ends  For each of them the number of bytes up to its end. Not empty.
+/// Returns how many consecutive blocks, starting with block `first`, go into the next segment.
+/// @param ends  Byte offset of the end of each available block. Must not be empty.
 [[nodiscard]] size_t segment_length(uint64_t first, std::span<const uint64_t> ends);
 
 }  // namespace otento::archive

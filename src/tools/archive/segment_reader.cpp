@@ -14,7 +14,7 @@ Result<SegmentBlocks, std::string> check_segment(const Segment& segment, Bytes f
                                                  const std::optional<Hash>& parent,
                                                  const BlockVisitor& each) {
     SegmentBlocks out{.first = next, .last = next, .hash = {}, .file = std::move(file), .begin = 0};
-    // Neighbours may overlap.
+    // Segments may overlap, so skip the blocks before `next`.
     rlp::Reader known(out.file);
     for (uint64_t number = segment.first; number < next; ++number) {
         if (const auto skipped = known.read_raw(); !skipped) {

@@ -1,5 +1,5 @@
-// Blocks of an archive in their order, file by file, each checked on the way: files against what
-// the manifest says of them, blocks against their roots and their parents.
+// Reads an archive's blocks in order, one segment at a time. Each file is checked against the
+// manifest's checksum, and each block against its roots and its parent.
 #pragma once
 
 #include <tools/archive/block_check.hpp>
@@ -9,40 +9,42 @@
 
 namespace otento::archive {
 
-/// Consecutive blocks, which lie in `file` from `begin` on.
+/// The checked blocks `first` to `last` of one segment file.
 struct SegmentBlocks {
     uint64_t first = 0;
     uint64_t last = 0;
-    Hash hash;  ///< Of the last one.
-    Bytes file;
-    size_t begin = 0;
+    Hash hash;         ///< Hash of block `last`.
+    Bytes file;        ///< Content of the segment file.
+    size_t begin = 0;  ///< Offset of block `first` in `file`.
 
     [[nodiscard]] BytesView blocks() const noexcept { return BytesView(file).subspan(begin); }
 };
 
-/// Checks the file of a piece: blocks from number `next` on, which it has, to its end.
-/// @param parent  Hash of the block before, where it is known.
-/// @return  The blocks, or a sentence without the file's name.
+/// Checks the blocks of a segment file from block `next` to the end of the file, and returns them.
+/// The segment must contain block `next`. The error does not name the file.
+/// @param parent  Expected parent hash of block `next`; empty skips that check.
 [[nodiscard]] Result<SegmentBlocks, std::string> check_segment(
     const Segment& segment, Bytes file, uint64_t next, const std::optional<Hash>& parent = {},
     const BlockVisitor& each = {});
 
-/// One thread.
+/// Reads and checks an archive's blocks, one segment per call. Not thread-safe.
 class SegmentReader {
   public:
+    /// Creates a reader. `store` and `catalog` must outlive it.
     /// @param next    Number of the first block to read.
-    /// @param parent  Hash of the one before, where it is known.
+    /// @param parent  Expected parent hash of that block; empty skips that check.
     SegmentReader(ObjectStore& store, Catalog& catalog, uint64_t next,
                   const std::optional<Hash>& parent = {})
         : store_(store), catalog_(catalog), next_(next), parent_(parent) {}
 
-    /// What the next file has; empty: that was all. An archiver may merge files meanwhile: then the
-    /// catalog is read again.
-    /// @param each  Sees every block.
+    /// Returns the blocks of the next segment, or nothing after the last segment. Reloads the
+    /// catalog if an archiver has merged that segment in the meantime.
+    /// @param each  Called for every block that is read.
     [[nodiscard]] PlaceResult<std::optional<SegmentBlocks>> read(const BlockVisitor& each = {});
 
   private:
-    /// The file's content, or nothing if it has just been merged into another.
+    /// Returns a segment's content. If the segment has just been merged into another, reloads the
+    /// catalog and returns nothing.
     [[nodiscard]] PlaceResult<std::optional<Bytes>> fetch(const Segment& segment);
 
     ObjectStore& store_;

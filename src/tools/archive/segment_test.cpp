@@ -53,11 +53,11 @@ TEST(Segments, cover_aligned_ranges_when_enough_blocks_are_pending) {
     EXPECT_EQ(segment_length(0, std::span(huge).last(1)), 1) << "a block is never cut";
 }
 
-/// An archiver that gets blocks of some size, so many at a time.
+/// The file count and write amplification of a simulated archiver.
 struct Growth {
     uint64_t files = 0;
     uint64_t files_most = 0;
-    double written = 0;  ///< Bytes, for each byte of the ledger.
+    double written = 0;  ///< Bytes written per byte of the chain.
 };
 
 Growth grow(uint64_t blocks, uint64_t at_once, const std::function<uint64_t(uint64_t)>& size_of) {

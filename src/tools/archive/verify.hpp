@@ -1,4 +1,4 @@
-// Whether an archive is whole: every file, every block, every parent.
+// Verifies an archive: every file's checksum, every block's roots and every parent hash.
 #pragma once
 
 #include <tools/archive/catalog.hpp>
@@ -10,22 +10,23 @@
 namespace otento::archive {
 
 struct VerifyProgress {
-    uint64_t next = 0;  ///< Number of the first block that is not read yet.
-    uint64_t end = 0;   ///< Number behind the last one.
+    uint64_t next = 0;  ///< Number of the first block that has not been read yet.
+    uint64_t end = 0;   ///< Number of the newest archived block plus one.
     uint64_t bytes = 0;
 };
 
+/// The chain identity, head and size of an archive that passed verification.
 struct VerifyReport {
     ChainIdentity identity;
     uint64_t head = 0;
-    Hash hash;  ///< Of the newest block.
+    Hash hash;  ///< Hash of the newest block.
     uint64_t bytes = 0;
     size_t files = 0;
 };
 
-/// The error says in one sentence what is wrong, and where; a temporary one says nothing about the
-/// archive.
-/// @param progress  Called after each file. Empty: never.
+/// Reads and checks the complete archive. The error names the first problem and its file. A
+/// temporary error means that the store could not be read, not that the archive is damaged.
+/// @param progress  Called after each file. May be unset.
 [[nodiscard]] PlaceResult<VerifyReport> verify(
     ObjectStore& store, const std::function<void(const VerifyProgress&)>& progress = {});
 

@@ -11,16 +11,18 @@
 namespace otento::archive {
 namespace {
 
-/// A manifest is written when so many times its own size has been added since the last one.
+/// A large manifest is rewritten only after this many bytes of blocks have been written per byte of
+/// manifest. This limits write amplification.
 constexpr uint64_t BYTES_PER_MANIFEST_BYTE = 8;
-/// Smaller ones are written after every merge.
+/// A manifest below this size is rewritten after every merge.
 constexpr uint64_t SMALL_MANIFEST_BYTES = 64 << 10;
 
 FixedBytes<8> hash_prefix_of(const Hash& hash) {
     return FixedBytes<8>::from(BytesView(hash).first(8));
 }
 
-/// Makes the documents of a new archive, the mark last: until then there is none.
+/// Writes the documents of a new archive. ledger.json is written last, because the archive exists
+/// as soon as that file does.
 PlaceResult<void> create_archive(ObjectStore& store, const ChainIdentity& identity,
                                  const std::optional<std::string>& genesis) {
     if (!genesis) {
@@ -171,7 +173,7 @@ PlaceResult<void> Writer::flush() {
             end -= bytes;
         }
     }
-    // A gap may have been closed: what lies behind it need not be copied again.
+    // If these blocks filled a gap, continue after the segments that follow it.
     return tip_ && catalog_.head() > tip_->number ? reset_from_store() : PlaceResult<void>();
 }
 
@@ -212,7 +214,7 @@ PlaceResult<void> Writer::continue_merge() {
         return Err(std::move(run).error());
     }
     if (!*run || (*run)->last > merge_->range.last) {
-        // Another writer has merged them meanwhile.
+        // Another writer has merged these segments in the meantime.
         duplicate_write_ = true;
         return reload();
     }

@@ -1,4 +1,4 @@
-// Adds blocks to an archive and keeps its files few.
+// Appends blocks to an archive and merges small segments into larger ones.
 #pragma once
 
 #include <tools/archive/block_check.hpp>
@@ -11,53 +11,54 @@
 
 namespace otento::archive {
 
-/// A block that is there, or about to be.
+/// The number and hash of the last block in a sequence.
 struct Tip {
     uint64_t number = 0;
     Hash hash;
 };
 
-/// One thread. Several writers on one place do no harm: whatever one has done already the other
-/// finds done.
+/// Buffers blocks, writes them as segments and maintains the manifest. Not thread-safe. Several
+/// writers may share a store without a lock, because writing a segment twice is harmless.
 class Writer {
   public:
-    /// Opens an archive, or begins one. One that belongs to another ledger is refused.
-    /// @param place    Outlives this.
-    /// @param genesis  The document, for a new archive; empty if it is not at hand.
+    /// Opens the archive in a store, or creates one. Fails if it belongs to another chain.
+    /// @param store    Must outlive the writer.
+    /// @param genesis  The genesis document, which is required only to create an archive.
     [[nodiscard]] static PlaceResult<std::unique_ptr<Writer>> open(
         ObjectStore& store, const ChainIdentity& identity,
         const std::optional<std::string>& genesis);
 
-    /// The newest block that was written or added; empty: none yet.
+    /// Returns the newest block that is archived or pending, or nothing if there is none.
     [[nodiscard]] const std::optional<Tip>& tip() const noexcept { return tip_; }
-    /// The newest block that is safe in the archive; empty: none yet.
+    /// Returns the number of the newest durably archived block, or nothing if there is none.
     [[nodiscard]] std::optional<uint64_t> written() const noexcept { return catalog_.head(); }
 
-    /// Hash of an archived block, which is read for it; empty if it is not there.
+    /// Reads an archived block and returns its hash, or nothing if the block is not archived.
     [[nodiscard]] PlaceResult<std::optional<Hash>> hash_of(uint64_t number);
 
-    /// Takes the block that follows tip(). Nothing is written yet.
+    /// Buffers the block that follows tip(). The block is pending until flush() writes it.
     void add(const CheckedBlock& block, BytesView encoded);
     [[nodiscard]] size_t pending_blocks() const noexcept { return hashes_.size(); }
     [[nodiscard]] size_t pending_bytes() const noexcept { return pending_.size(); }
 
-    /// Writes what waits. After a failure it may be called again.
+    /// Writes the pending blocks to the store. May be called again after a failure.
     [[nodiscard]] PlaceResult<void> flush();
-    /// Another writer has been here first with what was just written. Asking forgets it.
+    /// Returns whether this writer has tried to write a segment that another writer had already
+    /// written, and clears that flag.
     [[nodiscard]] bool take_duplicate_write() noexcept {
         return std::exchange(duplicate_write_, false);
     }
-    /// Looks again at what is there, and goes on from that. What waits is dropped.
+    /// Discards the pending blocks, reloads the catalog and continues after the archive's head.
     [[nodiscard]] PlaceResult<void> reset_from_store();
 
-    /// Does a piece of the work that keeps files few; each takes about as long as one file.
-    /// @return  False: there is nothing to do.
+    /// Performs one step of compaction: reads or writes one segment of a merge, updates the
+    /// manifest, or deletes a redundant segment. Returns false if there is nothing to do.
     [[nodiscard]] PlaceResult<bool> compact();
-    /// Brings the manifest up to date, if it is not. Does nothing while blocks are missing,
-    /// because the old manifest may be the only record of them.
+    /// Rewrites the manifest if it is out of date. Does nothing while blocks are missing, because
+    /// the old manifest may be the only record of them.
     [[nodiscard]] PlaceResult<void> write_manifest();
 
-    /// For the next manifest.
+    /// Sets the cluster members that the next manifest lists.
     void set_members(std::vector<NodeKey> members) { members_ = std::move(members); }
 
     /// Returns the highest generation that this writer has read from the manifest or recorded.
@@ -74,7 +75,7 @@ class Writer {
     [[nodiscard]] uint64_t bytes_written() const noexcept { return bytes_written_; }
 
   private:
-    /// Files on their way into one.
+    /// The state of a merge of several segments into one file.
     struct Merge {
         BlockRange range;
         Catalog catalog;
@@ -88,18 +89,19 @@ class Writer {
 
     [[nodiscard]] PlaceResult<void> write_segment(const Segment& segment, const Hash& hash,
                                                   BytesView blocks);
-    /// Another writer has changed the files: looks which there are, and keeps what waits.
+    /// Reloads the catalog after another writer has changed the files. Keeps the pending blocks.
     [[nodiscard]] PlaceResult<void> reload();
-    /// What the manifest says of a piece; read from the place where nobody remembers. Empty if
-    /// another writer has just merged it.
+    /// Returns the manifest entry for a segment, reading the file if its checksum is not known yet.
+    /// Returns nothing if another writer has just merged the segment.
     [[nodiscard]] PlaceResult<std::optional<ManifestEntry>> describe(const Segment& segment);
-    /// The manifest of the files as they are; empty if another writer has just changed them.
+    /// Returns a manifest for the current segments, or nothing if another writer has just merged
+    /// one of them.
     [[nodiscard]] PlaceResult<std::optional<Manifest>> describe_all();
     [[nodiscard]] PlaceResult<void> continue_merge();
     [[nodiscard]] PlaceResult<void> finish_merge();
     [[nodiscard]] bool manifest_is_due() const;
     void adopt_generation(const Manifest& manifest);
-    /// Removes one superfluous file; false if there is none.
+    /// Deletes one segment that a larger segment contains. Returns false if there is none.
     [[nodiscard]] PlaceResult<bool> remove_redundant_segment();
 
     ObjectStore& store_;
@@ -107,12 +109,12 @@ class Writer {
     const Hash genesis_sha256_;
     std::vector<NodeKey> members_;
     uint64_t generation_ = 0;
-    std::vector<ManifestEntry> new_entries_;  ///< Since the last manifest.
+    std::vector<ManifestEntry> new_entries_;  ///< Segments written since the last manifest.
 
     std::optional<Tip> tip_;
-    Bytes pending_;               ///< Blocks behind the newest written one,
-    std::vector<uint64_t> ends_;  ///< where each ends,
-    std::vector<Hash> hashes_;    ///< and its hash.
+    Bytes pending_;               ///< Concatenated blocks that have not been written yet.
+    std::vector<uint64_t> ends_;  ///< Offset in `pending_` at which each block ends.
+    std::vector<Hash> hashes_;    ///< Hash of each pending block.
 
     std::unique_ptr<Merge> merge_;
     bool duplicate_write_ = false;

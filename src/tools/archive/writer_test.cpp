@@ -1,4 +1,4 @@
-// Writers on places that fail, and several on one place.
+// Tests writers on failing stores, and several writers that share one store.
 #include <tools/archive/testing/blocks.hpp>
 #include <tools/archive/verify.hpp>
 #include <tools/archive/writer.hpp>
@@ -31,7 +31,7 @@ class WriterTest : public ::testing::Test {
         for (auto more = writer.compact(); more && *more; more = writer.compact()) {
         }
     }
-    /// Empty, or what is wrong.
+    /// Verifies the archive and returns the error text, or an empty string if it is intact.
     std::string problem() {
         store.fails = {};
         const auto verified = verify(store);
@@ -68,8 +68,8 @@ TEST_F(WriterTest, merges_files_and_does_nothing_while_idle) {
 }
 
 TEST_F(WriterTest, leaves_an_intact_archive_after_a_crash_at_any_point) {
-    // Each operation in its turn is the last one: what comes after it fails, and a new writer
-    // takes over.
+    // Simulates a crash at each store operation in turn: that operation and all later ones fail,
+    // and then a new writer continues.
     uint64_t at_most = 1;
     uint64_t heads = 0;
     for (bool done = false; !done; ++at_most) {

@@ -17,16 +17,19 @@ using archive::PlaceFailure;
 using follow::SourceError;
 using follow::SourceFailure;
 
-/// New blocks are gathered for so long: each write to S3 costs money, each lost block more.
+/// New blocks are buffered for at most this long. A longer interval saves S3 requests but loses
+/// more blocks if all nodes fail.
 constexpr uint64_t FLUSH_EVERY_MS = 1'000;
+/// Pending blocks are written as soon as they reach this size.
 constexpr size_t FLUSH_BYTES = size_t{16} << 20;
-/// Fewer blocks behind than this is as good as none.
+/// The archiver counts as caught up when it lags by fewer blocks than this.
 constexpr uint64_t NEAR_BLOCKS = archive::WINDOW_BLOCKS;
 constexpr size_t BATCH_BLOCKS_MAX = 64;
-/// How long a source may be silent before another one is asked whether there is news.
+/// How long the archiver waits for a new block before it checks whether another source has one.
 constexpr uint32_t WAIT_MS = 5'000;
 constexpr uint64_t MEMBERS_EVERY_MS = 60'000;
-constexpr uint32_t TAKEOVER_DELAY_MS = 5'000;  ///< Patience with another archiver.
+/// How long a standby archiver waits for the active one to write a block before taking over.
+constexpr uint32_t TAKEOVER_DELAY_MS = 5'000;
 
 /// Returns how many archived blocks have a higher number than `head`.
 uint64_t blocks_above(std::optional<uint64_t> archived, uint64_t head) noexcept {
@@ -67,7 +70,7 @@ Archiver::Archiver(archive::ObjectStore& store,
       batch_blocks_max_(BATCH_BLOCKS_MAX) {}
 
 const Status& Archiver::set_state(State state, std::string text) {
-    // Whatever else goes well: the place is stuck until it has taken something.
+    // After a store error the state remains `stuck` until a write succeeds.
     const bool stuck =
         !store_error_.empty() && (state == State::copying || state == State::following);
     status_.state = stuck ? State::stuck : state;
@@ -77,7 +80,9 @@ const Status& Archiver::set_state(State state, std::string text) {
         status_.number = writer_->written();
         status_.bytes_written = writer_->bytes_written();
     }
-    std::optional<uint64_t> oldest_ns;  // Of what has just been archived, else of what waits.
+    // The delay is measured for the blocks that were just archived, or else for the oldest pending
+    // one.
+    std::optional<uint64_t> oldest_ns;
     while (!pending_heads_.empty() && status_.number &&
            pending_heads_.front().head <= *status_.number) {
         oldest_ns = oldest_ns.value_or(pending_heads_.front().at_ns);
@@ -110,25 +115,26 @@ const Status& Archiver::fail(const PlaceFailure& failure) {
 
 const Status& Archiver::handle_source_failure(const SourceFailure& failure) {
     if (options_.stop && options_.stop()) {
-        return set_state(status_.state);  // It has not failed, we have.
+        return set_state(status_.state);  // The request was aborted by our own shutdown.
     }
     if (failure.error == SourceError::too_much && batch_blocks_ > 1) {
         batch_blocks_max_ = batch_blocks_ = batch_blocks_ / 2;
         return set_state(State::copying);
     }
-    // A bit may flip on the way; a source that is wrong again has every other one against it.
+    // One invalid block may be a transmission error, so give up only after every source has been
+    // tried.
     const bool wrong = failure.error == SourceError::wrong_block;
     if (wrong && ++invalid_blocks_ > sources_.size()) {
         return set_state(State::inconsistent, failure.text);
     }
-    source_verified_ = false;  // What comes back may be another.
+    source_verified_ = false;  // The endpoint may serve another chain when it returns.
     const std::string endpoint = sources_.current().endpoint();
     if (sources_.fail_over() || wrong) {
         logger::warn("archive", "{}: {}; going on with {}", endpoint, failure.text,
                      sources_.current().endpoint());
         return set_state(status_.state == State::unreachable ? State::copying : status_.state);
     }
-    // Whoever refuses will do so tomorrow.
+    // Retrying does not help if the only source rejects the request.
     const bool permanent = sources_.size() == 1 && failure.error == SourceError::refused;
     return set_state(permanent ? State::failed : State::unreachable, failure.text);
 }
@@ -195,7 +201,7 @@ const Status& Archiver::step() {
     if (until_) {
         return finish();
     }
-    // What waits to be written bounds the wait.
+    // Do not wait beyond the time at which the pending blocks must be written.
     return await_block(next, options_.once                    ? 0
                              : writer_->pending_blocks() != 0 ? std::min(flush_in_ms(), WAIT_MS)
                                                               : WAIT_MS);
@@ -203,7 +209,7 @@ const Status& Archiver::step() {
 
 const Status& Archiver::finish() {
     if (!writer_ || standing_by_) {
-        return status_;  // The other one does it.
+        return status_;  // In standby, the active archiver writes the manifest.
     }
     if (writer_->pending_blocks() != 0) {
         flush();
@@ -339,8 +345,8 @@ std::optional<std::string> Archiver::compare_across_gap() {
         .text;
 }
 
-// It lags, which shows when news is awaited; or its ledger was restored to an earlier block and
-// goes another way since.
+// A shorter source either lags, which await_block() detects, or was restored to an earlier block
+// and has diverged since.
 std::optional<std::string> Archiver::compare_with_shorter_source() {
     follow::Source& source = sources_.current();
     const auto head = source.head_number();
@@ -460,7 +466,7 @@ const Status& Archiver::flush() {
         return fail(flushed.error());
     }
     store_error_.clear();
-    // Once may have been this archiver itself, whose write went through though the answer was lost.
+    // A single duplicate may be this archiver's own write, retried after the response was lost.
     duplicate_writes_ = writer_->take_duplicate_write() ? duplicate_writes_ + 1 : 0;
     if (duplicate_writes_ > 1) {
         logger::info("archive", "another archiver is at work on {}: standing by", store_.name());
@@ -481,7 +487,7 @@ const Status& Archiver::stand_by() {
     if (*head < next) {
         return set_state(options_.once ? State::done : State::standby);
     }
-    // There is a block for the other one to archive.
+    // The source has a new block. Give the active archiver time to write it.
     if (!options_.pause(TAKEOVER_DELAY_MS)) {
         return set_state(State::standby);
     }

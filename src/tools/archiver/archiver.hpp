@@ -1,4 +1,4 @@
-// Copies committed blocks from running nodes into an archive, as they come.
+// Continuously copies committed blocks from running nodes into an archive.
 #pragma once
 
 #include <common/base/clock.hpp>
@@ -13,31 +13,36 @@
 
 namespace otento::archiver {
 
+/// What the archiver is doing, or why it has stopped.
 enum class State {
-    copying,       ///< Far behind: many blocks at a time.
-    following,     ///< All is archived, or will be within a second or two.
-    standby,       ///< Another archiver is at work on the same place; this one takes over from it.
-    unreachable,   ///< No source answers, or none may be used.
-    stuck,         ///< The place does not take anything at the moment.
-    done,          ///< With ArchiverOptions::once.
-    inconsistent,  ///< Sources disagree, or one says what does not add up, again and again.
-    failed,        ///< For good.
+    copying,      ///< The archive is far behind the source, and blocks are copied in batches.
+    following,    ///< Every block is archived, or will be within a second or two.
+    standby,      ///< Another archiver writes to the same store. This one takes over if it stops.
+    unreachable,  ///< No source responds, or every source has been rejected.
+    stuck,        ///< The store is temporarily unavailable, and writes are being retried.
+    done,         ///< The archiver has finished, after finish() or with ArchiverOptions::once.
+    /// Sources disagree with each other or the archive, or keep sending invalid blocks.
+    inconsistent,
+    failed,  ///< The archiver has stopped because of a permanent error.
 };
+/// Returns the state's name in logs and JSON output. State::inconsistent is named "lie".
 [[nodiscard]] std::string_view to_string(State state) noexcept;
 
+/// The archiver's progress after a step.
 struct Status {
     State state = State::copying;
-    std::optional<uint64_t> number = {};  ///< Newest block that is safe in the archive.
-    uint64_t source_head = 0;             ///< As far as it is known.
-    uint64_t ahead = 0;          ///< Archived blocks that the current source does not have.
-    uint64_t copied = 0;         ///< Blocks since the start.
-    uint64_t bytes_written = 0;  ///< Into the place, merged files included.
-    /// From hearing of a block to having it archived: of the newest ones, or of one that waits.
+    std::optional<uint64_t> number = {};  ///< Newest durably archived block; empty if none.
+    uint64_t source_head = 0;             ///< Highest block number that a source has reported.
+    uint64_t ahead = 0;          ///< Number of archived blocks that the current source lacks.
+    uint64_t copied = 0;         ///< Number of blocks fetched since the archiver started.
+    uint64_t bytes_written = 0;  ///< Bytes written to the store, including merges.
+    /// Time from learning of a block until it was archived, for the latest write. If nothing was
+    /// written in this step, the age of the oldest unarchived block.
     uint64_t delay_ms = 0;
-    std::string source = {};  ///< Who is asked.
-    std::string text = {};    ///< Why unreachable, stuck, lie or failed.
+    std::string source = {};  ///< Endpoint of the current source.
+    std::string text = {};    ///< Describes the error; empty if there is none.
 
-    /// Blocks that would be lost with all nodes now.
+    /// Returns the number of blocks that would be lost if all nodes failed now.
     [[nodiscard]] uint64_t lag() const noexcept {
         const uint64_t next = number ? *number + 1 : 0;
         return source_head + 1 > next ? source_head + 1 - next : 0;
@@ -45,41 +50,45 @@ struct Status {
 };
 
 struct ArchiverOptions {
-    bool once = false;         ///< To the head, and then end.
-    std::string genesis = {};  ///< Text of the genesis document, if the sources serve none.
-    /// Waits; false ends whatever waits.
+    bool once = false;         ///< Copy up to the source's current head, then stop.
+    std::string genesis = {};  ///< Genesis document to use if the sources serve none.
+    /// Sleeps for the given time. Returns false if the sleep was interrupted by a shutdown.
     std::function<bool(uint32_t ms)> pause = {};
-    std::function<bool()> stop = {};  ///< True: end soon.
+    std::function<bool()> stop = {};  ///< Returns true when the archiver should stop.
 };
 
-/// One thread.
+/// Copies blocks from a set of sources into an archive, one step per call. Not thread-safe.
 class Archiver {
   public:
-    /// @param place, clock  Outlive this.
+    /// Creates an archiver. `store` and `clock` must outlive it.
     Archiver(archive::ObjectStore& store, std::vector<std::unique_ptr<follow::Source>> sources,
              const Clock& clock, ArchiverOptions options);
 
-    /// Does a little: waits for a block, copies some, writes, merges. `unreachable` and `stuck`
-    /// ask for a pause; `done`, `lie` and `failed` are the end.
+    /// Performs one unit of work: waits for a block, fetches a batch, writes or merges. The caller
+    /// should pause after `unreachable` and `stuck`, and stop after `done`, `inconsistent` and
+    /// `failed`.
     const Status& step();
-    /// Writes what waits, and the manifest. Before the end, if that is not a failure.
+    /// Writes the pending blocks and the manifest. Call it before a clean shutdown.
     const Status& finish();
     [[nodiscard]] const Status& status() const noexcept { return status_; }
 
   private:
+    /// Updates and returns the status.
     const Status& set_state(State state, std::string text = {});
-    /// A source has failed: another one, or a pause.
+    /// Handles a failed request by reducing the batch size, switching to another source, or
+    /// reporting the failure.
     const Status& handle_source_failure(const follow::SourceFailure& failure);
+    /// Reports a store error: `stuck` if it is temporary, otherwise `failed`.
     const Status& fail(const archive::PlaceFailure& failure);
 
-    /// Switches to another source because the current one must not be archived. Without another
-    /// one, the archiver waits, or fails with `once`.
+    /// Switches to another source because the current one's blocks must not be archived. If no
+    /// other source is available, reports `unreachable`, or `failed` with ArchiverOptions::once.
     const Status& reject_source(const std::string& reason);
 
     // The next four are in archiver_generation.cpp. Those that return false have set the status.
 
-    /// Requests the source's generation. Rejects a lower one than the archive's and records a
-    /// higher one.
+    /// Requests the source's generation. Rejects the source if its generation is lower than the
+    /// archive's, and records the generation if it is higher.
     [[nodiscard]] bool check_generation();
     /// Writes the source's generation and members to the manifest if its chain has the archive's
     /// head.
@@ -95,22 +104,27 @@ class Archiver {
     /// Writes the rules of a genesis document to rules.json unless the file already has them.
     [[nodiscard]] bool record_rules(std::string_view text, const std::string& name);
 
+    /// Opens the archive, or creates it for the chain of the current source.
     const Status& open();
-    /// The genesis document, for an archive that does not exist yet.
+    /// Returns the genesis document for a new archive, from --genesis or the source, and sets
+    /// `identity`. Fails unless the document produces the genesis hash `wanted`.
     [[nodiscard]] Result<std::string, std::string> find_genesis(const Hash& wanted,
                                                                 archive::ChainIdentity& identity);
-    /// Empty if the current source has the blocks that are archived; else why not.
+    /// Checks that the current source has the archived chain. On failure, sets the status and
+    /// returns the error text.
     [[nodiscard]] std::optional<std::string> compare_with_source();
-    /// The same where the source ends before the archive does.
+    /// Checks that the head of a source with fewer blocks than the archive is an archived block. On
+    /// failure, sets the status and returns the error text.
     [[nodiscard]] std::optional<std::string> compare_with_shorter_source();
     /// Returns why the source must not supply the archive's missing blocks, or nothing if it has
     /// the newest block that was ever archived.
     [[nodiscard]] std::optional<std::string> compare_across_gap();
 
-    /// @param wait_ms  0: only asks.
+    /// Waits up to `wait_ms` for the source to have block `next`. With 0, only polls the head.
     const Status& await_block(uint64_t next, uint32_t wait_ms);
     const Status& copy(uint64_t next);
-    /// Empty, or what is wrong with the block.
+    /// Checks a fetched block and passes it to the writer. Returns why the block is invalid, or
+    /// nothing on success.
     [[nodiscard]] std::optional<std::string> add_block(const follow::SourceBlock& block,
                                                        uint64_t number);
     const Status& stand_by();
@@ -118,9 +132,9 @@ class Archiver {
     [[nodiscard]] uint64_t next_number() const noexcept {
         return writer_->tip() ? writer_->tip()->number + 1 : 0;
     }
-    /// In how many ms what waits is to be written.
+    /// Returns the time in milliseconds until the pending blocks must be written.
     [[nodiscard]] uint32_t flush_in_ms() const noexcept;
-    /// Writes what waits, unless another source contradicts it.
+    /// Writes the pending blocks, unless another source has a different hash for the newest one.
     const Status& flush();
     void refresh_members();
     void set_head(uint64_t head);
@@ -132,24 +146,32 @@ class Archiver {
     std::unique_ptr<archive::Writer> writer_;
     Hash genesis_;
     Status status_;
-    bool source_verified_ = false;  ///< Compared since the source was last changed or away.
-    bool generation_due_ = true;    ///< The next step requests the source's generation.
-    std::optional<uint64_t> source_generation_;   ///< Empty if the source reports none.
-    std::optional<uint64_t> pending_generation_;  ///< Of the source of the unwritten blocks.
-    bool rules_due_ = false;    ///< The next step compares source_rules_ with checked_rules_.
-    std::string source_rules_;  ///< Digest that the source reports; empty if it reports none.
-    std::optional<std::string> checked_rules_;  ///< source_rules_ at the last update of rules.json.
+    /// Whether the source's chain has been compared with the archive since the last failure or
+    /// switch.
+    bool source_verified_ = false;
+    bool generation_due_ = true;  ///< Whether the next step requests the source's generation.
+    /// The source's generation; empty if it reports none.
+    std::optional<uint64_t> source_generation_;
+    /// Generation of the source that supplied the pending blocks; empty if it reported none.
+    std::optional<uint64_t> pending_generation_;
+    /// Whether the next step checks if the source's chain rules have changed.
+    bool rules_due_ = false;
+    std::string source_rules_;  ///< Digest of the source's chain rules; empty if it reports none.
+    /// Value of `source_rules_` when rules.json was last checked; empty before the first check.
+    std::optional<std::string> checked_rules_;
     uint64_t rules_checked_ns_ = 0;
     size_t batch_blocks_ = 1;
     size_t batch_blocks_max_;
-    size_t invalid_blocks_ = 0;  ///< Wrong blocks in a row.
+    size_t invalid_blocks_ = 0;  ///< Number of consecutive invalid blocks.
     bool standing_by_ = false;
-    size_t duplicate_writes_ = 0;  ///< In a row that another archiver has done before.
-    std::string store_error_;      ///< Why the place takes nothing; empty: it does.
+    /// Number of consecutive writes that another archiver had already made.
+    size_t duplicate_writes_ = 0;
+    /// The temporary store error that is being retried; empty if the store works.
+    std::string store_error_;
     uint64_t flushed_ns_ = 0;
     uint64_t members_refreshed_ns_ = 0;
-    std::optional<uint64_t> until_;  ///< Last block, with `once`.
-    /// Heads that were heard of and are not archived, and when that was.
+    std::optional<uint64_t> until_;  ///< With ArchiverOptions::once, the last block to copy.
+    /// A source head that is not archived yet, with the monotonic time when it was first seen.
     struct PendingHead {
         uint64_t head = 0;
         uint64_t at_ns = 0;

@@ -1,4 +1,4 @@
-// How the archiver keeps the ledger's generation in the manifest. `restore` and `recover` increase
+// How the archiver keeps the cluster generation in the manifest. `restore` and `recover` increase
 // the generation, so a source with a lower one belongs to a cluster that has been replaced.
 #include <tools/archiver/archiver.hpp>
 

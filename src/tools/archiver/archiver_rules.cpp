@@ -1,4 +1,4 @@
-// How the archiver keeps the ledger's current chain rules in rules.json, so that a restore knows
+// How the archiver keeps the current chain rules in rules.json, so that a restore knows
 // the forks that were scheduled after the archive was created.
 #include <tools/archiver/archiver.hpp>
 

@@ -17,7 +17,7 @@ namespace {
 using archive::testing::MemoryStore;
 using testing::NodeScript;
 
-/// Time passes when somebody waits.
+/// A clock that advances only when the test or the archiver sleeps.
 class WaitingClock final : public Clock {
   public:
     [[nodiscard]] uint64_t monotonic_ns() const noexcept override { return now_ms * 1'000'000; }
@@ -53,11 +53,11 @@ class ArchiverTest : public ::testing::Test {
                      return true;
                  }}};
     }
-    /// Until block `number` is archived, or nothing goes on.
+    /// Steps the archiver until block `number` is archived, it stops, or 5,000 steps have passed.
     const Status& run(Archiver& archiver, uint64_t number) {
         for (int i = 0; i < 5'000; ++i) {
             const Status& status = archiver.step();
-            clock.now_ms += 50;  // What a step may take, and what a node makes one wait.
+            clock.now_ms += 50;  // Simulated duration of a step.
             const bool ended = status.state == State::done || status.state == State::inconsistent ||
                                status.state == State::failed;
             if (ended || status.number >= number) {
@@ -198,7 +198,7 @@ TEST_F(ArchiverTest, switches_source_when_one_is_down_or_lags) {
     two.head = 310;
     EXPECT_EQ(run(archiver, 310).source, "two");
     one.down = false;
-    one.head = 330;  // The second one stands still.
+    one.head = 330;  // The second source stops advancing.
     EXPECT_EQ(run(archiver, 330).source, "one");
     one.down = two.down = true;
     while (archiver.step().state != State::unreachable) {
@@ -229,18 +229,18 @@ TEST_F(ArchiverTest, polls_a_source_without_the_otento_module) {
 TEST_F(ArchiverTest, rejects_invalid_blocks_and_names_conflicting_sources) {
     Archiver archiver = open({&one, &two});
     run(archiver, 300);
-    // Wrong in itself: the other one is asked.
+    // The block is invalid, so the archiver switches to the other source.
     one.altered_blocks[301] = one.blocks[302];
     one.head = two.head = 305;
     EXPECT_EQ(run(archiver, 305).source, "two") << archiver.status().text;
-    // Sound in itself, but not what the other one has.
+    // The block is valid but differs from the other source's block.
     Bytes other = two.blocks[306];
     types::Block block = *types::decode_block(other);
     block.header.timestamp += 1;
     two.altered_blocks[306] = types::encode_block(block);
     one.head = two.head = 306;
     one.altered_blocks.clear();
-    clock.now_ms += 10'000;  // The first one is asked again.
+    clock.now_ms += 10'000;  // The first source's backoff ends.
     const Status& status = run(archiver, 306);
     EXPECT_EQ(status.state, State::inconsistent);
     EXPECT_NE(status.text.find("block 306 is 0x"), std::string::npos) << status.text;
@@ -288,7 +288,7 @@ TEST_F(ArchiverTest, rejects_sources_of_another_chain) {
     one.down = true;
     EXPECT_EQ(run(mixed, 320).state, State::failed);
     EXPECT_NE(mixed.status().text.find("two has another genesis block"), std::string::npos);
-    // One that answers with another document than its own.
+    // This source serves a genesis document that does not match its chain.
     store.files.clear();
     two.blocks = one.blocks;
     two.genesis.replace(two.genesis.find("1337"), 4, "1338");

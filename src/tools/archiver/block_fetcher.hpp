@@ -1,4 +1,4 @@
-// Fetches blocks that an archive once had, and accepts only those of the archived chain.
+// Fetches blocks for the repair of an archive, and accepts only blocks of the archived chain.
 #pragma once
 
 #include <tools/archive/segment.hpp>

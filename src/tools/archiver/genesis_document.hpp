@@ -1,4 +1,4 @@
-// Which ledger a genesis document begins.
+// Parses genesis documents and determines which chain they define.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -9,13 +9,15 @@
 namespace otento::archiver {
 
 struct GenesisDocument {
-    std::string text;  ///< As `otento init` keeps it: the same from every member.
+    /// The document in the canonical form that `otento init` stores, which is identical on every
+    /// member.
+    std::string text;
     archive::ChainIdentity identity;
-    std::string rules;  ///< The same document without its accounts, for rules.json.
+    std::string rules;  ///< The genesis document without its accounts, for rules.json.
 };
 
-/// Parses a document and makes its genesis block. The error is a sentence.
-/// @param name  For messages.
+/// Parses a genesis document and computes the identity of its chain.
+/// @param name  Names the document in error messages.
 [[nodiscard]] Result<GenesisDocument, std::string> read_genesis_document(std::string_view text,
                                                                          const std::string& name);
 

@@ -12,23 +12,25 @@ namespace otento::archiver {
 /// The chain that a recovered cluster would continue.
 struct SurvivorChain {
     Hash genesis;
-    uint64_t head = 0;  ///< Includes blocks in the Raft log that the node has not applied yet.
+    /// Newest block number, including blocks in the Raft log that the node has not applied yet.
+    uint64_t head = 0;
     uint64_t generation = 0;
     /// Returns the hash of a block up to `head`, or nothing if the node cannot read that block.
     std::function<std::optional<Hash>(uint64_t number)> hash_of = {};
 };
 
+/// The reason why the archive forbids a recovery from this node.
 enum class RecoverObjection {
     none,
     unreadable,        ///< The archive is absent, damaged or cannot be compared.
     other_ledger,      ///< The archive has another genesis block.
-    later_generation,  ///< The ledger has already been restored or recovered without this node.
+    later_generation,  ///< The chain has already been restored or recovered without this node.
     blocks_lost,       ///< The archive has blocks that the survivor lacks or has replaced.
 };
 
 struct RecoverCheck {
     RecoverObjection objection = RecoverObjection::none;
-    std::string text = {};    ///< The result in one sentence, without a remedy for lost blocks.
+    std::string text = {};    ///< Describes the result to the user, without a remedy.
     uint64_t generation = 0;  ///< The archive's generation; 0 if it is unknown.
 };
 

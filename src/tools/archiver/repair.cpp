@@ -44,7 +44,7 @@ Result<Hash, std::string> match_source(follow::Source& source, const Catalog& ca
     return (*first)->hash;
 }
 
-/// One run of repair().
+/// Holds the state of one call to repair().
 class Repair {
   public:
     Repair(archive::ObjectStore& store, const RepairOptions& options)
@@ -63,7 +63,7 @@ class Repair {
   private:
     struct IntactFile {
         ManifestEntry listed;
-        Hash parent;  ///< Parent hash of its first block.
+        Hash parent;  ///< Parent hash of the file's first block.
     };
 
     PlaceResult<void> open() {
@@ -391,11 +391,13 @@ class Repair {
 
     archive::ObjectStore& store_;
     const RepairOptions& options_;
-    std::optional<archive::ChainIdentity> identity_;  ///< Empty if the file is missing or damaged.
+    /// Content of ledger.json; empty if that file is missing or damaged.
+    std::optional<archive::ChainIdentity> identity_;
     Catalog catalog_;
-    std::vector<follow::Source*> sources_;  ///< Those that have the archived chain.
+    std::vector<follow::Source*> sources_;  ///< The sources that have the archived chain.
     Hash genesis_hash_;
-    std::map<std::string, IntactFile> intact_;  ///< By file name.
+    /// Files that are known to be intact, by file name.
+    std::map<std::string, IntactFile> intact_;
 };
 
 }  // namespace

@@ -17,13 +17,13 @@ using migrate::ImportFailure;
 using migrate::ImportProgress;
 using migrate::ImportReport;
 
-/// Blocks of one file that are wanted.
+/// The leading blocks of a segment that are within the restore target.
 struct SelectedBlocks {
     size_t bytes = 0;
-    bool last = false;  ///< None behind them is.
+    bool last = false;  ///< Whether the target ends in this segment.
 };
 
-/// Adds up what the imports of single files tell.
+/// Sums the progress of the imports of all segments and reports it to the caller.
 class ProgressTotal {
   public:
     ProgressTotal(const archive::Catalog& catalog, uint64_t next, const RestoreOptions& options,
@@ -94,7 +94,7 @@ Result<ImportReport, ImportFailure> restore(archive::ObjectStore& store, archive
     migrate::ImportOptions import = options.import;
     import.files = {options.scratch};
     import.progress = [&total](const ImportProgress& file) { total.report(file); };
-    import.check_last_seal = false;  // The archive has its hash twice.
+    import.check_last_seal = false;  // The file name already confirms the last block's hash.
     archive::SegmentReader reader(store, catalog, next, chain.head()->hash);
     // A damaged file after the last wanted block must not fail the restore.
     for (SelectedBlocks wanted;

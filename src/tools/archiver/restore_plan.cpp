@@ -13,7 +13,7 @@
 namespace otento::archiver {
 namespace {
 
-/// Returns the time of a block that is at most the catalog's head.
+/// Returns the creation time of an archived block in Unix nanoseconds.
 Result<uint64_t, std::string> archived_time_ns(archive::ObjectStore& store,
                                                const archive::Catalog& catalog, uint64_t number) {
     const auto block = archive::read_block(store, catalog, number);
@@ -62,7 +62,7 @@ Result<void, std::string> check_restore_target(archive::ObjectStore& store,
         return Err(fmt::format("{} ends at block {}", store.name(), head));
     }
     if (target.time_ns && catalog.head()) {
-        // The genesis block's timestamp is usually 0, so block 1 marks the start of the ledger.
+        // The genesis block's timestamp is usually 0, so block 1 marks the start of the chain.
         const uint64_t first = std::min<uint64_t>(head, 1);
         TRY(const uint64_t first_ns, archived_time_ns(store, catalog, first));
         if (first_ns > *target.time_ns) {

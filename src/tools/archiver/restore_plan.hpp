@@ -20,7 +20,7 @@ struct RestoreTarget {
                                                              const archive::Catalog& catalog,
                                                              const RestoreTarget& target);
 
-/// Returns the generation of a ledger that is restored from this archive: one more than the
+/// Returns the generation of a cluster that is restored from this archive: one more than the
 /// manifest's generation or the newest readable block's time in milliseconds, whichever is higher.
 /// It depends only on the archive, so every restored node gets the same value.
 [[nodiscard]] archive::PlaceResult<uint64_t> restored_generation(archive::ObjectStore& store,

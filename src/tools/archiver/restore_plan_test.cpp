@@ -1,4 +1,4 @@
-// The checks before a restore, and the restored ledger's generation.
+// Tests the checks before a restore, and the restored cluster's generation.
 #include <common/base/clock.hpp>
 #include <tools/archive/testing/blocks.hpp>
 #include <tools/archiver/restore_plan.hpp>

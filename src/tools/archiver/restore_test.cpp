@@ -1,4 +1,4 @@
-// From an archive in memory into a real chain.
+// Restores an in-memory archive into a real chain.
 #include <ledger/chain/testing/fixture.hpp>
 #include <tools/archive/testing/blocks.hpp>
 #include <tools/archiver/restore.hpp>

@@ -10,10 +10,13 @@ namespace {
 
 using follow::SourceFailure;
 
-constexpr uint64_t BACKOFF_NS = 5'000 * NS_PER_MS;  ///< Before one that failed is asked again.
-constexpr unsigned DOUBLINGS_MAX = 6;               ///< Of that.
-constexpr uint32_t POLL_MS = 250;                   ///< Of those that cannot wait.
-constexpr uint32_t LAG_GRACE_MS = 1'000;            ///< With one that lacks what another has.
+/// How long a source is avoided after its first failure.
+constexpr uint64_t BACKOFF_NS = 5'000 * NS_PER_MS;
+/// Maximum number of times that repeated failures double the backoff.
+constexpr unsigned DOUBLINGS_MAX = 6;
+constexpr uint32_t POLL_MS = 250;  ///< Polling interval for sources that lack otento_awaitBlock.
+/// How long the current source may lack a block that another source has.
+constexpr uint32_t LAG_GRACE_MS = 1'000;
 
 }  // namespace
 
@@ -33,7 +36,7 @@ void Sources::note_failure(Entry& entry) const noexcept {
 
 bool Sources::fail_over() {
     note_failure(all_[at_]);
-    all_[at_].cannot_wait = false;  // What comes back may be another version.
+    all_[at_].cannot_wait = false;  // The source may return with another software version.
     for (size_t step = 1; step < all_.size(); ++step) {
         const size_t next = (at_ + step) % all_.size();
         if (!is_backing_off(next)) {
@@ -59,7 +62,8 @@ Result<uint64_t, SourceFailure> Sources::await_head(uint64_t number, uint32_t wa
                      "{} does not serve the module otento: it is asked for news {} times a second",
                      entry.source->endpoint(), 1000 / POLL_MS);
     }
-    // Not for the newest block: that would look like a client who waits for confirmations.
+    // Poll for the block by number. A node treats polling of eth_blockNumber as a client that waits
+    // for confirmations, and would mint empty blocks.
     const uint64_t deadline_ns = clock_.monotonic_ns() + wait_ms * NS_PER_MS;
     for (;;) {
         TRY(const auto header, entry.source->header(number));

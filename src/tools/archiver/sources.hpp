@@ -1,5 +1,5 @@
-// Several nodes of one ledger as one source: one of them is asked, and another one when that is
-// away, lags or errs.
+// Selects one of several nodes as the source of blocks, and fails over when that node is
+// unreachable, lags or returns errors.
 #pragma once
 
 #include <common/base/clock.hpp>
@@ -13,50 +13,54 @@
 
 namespace otento::archiver {
 
-/// Another source's name for a block.
+/// A block hash from another source that differs from the current source's hash.
 struct HashConflict {
     std::string endpoint;
     Hash hash;
 };
 
-/// One thread.
+/// A list of nodes of one cluster, one of which is the current source. Not thread-safe.
 class Sources {
   public:
-    /// @param all    At least one.
-    /// @param pause  Waits; false ends the wait for a block.
+    /// Creates the list with its first node as the current source.
+    /// @param all    Must not be empty.
+    /// @param pause  Sleeps, and returns false to abort the wait for a block.
     Sources(std::vector<std::unique_ptr<follow::Source>> all, const Clock& clock,
             std::function<bool(uint32_t ms)> pause);
 
     [[nodiscard]] size_t size() const noexcept { return all_.size(); }
-    /// The one that is asked now.
+    /// Returns the source that currently receives requests.
     [[nodiscard]] follow::Source& current() noexcept { return *all_[at_].source; }
 
-    /// Goes on to the next one that has not failed lately. False: there is none, and the one that
-    /// failed first is asked again next time.
+    /// Records a failure of the current source and switches to the next source that is not backing
+    /// off. If there is none, selects the source whose backoff ends first and returns false.
     [[nodiscard]] bool fail_over();
 
-    /// Number of the newest block as soon as it is `number` or above, else after `wait_ms`.
+    /// Waits up to `wait_ms` for the current source to have block `number`, and returns the
+    /// source's head number.
     [[nodiscard]] Result<uint64_t, follow::SourceFailure> await_head(uint64_t number,
                                                                      uint32_t wait_ms);
-    /// Looks whether another one has block `number`, and goes on to that if this one still lacks
-    /// it a little later.
+    /// Switches to another source that has block `number` if the current source still lacks it
+    /// after a short wait. Returns whether it switched.
     [[nodiscard]] bool find_block(uint64_t number);
-    /// Asks another one, each time the next, what it calls a block. Empty: the same, or it does not
-    /// have it, or nobody else is there.
+    /// Requests block `number` from one other source, chosen round-robin, and returns a conflict if
+    /// its hash differs from `hash`. Returns nothing if the hashes match, or if that source is
+    /// unavailable or lacks the block.
     [[nodiscard]] std::optional<HashConflict> find_conflict(uint64_t number, const Hash& hash);
 
   private:
     struct Entry {
         std::unique_ptr<follow::Source> source;
         uint64_t backoff_until_ns = 0;
-        unsigned failures = 0;  ///< In a row.
+        unsigned failures = 0;  ///< Number of consecutive failures.
         bool cannot_wait = false;
     };
 
     [[nodiscard]] bool is_backing_off(size_t index) const noexcept {
         return all_[index].backoff_until_ns > clock_.monotonic_ns();
     }
-    /// Leaves a source alone for a while, longer each time: one that hangs costs its whole timeout.
+    /// Starts an exponential backoff for a source, because each request to a hanging source costs a
+    /// full timeout.
     void note_failure(Entry& entry) const noexcept;
 
     std::vector<Entry> all_;

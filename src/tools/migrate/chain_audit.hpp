@@ -11,12 +11,13 @@
 namespace otento::migrate {
 
 struct BlockFindings {
-    /// The same block came earlier, which is normal for exports of overlapping ranges.
+    /// Whether the same block appeared earlier, which is normal for exports of overlapping ranges.
     bool repeated = false;
-    std::vector<std::string> errors = {};  ///< One sentence each, without the block's number.
+    std::vector<std::string> errors = {};  ///< One message per problem, without the block's number.
 };
 
-/// Takes blocks in the order of their files. The first block may have any number.
+/// Checks that each block continues the blocks before it. Pass the blocks in file order. The first
+/// block may have any number.
 class ChainAudit {
   public:
     [[nodiscard]] BlockFindings check(const types::Block& block);

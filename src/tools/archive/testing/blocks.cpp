@@ -20,7 +20,7 @@ std::vector<Bytes> make_blocks(size_t count, const Bytes& genesis) {
         block.header.parent_hash = parent;
         block.header.ommers_hash = types::EMPTY_OMMERS_HASH;
         block.header.timestamp = 1'700'000'000 + number;
-        if (number % 3 != 0) {  // Some have none.
+        if (number % 3 != 0) {  // Every third block has no transactions.
             types::Transaction legacy;
             legacy.nonce = number;
             legacy.to = Address{};

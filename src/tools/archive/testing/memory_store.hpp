@@ -1,4 +1,4 @@
-// A place in memory, which fails when the test wants it to.
+// An in-memory object store for tests, with fault injection.
 #pragma once
 
 #include <tools/archive/object_store.hpp>
@@ -48,7 +48,8 @@ class MemoryStore final : public ObjectStore {
     std::map<std::string, Bytes> files;
     uint64_t bytes_written = 0;
     uint64_t operations = 0;
-    /// Asked before each operation ("read manifest.json"); true: it fails, and nothing happens.
+    /// Called before each operation with a text such as "read manifest.json". If it returns true,
+    /// the operation fails without any effect.
     std::function<bool(const std::string& operation)> fails;
 
   private:

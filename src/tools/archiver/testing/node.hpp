@@ -1,4 +1,4 @@
-// A node that is a table of blocks, for tests: it can be down, behind, without modules, or lie.
+// A fake node for tests. It can be down, lag, lack RPC modules or serve altered blocks.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -12,24 +12,25 @@
 
 namespace otento::archiver::testing {
 
-/// What a node does; the test changes it while it is asked.
+/// The state and behaviour of a fake node. A test may change it between requests.
 struct NodeScript {
     std::vector<Bytes> blocks;
-    std::string genesis = {};  ///< Document; empty: not served.
+    std::string genesis = {};  ///< The genesis document; empty if the node serves none.
     uint64_t head = 0;
     bool down = false;
-    bool otento = true;                          ///< Serves that module.
-    std::map<uint64_t, Bytes> altered_blocks{};  ///< Blocks that it has otherwise.
-    std::map<std::string, int> calls{};          ///< How often each method was asked.
-    std::optional<uint64_t> generation{};        ///< Empty: otento_status has no such field.
-    std::string rules{};  ///< Digest; reported only together with a generation.
+    bool otento = true;  ///< Whether the node serves the otento RPC module.
+    /// Blocks to serve instead of `blocks`, by number.
+    std::map<uint64_t, Bytes> altered_blocks{};
+    std::map<std::string, int> calls{};    ///< Number of calls to each RPC method.
+    std::optional<uint64_t> generation{};  ///< Generation in otento_status; empty omits the field.
+    std::string rules{};  ///< Digest of the chain rules, reported only with a generation.
     char member = 'a';    ///< The hex digit that fills the key of its only member.
-    bool raft = true;     ///< Serves the raft module.
+    bool raft = true;     ///< Whether the node serves the raft RPC module.
 };
 
 class NodeTransport final : public client::Transport {
   public:
-    /// @param script  Outlives this.
+    /// Creates a transport to a fake node. `script` must outlive it.
     NodeTransport(std::string name, NodeScript& script) : name_(std::move(name)), script_(script) {}
 
     [[nodiscard]] Result<std::string, client::TransportFailure> exchange(
@@ -38,7 +39,7 @@ class NodeTransport final : public client::Transport {
 
   private:
     [[nodiscard]] std::string respond(jsonrpc::Value request);
-    /// Empty: there is no such method.
+    /// Returns a method's result as JSON, or nothing if the node does not serve the method.
     [[nodiscard]] std::optional<std::string> result_of(const std::string& method,
                                                        jsonrpc::Value params);
     [[nodiscard]] const Bytes& block(uint64_t number) const;
