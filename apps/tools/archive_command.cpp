@@ -190,7 +190,7 @@ int run_repair(archive::ObjectStore& store,
 int run_archive(const config::CommandLine& line) {
     const config::ToolOptions& tool = line.tool;
     if (tool.from.empty() || tool.archive_location.empty()) {
-        return misused("--from and --to are needed", line.command);
+        return misused("--from and --to are required", line.command);
     }
     listen_to_stop_signals();
     std::string genesis;
@@ -210,7 +210,7 @@ int run_archive(const config::CommandLine& line) {
         return fail(sources.error());
     }
     if (sources->empty()) {
-        return misused("--from names no node", line.command);
+        return misused("--from must list at least one node", line.command);
     }
     if (tool.repair) {
         return run_repair(**store, *sources, std::move(genesis), tool.json);
@@ -220,7 +220,7 @@ int run_archive(const config::CommandLine& line) {
     archiver::Archiver archiver(
         **store, *std::move(sources), clock,
         {.once = tool.once, .genesis = std::move(genesis), .pause = pause_ms, .stop = stop_wanted});
-    logger::info("archive", "from {} to {}", tool.from, tool.archive_location);
+    logger::info("archive", "archiving blocks from {} to {}", tool.from, tool.archive_location);
     const int code = run_archiver(archiver, teller);
     logger::flush();
     return code;
@@ -238,7 +238,7 @@ int run_archive_verify(const config::CommandLine& line) {
     const auto report = archive::verify(**store, [&](const archive::VerifyProgress& at) {
         if (clock.monotonic_ns() - reported_ns >= 2 * NS_PER_SECOND) {
             reported_ns = clock.monotonic_ns();
-            logger::info("archive", "{} of {} blocks are sound, {} MB", at.next, at.end,
+            logger::info("archive", "verified {} of {} blocks ({} MB)", at.next, at.end,
                          at.bytes >> 20);
         }
     });
@@ -258,9 +258,9 @@ int run_archive_verify(const config::CommandLine& line) {
         out.end_object();
         print_json(out.view());
     } else if (report->files == 0) {
-        fmt::print("{} is whole, but has no block yet\n", tool.archive_location);
+        fmt::print("{} is intact, but has no blocks yet\n", tool.archive_location);
     } else {
-        fmt::print("{} is whole: blocks 0 to {}, {} bytes in {} files, the newest block is {}\n",
+        fmt::print("{} is intact: blocks 0 to {}, {} bytes in {} files, the newest block is {}\n",
                    tool.archive_location, report->head, report->bytes, report->files,
                    to_hex0x(report->hash));
     }

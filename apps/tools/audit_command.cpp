@@ -42,7 +42,7 @@ Result<void, std::string> walk_files(const std::vector<std::string>& files, cons
             }
             const auto block = types::decode_block(**encoded, {.quorum_private = true});
             if (!block) {
-                return named(fmt::format("number {} of the file: {}", (*file)->blocks(),
+                return named(fmt::format("entry {} in the file: {}", (*file)->blocks(),
                                          to_string(block.error())));
             }
             visit(*block);
@@ -225,7 +225,7 @@ std::string audit_failure(const Totals& totals, const ChainReport& report) {
                         report.errors.front().number, report.errors.front().text));
     }
     if (totals.forged != 0) {
-        add(fmt::format("{} forged seals", totals.forged));
+        add(fmt::format("found {} forged seals", totals.forged));
     }
     if (totals.unlisted != 0) {
         add(fmt::format(

@@ -29,7 +29,8 @@ Result<LoadChoice, std::string> load_choice(const config::BenchOptions& bench) {
     if (bench.accounts < 2 || bench.accounts > LIMIT || bench.count == 0 ||
         bench.transactions == 0 || bench.count > LIMIT / bench.transactions) {
         return Err(fmt::format(
-            "--kind needs --accounts of 2 or more, and --count and --txs of 1 or more, {} at most",
+            "--kind needs --accounts of at least 2, and --count and --txs of at least 1; neither "
+            "the accounts nor the total number of transactions may exceed {}",
             LIMIT));
     }
     return LoadChoice{.kind = kind->second,
@@ -47,7 +48,7 @@ Result<BlockLoad, std::string> load_of(const config::CommandLine& line) {
             fmt::format("invalid value \"{}\" for --fork: there is no such fork", line.tool.fork));
     }
     if (bench.kind.empty() == bench.blocks.empty()) {
-        return Err(std::string("either --blocks or --kind is needed"));
+        return Err(std::string("pass exactly one of --blocks and --kind"));
     }
     if (!bench.blocks.empty()) {
         return read_block_load(bench.blocks);

@@ -50,7 +50,7 @@ uint256 quantity(element value) {
 uint64_t number(element value) {
     const uint256 out = quantity(value);
     if (out > uint256{UINT64_MAX}) {
-        throw BadField{"a number above 64 bits"};
+        throw BadField{"a number exceeds 64 bits"};
     }
     return out.low64();
 }
@@ -133,7 +133,8 @@ BlockLoad load_of(const object& document) {
         out.forks.emplace_back(field.key);
         out.expect[std::string(field.key)] = expectation_of(field.value.get_object());
         if (out.expect[std::string(field.key)].blocks.size() != out.blocks.size()) {
-            throw BadField{fmt::format("expect.{}: as many blocks as in `blocks`", field.key)};
+            throw BadField{
+                fmt::format("expect.{} must list as many blocks as `blocks`", field.key)};
         }
     }
     return out;
@@ -156,7 +157,7 @@ Result<BlockLoad, std::string> read_block_load(const std::string& path) {
     } catch (const simdjson::simdjson_error& error) {
         return Err(fmt::format("{}: {}", path, error.what()));
     } catch (const BadField& field) {
-        return Err(fmt::format("{}: not understood: {}", path, field.text));
+        return Err(fmt::format("{}: invalid benchmark file: {}", path, field.text));
     }
 }
 

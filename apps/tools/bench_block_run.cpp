@@ -166,7 +166,7 @@ class LoadSource final : public execution::CandidateSource {
         return std::move(candidates_[at_++]);
     }
     void refused(const types::RecoveredTransaction&, execution::TxError error) override {
-        refusal = fmt::format("transaction {} refused: {}", at_ - 1, to_string(error));
+        refusal = fmt::format("transaction {} was rejected: {}", at_ - 1, to_string(error));
     }
     std::string refusal;
 
@@ -252,7 +252,7 @@ class Runner {
   private:
     Result<void, std::string> set_up() {
         if (folder_.path().empty()) {
-            return Err(std::string("no temporary folder can be made"));
+            return Err(std::string("cannot create a temporary directory"));
         }
         chain::ChainOptions options;
         options.path = folder_.path() + "/chain";
@@ -311,7 +311,7 @@ class Runner {
         }
         mismatch(source.refusal);
         if (log_ && !log_->append((*built)->encoded())) {
-            return Err(std::string("the log cannot be written"));
+            return Err(std::string("cannot write the block to the log file"));
         }
         if (const auto committed = chain_->commit(*built, i + 1); !committed) {
             return Err("commit: " + committed.error().detail);

@@ -35,7 +35,7 @@ Result<benchmarks::EvmOptions, std::string> evm_options(const config::CommandLin
         }
     }
     if (out.files.empty() != out.code.has_value()) {
-        return Err(std::string("either files or --code-hex is needed"));
+        return Err(std::string("pass either vector files or --code-hex"));
     }
     return out;
 }

@@ -154,9 +154,12 @@ int run_cutover(const config::CommandLine& line) {
         print_json(json);
     } else {
         print_checklist(report);
-        fmt::print("{}\n", report.passed()
-                               ? "passed: stop the source for good, then start the members here"
-                               : "not passed: nothing has changed, following may go on");
+        fmt::print(
+            "{}\n",
+            report.passed()
+                ? "passed: shut down the source cluster permanently, then start the Otento members"
+                : "not passed: the cutover was not recorded, and you can run 'otento follow' "
+                  "again");
     }
     return report.passed() ? 0 : 1;
 }

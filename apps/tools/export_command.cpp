@@ -57,8 +57,8 @@ int run_export(const config::CommandLine& line) {
     if (!bytes) {
         return fail(bytes.error());
     }
-    logger::info("export", "blocks {} to {} in {}, {} bytes of blocks", range.first, range.last,
-                 file, *bytes);
+    logger::info("export", "exported blocks {} to {} into {} ({} bytes before compression)",
+                 range.first, range.last, file, *bytes);
     logger::flush();
     return 0;
 }

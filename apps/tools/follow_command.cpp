@@ -44,10 +44,11 @@ class FollowTeller {
             return;
         }
         const double seconds = static_cast<double>(now_ns - started_ns_) / 1e9;
-        logger::info("follow", "{}: block {} of {}, {} behind, {:.0f} blocks/s by {}",
+        logger::info("follow",
+                     "{}: at block {} of {}, {} behind, {:.0f} blocks/s, fetch method: {}",
                      to_string(status.state), status.number, status.source_head, status.lag(),
                      seconds > 0 ? static_cast<double>(status.copied) / seconds : 0.0,
-                     source_.way().empty() ? "nothing yet" : source_.way());
+                     source_.way().empty() ? "not chosen yet" : source_.way());
     }
 
     const FollowOptions& options_;
@@ -67,7 +68,7 @@ void obey_request(const FollowOptions& options, follow::Follower& follower) {
         return;
     }
     const uint64_t end = request->value_or(follower.status().source_head);
-    logger::info("follow", "a cutover asks us to end at block {}", end);
+    logger::info("follow", "stopping at block {} as requested by 'otento cutover'", end);
     follower.set_until(std::max(end, follower.status().number));
 }
 
@@ -113,7 +114,9 @@ int run_follow(const config::CommandLine& line) {
     listen_to_stop_signals();
     if (const auto ended = read_cutover_record(options->datadir)) {
         return fail(
-            fmt::format("{} was cut over: it has left its source. {}", options->datadir, *ended));
+            fmt::format("{} was cut over and can no longer follow its source; start it as a node. "
+                        "Cutover record: {}",
+                        options->datadir, *ended));
     }
     auto transport = client::open_transport(options->from, {.interrupted = stop_wanted});
     if (!transport) {
@@ -124,12 +127,14 @@ int run_follow(const config::CommandLine& line) {
         return fail(opened.error());
     }
     chain::Chain& chain = *opened->chain;
-    logger::info("follow", "from {} into {}, which has block {}", options->from, options->datadir,
-                 chain.head_number());
+    logger::info("follow", "following {} into {}, whose head is block {}", options->from,
+                 options->datadir, chain.head_number());
     follow::Source source(*std::move(transport));
     const int code = follow_source(*options, *opened, source);
     if (const auto flushed = chain.flush(); !flushed) {
-        logger::warn("follow", "the next start has more to do: {}", flushed.error().detail);
+        logger::warn("follow",
+                     "could not flush the chain to disk, so the next start will take longer: {}",
+                     flushed.error().detail);
     }
     logger::info("follow", "stopped at block {} {}", chain.head_number(),
                  to_hex0x(chain.head()->hash));

@@ -48,7 +48,7 @@ std::optional<uint64_t> to_number(std::string_view text) {
 Result<FollowOptions, std::string> follow_options(const config::CommandLine& line) {
     const config::ToolOptions& tool = line.tool;
     if (tool.from.empty() || line.options.datadir.empty()) {
-        return Err(std::string("--from and --datadir are needed"));
+        return Err(std::string("--from and --datadir are required"));
     }
     return FollowOptions{.from = tool.from,
                          .datadir = line.options.datadir,

@@ -34,7 +34,7 @@ Wrong add_member(std::vector<MemberEndpoint>& members, std::string_view value) {
     wrong = wrong ? wrong : set(port, member.p2p_port, value.substr(p2p + 1, raft - p2p - 1));
     wrong = wrong ? wrong : set(port, member.raft_port, value.substr(raft + 1));
     if (!wrong && (member.p2p_port == 0 || member.raft_port == 0)) {
-        wrong = "must have ports that others can dial, not 0";
+        wrong = "must have ports that other members can connect to, not 0";
     }
     if (!wrong) {
         members.push_back(std::move(member));
@@ -50,7 +50,7 @@ Wrong set_time(std::optional<uint64_t>& out, std::string_view value) {
     } else {
         out = parse_utc_time(value);
     }
-    return out ? Wrong() : Wrong("must be a moment such as 2026-12-23T16:05:00Z, or Unix seconds");
+    return out ? Wrong() : Wrong("must be a time such as 2026-12-23T16:05:00Z, or Unix seconds");
 }
 
 }  // namespace
@@ -66,126 +66,146 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
 
     add({"import", "audit", "status", "follow", "cutover", "archive", "archive head",
          "archive verify", "restore", "statetest", "bench evm", "bench block"},
-        {"json"}, {toggle, tool.json}, "Answers as JSON on standard output");
+        {"json"}, {toggle, tool.json}, "Print results as JSON on standard output");
 
     add({"init"}, {"public-rules"}, {toggle, tool.public_rules},
-        "Takes a genesis of Ethereum's public clients too, to import a chain of theirs and ask it: "
-        "this node adds no blocks to one");
+        "Also accept the genesis file of a public Ethereum client, so that you can import and "
+        "query its chain. The node does not add blocks to such a chain");
     add({"genesis"}, {"chainid"},
         {number, tool.chain_id, [](uint64_t id) { return id > 1; }, "must be 2 or more"},
-        "Chain id, which transactions are signed for");
+        "Chain ID that transactions must be signed for");
     add({"genesis"}, {"fund"}, each(words, tool.funded),
-        "Addresses of accounts that begin with a billion ether");
+        "Addresses of accounts that start with one billion ether");
     add({"genesis", "devnet"}, {"organisation"},
-        {text, tool.organisation, names_an_organisation, "must be letters, digits, - and _"},
-        "Enables on-chain permissions, with this organisation as the network's administrator");
+        {text, tool.organisation, names_an_organisation,
+         "must contain only letters, digits, - and _"},
+        "Enable on-chain permissions, with this organisation as the network's administrator");
     add({"genesis"}, {"admin"}, each(words, tool.administrators),
         "Addresses of the network administrators for --organisation. Name at least three to "
         "survive the loss of a key (default: the first address of --fund)");
     add({"import"}, {"rules"}, {word, tool.rules},
-        "Rules of the blocks: auto, q1818, q19plus or mixed:BLOCK");
+        "GoQuorum rules under which the blocks were minted: auto (detect them), q1818 (before "
+        "GoQuorum 2.6), q19plus (2.6 or later) or mixed:BLOCK (2.6 or later from BLOCK on)");
     add({"import"}, {"code-size"}, {words, tool.code_sizes},
-        "Steps of the contract size limit, BLOCK:KIB,… (default: as the genesis says)");
+        "Contract size limits as BLOCK:KIB,…, each applying from that block on (default: the "
+        "limits in the genesis file)");
     add({"import"}, {"any-seal"}, {toggle, tool.any_seal},
-        "Takes a last block that lacks its minter's signature");
+        "Accept the last block even if its seal is not signed by the minter that it names");
 
-    add({"export"}, {"FIRST"}, {number, tool.first_block}, "Number of the first block");
-    add({"export"}, {"LAST"}, {number, tool.last_block}, "Number of the last one");
+    add({"export"}, {"FIRST"}, {number, tool.first_block}, "Number of the first block to export");
+    add({"export"}, {"LAST"}, {number, tool.last_block}, "Number of the last block to export");
 
     add({"audit"}, {"static-nodes"}, {paths, tool.static_nodes},
-        "Lists of the members, in the order of their raft ids. A signer outside these lists fails "
-        "the audit (default: the data directory's list, which may be incomplete)");
+        "static-nodes.json files that list the members in the order of their Raft IDs. A signer "
+        "outside these lists fails the audit (default: the data directory's list, which may be "
+        "incomplete)");
 
-    add(followers, {"from"}, {text, tool.from}, "Node to copy: a URL, HOST:PORT or a local socket");
-    add(followers, {"until", "height"}, {number, tool.height}, "Last block to copy");
-    add(followers, {"poll"}, {milliseconds, tool.poll_ms}, "Pause between questions for news");
+    add(followers, {"from"}, {text, tool.from},
+        "Node to copy blocks from: a URL, HOST:PORT or an IPC socket path");
+    add(followers, {"until", "height"}, {number, tool.height}, "Number of the last block to copy");
+    add(followers, {"poll"}, {milliseconds, tool.poll_ms},
+        "Interval at which the source is polled for new blocks");
     add(followers, {"quiet"}, {milliseconds, tool.quiet_ms},
-        "Time without a new block that counts as standstill");
+        "How long the source must mint no block for the cutover to pass");
     add(followers, {"patience"}, {milliseconds, tool.wait_timeout_ms},
-        "Time to wait for a standstill, and for a follower to end");
+        "How long the cutover waits for the source to deliver missing blocks, and for a running "
+        "'otento follow' to exit");
     add(followers, {"leave-behind"}, {toggle, tool.leave_behind},
-        "Passes though the source has blocks that are left out");
+        "Let the cutover pass even if the source has blocks after the cutover block. Those blocks "
+        "are not copied");
 
     add({"recover"}, {"yes"}, {word, tool.yes},
-        "The ledger's chain id, for scripts: nothing is asked");
+        "Confirm the recovery without a prompt. The value must be the chain ID");
     add({"recover"}, {"ignore-archive"}, {toggle, tool.ignore_archive},
-        "Recovers even if the archive of --archive has other blocks or a later generation, or "
+        "Recover even if the archive named by --archive has other blocks or a later generation, or "
         "cannot be read. Blocks that only the archive has are lost");
 
     add({"archive"}, {"from"}, {text, tool.from},
-        "Nodes to copy, separated by commas: URLs, HOST:PORT or local sockets. One is asked, the "
-        "others stand in for it");
+        "Comma-separated nodes to copy blocks from: URLs, HOST:PORT or IPC socket paths. One node "
+        "is used at a time, and the others serve as fallbacks");
     add({"archive"}, {"to"}, {path, tool.archive_location},
-        "Where the archive lies: a folder, or s3://BUCKET/PREFIX");
-    add({"archive"}, {"once"}, {toggle, tool.once}, "Copies to the newest block and ends");
+        "Location of the archive: a directory or s3://BUCKET/PREFIX");
+    add({"archive"}, {"once"}, {toggle, tool.once},
+        "Copy up to the source's current head, then exit");
     add({"archive"}, {"repair"}, {toggle, tool.repair},
-        "Fetches the archive's missing and damaged files again, verifies it and exits");
+        "Fetch the archive's missing and damaged files again, verify the archive and exit");
     add({"restore"}, {"from"}, {path, tool.archive_location},
-        "The archive: a folder, or s3://BUCKET/PREFIX");
-    add({"restore"}, {"to-block"}, {number, tool.to_block}, "Last block (default: the newest)");
+        "Location of the archive: a directory or s3://BUCKET/PREFIX");
+    add({"restore"}, {"to-block"}, {number, tool.to_block},
+        "Number of the last block to restore (default: the newest archived block)");
     add({"restore"}, {"if-ends-at"}, {number, tool.if_ends_at},
-        "Only while this is the archive's last block; exit code 3 if it is not");
+        "Restore only if the archive's newest block has this number; otherwise exit with code 3");
     add({"restore"}, {"to-time"},
         {text, [&tool](std::string_view value) { return set_time(tool.to_time_ns, value); }},
-        "No block made later than this: 2026-12-23T16:05:00Z, or Unix seconds");
-    add({"archive head", "archive verify"}, {"PLACE"}, {path, tool.archive_location},
-        "The archive: a folder, or s3://BUCKET/PREFIX");
+        "Restore only blocks created up to this time, given as 2026-12-23T16:05:00Z or in Unix "
+        "seconds");
+    add({"archive head", "archive verify"}, {"LOCATION"}, {path, tool.archive_location},
+        "Location of the archive: a directory or s3://BUCKET/PREFIX");
     const Names archivers = {"archive", "archive head", "archive verify", "restore"};
     add(archivers, {"endpoint"}, {text, tool.endpoint},
-        "Server of an object store that is not Amazon's: http://HOST:PORT");
+        "URL of an S3-compatible server to use instead of Amazon S3, such as http://HOST:PORT");
     add(archivers, {"region"}, {word, tool.region},
-        "Region of the bucket (default: as AWS_REGION and ~/.aws/config say)");
+        "AWS region of the S3 bucket (default: from AWS_REGION or ~/.aws/config)");
 
     add({"attach"}, {"exec"}, {script, tool.script},
-        "Evaluates, prints the result and ends; exit code 1 if it throws");
-    add({"attach"}, {"preload"}, each(paths, tool.preload), "Scripts to load first");
+        "Evaluate this JavaScript, print the result and exit. The exit code is 1 if it throws");
+    add({"attach"}, {"preload"}, each(paths, tool.preload),
+        "JavaScript files to load before the console starts");
     add({"attach"}, {"jspath"}, {path, tool.script_folder},
-        "Folder where relative names of scripts are looked up");
+        "Directory against which relative script paths are resolved");
 
-    add({"devnet"}, {"dir"}, {path, tool.folder}, "Folder for the files of the cluster");
+    add({"devnet"}, {"dir"}, {path, tool.folder},
+        "Directory in which the cluster's files are created");
     cli::Value member(text,
                       [&tool](std::string_view value) { return add_member(tool.members, value); });
     member.adds = true;
     add({"devnet"}, {"node"}, std::move(member),
-        "HOST:P2PPORT:RAFTPORT of a member; once for each");
+        "Address of a member as HOST:P2PPORT:RAFTPORT. Repeat the flag for each member");
 
     add({"statetest", "bench evm", "bench block"}, {"fork"}, {text, tool.fork},
-        "Only this fork (default: as the files say)");
+        "Run only this fork (default: the forks that the input files specify)");
     add({"statetest"}, {"jobs"},
         {number, tool.jobs, [](uint32_t jobs) { return jobs >= 1 && jobs <= 64; },
          "must be a number from 1 to 64"},
-        "Files judged at the same time");
+        "Number of test files to run in parallel");
     add({"statetest"}, {"only"}, {words, tool.only},
-        "Only files with one of these in the name, TEXT,…");
+        "Run only files whose names contain one of these comma-separated strings");
     add({"statetest"}, {"except"}, {words, tool.except},
-        "Leaves out files with one of these in the name, TEXT,…");
+        "Skip files whose names contain one of these comma-separated strings");
 
     BenchOptions& bench = tool.bench;
     add({"bench evm"}, {"vectors", "FILE"}, each(path, bench.vectors),
-        "File of programs; the flag may be left out");
-    add({"bench evm"}, {"code-hex"}, {word, bench.code_hex}, "One program, in hex");
-    add({"bench evm"}, {"input-hex"}, {word, bench.input_hex}, "Its call data");
-    add({"bench evm"}, {"gas"}, {number, bench.gas}, "Its gas");
-    add({"bench evm"}, {"filter"}, {text, bench.filter}, "Only programs with this in the name");
+        "JSON file of EVM programs to benchmark. Files may also be given without the flag");
+    add({"bench evm"}, {"code-hex"}, {word, bench.code_hex},
+        "Benchmark this EVM bytecode, given in hex, instead of files");
+    add({"bench evm"}, {"input-hex"}, {word, bench.input_hex}, "Call data for --code-hex, in hex");
+    add({"bench evm"}, {"gas"}, {number, bench.gas}, "Gas limit for --code-hex");
+    add({"bench evm"}, {"filter"}, {text, bench.filter},
+        "Run only programs whose names contain this string");
     add({"bench evm"}, {"samples", "runs"},
         {number, bench.samples, [](uint32_t count) { return count >= 1 && count <= 1'000'000; },
          "must be a number from 1 to 1000000"},
-        "Samples to take");
+        "Number of timing samples per program");
     add({"bench evm"}, {"min-time"},
         {decimal, bench.min_time_s, [](double s) { return s <= 3600; }, "must be 3600 or less"},
-        "Least seconds for each program");
+        "Minimum time in seconds for which each program is measured");
 
-    add({"bench block"}, {"blocks"}, {path, bench.blocks}, "File of blocks");
+    add({"bench block"}, {"blocks"}, {path, bench.blocks},
+        "JSON file with the blocks to benchmark");
     add({"bench block"}, {"kind"}, {word, bench.kind},
-        "Blocks made here instead: native, erc20 or mixed transfers");
-    add({"bench block"}, {"accounts"}, {number, bench.accounts}, "Accounts that have funds");
-    add({"bench block"}, {"count"}, {number, bench.count}, "Blocks to make");
-    add({"bench block"}, {"txs"}, {number, bench.transactions}, "Transactions in each");
-    add({"bench block"}, {"seed"}, {number, bench.seed}, "Same seed, same blocks");
+        "Generate blocks of this kind of transfer instead of reading --blocks: native, erc20 or "
+        "mixed");
+    add({"bench block"}, {"accounts"}, {number, bench.accounts},
+        "Number of funded accounts in the generated chain");
+    add({"bench block"}, {"count"}, {number, bench.count}, "Number of blocks to generate");
+    add({"bench block"}, {"txs"}, {number, bench.transactions},
+        "Number of transactions per generated block");
+    add({"bench block"}, {"seed"}, {number, bench.seed},
+        "Random seed. The same seed generates the same blocks");
     add({"bench block"}, {"repeat"}, {number, bench.repeat, std::identity{}, "must be 1 or more"},
-        "Runs, of which the median counts");
+        "Number of runs. The run with the median CPU time is reported");
     add({"bench block"}, {"sync"}, {toggle, bench.sync},
-        "Each block goes to a synced log first, as under Raft");
+        "Write and sync each block to a log before committing it, as a Raft node does");
 }
 
 }  // namespace otento::config

@@ -12,7 +12,7 @@ namespace {
 
 Result<void, std::string> compare(const char* what, const Hash& computed, const Hash& named) {
     if (computed != named) {
-        return Err(fmt::format("has other {} than its header says", what));
+        return Err(fmt::format("has {} that do not match its header", what));
     }
     return {};
 }
@@ -76,7 +76,7 @@ Result<CheckedBlock, std::string> check_block(BytesView encoded) {
     TRY_VOID(compare("transactions", parts->transactions_root, header->transactions_root));
     TRY_VOID(compare("uncles", parts->ommers_hash, header->ommers_hash));
     if (parts->withdrawals_root != header->withdrawals_root) {
-        return Err(std::string("has other withdrawals than its header says"));
+        return Err(std::string("has withdrawals that do not match its header"));
     }
     return CheckedBlock{.header = *std::move(header), .hash = crypto::keccak256(parts->header)};
 }
@@ -90,20 +90,20 @@ Result<void, std::string> check_blocks(BytesView run, uint64_t first,
         const auto encoded = reader.read_raw();
         if (!encoded) {
             return Err(
-                fmt::format("no block {} can be read: {}", number, to_string(encoded.error())));
+                fmt::format("block {} cannot be decoded: {}", number, to_string(encoded.error())));
         }
         const auto block = check_block(*encoded);
         if (!block) {
             return Err(fmt::format("block {} {}", number, block.error()));
         }
         if (block->header.number != number) {
-            return Err(
-                fmt::format("block {} is where block {} should be", block->header.number, number));
+            return Err(fmt::format("found block {} where block {} was expected",
+                                   block->header.number, number));
         }
         if (before && block->header.parent_hash != *before) {
-            return Err(fmt::format("block {} names the parent {}, but block {} is {}", number,
-                                   to_hex0x(block->header.parent_hash), number - 1,
-                                   to_hex0x(*before)));
+            return Err(fmt::format(
+                "block {} has the parent hash {}, but the hash of block {} is {}", number,
+                to_hex0x(block->header.parent_hash), number - 1, to_hex0x(*before)));
         }
         before = block->hash;
         if (!each(*block, *encoded)) {

@@ -25,10 +25,10 @@ TEST(BlockCheck, accepts_consecutive_blocks) {
     }
     EXPECT_EQ(problem(run, 3, testing::hash_of(blocks[2])), "");
     EXPECT_EQ(problem(run, 3), "");
-    EXPECT_EQ(problem(run, 4), "block 3 is where block 4 should be");
-    EXPECT_NE(problem(run, 3, Hash{}).find("block 3 names the parent 0x"), std::string::npos);
+    EXPECT_EQ(problem(run, 4), "found block 3 where block 4 was expected");
+    EXPECT_NE(problem(run, 3, Hash{}).find("block 3 has the parent hash 0x"), std::string::npos);
     run.pop_back();
-    EXPECT_NE(problem(run, 3).find("no block 9 can be read"), std::string::npos);
+    EXPECT_NE(problem(run, 3).find("block 9 cannot be decoded"), std::string::npos);
 }
 
 TEST(BlockCheck, compares_the_body_with_the_header_roots) {
@@ -36,15 +36,15 @@ TEST(BlockCheck, compares_the_body_with_the_header_roots) {
     types::Block block = decoded(blocks[1]);
     std::swap(block.transactions[0], block.transactions[1]);
     EXPECT_EQ(check_block(types::encode_block(block)).error(),
-              "has other transactions than its header says");
+              "has transactions that do not match its header");
     block = decoded(blocks[1]);
     block.ommers.push_back(block.header);
     EXPECT_EQ(check_block(types::encode_block(block)).error(),
-              "has other uncles than its header says");
+              "has uncles that do not match its header");
     block = decoded(blocks[1]);
     block.withdrawals->push_back({});
     EXPECT_EQ(check_block(types::encode_block(block)).error(),
-              "has other withdrawals than its header says");
+              "has withdrawals that do not match its header");
     block.header.withdrawals_root = std::nullopt;
     block.withdrawals = std::nullopt;
     EXPECT_TRUE(check_block(types::encode_block(block)).has_value()) << "before Shanghai";

@@ -73,7 +73,7 @@ PlaceResult<Bytes> read_genesis_file(ObjectStore& store, const Catalog& catalog)
     if (catalog.manifest && crypto::sha256(*content) != catalog.manifest->genesis_sha256) {
         return Err(damage(
             store,
-            fmt::format("{} is damaged: its SHA-256 is not that of the manifest", GENESIS_FILE)));
+            fmt::format("{} is damaged: its SHA-256 does not match the manifest", GENESIS_FILE)));
     }
     return *std::move(content);
 }

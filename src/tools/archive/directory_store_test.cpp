@@ -21,7 +21,7 @@ class DirectoryStoreTest : public ::testing::Test {
 TEST_F(DirectoryStoreTest, creates_replaces_and_removes_files) {
     EXPECT_EQ(*store->read("a.json"), std::nullopt);
     EXPECT_TRUE(store->list("blocks")->empty());
-    EXPECT_FALSE(std::filesystem::exists(folder)) << "who only reads leaves nothing";
+    EXPECT_FALSE(std::filesystem::exists(folder)) << "reading must not create the directory";
     EXPECT_TRUE(*store->create("a.json", bytes_of("one")));
     EXPECT_FALSE(*store->create("a.json", bytes_of("two")));
     EXPECT_EQ(as_text(**store->read("a.json")), "one");

@@ -38,15 +38,16 @@ std::optional<FixedBytes<N>> hex_member(Value object, const char* name) {
 Result<Document, std::string> parse_document(std::string_view json) {
     auto document = jsonrpc::parse(std::string(json), LIMITS);
     if (!document) {
-        return Err(fmt::format("is no JSON that can be read: {}", to_string(document.error())));
+        return Err(fmt::format("is not valid JSON: {}", to_string(document.error())));
     }
     const auto format = number_member(document->root(), "format");
     if (!format) {
-        return Err(std::string("does not say its format"));
+        return Err(std::string("has no valid format field"));
     }
     if (*format != FORMAT) {
-        return Err(fmt::format("has format {}, and this program knows {}: take a newer one",
-                               *format, FORMAT));
+        return Err(
+            fmt::format("has format {}, but this version of Otento reads format {}; upgrade Otento",
+                        *format, FORMAT));
     }
     return *std::move(document);
 }
@@ -78,7 +79,7 @@ Result<ChainIdentity, std::string> parse_identity(std::string_view json) {
     const auto chain_id = number_member(document.root(), "chainId");
     const auto genesis = hex_member<32>(document.root(), "genesis");
     if (!chain_id || !genesis) {
-        return Err(std::string("lacks chainId or genesis"));
+        return Err(std::string("has no valid chainId or genesis field"));
     }
     return ChainIdentity{.chain_id = *chain_id, .genesis = *genesis};
 }
@@ -95,14 +96,15 @@ Result<Manifest, std::string> parse_manifest(std::string_view json) {
     const auto genesis_sha256 = genesis ? hex_member<32>(*genesis, "sha256") : std::nullopt;
     const auto files = document.root().find("files");
     if (!genesis_sha256 || !files || !files->is_array()) {
-        return Err(std::string("lacks genesis or files"));
+        return Err(std::string("has no valid genesis or files field"));
     }
     out.genesis_sha256 = *genesis_sha256;
     for (const Value entry : *files) {
         const auto segment = parse_entry(entry);
         const uint64_t next = out.segments.empty() ? 0 : out.segments.back().segment.last + 1;
         if (!segment || segment->segment.first > next || segment->segment.last < next) {
-            return Err(fmt::format("is damaged at file {}", out.segments.size() + 1));
+            return Err(fmt::format("has an invalid entry at position {} of its file list",
+                                   out.segments.size() + 1));
         }
         out.segments.push_back(*segment);
     }
@@ -111,7 +113,7 @@ Result<Manifest, std::string> parse_manifest(std::string_view json) {
         for (const Value member : *members) {
             const auto key = fixed_from_hex<NodeKey::SIZE>(member.text());
             if (!key) {
-                return Err(std::string("names a member that has no key"));
+                return Err(std::string("lists a member whose public key is invalid"));
             }
             out.members.push_back(*key);
         }

@@ -33,11 +33,13 @@ TEST(Manifest, is_rejected_if_damaged_or_of_another_format) {
     };
     const std::string text = print_manifest(example());
     EXPECT_EQ(problem(text, "\"format\":1", "\"format\":2"),
-              "has format 2, and this program knows 1: take a newer one");
-    EXPECT_EQ(problem(text, "\"format\":1,", ""), "does not say its format");
-    EXPECT_EQ(problem(text, "\"first\":4", "\"first\":5"), "is damaged at file 2");
-    EXPECT_EQ(problem(text, "\"first\":0", "\"first\":0.0"), "is damaged at file 1");
-    EXPECT_EQ(problem(text, "\"files\"", "\"Files\""), "lacks genesis or files");
+              "has format 2, but this version of Otento reads format 1; upgrade Otento");
+    EXPECT_EQ(problem(text, "\"format\":1,", ""), "has no valid format field");
+    EXPECT_EQ(problem(text, "\"first\":4", "\"first\":5"),
+              "has an invalid entry at position 2 of its file list");
+    EXPECT_EQ(problem(text, "\"first\":0", "\"first\":0.0"),
+              "has an invalid entry at position 1 of its file list");
+    EXPECT_EQ(problem(text, "\"files\"", "\"Files\""), "has no valid genesis or files field");
     EXPECT_EQ(problem(text, "\"format\":1,", R"("format":1,"later":{"x":[1]},)"), "");
     EXPECT_EQ(problem(text, "\"generation\":7", "\"generation\":-7"), "has an invalid generation");
     EXPECT_FALSE(parse_manifest("").has_value());

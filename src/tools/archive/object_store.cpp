@@ -10,10 +10,8 @@ Result<std::unique_ptr<ObjectStore>, std::string> open_object_store(
         return make_s3_store(name, options);
     }
     if (name.empty() || name.find("://") != std::string::npos) {
-        return Err(
-            fmt::format("'{}' is no place for an archive: want a folder or "
-                        "s3://BUCKET/PREFIX",
-                        name));
+        return Err(fmt::format(
+            "invalid archive location '{}': expected a directory or s3://BUCKET/PREFIX", name));
     }
     return make_directory_store(name);
 }

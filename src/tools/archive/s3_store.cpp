@@ -88,8 +88,8 @@ Result<std::unique_ptr<ObjectStore>, std::string> make_s3_store(const std::strin
     };
     if (bucket.size() < 3 || !std::ranges::all_of(bucket, fits)) {
         return Err(
-            fmt::format("'{}' names no bucket: want s3://BUCKET/PREFIX, the bucket in small "
-                        "letters, digits, '-' and '.'",
+            fmt::format("invalid bucket name in '{}': expected s3://BUCKET/PREFIX, where BUCKET "
+                        "has at least three lowercase letters, digits, '-' or '.'",
                         name));
     }
 
@@ -106,8 +106,8 @@ Result<std::unique_ptr<ObjectStore>, std::string> make_s3_store(const std::strin
     }
     if (!endpoint.empty() && !endpoint.starts_with("http://") &&
         !endpoint.starts_with("https://")) {
-        return Err(
-            fmt::format("'{}' is no endpoint: want http://HOST:PORT or https://HOST", endpoint));
+        return Err(fmt::format(
+            "invalid S3 endpoint '{}': expected http://HOST:PORT or https://HOST", endpoint));
     }
     aws::S3Options s3{.bucket = bucket, .endpoint = endpoint, .pause = options.pause};
     const auto region =
@@ -116,8 +116,7 @@ Result<std::unique_ptr<ObjectStore>, std::string> make_s3_store(const std::strin
         s3.region = *region;
     } else if (endpoint.empty()) {
         return Err(
-            std::string("the region of the bucket is not known: say --region, or set "
-                        "AWS_REGION"));
+            std::string("the region of the S3 bucket is unknown: pass --region or set AWS_REGION"));
     }
     return std::make_unique<S3Store>(name, folder.empty() ? "" : std::string(folder) + "/",
                                      std::move(s3), options.interrupted);

@@ -19,7 +19,7 @@ Result<SegmentBlocks, std::string> check_segment(const Segment& segment, Bytes f
     for (uint64_t number = segment.first; number < next; ++number) {
         if (const auto skipped = known.read_raw(); !skipped) {
             return Err(
-                fmt::format("no block {} can be read: {}", number, to_string(skipped.error())));
+                fmt::format("block {} cannot be decoded: {}", number, to_string(skipped.error())));
         }
     }
     out.begin = out.file.size() - known.rest().size();
@@ -31,10 +31,8 @@ Result<SegmentBlocks, std::string> check_segment(const Segment& segment, Bytes f
         }));
     if (out.last != segment.last ||
         !equal(BytesView(out.hash).first(segment.hash_prefix.size()), segment.hash_prefix)) {
-        return Err(
-            fmt::format("the file does not end with the block that its name says, but with "
-                        "block {}",
-                        out.last));
+        return Err(fmt::format(
+            "the file ends with a block (number {}) that does not match the file name", out.last));
     }
     return out;
 }
@@ -51,10 +49,10 @@ PlaceResult<std::optional<SegmentBlocks>> SegmentReader::read(const BlockVisitor
             continue;
         }
         const ManifestEntry* const listed = catalog_.find(segment);
-        auto run = listed != nullptr && crypto::sha256(*file) != listed->sha256
-                       ? Err(std::string("the file is damaged: its SHA-256 is not that of the "
-                                         "manifest"))
-                       : check_segment(segment, *std::move(file), next_, parent_, each);
+        auto run =
+            listed != nullptr && crypto::sha256(*file) != listed->sha256
+                ? Err(std::string("the file is damaged: its SHA-256 does not match the manifest"))
+                : check_segment(segment, *std::move(file), next_, parent_, each);
         if (!run) {
             return Err(damage(store_, segment, run.error()));
         }

@@ -13,7 +13,8 @@ PlaceResult<VerifyReport> verify(ObjectStore& store,
                                  const std::function<void(const VerifyProgress&)>& progress) {
     TRY(auto found, read_catalog(store));
     if (!found) {
-        return Err(PlaceFailure{.text = fmt::format("{}: there is no archive here", store.name())});
+        return Err(PlaceFailure{
+            .text = fmt::format("{}: there is no archive here; check the location", store.name())});
     }
     Catalog& catalog = *found;
     TRY_VOID(check_manifest(store, catalog));
@@ -34,7 +35,7 @@ PlaceResult<VerifyReport> verify(ObjectStore& store,
         }
         if (genesis != catalog.identity.genesis) {
             return Err(damage(
-                store, fmt::format("the genesis block is {}, but {} says {}", to_hex0x(genesis),
+                store, fmt::format("the genesis block is {}, but {} records {}", to_hex0x(genesis),
                                    IDENTITY_FILE, to_hex0x(catalog.identity.genesis))));
         }
         out.head = run->last;

@@ -52,7 +52,7 @@ TEST_F(VerifyTest, reports_the_damaged_file) {
     newest[newest.size() - 10] ^= 1;
     EXPECT_NE(problem().find("block 24 "), std::string::npos) << problem();
     newest.resize(newest.size() - blocks[24].size());
-    EXPECT_NE(problem().find("does not end with the block that its name says"), std::string::npos);
+    EXPECT_NE(problem().find("(number 23) that does not match the file name"), std::string::npos);
 }
 
 TEST_F(VerifyTest, reports_missing_files_and_blocks) {
@@ -73,7 +73,7 @@ TEST_F(VerifyTest, reports_missing_files_and_blocks) {
     testing::write_segment(store, blocks, 30, 31);
     EXPECT_EQ(problem(), with_remedy("blocks 20 to 21, 26 to 29 are missing"));
     store.files.clear();
-    EXPECT_EQ(problem(), "memory: there is no archive here");
+    EXPECT_EQ(problem(), "memory: there is no archive here; check the location");
 }
 
 TEST_F(VerifyTest, detects_a_wrong_genesis_hash) {

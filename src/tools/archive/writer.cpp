@@ -26,19 +26,18 @@ FixedBytes<8> hash_prefix_of(const Hash& hash) {
 PlaceResult<void> create_archive(ObjectStore& store, const ChainIdentity& identity,
                                  const std::optional<std::string>& genesis) {
     if (!genesis) {
-        return Err(PlaceFailure{
-            .text = "the source does not give the genesis document, and nothing can be restored "
-                    "without it: name the file with --genesis, or serve the module otento there "
-                    "(--http.api)"});
+        return Err(
+            PlaceFailure{.text = "cannot create the archive because the source does not serve its "
+                                 "genesis document, which a restore needs; pass the file with "
+                                 "--genesis, or add otento to --http.api on the source"});
     }
     TRY_VOID(store.create(GENESIS_FILE, bytes_of(*genesis)));
     TRY(const auto kept, store.read(GENESIS_FILE));
     if (!kept || as_text(*kept) != *genesis) {
-        return Err(
-            PlaceFailure{.text = fmt::format(
-                             "{} has no archive, but a {} of something else: take another place, "
-                             "or remove it",
-                             store.name(), GENESIS_FILE)});
+        return Err(PlaceFailure{
+            .text = fmt::format("cannot create an archive in {} because it already contains a "
+                                "different {}; choose another location or remove that file",
+                                store.name(), GENESIS_FILE)});
     }
     const Manifest manifest{.genesis_sha256 = crypto::sha256(*kept)};
     TRY_VOID(store.create(MANIFEST_FILE, bytes_of(print_manifest(manifest))));
@@ -58,10 +57,11 @@ PlaceResult<std::unique_ptr<Writer>> Writer::open(ObjectStore& store, const Chai
     if (!catalog || catalog->identity != identity) {
         const ChainIdentity found = catalog ? catalog->identity : ChainIdentity{};
         return Err(PlaceFailure{
-            .text = fmt::format("{} has the archive of another ledger: its chain id is {} and its "
-                                "genesis block {}, the source's are {} and {}; take another place",
-                                store.name(), found.chain_id, to_hex0x(found.genesis),
-                                identity.chain_id, to_hex0x(identity.genesis))});
+            .text = fmt::format(
+                "{} holds the archive of another chain (chain ID {}, genesis block {}) than the "
+                "source (chain ID {}, genesis block {}); choose another location",
+                store.name(), found.chain_id, to_hex0x(found.genesis), identity.chain_id,
+                to_hex0x(identity.genesis))});
     }
     Hash genesis_sha256;
     if (catalog->manifest) {
@@ -80,7 +80,10 @@ PlaceResult<std::unique_ptr<Writer>> Writer::open(ObjectStore& store, const Chai
 PlaceResult<void> Writer::reload() {
     TRY(auto catalog, read_catalog(store_));
     if (!catalog) {
-        return Err(PlaceFailure{.text = fmt::format("{}: the archive is gone", store_.name())});
+        return Err(
+            PlaceFailure{.text = fmt::format("{}: the archive has disappeared; check whether it "
+                                             "was deleted or its disk was unmounted",
+                                             store_.name())});
     }
     catalog_ = *std::move(catalog);
     merge_.reset();
@@ -293,7 +296,9 @@ PlaceResult<void> Writer::write_manifest() {
     }
     if (!manifest) {
         return Err(PlaceFailure{
-            .text = fmt::format("{}: another archiver is merging files", store_.name()),
+            .text = fmt::format(
+                "{}: cannot update the manifest yet because another archiver is merging files",
+                store_.name()),
             .temporary = true});
     }
     const std::string text = print_manifest(*manifest);

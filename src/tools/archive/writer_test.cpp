@@ -89,7 +89,8 @@ TEST_F(WriterTest, leaves_an_intact_archive_after_a_crash_at_any_point) {
             }
         }
         const bool begun = store.files.contains(IDENTITY_FILE);
-        ASSERT_EQ(problem(), begun ? "" : "memory: there is no archive here") << at_most;
+        ASSERT_EQ(problem(), begun ? "" : "memory: there is no archive here; check the location")
+            << at_most;
         heads += begun ? 1 : 0;
         const auto next = open();
         ASSERT_NE(next, nullptr) << at_most;
@@ -194,7 +195,7 @@ TEST_F(WriterTest, detects_a_duplicate_write) {
     ASSERT_TRUE(one->flush() && two->flush());
     EXPECT_FALSE(one->take_duplicate_write());
     EXPECT_TRUE(two->take_duplicate_write());
-    EXPECT_FALSE(two->take_duplicate_write()) << "told once";
+    EXPECT_FALSE(two->take_duplicate_write()) << "the flag is cleared";
 }
 
 TEST_F(WriterTest, rejects_the_archive_of_another_chain) {
@@ -202,7 +203,7 @@ TEST_F(WriterTest, rejects_the_archive_of_another_chain) {
     const auto files_before = store.files;
     const auto other = Writer::open(store, {.chain_id = 2, .genesis = {}}, "{}");
     ASSERT_FALSE(other.has_value());
-    EXPECT_NE(other.error().text.find("has the archive of another ledger"), std::string::npos);
+    EXPECT_NE(other.error().text.find("holds the archive of another chain"), std::string::npos);
     EXPECT_EQ(store.files, files_before);
     store.files.clear();
     EXPECT_NE(Writer::open(store, {}, std::nullopt).error().text.find("--genesis"),

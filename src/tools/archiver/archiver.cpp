@@ -130,7 +130,7 @@ const Status& Archiver::handle_source_failure(const SourceFailure& failure) {
     source_verified_ = false;  // The endpoint may serve another chain when it returns.
     const std::string endpoint = sources_.current().endpoint();
     if (sources_.fail_over() || wrong) {
-        logger::warn("archive", "{}: {}; going on with {}", endpoint, failure.text,
+        logger::warn("archive", "request to {} failed: {}; switching to {}", endpoint, failure.text,
                      sources_.current().endpoint());
         return set_state(status_.state == State::unreachable ? State::copying : status_.state);
     }
@@ -261,14 +261,14 @@ Result<std::string, std::string> Archiver::find_genesis(const Hash& wanted,
                                                         archive::ChainIdentity& identity) {
     follow::Source& source = sources_.current();
     std::string text = options_.genesis;
-    std::string name = "the document of --genesis";
+    std::string name = "the --genesis file";
     if (text.empty()) {
         auto served = source.genesis_document();
         if (!served || !*served) {
-            return Err(fmt::format(
-                "{} does not give its genesis document, and nothing can be restored without it: "
-                "name the file with --genesis{}",
-                source.endpoint(), served ? "" : " (" + served.error().text + ")"));
+            return Err(
+                fmt::format("cannot create the archive because {} does not serve its genesis "
+                            "document, which a restore needs; pass the file with --genesis{}",
+                            source.endpoint(), served ? "" : " (" + served.error().text + ")"));
         }
         text = **std::move(served);
         name = "the genesis document of " + source.endpoint();
@@ -276,8 +276,8 @@ Result<std::string, std::string> Archiver::find_genesis(const Hash& wanted,
     TRY(auto document, read_genesis_document(text, name));
     if (document.identity.genesis != wanted) {
         return Err(fmt::format(
-            "{} makes the genesis block {}, but that of {} is {}: it is the "
-            "document of another ledger",
+            "{} produces the genesis block {}, but {} has the genesis block {}; pass this chain's "
+            "genesis file with --genesis",
             name, to_hex0x(document.identity.genesis), source.endpoint(), to_hex0x(wanted)));
     }
     identity = document.identity;
@@ -292,7 +292,8 @@ std::optional<std::string> Archiver::compare_with_source() {
     }
     if (!*first || (*first)->hash != genesis_) {
         return set_state(State::failed,
-                         fmt::format("{} has another genesis block ({}) than the archive ({})",
+                         fmt::format("{} has another genesis block ({}) than the archive ({}); "
+                                     "check --from and --to",
                                      source.endpoint(), *first ? to_hex0x((*first)->hash) : "none",
                                      to_hex0x(genesis_)))
             .text;
@@ -312,9 +313,8 @@ std::optional<std::string> Archiver::compare_with_source() {
     if (*named && (*named)->hash != tip.hash) {
         return set_state(State::inconsistent,
                          fmt::format(
-                             "block {} is {} in {}, but {} calls it {}: one of the two is not the "
-                             "chain that was archived; if the source is right, archive it to a new "
-                             "place",
+                             "block {} is {} in the archive {}, but {} reports {}: the chains have "
+                             "diverged; if the source is correct, archive it to a new location",
                              tip.number, to_hex0x(tip.hash), store_.name(), source.endpoint(),
                              to_hex0x((*named)->hash)))
             .text;
@@ -337,11 +337,11 @@ std::optional<std::string> Archiver::compare_across_gap() {
         return std::nullopt;
     }
     return reject_source(
-               fmt::format("{} cannot supply the archive's missing blocks because it {} block {}. "
-                           "If the ledger was restored to an earlier block, archive it to a new "
-                           "place. {}",
-                           source.endpoint(), *named ? "has a different" : "does not have",
-                           newest.last, archive::check_file_list(store_, catalog).error().text))
+               fmt::format(
+                   "{} cannot supply the archive's missing blocks because it {} block {}. If the "
+                   "chain was restored to an earlier block, archive it to a new location. {}",
+                   source.endpoint(), *named ? "has a different" : "does not have", newest.last,
+                   archive::check_file_list(store_, catalog).error().text))
         .text;
 }
 
@@ -362,11 +362,11 @@ std::optional<std::string> Archiver::compare_with_shorter_source() {
     }
     if (*named && *ours && (*named)->hash != **ours) {
         return set_state(State::inconsistent,
-                         fmt::format(
-                             "block {} is {} in {}, but {} at {}, which ends there: a ledger that "
-                             "was restored to an earlier block needs a new place",
-                             *head, to_hex0x(**ours), store_.name(), to_hex0x((*named)->hash),
-                             source.endpoint()))
+                         fmt::format("block {} is {} in the archive {}, but {} at {}, whose chain "
+                                     "ends at that block: a chain that was restored to an earlier "
+                                     "block needs a new archive location",
+                                     *head, to_hex0x(**ours), store_.name(),
+                                     to_hex0x((*named)->hash), source.endpoint()))
             .text;
     }
     status_.ahead = blocks_above(writer_->written(), *head);
@@ -419,16 +419,16 @@ std::optional<std::string> Archiver::add_block(const follow::SourceBlock& block,
         return checked.error();
     }
     if (checked->hash != block.hash) {
-        return fmt::format("is named {}, but its bytes hash to {}", to_hex0x(block.hash),
-                           to_hex0x(checked->hash));
+        return fmt::format("has the reported hash {}, but its content hashes to {}",
+                           to_hex0x(block.hash), to_hex0x(checked->hash));
     }
     if (checked->header.number != number) {
-        return fmt::format("says that it is number {}", checked->header.number);
+        return fmt::format("has the number {} in its header", checked->header.number);
     }
     const Hash parent = writer_->tip() ? writer_->tip()->hash : Hash{};
     if (number == 0 ? checked->hash != genesis_ : checked->header.parent_hash != parent) {
         return number == 0 ? fmt::format("is not the genesis block {}", to_hex0x(genesis_))
-                           : fmt::format("has the parent {}, but block {} is {}",
+                           : fmt::format("has the parent hash {}, but the hash of block {} is {}",
                                          to_hex0x(checked->header.parent_hash), number - 1,
                                          to_hex0x(parent));
     }
@@ -453,11 +453,12 @@ const Status& Archiver::flush() {
     }
     const archive::Tip tip = *writer_->tip();
     if (const auto conflict = sources_.find_conflict(tip.number, tip.hash)) {
-        return set_state(State::inconsistent,
-                         fmt::format("block {} is {} at {}, but {} at {}: one of the two is "
-                                     "not of this ledger, or lies; it is not archived",
-                                     tip.number, to_hex0x(tip.hash), sources_.current().endpoint(),
-                                     to_hex0x(conflict->hash), conflict->endpoint));
+        return set_state(
+            State::inconsistent,
+            fmt::format("block {} is {} at {}, but {} at {}: the sources disagree, so the block is "
+                        "not archived; check that all nodes in --from belong to the same cluster",
+                        tip.number, to_hex0x(tip.hash), sources_.current().endpoint(),
+                        to_hex0x(conflict->hash), conflict->endpoint));
     }
     if (flushed_ns_ - members_refreshed_ns_ >= MEMBERS_EVERY_MS * NS_PER_MS) {
         refresh_members();
@@ -469,7 +470,7 @@ const Status& Archiver::flush() {
     // A single duplicate may be this archiver's own write, retried after the response was lost.
     duplicate_writes_ = writer_->take_duplicate_write() ? duplicate_writes_ + 1 : 0;
     if (duplicate_writes_ > 1) {
-        logger::info("archive", "another archiver is at work on {}: standing by", store_.name());
+        logger::info("archive", "another archiver is writing to {}; standing by", store_.name());
         standing_by_ = true;
     }
     const bool near = status_.source_head < tip.number + NEAR_BLOCKS;
@@ -496,7 +497,7 @@ const Status& Archiver::stand_by() {
     }
     const uint64_t now = writer_->written() ? *writer_->written() + 1 : 0;
     if (now <= next) {
-        logger::info("archive", "the other archiver has added nothing for {} s: taking over",
+        logger::info("archive", "the other archiver has not written a block for {} s; taking over",
                      TAKEOVER_DELAY_MS / 1000);
         standing_by_ = false;
         duplicate_writes_ = 0;

@@ -19,9 +19,9 @@ Result<bool, follow::SourceFailure> has_block(follow::Source& source, const arch
 
 const Status& Archiver::reject_generation(uint64_t generation) {
     return reject_source(fmt::format(
-        "{} has generation {}, but the archive {} has generation {}: the ledger was restored or "
-        "recovered without that node, so its blocks are not archived; name nodes of the current "
-        "cluster with --from",
+        "{} has generation {}, but the archive {} has generation {}: the chain was restored or "
+        "recovered without that node, so its blocks are not archived; pass nodes of the current "
+        "cluster to --from",
         sources_.current().endpoint(), generation, store_.name(), writer_->generation()));
 }
 
@@ -91,8 +91,8 @@ bool Archiver::record_generation() {
         fail(recorded.error());
         return false;
     }
-    logger::info("archive", "the ledger has generation {}, as reported by {}", *source_generation_,
-                 source.endpoint());
+    logger::info("archive", "recorded cluster generation {}, as reported by {}",
+                 *source_generation_, source.endpoint());
     return true;
 }
 

@@ -42,11 +42,11 @@ bool Archiver::update_rules() {
     if (served && *served) {
         recorded = record_rules(**served, "the genesis document of " + source.endpoint());
     } else if (serves_none && !options_.genesis.empty()) {
-        recorded = record_rules(options_.genesis, "the document of --genesis");
+        recorded = record_rules(options_.genesis, "the --genesis file");
     } else if (checked_rules_ != source_rules_) {
         logger::warn("archive",
                      "the chain rules are not recorded, because {} does not serve its genesis "
-                     "document; add otento to its --http.api, or name the file with --genesis",
+                     "document; add otento to its --http.api, or pass the file with --genesis",
                      source.endpoint());
     }
     if (!recorded) {
@@ -61,7 +61,7 @@ bool Archiver::record_rules(std::string_view text, const std::string& name) {
     const auto document = read_genesis_document(text, name);
     if (!document || document->identity != writer_->catalog().identity) {
         logger::warn("archive", "the chain rules are not recorded: {}",
-                     document ? name + " belongs to another ledger" : document.error());
+                     document ? name + " belongs to another chain" : document.error());
         return true;
     }
     const auto stored = archive::read_rules_file(store_);

@@ -262,7 +262,8 @@ TEST_F(ArchiverTest, detects_a_chain_that_was_restored_to_an_earlier_block) {
     one.head = 201;
     const Status& status = run(archiver, 301);
     EXPECT_EQ(status.state, State::inconsistent);
-    EXPECT_NE(status.text.find("restored to an earlier block needs a new place"), std::string::npos)
+    EXPECT_NE(status.text.find("restored to an earlier block needs a new archive location"),
+              std::string::npos)
         << status.text;
 }
 
@@ -281,7 +282,7 @@ TEST_F(ArchiverTest, rejects_sources_of_another_chain) {
     const auto files = store.files;
     Archiver other = open({&two});
     EXPECT_EQ(run(other, 300).state, State::failed);
-    EXPECT_NE(other.status().text.find("has the archive of another ledger"), std::string::npos);
+    EXPECT_NE(other.status().text.find("holds the archive of another chain"), std::string::npos);
     Archiver mixed = open({&one, &two});
     one.head = 310;
     run(mixed, 310);

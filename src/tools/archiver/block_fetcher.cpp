@@ -67,9 +67,9 @@ Result<FetchedBlocks, std::string> fetch_blocks(std::span<follow::Source* const>
         errors +=
             fmt::format("{}{}: {}", errors.empty() ? "" : "; ", source->endpoint(), blocks.error());
     }
-    return Err(fmt::format(
-        "no source supplied blocks {} to {} ({}); name a node that has them with --from",
-        range.first, range.last, errors));
+    return Err(
+        fmt::format("no source supplied blocks {} to {} ({}); pass a node that has them to --from",
+                    range.first, range.last, errors));
 }
 
 }  // namespace otento::archiver

@@ -98,7 +98,7 @@ RecoverCheck check_recovery(archive::ObjectStore& store, const SurvivorChain& su
     out.generation = catalog.manifest ? catalog.manifest->generation : 0;
     if (out.generation > survivor.generation) {
         out.text = fmt::format(
-            "the archive {} has generation {}, but this node has generation {}: the ledger has "
+            "the archive {} has generation {}, but this node has generation {}: the chain has "
             "already been restored or recovered without this node{}",
             store.name(), out.generation, survivor.generation,
             out.objection == RecoverObjection::none ? "" : ", and " + out.text);

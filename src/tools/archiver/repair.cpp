@@ -98,10 +98,9 @@ class Repair {
             }
         }
         if (sources_.empty()) {
-            return cannot_repair(store_,
-                                 fmt::format("no source has the archived chain ({}); name an "
-                                             "up-to-date node of this ledger with --from",
-                                             errors));
+            return cannot_repair(store_, fmt::format("no source has the archived chain ({}); pass "
+                                                     "an up-to-date node of this chain to --from",
+                                                     errors));
         }
         return {};
     }
@@ -277,8 +276,8 @@ class Repair {
             if (!document || (identity_ && identity_->genesis == genesis_hash_ &&
                               *identity_ != document->identity)) {
                 return cannot_repair(store_,
-                                     "the file named by --genesis is not this ledger's "
-                                     "genesis document; use geth/genesis.json of a node");
+                                     "the file named by --genesis is not this chain's genesis "
+                                     "document; use geth/genesis.json of a node");
             }
             return document;
         }
@@ -310,8 +309,8 @@ class Repair {
         }
         if (!document) {
             return cannot_repair(
-                store_, fmt::format("{} is damaged and no source serves the genesis document; "
-                                    "name a node's geth/genesis.json with --genesis",
+                store_, fmt::format("{} is damaged and no source serves the genesis document; pass "
+                                    "a node's geth/genesis.json with --genesis",
                                     archive::GENESIS_FILE));
         }
         if (identity_ != document->identity) {
@@ -334,8 +333,8 @@ class Repair {
         TRY(const auto document, replacement_genesis());
         if (!document) {
             return cannot_repair(
-                store_, fmt::format("{} is damaged and no source serves the genesis document; "
-                                    "name a node's geth/genesis.json with --genesis",
+                store_, fmt::format("{} is damaged and no source serves the genesis document; pass "
+                                    "a node's geth/genesis.json with --genesis",
                                     archive::RULES_FILE));
         }
         return write(archive::RULES_FILE, bytes_of(archive::print_rules_file(document->rules)));

@@ -132,7 +132,7 @@ TEST_F(RepairTest, needs_the_genesis_document_from_the_user_if_no_source_serves_
     types::Genesis other = chain::testing::genesis();
     other.config.chain_id += 1;
     EXPECT_THAT(repair_from({&node}, config::print_genesis(other)),
-                ::testing::HasSubstr("is not this ledger's genesis document"));
+                ::testing::HasSubstr("is not this chain's genesis document"));
     EXPECT_EQ(repair_from({&node}, node.genesis), "");
     EXPECT_TRUE(store.files == intact);
 }

@@ -59,17 +59,18 @@ Result<void, std::string> check_restore_target(archive::ObjectStore& store,
                                    partial_restore_advice(head)));
         }
     } else if (target.block > head) {
-        return Err(fmt::format("{} ends at block {}", store.name(), head));
+        return Err(fmt::format("--to-block is beyond the end of the archive: {} ends at block {}",
+                               store.name(), head));
     }
     if (target.time_ns && catalog.head()) {
         // The genesis block's timestamp is usually 0, so block 1 marks the start of the chain.
         const uint64_t first = std::min<uint64_t>(head, 1);
         TRY(const uint64_t first_ns, archived_time_ns(store, catalog, first));
         if (first_ns > *target.time_ns) {
-            return Err(fmt::format(
-                "--to-time is before the first block of {}: block {} was made at {}; name a later "
-                "time, or use --to-block 0 for the genesis state",
-                store.name(), first, utc_time_text(first_ns / NS_PER_SECOND)));
+            return Err(
+                fmt::format("--to-time is before the first block of {}: block {} was made at {}; "
+                            "choose a later time, or use --to-block 0 for the genesis state",
+                            store.name(), first, utc_time_text(first_ns / NS_PER_SECOND)));
         }
     }
     return {};

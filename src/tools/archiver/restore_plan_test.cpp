@@ -48,7 +48,8 @@ TEST_F(RestorePlanTest, rejects_a_missing_last_file) {
 }
 
 TEST_F(RestorePlanTest, rejects_a_target_outside_the_archive) {
-    EXPECT_EQ(error({.block = 30}), "memory ends at block 29");
+    EXPECT_EQ(error({.block = 30}),
+              "--to-block is beyond the end of the archive: memory ends at block 29");
     EXPECT_THAT(error(time_of(0)), ::testing::HasSubstr("before the first block"));
     EXPECT_EQ(error(time_of(1)), "");
 }

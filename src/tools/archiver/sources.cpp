@@ -59,7 +59,8 @@ Result<uint64_t, SourceFailure> Sources::await_head(uint64_t number, uint32_t wa
         }
         entry.cannot_wait = true;
         logger::info("archive",
-                     "{} does not serve the module otento: it is asked for news {} times a second",
+                     "{} does not serve the otento RPC module; polling it for new blocks {} times "
+                     "per second",
                      entry.source->endpoint(), 1000 / POLL_MS);
     }
     // Poll for the block by number. A node treats polling of eth_blockNumber as a client that waits
@@ -90,7 +91,8 @@ bool Sources::find_block(uint64_t number) {
             if (late && *late >= number) {
                 return false;
             }
-            logger::warn("archive", "{} lags: it lacks block {}, which {} has; going on with that",
+            logger::warn("archive",
+                         "{} is lagging and lacks block {}; switching to {}, which has it",
                          current().endpoint(), number, all_[other].source->endpoint());
             at_ = other;
             return true;

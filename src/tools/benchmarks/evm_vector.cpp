@@ -49,7 +49,7 @@ class Reader {
     }
     template <size_t N>
     FixedBytes<N> fixed_of(std::string_view text, std::string_view key) {
-        return check(fixed_from_hex<N>(text), key, "has another size or no hexadecimal digits");
+        return check(fixed_from_hex<N>(text), key, "has the wrong length or is not hexadecimal");
     }
     Hash word_of(std::string_view text, std::string_view key) {
         return check(uint256::parse(text), key, "is not a number").to_be();
@@ -72,7 +72,7 @@ class Reader {
         return std::string{value ? value->text() : ""};
     }
     evm::Fork fork(std::string_view name, std::string_view key) {
-        return check(evm::fork_from_name(name), key, "is not a fork");
+        return check(evm::fork_from_name(name), key, "is not a known fork");
     }
 
   private:
@@ -184,7 +184,7 @@ Result<std::vector<EvmVector>, std::string> parse_evm_vectors(std::string json) 
         return Err(std::string{jsonrpc::to_string(document.error())});
     }
     if (!document->root().is_array()) {
-        return Err(std::string{"no array of vectors"});
+        return Err(std::string{"expected a JSON array of vectors"});
     }
     std::vector<EvmVector> out;
     for (const Value vector : document->root()) {

@@ -119,11 +119,11 @@ class Importer final : public execution::BlockHashes {
         const BlockExpectation& expect = fixture.blocks[i];
         const std::string refusal = importer.import(expect.rlp);
         if (expect.exception && refusal.empty()) {
-            return fmt::format("block {} accepted, but should be refused: {}", i + 1,
+            return fmt::format("block {} was accepted, but the test expects a rejection: {}", i + 1,
                                *expect.exception);
         }
         if (!expect.exception && !refusal.empty()) {
-            return fmt::format("block {} refused: {}", i + 1, refusal);
+            return fmt::format("block {} was rejected: {}", i + 1, refusal);
         }
     }
     if (importer.head_hash() != fixture.last_block_hash) {

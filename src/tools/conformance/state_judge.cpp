@@ -202,10 +202,11 @@ struct Outcome {
     const Outcome outcome = run(fixture, pre, rules, tx, codec_problem);
     if (!expect.exception.empty()) {
         if (outcome.refusal.empty()) {
-            return fmt::format("accepted, but should be refused: {}", expect.exception);
+            return fmt::format("the transaction was accepted, but the test expects a rejection: {}",
+                               expect.exception);
         }
     } else if (!outcome.refusal.empty()) {
-        return fmt::format("refused: {}", outcome.refusal);
+        return fmt::format("the transaction was rejected: {}", outcome.refusal);
     }
     state::MemoryState post;
     post.apply(fixture.pre);

@@ -95,7 +95,7 @@ Summary run_statetests(const StatetestOptions& options) {
         return std::tie(a.file, a.test_case) < std::tie(b.file, b.test_case);
     });
     if (out.error.empty() && !options.only.empty() && out.passed + out.failed + out.skipped == 0) {
-        out.error = "no test is in a file that --only names";
+        out.error = "no tests were found in the files that match --only";
     }
     return out;
 }

@@ -99,7 +99,7 @@ Result<std::unique_ptr<Console>, std::string> Console::create(
     std::unique_ptr<client::Transport> transport, ConsoleOptions options) {
     auto engine = Engine::create();
     if (!engine) {
-        return Err(std::string("the JavaScript engine does not start"));
+        return Err(std::string("the JavaScript engine failed to start"));
     }
     std::unique_ptr<Console> console(
         new Console(std::move(transport), std::move(engine), std::move(options)));
@@ -188,7 +188,7 @@ NativeAnswer Console::read_file(const std::string& path) const {
     if (error || size > SCRIPT_BYTES_MAX) {
         return {.failed = true,
                 .text = fmt::format("cannot read {}: {}", printable(place.string()),
-                                    error ? error.message() : "it is too large")};
+                                    error ? error.message() : "the file is too large")};
     }
     std::ifstream in(place, std::ios::binary);
     return {.text = std::string(std::istreambuf_iterator<char>(in), {})};

@@ -42,11 +42,11 @@ class Cutover {
             report_.number = *head;
         }
         if (chain_.head_number() > report_.number) {
-            return say(Verdict::failed,
-                       fmt::format("block {} is here already, beyond the wanted end at {}",
-                                   chain_.head_number(), report_.number));
+            return say(Verdict::failed, fmt::format("the data directory already has block {}, "
+                                                    "which is after the requested cutover block {}",
+                                                    chain_.head_number(), report_.number));
         }
-        return say(Verdict::ok, fmt::format("the end is block {}", report_.number));
+        return say(Verdict::ok, fmt::format("the cutover block is {}", report_.number));
     }
 
     bool copy_rest() {
@@ -57,9 +57,9 @@ class Cutover {
             const FollowStatus& status = follower.step();
             switch (status.state) {
                 case FollowState::done:
-                    return say(
-                        Verdict::ok,
-                        fmt::format("all blocks up to {} are here, each executed", report_.number));
+                    return say(Verdict::ok,
+                               fmt::format("all blocks up to {} have been copied and executed",
+                                           report_.number));
                 case FollowState::copying:
                     waited_ms = 0;
                     break;
@@ -70,7 +70,8 @@ class Cutover {
                 case FollowState::unreachable:
                     if (waited_ms >= options_.patience_ms || !options_.pause(RETRY_MS)) {
                         return say(Verdict::failed,
-                                   fmt::format("block {} of {} is here, and no more comes{}{}",
+                                   fmt::format("copied up to block {} of {}, but the source "
+                                               "delivers no further blocks{}{}",
                                                status.number, report_.number,
                                                status.text.empty() ? "" : ": ", status.text));
                     }
@@ -90,29 +91,30 @@ class Cutover {
         const auto head = chain_.head();
         if ((*named)->hash != head->hash ||
             (*named)->state_root != head->block->header.state_root) {
-            return say(Verdict::failed,
-                       fmt::format("block {} is {} here and {} at the source", report_.number,
-                                   to_hex0x(head->hash), to_hex0x((*named)->hash)));
+            return say(
+                Verdict::failed,
+                fmt::format("block {} has the hash {} in the data directory, but {} at the source",
+                            report_.number, to_hex0x(head->hash), to_hex0x((*named)->hash)));
         }
-        return say(Verdict::ok,
-                   fmt::format("block {} is {} on both sides, state root {}", report_.number,
-                               to_hex0x(head->hash), to_hex0x(head->block->header.state_root)));
+        return say(Verdict::ok, fmt::format("block {} has the hash {} and the state root {} in "
+                                            "both the data directory and the source",
+                                            report_.number, to_hex0x(head->hash),
+                                            to_hex0x(head->block->header.state_root)));
     }
 
     void check_quiet() {
         options_.pause(options_.quiet_ms);
         const auto head = source_.head_number();
         if (!head) {
-            say(Verdict::note,
-                fmt::format("the source does not answer any more: {}", head.error().text));
+            say(Verdict::note, fmt::format("the source no longer responds: {}", head.error().text));
         } else if (*head > report_.number) {
             say(options_.leave_behind ? Verdict::note : Verdict::failed,
-                fmt::format("the source has gone on to block {}: what is above {} would be left "
-                            "behind; stop its clients and run this again",
+                fmt::format("the source has advanced to block {}, so the blocks after {} would be "
+                            "lost; stop the source's clients and run the cutover again",
                             *head, report_.number));
         } else {
             say(Verdict::ok,
-                fmt::format("the source has minted nothing for {} ms", options_.quiet_ms));
+                fmt::format("the source has minted no block for {} ms", options_.quiet_ms));
         }
     }
 
@@ -120,21 +122,22 @@ class Cutover {
         const auto waiting = source_.waiting_transactions();
         if (!waiting || !*waiting) {
             say(Verdict::note,
-                "the source does not show its pool (txpool_status): make sure that no "
-                "transaction waits there");
+                "the source does not serve txpool_status; check manually that it has no pending "
+                "transactions");
         } else if (**waiting != 0) {
-            say(Verdict::failed,
-                fmt::format("{} transactions wait in the source's pool: they would be lost",
-                            **waiting));
+            say(Verdict::failed, fmt::format("{} transactions are pending in the source's pool and "
+                                             "would be lost; wait until they are in blocks",
+                                             **waiting));
         } else {
-            say(Verdict::ok, "no transaction waits in the source's pool");
+            say(Verdict::ok, "the source's pool has no pending transactions");
         }
     }
 
     void check_members() {
         const auto members = source_.members();
         if (!members || !*members) {
-            say(Verdict::note, "the source does not show its members (raft_cluster)");
+            say(Verdict::note,
+                "the source does not serve raft_cluster, so its number of members was not checked");
             return;
         }
         report_.members = (*members)->size();

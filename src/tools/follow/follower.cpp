@@ -50,7 +50,7 @@ const FollowStatus& Follower::fail(const SourceFailure& failure) {
     // A bit may flip on the way: it is asked again once.
     if (!suspicion_) {
         suspicion_ = failure.text;
-        logger::warn("follow", "{}; asking again", failure.text);
+        logger::warn("follow", "{}; requesting the block again", failure.text);
         return end(FollowState::copying, failure.text);
     }
     return end(FollowState::lie, failure.text);
@@ -78,10 +78,11 @@ std::optional<std::string> Follower::check_same_chain() {
         if ((*named)->hash != *ours) {
             end(number == 0 ? FollowState::failed : FollowState::lie,
                 number == 0
-                    ? fmt::format("{} has another genesis block ({}) than the data directory ({})",
+                    ? fmt::format("{} has another genesis block ({}) than the data directory ({}); "
+                                  "check --from and --genesis",
                                   source_.endpoint(), to_hex0x((*named)->hash), to_hex0x(*ours))
-                    : fmt::format("block {} is {} here, but {} calls it {}: one of the two is not "
-                                  "the chain that was copied",
+                    : fmt::format("block {} is {} in the data directory, but {} reports {}: the "
+                                  "source has a different chain than the one that was copied",
                                   number, to_hex0x(*ours), source_.endpoint(),
                                   to_hex0x((*named)->hash)));
             return status_.text;
@@ -134,8 +135,8 @@ const FollowStatus& Follower::copy_batch() {
                          .number = status_.number + 1});
         }
         if (suspicion_) {
-            logger::warn("follow", "block {}: the second answer of {} was right", status_.number,
-                         source_.endpoint());
+            logger::warn("follow", "block {}: the second response from {} was valid",
+                         status_.number, source_.endpoint());
             suspicion_.reset();
         }
     }
@@ -153,12 +154,12 @@ std::string Follower::blame_parent(const Hash& parent, uint64_t number) {
     const Hash ours = chain_.head()->hash;
     if (named && *named && (*named)->hash == parent) {
         return fmt::format(
-            "block {} was {} when it was copied, and is {} now: one of the two is a "
-            "lie",
+            "block {} had the hash {} when it was copied, but the source now reports {}: its "
+            "history has changed",
             number - 1, to_hex0x(ours), to_hex0x(parent));
     }
-    return fmt::format("block {} has the parent {}, but block {} is {}", number, to_hex0x(parent),
-                       number - 1, to_hex0x(ours));
+    return fmt::format("block {} has the parent hash {}, but the hash of block {} is {}", number,
+                       to_hex0x(parent), number - 1, to_hex0x(ours));
 }
 
 // The chain does not say when its nodes were upgraded
@@ -176,7 +177,7 @@ Result<chain::PendingPtr, execution::BlockFault> Follower::execute(
         if (!otherwise) {
             continue;
         }
-        logger::info("follow", "{}: going on with those rules", candidate.what);
+        logger::info("follow", "{}; continuing with the matching rules", candidate.what);
         const auto kept = options_.rules_found ? options_.rules_found(candidate.config)
                                                : Result<void, std::string>();
         if (!kept) {
@@ -205,12 +206,12 @@ std::optional<std::string> Follower::take(const SourceBlock& block) {
                            decoded.error().detail);
     }
     if (decoded->hash != block.hash) {
-        return fmt::format("block {} is named {}, but its bytes hash to {}", number,
-                           to_hex0x(block.hash), to_hex0x(decoded->hash));
+        return fmt::format("block {} has the reported hash {}, but its content hashes to {}",
+                           number, to_hex0x(block.hash), to_hex0x(decoded->hash));
     }
     const auto& header = decoded->block->header;
     if (header.number != number) {
-        return fmt::format("block {} says that it is number {}", number, header.number);
+        return fmt::format("block {} has the number {} in its header", number, header.number);
     }
     if (header.parent_hash != chain_.head()->hash) {
         return blame_parent(header.parent_hash, number);
@@ -220,14 +221,13 @@ std::optional<std::string> Follower::take(const SourceBlock& block) {
         return storage_problem_;
     }
     if (!executed) {
-        return fmt::format("block {} does not execute to what it says: {}: {}", number,
+        return fmt::format("block {} failed validation when it was executed: {}: {}", number,
                            to_string(executed.error().error), executed.error().detail);
     }
     // Others are vouched for by the next one, which names their hash.
     if (number == status_.source_head && is_damaged(*decoded->block)) {
         return fmt::format(
-            "block {} carries the raft id of a node that minted before, but not its "
-            "signature",
+            "block {} has the Raft ID of a known minter but is not signed with that minter's key",
             number);
     }
     // The log of a cluster that starts from this chain begins at entry 1.

@@ -224,7 +224,7 @@ TEST_F(FollowerTest, bytes_that_do_not_hash_to_their_name_are_a_lie) {
     const FollowStatus status = run(follower);
     EXPECT_EQ(status.state, FollowState::lie);
     EXPECT_EQ(status.number, 8u);
-    EXPECT_TRUE(status.text.starts_with("block 9 is named 0x")) << status.text;
+    EXPECT_TRUE(status.text.starts_with("block 9 has the reported hash 0x")) << status.text;
 }
 
 TEST_F(FollowerTest, a_consistent_lie_fails_in_execution) {
@@ -237,7 +237,7 @@ TEST_F(FollowerTest, a_consistent_lie_fails_in_execution) {
     Follower follower(*copy_, *source_, {});
     const FollowStatus status = run(follower);
     EXPECT_EQ(status.state, FollowState::lie);
-    EXPECT_TRUE(status.text.starts_with("block 9 does not execute to what it says: "))
+    EXPECT_TRUE(status.text.starts_with("block 9 failed validation when it was executed: "))
         << status.text;
     EXPECT_EQ(copy_->head_number(), 8u);
 }

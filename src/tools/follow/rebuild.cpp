@@ -170,7 +170,7 @@ Result<Bytes, std::string> encode_transaction(Value tx) {
     if (const auto given = tx.find("type"); given && !given->is_null()) {
         const auto number = jsonrpc::decode_quantity64(*given);
         if (!number || *number > 4) {
-            return Err(std::string("is of a type that nobody knows here"));
+            return Err(std::string("has an unsupported type"));
         }
         type = *number;
     }
@@ -210,8 +210,8 @@ Result<void, std::string> check_hash(Value object, BytesView encoded) {
     }
     const Hash computed = crypto::keccak256(encoded);
     if (computed != *hash) {
-        return Err(fmt::format("is named {}, but its fields hash to {}", to_hex0x(*hash),
-                               to_hex0x(computed)));
+        return Err(fmt::format("has the reported hash {}, but its fields hash to {}",
+                               to_hex0x(*hash), to_hex0x(computed)));
     }
     return {};
 }

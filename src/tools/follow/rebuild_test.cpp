@@ -108,14 +108,15 @@ TEST(RebuildBlock, a_changed_header_field_is_noticed) {
     const std::string json = json_of(sample_block());
     const auto rebuilt = rebuild(replaced(json, R"("gasUsed":"0x0")", R"("gasUsed":"0x1")"));
     ASSERT_FALSE(rebuilt.has_value());
-    EXPECT_TRUE(rebuilt.error().starts_with("is named 0x")) << rebuilt.error();
+    EXPECT_TRUE(rebuilt.error().starts_with("has the reported hash 0x")) << rebuilt.error();
 }
 
 TEST(RebuildBlock, a_changed_transaction_is_named) {
     const std::string json = json_of(sample_block());
     const auto rebuilt = rebuild(replaced(json, R"("value":"0x5")", R"("value":"0x6")"));
     ASSERT_FALSE(rebuilt.has_value());
-    EXPECT_TRUE(rebuilt.error().starts_with("transaction 0 is named 0x")) << rebuilt.error();
+    EXPECT_TRUE(rebuilt.error().starts_with("transaction 0 has the reported hash 0x"))
+        << rebuilt.error();
 }
 
 TEST(RebuildBlock, hostile_json_is_an_error) {

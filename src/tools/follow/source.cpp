@@ -41,7 +41,8 @@ std::string error_text(Value answer) {
         return {};
     }
     const auto message = error->find("message");
-    return message && !message->text().empty() ? std::string(message->text()) : "an error";
+    return message && !message->text().empty() ? std::string(message->text())
+                                               : "an error without a message";
 }
 
 bool has_code(Value answer, int64_t wanted) {
@@ -104,8 +105,8 @@ Result<Document, SourceFailure> Source::exchange(const std::string& body) {
         const bool malformed = document.error() == jsonrpc::ParseError::malformed;
         return Err(
             SourceFailure{.error = malformed ? SourceError::unreachable : SourceError::too_much,
-                          .text = fmt::format("{}: the answer cannot be read: {}", endpoint(),
-                                              to_string(document.error()))});
+                          .text = fmt::format("{}: cannot parse the JSON-RPC response: {}",
+                                              endpoint(), to_string(document.error()))});
     }
     return *std::move(document);
 }
@@ -122,7 +123,8 @@ Result<std::optional<Document>, SourceFailure> Source::ask(std::string_view meth
     if (!document.root().find("result")) {
         return Err(SourceFailure{
             .error = SourceError::unreachable,
-            .text = fmt::format("{}: {}: neither result nor error", endpoint(), method)});
+            .text = fmt::format("{}: the response to {} has neither a result nor an error",
+                                endpoint(), method)});
     }
     return std::optional(std::move(document));
 }
@@ -130,11 +132,12 @@ Result<std::optional<Document>, SourceFailure> Source::ask(std::string_view meth
 Result<uint64_t, SourceFailure> Source::head_number() {
     TRY(const auto document, ask("eth_blockNumber", "[]"));
     if (!document) {
-        return Err(refused(fmt::format("{} does not serve eth_*", endpoint())));
+        return Err(refused(fmt::format(
+            "{} does not serve the eth RPC module; enable it on that node", endpoint())));
     }
     const auto number = count_member(document->root(), "result");
     if (!number) {
-        return Err(refused(fmt::format("{}: eth_blockNumber answers no number", endpoint())));
+        return Err(refused(fmt::format("{}: eth_blockNumber did not return a number", endpoint())));
     }
     return *number;
 }
@@ -159,7 +162,8 @@ Result<std::optional<SourceHead>, SourceFailure> Source::header(uint64_t number)
     TRY(const auto document,
         ask("eth_getBlockByNumber", fmt::format(R"(["{}",false])", to_quantity(number))));
     if (!document) {
-        return Err(refused(fmt::format("{} does not serve eth_*", endpoint())));
+        return Err(refused(fmt::format(
+            "{} does not serve the eth RPC module; enable it on that node", endpoint())));
     }
     const Value block = *document->root().find("result");
     if (block.is_null()) {
@@ -168,7 +172,7 @@ Result<std::optional<SourceHead>, SourceFailure> Source::header(uint64_t number)
     const auto hash = hash_member(block, "hash");
     const auto root = hash_member(block, "stateRoot");
     if (!hash || !root) {
-        return Err(wrong(number, "comes without hash or stateRoot"));
+        return Err(wrong(number, "was returned without hash or stateRoot"));
     }
     return std::optional(SourceHead{.number = number, .hash = *hash, .state_root = *root});
 }
@@ -218,15 +222,17 @@ Result<SourceBlock, SourceFailure> Source::read_block(
     };
     const auto named = result_of(2 * at);
     if (!named || named->is_null()) {
-        const std::string text = answers[2 * at] ? error_text(*answers[2 * at]) : "no answer";
-        return Err(SourceFailure{.error = SourceError::unreachable,
-                                 .text = fmt::format("{} does not give block {}: {}", endpoint(),
-                                                     number, text.empty() ? "it has none" : text)});
+        const std::string text = answers[2 * at] ? error_text(*answers[2 * at])
+                                                 : "the batch response has no entry for it";
+        return Err(
+            SourceFailure{.error = SourceError::unreachable,
+                          .text = fmt::format("{} did not return block {}: {}", endpoint(), number,
+                                              text.empty() ? "the node does not have it" : text)});
     }
     SourceBlock out;
     const auto hash = hash_member(*named, "hash");
     if (!hash) {
-        return Err(wrong(number, "comes without a hash"));
+        return Err(wrong(number, "was returned without a hash"));
     }
     out.hash = *hash;
     if (way_ == Way::rebuild) {
@@ -241,9 +247,10 @@ Result<SourceBlock, SourceFailure> Source::read_block(
     auto bytes = raw ? from_hex(raw->text()) : std::nullopt;
     if (!bytes || bytes->empty()) {
         const std::string text = answers[2 * at + 1] ? error_text(*answers[2 * at + 1]) : "";
-        return Err(SourceFailure{.error = SourceError::unreachable,
-                                 .text = fmt::format("{} does not give the bytes of block {}: {}",
-                                                     endpoint(), number, text)});
+        return Err(
+            SourceFailure{.error = SourceError::unreachable,
+                          .text = fmt::format("{} did not return the RLP encoding of block {}: {}",
+                                              endpoint(), number, text)});
     }
     out.encoded = std::make_shared<const Bytes>(*std::move(bytes));
     return out;
@@ -260,7 +267,8 @@ Result<std::vector<SourceBlock>, SourceFailure> Source::blocks(uint64_t first, s
     }
     if (!document->root().is_array()) {
         const std::string text = error_text(document->root());
-        return Err(refused(fmt::format("{} does not answer batches: {}", endpoint(), text)));
+        return Err(refused(
+            fmt::format("{} does not support JSON-RPC batch requests: {}", endpoint(), text)));
     }
     std::vector<std::optional<Value>> answers(2 * count);
     for (const Value answer : document->root()) {
@@ -358,7 +366,8 @@ Result<std::optional<std::string>, SourceFailure> Source::genesis_document() {
         const auto told = whole ? jsonrpc::decode_number64(*whole, "")
                                 : Result<uint64_t, jsonrpc::Cause>(Err(jsonrpc::Cause{}));
         if (!bytes || bytes->empty() || !told || *told > BYTES_MAX) {
-            return Err(refused(fmt::format("{}: otento_genesis gives no document", endpoint())));
+            return Err(refused(
+                fmt::format("{}: otento_genesis did not return a genesis document", endpoint())));
         }
         out += as_text(*bytes);
         size = *told;

@@ -89,8 +89,8 @@ void SealAudit::decide(const SealSighting& sighting, bool has_private, BlockAudi
         if (nodes_.contains(key)) {
             out.verdict = Verdict::forged;
             out.node = key;
-            out.why =
-                fmt::format("says raft id {}, but another member signed it", sighting.raft_id);
+            out.why = fmt::format("the seal claims Raft ID {}, but another member signed it",
+                                  sighting.raft_id);
             return;
         }
     }
@@ -103,13 +103,15 @@ void SealAudit::decide(const SealSighting& sighting, bool has_private, BlockAudi
     }
     if (members_.complete && !is_id_of_listed_node(sighting.raft_id)) {
         out.verdict = Verdict::unlisted;
-        out.why = fmt::format("neither raft id {} nor the signer {} is in the list of members",
+        out.why = fmt::format("neither Raft ID {} nor the signer {} is in the member list",
                               sighting.raft_id, to_hex(*out.node));
         return;
     }
     if (has_private && signer == sighting.keys.end()) {
         out.verdict = Verdict::unverifiable;
-        out.why = "the seal covers logs of private transactions, which are not in the chain";
+        out.why =
+            "the seal cannot be verified because it covers logs of private transactions, which are "
+            "not in the chain";
         return;
     }
     // A raft id with an established key leaves no room for another one.
@@ -119,10 +121,11 @@ void SealAudit::decide(const SealSighting& sighting, bool has_private, BlockAudi
             return entry.first.first == sighting.raft_id && entry.second >= SIGHTINGS_MIN;
         });
     out.verdict = established ? Verdict::forged : Verdict::unverifiable;
-    out.why = established ? fmt::format("not signed by the node with raft id {}", sighting.raft_id)
+    out.why = established ? fmt::format("the seal is not signed by the node with Raft ID {}",
+                                        sighting.raft_id)
                           : fmt::format(
-                                "no list of members names raft id {}, and no other block "
-                                "is signed by its key",
+                                "the signer is unknown: no member list has Raft ID {}, and no "
+                                "other block is signed with the same key",
                                 sighting.raft_id);
 }
 

@@ -26,7 +26,7 @@ std::string os_error(const char* what) {
 Result<uint64_t, std::string> item_size(BytesView head) {
     const uint8_t first = head[0];
     if (first < 0xc0) {
-        return Err(std::string("no block starts here (an RLP list was expected)"));
+        return Err(std::string("the data is not an RLP-encoded block (expected an RLP list)"));
     }
     if (first <= 0xf7) {
         return uint64_t{1} + (first - 0xc0U);
@@ -43,7 +43,7 @@ Result<uint64_t, std::string> item_size(BytesView head) {
         payload = payload << 8 | head[i];
     }
     if (payload > BLOCK_BYTES_MAX) {
-        return Err(fmt::format("a block of {} bytes, more than a block may have", payload));
+        return Err(fmt::format("a block of {} bytes exceeds the maximum block size", payload));
     }
     return 1 + length_bytes + payload;
 }
@@ -77,7 +77,7 @@ class BlockFile::Impl {
         TRY_VOID(read_raw());
         if (raw_end_ >= 2 && raw_[0] == 0x1f && raw_[1] == 0x8b) {
             if (inflateInit2(&stream_, GZIP_WINDOW) != Z_OK) {
-                return Err(std::string("zlib cannot start"));
+                return Err(std::string("zlib could not be initialized"));
             }
             inflating_ = true;
         }
@@ -102,10 +102,11 @@ class BlockFile::Impl {
                 if (have.empty()) {
                     return std::optional<Bytes>{};
                 }
-                return Err(fmt::format(
-                    "the file is truncated in the middle of a block ({} of {} bytes are there)",
-                    BytesView{data_}.size() - begin_,
-                    size == 0 ? "unknown" : std::to_string(size)));
+                return Err(
+                    fmt::format("the file is truncated in the middle of a block (only {} of its {} "
+                                "bytes are present)",
+                                BytesView{data_}.size() - begin_,
+                                size == 0 ? "unknown" : std::to_string(size)));
             }
         }
     }
@@ -232,7 +233,7 @@ class BlockFileWriter::Impl {
         if (path.ends_with(".gz")) {
             if (deflateInit2(&stream_, Z_DEFAULT_COMPRESSION, Z_DEFLATED, GZIP_WINDOW, GZIP_MEMORY,
                              Z_DEFAULT_STRATEGY) != Z_OK) {
-                return Err(std::string("zlib cannot start"));
+                return Err(std::string("zlib could not be initialized"));
             }
             deflating_ = true;
         }

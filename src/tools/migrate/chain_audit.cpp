@@ -38,9 +38,10 @@ BlockFindings ChainAudit::check(const types::Block& block) {
     } else if (const uint64_t head = first_ + (prefixes_.size() - 1); number <= head) {
         out.repeated = number >= first_ && prefixes_[number - first_] == prefix;
         if (!out.repeated) {
-            out.errors.push_back(number >= first_
-                                     ? "an earlier block has the same number and another hash"
-                                     : fmt::format("it comes after block {}", head));
+            out.errors.push_back(
+                number >= first_
+                    ? "an earlier block has the same number and another hash"
+                    : fmt::format("the block is out of order: it follows block {}", head));
         }
         return out;
     } else if (number != head + 1) {

@@ -29,10 +29,10 @@ Result<uint64_t, std::string> export_blocks(const chain::ChainView& view, const 
             return Err(fmt::format(
                 "export failed on #{}: {}", number,
                 stored.error().kind == chain::ReadFault::not_here
-                    ? "this node has joined lately and lacks old blocks; start it until "
-                      "/readyz speaks of none any more, or export on another one"
-                    : "the block cannot be read; start the node, which repairs it, or export on "
-                      "another one"));
+                    ? "this node joined recently and does not have the old blocks yet; run it "
+                      "until /readyz no longer reports missing blocks, or export from another node"
+                    : "the block cannot be read; start the node so that it repairs the block, or "
+                      "export from another node"));
         }
         const Bytes encoded = types::encode_block(*(*stored)->block);
         bytes += encoded.size();

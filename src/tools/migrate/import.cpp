@@ -228,15 +228,16 @@ class Importer {
             if (!ours) {
                 item.problem = ours.error().text;
             } else if (!item.known) {
-                item.problem =
-                    header->number == 0
-                        ? fmt::format(
-                              "the genesis block of the file is {}, that of the data "
-                              "directory {}: run 'otento init' with the genesis of this "
-                              "chain in a new data directory",
-                              to_hex0x(hash), to_hex0x(chain_.genesis_hash()))
-                        : fmt::format("{} is not the block that the chain has there ({})",
-                                      to_hex0x(hash), to_hex0x(**ours));
+                item.problem = header->number == 0
+                                   ? fmt::format(
+                                         "the genesis block of the file is {}, but the data "
+                                         "directory has {}; run 'otento init' with this chain's "
+                                         "genesis file in a new data directory",
+                                         to_hex0x(hash), to_hex0x(chain_.genesis_hash()))
+                                   : fmt::format(
+                                         "its hash is {}, but the data directory has a different "
+                                         "block with this number ({})",
+                                         to_hex0x(hash), to_hex0x(**ours));
             }
             return false;
         }
@@ -274,13 +275,13 @@ class Importer {
         }
         if (!batch.problem.empty()) {
             failure_ = batch.items.empty() ? fmt::format("{}: {}", batch.file, batch.problem)
-                                           : fmt::format("{}: behind block {}: {}", batch.file,
+                                           : fmt::format("{}: after block {}: {}", batch.file,
                                                          batch.items.back().number, batch.problem);
         }
     }
 
     void fail(const Place& at, const std::string& why) {
-        failure_ = fmt::format("{}: block {} (number {} of the file): {}", at.file, at.number,
+        failure_ = fmt::format("{}: block {} (entry {} in the file): {}", at.file, at.number,
                                at.in_file, why);
     }
 
@@ -324,7 +325,7 @@ class Importer {
         }
         // The view must show all blocks below.
         if (const auto written = chain_.write_gathered(); !written) {
-            return fmt::format("blocks below cannot be stored: {}", written.error().detail);
+            return fmt::format("the preceding blocks cannot be stored: {}", written.error().detail);
         }
         const Trust trust = KnownMinters(*chain_.view()).judge(*held.block->executed()->block);
         // The block after the next one tells whether the next one is as it was.
@@ -334,14 +335,14 @@ class Importer {
         const bool doubtful =
             trust == Trust::damaged || (trust == Trust::renamed && !child_is_whole);
         if (doubtful && (has_child || options_.check_last_seal)) {
-            return "the header is damaged: its seal is not by the node that it names, and no next "
-                   "block confirms its hash (--any-seal takes a last block like this)";
+            return "the header is damaged: its seal is not signed by the minter that it names, and "
+                   "no following block confirms its hash (--any-seal accepts such a last block)";
         }
         // If the next block fits but for the hash that it names, one of the two is damaged.
         if (trust != Trust::whole && has_child && child_is_whole && fits(held, *child)) {
-            return fmt::format("the header is damaged: its hash is {}, but the next block names {}",
-                               to_hex0x(held.block->hash()),
-                               to_hex0x(child->block->header.parent_hash));
+            return fmt::format(
+                "the header is damaged: its hash is {}, but the next block has the parent hash {}",
+                to_hex0x(held.block->hash()), to_hex0x(child->block->header.parent_hash));
         }
         return {};
     }
@@ -404,12 +405,13 @@ class Importer {
             if (!options_.detect_rules) {
                 chain_.amend_rules(before);
                 problem = fmt::format(
-                    "it does not fit the rules that were told, but others do: {}. Import again "
-                    "without --rules and --code-size, which finds them",
+                    "the block is invalid under the specified rules but valid under others: {}. "
+                    "Import again without --rules and --code-size to detect the rules "
+                    "automatically",
                     candidate.what);
                 return out;
             }
-            logger::info("import", "{}: going on with those rules", candidate.what);
+            logger::info("import", "{}; continuing with the matching rules", candidate.what);
             if (options_.rules_found) {
                 if (const auto kept = options_.rules_found(candidate.config, candidate.what);
                     !kept) {
@@ -428,9 +430,10 @@ class Importer {
         if (!classic || fault.error == BlockError::invalid_transaction) {
             return {};
         }
-        return "; neither the rules of GoQuorum before 2.6 nor those after it fit: the block is "
-               "damaged, the genesis is not that of this chain, or contracts above its "
-               "maxCodeSize were allowed at the time (--code-size BLOCK:KIB)";
+        return "; the block is invalid under the rules of GoQuorum both before and since 2.6. It "
+               "is damaged, the genesis file belongs to another chain, or contracts larger than "
+               "the genesis file's maxCodeSize were allowed at the time (see --code-size "
+               "BLOCK:KIB)";
     }
 
     void tell(bool last) {

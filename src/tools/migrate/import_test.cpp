@@ -62,7 +62,7 @@ TEST_F(Import, files_follow_and_overlap_each_other) {
     EXPECT_EQ(world.chain->head()->hash, origin.chain->head()->hash);
     World other(testing::classic_genesis());
     EXPECT_TRUE(problem(other, file_of(back, "back"))
-                    .ends_with("block 5 (number 1 of the file): the chain ends at block 0: import "
+                    .ends_with("block 5 (entry 1 in the file): the chain ends at block 0: import "
                                "the blocks from 1 on first"));
 }
 
@@ -184,7 +184,7 @@ TEST_F(Import, missing_and_senseless_files_are_named) {
               std::string::npos);
     const std::string path = origin.folder.path("text");
     testing::write_file(path, bytes_of("not a chain"));
-    EXPECT_NE(problem(world, path).find("no block starts here"), std::string::npos);
+    EXPECT_NE(problem(world, path).find("is not an RLP-encoded block"), std::string::npos);
     testing::write_file(path, {});
     EXPECT_EQ(problem(world, path), "");
 }
@@ -252,9 +252,9 @@ TEST_F(ImportRules, the_height_of_the_upgrade_is_found_and_told) {
     options.detect_rules = false;
     const auto refused = told.import({path}, options);
     ASSERT_FALSE(refused);
-    EXPECT_NE(refused.error().message.find("block 7 (number 8 of the file): it does not fit the "
-                                           "rules that were told, but others do: GoQuorum 2.6 or "
-                                           "later made the blocks from 7 on"),
+    EXPECT_NE(refused.error().message.find(
+                  "block 7 (entry 8 in the file): the block is invalid under the specified rules "
+                  "but valid under others: GoQuorum 2.6 or later made the blocks from 7 on"),
               std::string::npos)
         << refused.error().message;
     EXPECT_EQ(told.chain->head_number(), 6U);

@@ -56,7 +56,7 @@ class MemoryStore final : public ObjectStore {
     PlaceResult<void> begin(const std::string& operation) {
         ++operations;
         if (fails && fails(operation)) {
-            return Err(PlaceFailure{.text = "no luck: " + operation, .temporary = true});
+            return Err(PlaceFailure{.text = "injected failure: " + operation, .temporary = true});
         }
         return {};
     }

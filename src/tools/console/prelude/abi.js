@@ -116,13 +116,13 @@
     /// Reads within `hex` (digits without prefix); out of range is an error.
     function slice(hex, at, bytes) {
         const out = hex.slice(2 * at, 2 * (at + bytes));
-        if (out.length !== 2 * bytes) throw new Error('the answer is shorter than its ABI type');
+        if (out.length !== 2 * bytes) throw new Error('cannot decode the returned data: it is shorter than its ABI type requires');
         return out;
     }
 
     function readSize(hex, at) {
         const value = BigInt('0x' + slice(hex, at, 32));
-        if (value > BigInt(hex.length)) throw new Error('the answer does not fit its ABI type');
+        if (value > BigInt(hex.length)) throw new Error('cannot decode the returned data: an offset or length is out of range');
         return Number(value);
     }
 

@@ -139,11 +139,11 @@
     }
 
     function contractFactory(abi) {
-        if (!Array.isArray(abi)) throw new Error('an ABI is an array');
+        if (!Array.isArray(abi)) throw new Error('the contract ABI must be an array');
         const creator = abi.find((item) => item.type === 'constructor') ?? { inputs: [] };
         const codeOf = (all) => {
             const { values, options } = split(creator, all);
-            if (!options.data) throw new Error('no contract code: give {data: …}');
+            if (!options.data) throw new Error('cannot deploy without contract bytecode: pass it as {data: …}');
             return { ...options, data: options.data + $.abi.encode($.abi.types(creator.inputs), values) };
         };
         const factory = {

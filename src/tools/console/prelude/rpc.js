@@ -118,7 +118,7 @@
                 for (const item of items) {
                     const answer = byId.get(item.id);
                     if (!item.callback) continue;
-                    if (!answer || answer.error) item.callback(rpcError(answer ? answer.error : { message: 'no answer' }));
+                    if (!answer || answer.error) item.callback(rpcError(answer ? answer.error : { message: 'the batch response has no entry for this request' }));
                     else item.callback(null, answer.result === null ? null : item.format(answer.result));
                 }
             },
