@@ -1,6 +1,6 @@
 // otento bench block: speed and roots of whole blocks.
 #include <apps/shared/commands.hpp>
-#include <apps/tools/bench_block.hpp>
+#include <tools/benchmarks/block_bench.hpp>
 
 #include <common/base/printable.hpp>
 #include <common/jsonrpc/writer.hpp>
@@ -12,6 +12,13 @@
 
 namespace otento::apps {
 namespace {
+
+using benchmarks::BlockLoad;
+using benchmarks::BlockRun;
+using benchmarks::LoadChoice;
+using benchmarks::LoadKind;
+using benchmarks::RunChoice;
+using benchmarks::StageTimes;
 
 constexpr const char* FORK_DEFAULT = "prague";
 
@@ -43,7 +50,7 @@ Result<LoadChoice, std::string> load_choice(const config::BenchOptions& bench) {
 Result<BlockLoad, std::string> load_of(const config::CommandLine& line) {
     const config::BenchOptions& bench = line.tool.bench;
     types::ForkSchedule unused;
-    if (!line.tool.fork.empty() && !schedule_forks(unused, line.tool.fork)) {
+    if (!line.tool.fork.empty() && !benchmarks::schedule_forks(unused, line.tool.fork)) {
         return Err(
             fmt::format("invalid value \"{}\" for --fork: there is no such fork", line.tool.fork));
     }
@@ -51,10 +58,10 @@ Result<BlockLoad, std::string> load_of(const config::CommandLine& line) {
         return Err(std::string("pass exactly one of --blocks and --kind"));
     }
     if (!bench.blocks.empty()) {
-        return read_block_load(bench.blocks);
+        return benchmarks::read_block_load(bench.blocks);
     }
     TRY(const LoadChoice choice, load_choice(bench));
-    return make_block_load(choice);
+    return benchmarks::make_block_load(choice);
 }
 
 std::string to_json(const BlockLoad& load, const std::string& fork, const BlockRun& run) {

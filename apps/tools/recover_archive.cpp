@@ -31,19 +31,19 @@ std::optional<Hash> next_block_hash(const raft::Entry& entry, const Hash& parent
                                             : std::optional(types::header_hash(block->header));
 }
 
-std::string recovery_remedy(archiver::RecoverObjection objection, const std::string& store) {
+std::string recovery_remedy(recover::RecoverObjection objection, const std::string& store) {
     const std::string restore = fmt::format("'otento restore --from {} --datadir NEW_DIR'", store);
     switch (objection) {
-        case archiver::RecoverObjection::later_generation:
+        case recover::RecoverObjection::later_generation:
             return fmt::format(
                 "If the newer cluster is running, start this node with --join and the address of "
                 "a member. Otherwise run {}",
                 restore);
-        case archiver::RecoverObjection::blocks_lost:
+        case recover::RecoverObjection::blocks_lost:
             return fmt::format("To keep them, run {} instead", restore);
-        case archiver::RecoverObjection::none:
-        case archiver::RecoverObjection::unreadable:
-        case archiver::RecoverObjection::other_ledger:
+        case recover::RecoverObjection::none:
+        case recover::RecoverObjection::unreadable:
+        case recover::RecoverObjection::other_ledger:
             break;
     }
     return fmt::format(
@@ -54,9 +54,9 @@ std::string recovery_remedy(archiver::RecoverObjection objection, const std::str
 
 }  // namespace
 
-Result<archiver::SurvivorChain, std::string> read_survivor_chain(const chain::Chain& chain,
-                                                                 storage::Disk& disk,
-                                                                 const std::string& log_directory) {
+Result<recover::SurvivorChain, std::string> read_survivor_chain(const chain::Chain& chain,
+                                                                storage::Disk& disk,
+                                                                const std::string& log_directory) {
     std::vector<Hash> hashes{chain.head()->hash};  // The applied head, then the log's blocks.
     TRY_VOID(ordering::read_entries(
         disk, log_directory, chain.applied_index() + 1, LOG_ENTRIES_PER_READ,
@@ -69,8 +69,8 @@ Result<archiver::SurvivorChain, std::string> read_survivor_chain(const chain::Ch
             return Result<void, std::string>();
         }));
     const uint64_t applied = chain.head_number();
-    archiver::SurvivorChain out{.genesis = chain.genesis_hash(),
-                                .head = applied + hashes.size() - 1};
+    recover::SurvivorChain out{.genesis = chain.genesis_hash(),
+                               .head = applied + hashes.size() - 1};
     out.hash_of = [&chain, applied, hashes = std::move(hashes)](uint64_t number) {
         return number >= applied ? std::optional(hashes.at(number - applied))
                                  : chain.view()->hash_of(number).value_or(std::nullopt);
@@ -79,7 +79,7 @@ Result<archiver::SurvivorChain, std::string> read_survivor_chain(const chain::Ch
 }
 
 Result<uint64_t, std::string> check_archive_for_recovery(const config::CommandLine& line,
-                                                         const archiver::SurvivorChain& survivor) {
+                                                         const recover::SurvivorChain& survivor) {
     const config::NodeOptions& options = line.options;
     if (options.archive.empty()) {
         fmt::print(
@@ -93,11 +93,11 @@ Result<uint64_t, std::string> check_archive_for_recovery(const config::CommandLi
     location.endpoint = options.archive_endpoint;
     location.region = options.archive_region;
     const auto store = open_archive(location);
-    const archiver::RecoverCheck check =
-        store ? archiver::check_recovery(**store, survivor)
-              : archiver::RecoverCheck{.objection = archiver::RecoverObjection::unreadable,
-                                       .text = "the archive cannot be opened: " + store.error()};
-    if (check.objection == archiver::RecoverObjection::none) {
+    const recover::RecoverCheck check =
+        store ? recover::check_recovery(**store, survivor)
+              : recover::RecoverCheck{.objection = recover::RecoverObjection::unreadable,
+                                      .text = "the archive cannot be opened: " + store.error()};
+    if (check.objection == recover::RecoverObjection::none) {
         fmt::print("\n{}.\n", printable(check.text));
     } else if (line.tool.ignore_archive) {
         fmt::print(

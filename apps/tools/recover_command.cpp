@@ -33,7 +33,7 @@ struct Survivor {
 
 struct Ledger {
     std::unique_ptr<chain::Chain> chain;
-    archiver::SurvivorChain survivor;
+    recover::SurvivorChain survivor;
     sync::Dialer dialer;
     ordering::LogFacts log;
     std::string log_directory;

@@ -2,7 +2,7 @@
 #include <apps/shared/stop_signal.hpp>
 #include <apps/tools/archive_location.hpp>
 #include <apps/tools/import_progress.hpp>
-#include <apps/tools/restore_rules.hpp>
+#include <tools/restore/restore_rules.hpp>
 
 #include <cluster/storage/durable_file.hpp>
 #include <common/base/clock.hpp>
@@ -15,8 +15,8 @@
 #include <server/node/thread_pool.hpp>
 #include <tools/archive/damage.hpp>
 #include <tools/archiver/genesis_document.hpp>
-#include <tools/archiver/restore.hpp>
-#include <tools/archiver/restore_plan.hpp>
+#include <tools/restore/restore.hpp>
+#include <tools/restore/restore_plan.hpp>
 
 #include <fmt/core.h>
 
@@ -73,9 +73,9 @@ Result<node::OpenedChain, std::string> open_restored_chain(const config::NodeOpt
     const Datadir datadir{.root = options.datadir};
     TRY_VOID(check_datadir(options, datadir, catalog.identity));
     if (exists(datadir.genesis())) {
-        TRY_VOID(check_initialized_rules(datadir, store, catalog));
+        TRY_VOID(restore::check_initialized_rules(datadir, store, catalog));
     } else {
-        const auto text = genesis_for_restore(store, catalog);
+        const auto text = restore::genesis_for_restore(store, catalog);
         if (!text && text.error().damaged) {
             return Err(fmt::format(
                 "{}; or run 'otento init --datadir {} GENESIS.json' with a copy of the genesis "
@@ -99,7 +99,7 @@ void tell_outcome(const chain::Chain& chain, const std::string& datadir, uint64_
     const types::Header& header = head->block->header;
     logger::info("restore", "{} has block {} {} of {}, state root {}, generation {}", datadir,
                  header.number, to_hex0x(head->hash),
-                 utc_time_text(archiver::block_time_ns(header) / NS_PER_SECOND),
+                 utc_time_text(restore::block_time_ns(header) / NS_PER_SECOND),
                  to_hex0x(header.state_root), generation);
     logger::info("restore",
                  "next, with Raft: restore every node of the new cluster to this same block, then "
@@ -129,9 +129,9 @@ int restore_blocks(const config::CommandLine& line, archive::ObjectStore& store,
     const config::ToolOptions& tool = line.tool;
     const std::string& datadir = line.options.datadir;
     chain::Chain& chain = *opened.chain;
-    archiver::RestoreOptions options{.to_block = tool.to_block.value_or(UINT64_MAX),
-                                     .to_time_ns = tool.to_time_ns.value_or(UINT64_MAX),
-                                     .scratch = opened.datadir.geth() + "/restore.rlp"};
+    restore::RestoreOptions options{.to_block = tool.to_block.value_or(UINT64_MAX),
+                                    .to_time_ns = tool.to_time_ns.value_or(UINT64_MAX),
+                                    .scratch = opened.datadir.geth() + "/restore.rlp"};
     options.import.progress = [](const auto& at) { tell_progress("restore", at); };
     options.import.stop = stop_wanted;
     options.import.rules_found = [&](const types::ChainConfig& config, const std::string&) {
@@ -140,13 +140,13 @@ int restore_blocks(const config::CommandLine& line, archive::ObjectStore& store,
     };
     node::ThreadPool pool(std::max(1U, std::thread::hardware_concurrency()) - 1);
     SystemClock clock;
-    const auto report = archiver::restore(store, std::move(catalog), chain, pool, clock, options);
+    const auto report = restore::restore(store, std::move(catalog), chain, pool, clock, options);
     const auto flushed = chain.flush();
     std::string error;
     if (!report && report.error().block_rejected) {
         error = fmt::format(
             "{}; {} has block {}. The ledger may have a fork that this genesis document lacks: {}",
-            report.error().message, datadir, chain.head_number(), INIT_BEFORE_RESTORE);
+            report.error().message, datadir, chain.head_number(), restore::INIT_BEFORE_RESTORE);
     } else if (!report || report->stopped) {
         error = fmt::format("{}{} has block {}; the same command goes on from there",
                             report ? "stopped: " : report.error().message + "; ", datadir,
@@ -191,12 +191,12 @@ int run_restore(const config::CommandLine& line) {
         return ENDS_ELSEWHERE;
     }
     warn_without_manifest(**store, **catalog);
-    if (const auto checked = archiver::check_restore_target(
+    if (const auto checked = restore::check_restore_target(
             **store, **catalog, {.block = tool.to_block, .time_ns = tool.to_time_ns});
         !checked) {
         return fail(checked.error());
     }
-    const auto generation = archiver::restored_generation(**store, **catalog);
+    const auto generation = restore::restored_generation(**store, **catalog);
     if (!generation) {
         return fail(generation.error().text);
     }
@@ -207,7 +207,7 @@ int run_restore(const config::CommandLine& line) {
     const chain::Chain& chain = *opened->chain;
     const bool too_late =
         chain.head_number() > 0 &&
-        archiver::block_time_ns(chain.head()->block->header) > tool.to_time_ns.value_or(UINT64_MAX);
+        restore::block_time_ns(chain.head()->block->header) > tool.to_time_ns.value_or(UINT64_MAX);
     if (chain.head_number() > tool.to_block.value_or(UINT64_MAX) || too_late) {
         return fail(fmt::format("{} has block {} already: restore into a new directory", datadir,
                                 chain.head_number()));

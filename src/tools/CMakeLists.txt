@@ -1,4 +1,4 @@
-# What is not the node and runs on its own. No other module may use one of these.
+# The modules behind the subcommands that run outside a node. Modules in other groups must not depend on them.
 add_subdirectory(archive)
 add_subdirectory(benchmarks)
 add_subdirectory(conformance)
@@ -6,3 +6,5 @@ add_subdirectory(console)
 add_subdirectory(migrate)
 add_subdirectory(follow)
 add_subdirectory(archiver)
+add_subdirectory(restore)
+add_subdirectory(recover)

@@ -1,5 +1,7 @@
-# The timed programs behind `otento bench`: what they run, how they time it, how they print it.
-otento_module(benchmarks DEPS execution jsonrpc
-  LIBS fmt::fmt
-  SOURCES cpu_time.cpp calibrate_command.cpp evm_vector.cpp pre_state.cpp evm_world.cpp evm_command.cpp
+# The benchmarks behind `otento bench`.
+otento_module(benchmarks DEPS chain jsonrpc storage
+  LIBS fmt::fmt simdjson::simdjson
+  EXCEPTIONS
+  SOURCES block_bench_file.cpp block_bench_load.cpp block_bench_run.cpp calibrate_command.cpp cpu_time.cpp
+    evm_command.cpp evm_vector.cpp evm_world.cpp pre_state.cpp
   TESTS evm_vector_test.cpp)

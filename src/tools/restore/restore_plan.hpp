@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-namespace otento::archiver {
+namespace otento::restore {
 
 /// Where the user wants the restore to end. With neither limit it ends at the newest block.
 struct RestoreTarget {
@@ -29,4 +29,4 @@ struct RestoreTarget {
 /// Returns the advice for restoring a damaged archive up to block `last_intact`.
 [[nodiscard]] std::string partial_restore_advice(uint64_t last_intact);
 
-}  // namespace otento::archiver
+}  // namespace otento::restore

@@ -1,11 +1,11 @@
 // Tests the checks before a restore, and the restored cluster's generation.
 #include <common/base/clock.hpp>
 #include <tools/archive/testing/blocks.hpp>
-#include <tools/archiver/restore_plan.hpp>
+#include <tools/restore/restore_plan.hpp>
 
 #include <gmock/gmock.h>
 
-namespace otento::archiver {
+namespace otento::restore {
 namespace {
 
 class RestorePlanTest : public ::testing::Test {
@@ -65,4 +65,4 @@ TEST_F(RestorePlanTest, generation_exceeds_the_manifest_and_the_newest_readable_
 }
 
 }  // namespace
-}  // namespace otento::archiver
+}  // namespace otento::restore

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace otento::archiver {
+namespace otento::recover {
 
 /// The chain that a recovered cluster would continue.
 struct SurvivorChain {
@@ -38,4 +38,4 @@ struct RecoverCheck {
 [[nodiscard]] RecoverCheck check_recovery(archive::ObjectStore& store,
                                           const SurvivorChain& survivor);
 
-}  // namespace otento::archiver
+}  // namespace otento::recover

@@ -1,16 +1,16 @@
-#include <tools/archiver/restore.hpp>
+#include <tools/restore/restore.hpp>
 
 #include <cluster/consensus/seal.hpp>
 #include <common/base/clock.hpp>
 #include <tools/archive/segment_reader.hpp>
-#include <tools/archiver/restore_plan.hpp>
 #include <tools/migrate/block_file.hpp>
+#include <tools/restore/restore_plan.hpp>
 
 #include <fmt/core.h>
 
 #include <unistd.h>
 
-namespace otento::archiver {
+namespace otento::restore {
 namespace {
 
 using migrate::ImportFailure;
@@ -137,4 +137,4 @@ Result<ImportReport, ImportFailure> restore(archive::ObjectStore& store, archive
     return out;
 }
 
-}  // namespace otento::archiver
+}  // namespace otento::restore

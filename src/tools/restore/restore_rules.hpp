@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace otento::apps {
+namespace otento::restore {
 
 /// The remedy for an archive that lacks the ledger's current rules.
 inline constexpr std::string_view INIT_BEFORE_RESTORE =
@@ -26,4 +26,4 @@ inline constexpr std::string_view INIT_BEFORE_RESTORE =
                                                                 archive::ObjectStore& store,
                                                                 const archive::Catalog& catalog);
 
-}  // namespace otento::apps
+}  // namespace otento::restore

@@ -1,16 +1,16 @@
-#include <tools/archiver/restore_plan.hpp>
+#include <tools/restore/restore_plan.hpp>
 
 #include <common/base/clock.hpp>
 #include <common/base/utc_time.hpp>
 #include <tools/archive/damage.hpp>
 #include <tools/archive/segment_reader.hpp>
-#include <tools/archiver/restore.hpp>
+#include <tools/restore/restore.hpp>
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
-namespace otento::archiver {
+namespace otento::restore {
 namespace {
 
 /// Returns the creation time of an archived block in Unix nanoseconds.
@@ -97,4 +97,4 @@ archive::PlaceResult<uint64_t> restored_generation(archive::ObjectStore& store,
     return std::max(catalog.manifest ? catalog.manifest->generation : 0, newest_ms) + 1;
 }
 
-}  // namespace otento::archiver
+}  // namespace otento::restore

@@ -1,5 +1,5 @@
 // Runs of `otento bench block`: one chain on disk, recovery threads before it, times by stage.
-#include <apps/tools/bench_block.hpp>
+#include <tools/benchmarks/block_bench.hpp>
 
 #include <cluster/storage/segment_log.hpp>
 #include <common/crypto/keccak.hpp>
@@ -14,7 +14,7 @@
 #include <filesystem>
 #include <thread>
 
-namespace otento::apps {
+namespace otento::benchmarks {
 namespace {
 
 /// Blocks that recovery may be ahead of the chain.
@@ -388,4 +388,4 @@ Result<BlockRun, std::string> run_blocks(const BlockLoad& load, const RunChoice&
     return Runner(load, choice).run();
 }
 
-}  // namespace otento::apps
+}  // namespace otento::benchmarks

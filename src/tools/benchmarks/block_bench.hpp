@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace otento::apps {
+namespace otento::benchmarks {
 
 /// What a block must come to under one fork.
 struct BlockExpectation {
@@ -88,4 +88,4 @@ struct RunChoice {
 [[nodiscard]] Result<BlockRun, std::string> run_blocks(const BlockLoad& load,
                                                        const RunChoice& choice);
 
-}  // namespace otento::apps
+}  // namespace otento::benchmarks

@@ -1,4 +1,4 @@
-#include <apps/tools/restore_rules.hpp>
+#include <tools/restore/restore_rules.hpp>
 
 #include <common/base/logger.hpp>
 #include <ledger/config/genesis.hpp>
@@ -10,7 +10,7 @@
 
 #include <fmt/core.h>
 
-namespace otento::apps {
+namespace otento::restore {
 namespace {
 
 /// Returns whether a genesis document has the rules `config`. What an import finds out about a
@@ -94,4 +94,4 @@ Result<void, std::string> check_initialized_rules(const config::Datadir& datadir
     return {};
 }
 
-}  // namespace otento::apps
+}  // namespace otento::restore

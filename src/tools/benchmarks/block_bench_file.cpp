@@ -1,12 +1,12 @@
 // Loads of blocks from JSON files: a genesis, signed transactions, and what they must come to.
-#include <apps/tools/bench_block.hpp>
+#include <tools/benchmarks/block_bench.hpp>
 
 #include <common/base/hex.hpp>
 
 #include <fmt/core.h>
 #include <simdjson.h>
 
-namespace otento::apps {
+namespace otento::benchmarks {
 namespace {
 
 using simdjson::dom::element;
@@ -161,4 +161,4 @@ Result<BlockLoad, std::string> read_block_load(const std::string& path) {
     }
 }
 
-}  // namespace otento::apps
+}  // namespace otento::benchmarks

@@ -1,10 +1,10 @@
 // Compares survivors with an archive of blocks 0 to 29.
 #include <tools/archive/testing/blocks.hpp>
-#include <tools/archiver/recover_check.hpp>
+#include <tools/recover/archive_check.hpp>
 
 #include <gmock/gmock.h>
 
-namespace otento::archiver {
+namespace otento::recover {
 namespace {
 
 class RecoverCheckTest : public ::testing::Test {
@@ -66,4 +66,4 @@ TEST_F(RecoverCheckTest, rejects_what_it_cannot_compare) {
 }
 
 }  // namespace
-}  // namespace otento::archiver
+}  // namespace otento::recover

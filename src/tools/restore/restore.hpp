@@ -6,7 +6,7 @@
 
 #include <string>
 
-namespace otento::archiver {
+namespace otento::restore {
 
 struct RestoreOptions {
     uint64_t to_block = UINT64_MAX;    ///< Number of the last block to restore.
@@ -26,4 +26,4 @@ struct RestoreOptions {
 /// from its header.
 [[nodiscard]] uint64_t block_time_ns(const types::Header& header) noexcept;
 
-}  // namespace otento::archiver
+}  // namespace otento::restore

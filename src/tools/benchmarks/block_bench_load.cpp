@@ -1,5 +1,5 @@
 // Loads of blocks made here: transfers between random accounts, with keys and signatures.
-#include <apps/tools/bench_block.hpp>
+#include <tools/benchmarks/block_bench.hpp>
 
 #include <common/base/hex.hpp>
 #include <common/base/random.hpp>
@@ -7,7 +7,7 @@
 #include <common/crypto/secp256k1.hpp>
 #include <ledger/types/transaction.hpp>
 
-namespace otento::apps {
+namespace otento::benchmarks {
 namespace {
 
 /// Runtime code of examples/first-light/Token.sol: OpenZeppelin Contracts 5.0.2 (MIT), solc 0.8.30,
@@ -231,4 +231,4 @@ BlockLoad make_block_load(const LoadChoice& choice) {
     return LoadMaker(choice).make();
 }
 
-}  // namespace otento::apps
+}  // namespace otento::benchmarks

@@ -1,13 +1,13 @@
 // Restores an in-memory archive into a real chain.
 #include <ledger/chain/testing/fixture.hpp>
 #include <tools/archive/testing/blocks.hpp>
-#include <tools/archiver/restore.hpp>
+#include <tools/restore/restore.hpp>
 
 #include <gtest/gtest.h>
 
 #include <filesystem>
 
-namespace otento::archiver {
+namespace otento::restore {
 namespace {
 
 class RestoreTest : public ::testing::Test {
@@ -87,4 +87,4 @@ TEST_F(RestoreTest, does_not_need_the_manifest) {
 }
 
 }  // namespace
-}  // namespace otento::archiver
+}  // namespace otento::restore

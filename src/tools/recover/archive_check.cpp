@@ -1,4 +1,4 @@
-#include <tools/archiver/recover_check.hpp>
+#include <tools/recover/archive_check.hpp>
 
 #include <tools/archive/damage.hpp>
 #include <tools/archive/segment_reader.hpp>
@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace otento::archiver {
+namespace otento::recover {
 namespace {
 
 /// Returns whether the archive and the survivor have the same block `number`.
@@ -107,4 +107,4 @@ RecoverCheck check_recovery(archive::ObjectStore& store, const SurvivorChain& su
     return out;
 }
 
-}  // namespace otento::archiver
+}  // namespace otento::recover
