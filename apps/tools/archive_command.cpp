@@ -1,7 +1,8 @@
-// otento archive: copies blocks out of running nodes as they come, or repairs an archive.
+// otento archive: continuously copies blocks from running nodes into an archive, or repairs one.
 // otento archive verify: checks an archive's files.
 #include <apps/shared/stop_signal.hpp>
 #include <apps/tools/archive_location.hpp>
+#include <apps/tools/failure.hpp>
 
 #include <tools/archive/catalog.hpp>
 #include <tools/archive/verify.hpp>
@@ -13,8 +14,10 @@
 #include <common/jsonrpc/writer.hpp>
 #include <common/text/text_file.hpp>
 #include <ledger/config/genesis.hpp>
+#include <tools/archive/error_codes.hpp>
 #include <tools/archiver/archiver.hpp>
 #include <tools/archiver/repair.hpp>
+#include <tools/archiver/status_filter.hpp>
 
 #include <fmt/core.h>
 
@@ -27,52 +30,42 @@ using archiver::State;
 using archiver::Status;
 
 constexpr uint32_t SOURCE_PAUSE_MS = 1'000;
-/// One that is silent for so long had better be left for another.
+/// Request timeout, after which the archiver switches to another source.
 constexpr uint32_t SOURCE_TIMEOUT_MS = 20'000;
 
-/// Says where we are: news at once, else now and then, and nothing while the ledger is idle.
-class ArchiveTeller {
+/// Writes the archiver's status to the log and, with --json, to standard output.
+class ArchiveReporter {
   public:
-    ArchiveTeller(bool json, const Clock& clock) : json_(json), clock_(clock) {}
+    ArchiveReporter(bool json, const Clock& clock) : json_(json), clock_(clock) {}
 
     void report(const Status& status) {
-        const uint64_t now_ns = clock_.monotonic_ns();
-        const bool news = status.state != state_ || (status.ahead != 0) != was_ahead_;
-        const bool moved = status.number != number_;
-        const uint64_t every_s = status.state == State::copying ? 2 : 60;
-        if (json_ && (news || moved)) {
+        const archiver::StatusOutputs outputs = filter_.update(status, clock_.monotonic_ns());
+        if (json_ && outputs.json) {
             print(status);
         }
-        // A trouble may be told in other words each time, for hours.
-        if (news ||
-            ((moved || status.text != text_) && now_ns - reported_ns_ >= every_s * NS_PER_SECOND)) {
-            reported_ns_ = now_ns;
-            text_ = status.text;
+        if (outputs.log) {
             log(status);
         }
-        state_ = status.state;
-        number_ = status.number;
-        was_ahead_ = status.ahead != 0;
     }
 
   private:
     static void log(const Status& status) {
         if (status.state == State::inconsistent || status.state == State::failed) {
-            return;  // The last line says why.
+            return;  // report_failure() prints the error.
         }
         if (!status.text.empty()) {
             logger::warn("archive", "{}: {}", to_string(status.state), status.text);
         } else if (status.number && status.ahead != 0) {
-            logger::warn("archive",
-                         "{}: block {} is archived, but {} is {} blocks behind the archive; if the "
-                         "ledger was restored or recovered to an earlier block, archive it to a "
-                         "new place",
-                         to_string(status.state), *status.number, status.source, status.ahead);
+            logger::warn(
+                "archive",
+                "{}: block {} is archived, but {} is {} blocks behind the archive; if the chain "
+                "was restored or recovered to an earlier block, archive it to a new location",
+                to_string(status.state), *status.number, status.source, status.ahead);
         } else if (status.number > status.source_head) {  // The source's head is not known yet.
             logger::info("archive", "{}: block {} is archived", to_string(status.state),
                          *status.number);
         } else if (status.number) {
-            logger::info("archive", "{}: block {} is archived, {} behind {}, delay {} ms",
+            logger::info("archive", "{}: block {} is archived, {} blocks behind {}, delay {} ms",
                          to_string(status.state), *status.number, status.lag(), status.source,
                          status.delay_ms);
         }
@@ -94,17 +87,16 @@ class ArchiveTeller {
         if (!status.text.empty()) {
             out.key("text").string(status.text);
         }
+        if (status.code) {
+            out.key("code").string(status.code->name);
+        }
         out.end_object();
         print_json(out.view());
     }
 
     const bool json_;
     const Clock& clock_;
-    State state_ = State::failed;
-    std::string text_;
-    std::optional<uint64_t> number_;
-    bool was_ahead_ = false;
-    uint64_t reported_ns_ = 0;
+    archiver::StatusFilter filter_;
 };
 
 Result<std::vector<std::unique_ptr<follow::Source>>, std::string> open_sources(
@@ -123,13 +115,18 @@ Result<std::vector<std::unique_ptr<follow::Source>>, std::string> open_sources(
     return out;
 }
 
-int run_archiver(archiver::Archiver& archiver, ArchiveTeller& teller) {
+int fail_with_status(const Status& status) {
+    return report_failure(
+        {.code = status.code.value_or(follow::SOURCE_INCONSISTENT), .text = status.text});
+}
+
+int run_archiver(archiver::Archiver& archiver, ArchiveReporter& reporter) {
     while (!stop_wanted()) {
         const Status& status = archiver.step();
         if (stop_wanted()) {
-            break;  // Nor is anybody away because we are.
+            break;  // Do not report a request that our own shutdown has aborted.
         }
-        teller.report(status);
+        reporter.report(status);
         switch (status.state) {
             case State::copying:
             case State::following:
@@ -143,13 +140,14 @@ int run_archiver(archiver::Archiver& archiver, ArchiveTeller& teller) {
                 return 0;
             case State::inconsistent:
             case State::failed:
-                return fail(status.text);
+                return fail_with_status(status);
         }
     }
     const Status& status = archiver.finish();
-    teller.report(status);
-    return status.state == State::inconsistent || status.state == State::failed ? fail(status.text)
-                                                                                : 0;
+    reporter.report(status);
+    return status.state == State::inconsistent || status.state == State::failed
+               ? fail_with_status(status)
+               : 0;
 }
 
 int run_repair(archive::ObjectStore& store,
@@ -165,7 +163,7 @@ int run_repair(archive::ObjectStore& store,
         {.genesis = std::move(genesis), .repaired = note_repair, .stop = stop_wanted});
     logger::flush();
     if (!report) {
-        return fail(report.error().text);
+        return report_failure(report.error(), json);
     }
     if (!json) {
         fmt::print("{} is intact up to block {}; files repaired: {}\n", store.name(), report->head,
@@ -197,17 +195,20 @@ int run_archive(const config::CommandLine& line) {
     if (!line.options.genesis.empty()) {
         auto text = text::read_text_file(line.options.genesis, config::GENESIS_BYTES_MAX);
         if (!text) {
-            return fail(text.error().message);
+            return report_failure(
+                {.code = archive::ARCHIVE_GENESIS_REQUIRED, .text = text.error().message},
+                tool.json);
         }
         genesis = *std::move(text);
     }
     const auto store = open_archive(tool);
     if (!store) {
-        return fail(store.error());
+        return report_failure(store.error(), tool.json);
     }
     auto sources = open_sources(tool.from);
     if (!sources) {
-        return fail(sources.error());
+        return report_failure({.code = follow::SOURCE_UNAVAILABLE, .text = sources.error()},
+                              tool.json);
     }
     if (sources->empty()) {
         return misused("--from must list at least one node", line.command);
@@ -216,12 +217,12 @@ int run_archive(const config::CommandLine& line) {
         return run_repair(**store, *sources, std::move(genesis), tool.json);
     }
     const SystemClock clock;
-    ArchiveTeller teller(tool.json, clock);
+    ArchiveReporter reporter(tool.json, clock);
     archiver::Archiver archiver(
         **store, *std::move(sources), clock,
         {.once = tool.once, .genesis = std::move(genesis), .pause = pause_ms, .stop = stop_wanted});
     logger::info("archive", "archiving blocks from {} to {}", tool.from, tool.archive_location);
-    const int code = run_archiver(archiver, teller);
+    const int code = run_archiver(archiver, reporter);
     logger::flush();
     return code;
 }
@@ -231,7 +232,7 @@ int run_archive_verify(const config::CommandLine& line) {
     std::signal(SIGPIPE, SIG_IGN);
     const auto store = open_archive(tool);
     if (!store) {
-        return fail(store.error());
+        return report_failure(store.error(), tool.json);
     }
     const SystemClock clock;
     uint64_t reported_ns = clock.monotonic_ns();
@@ -244,7 +245,7 @@ int run_archive_verify(const config::CommandLine& line) {
     });
     logger::flush();
     if (!report) {
-        return fail(report.error().text);
+        return report_failure(report.error(), tool.json);
     }
     if (tool.json) {
         jsonrpc::Writer out;

@@ -10,20 +10,6 @@
 namespace otento::apps {
 namespace {
 
-/// Returns the hash of the newest block. Reads a block file only if the manifest does not list it.
-archive::PlaceResult<Hash> read_head_hash(archive::ObjectStore& store,
-                                          const archive::Catalog& catalog) {
-    if (catalog.segments.empty()) {
-        return catalog.identity.genesis;
-    }
-    if (const archive::ManifestEntry* const listed = catalog.find(catalog.segments.back())) {
-        return listed->hash;
-    }
-    TRY(const auto block, archive::read_block(store, catalog, catalog.segments.back().last));
-    ASSERT(block.has_value());  // read_block() fails if a block of the catalog has disappeared.
-    return block->hash;
-}
-
 void print_head_json(const std::optional<archive::ArchiveSummary>& summary, const Hash& hash) {
     jsonrpc::Writer out;
     out.begin_object();
@@ -48,7 +34,7 @@ void print_head_json(const std::optional<archive::ArchiveSummary>& summary, cons
     print_json(out.view());
 }
 
-archive::PlaceResult<void> print_archive_head(archive::ObjectStore& store, bool json) {
+ToolResult<void> print_archive_head(archive::ObjectStore& store, bool json) {
     TRY(const auto catalog, archive::read_catalog(store));
     if (!catalog) {
         if (json) {
@@ -58,7 +44,7 @@ archive::PlaceResult<void> print_archive_head(archive::ObjectStore& store, bool 
     }
     TRY(const auto summary, archive::summarize(store, *catalog));
     if (json) {
-        TRY(const Hash hash, read_head_hash(store, *catalog));
+        TRY(const Hash hash, archive::read_head_hash(store, *catalog));
         print_head_json(summary, hash);
     } else {
         fmt::print("{}\n", summary.head);
@@ -71,7 +57,7 @@ archive::PlaceResult<void> print_archive_head(archive::ObjectStore& store, bool 
 int run_archive_head(const config::CommandLine& line) {
     const auto store = open_archive(line.tool);
     if (!store) {
-        return fail(store.error());
+        return fail(store.error().text);
     }
     const auto printed = print_archive_head(**store, line.tool.json);
     return printed ? 0 : fail(printed.error().text);

@@ -4,8 +4,8 @@
 
 namespace otento::apps {
 
-Result<std::unique_ptr<archive::ObjectStore>, std::string> open_archive(
-    const config::ToolOptions& tool, std::function<bool()> interrupted) {
+ToolResult<std::unique_ptr<archive::ObjectStore>> open_archive(const config::ToolOptions& tool,
+                                                               std::function<bool()> interrupted) {
     return archive::open_object_store(tool.archive_location,
                                       {.endpoint = tool.endpoint,
                                        .region = tool.region,

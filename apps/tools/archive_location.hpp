@@ -1,4 +1,4 @@
-// The place that --to, --from or PLACE names, for the commands around an archive.
+// Opens the archive that a subcommand names with --to, --from or its LOCATION argument.
 #pragma once
 
 #include <apps/shared/commands.hpp>
@@ -11,9 +11,10 @@
 
 namespace otento::apps {
 
-/// The error is a sentence.
-/// @param interrupted  True ends what is under way. Empty: it is finished whatever signal comes.
-[[nodiscard]] Result<std::unique_ptr<archive::ObjectStore>, std::string> open_archive(
+/// Returns the object store for the archive location, endpoint and region in `tool`.
+/// @param interrupted  Returns true to abort a running request. If unset, requests run to
+/// completion even after a signal.
+[[nodiscard]] ToolResult<std::unique_ptr<archive::ObjectStore>> open_archive(
     const config::ToolOptions& tool, std::function<bool()> interrupted = {});
 
 }  // namespace otento::apps

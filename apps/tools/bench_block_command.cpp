@@ -17,10 +17,7 @@ using benchmarks::BlockLoad;
 using benchmarks::BlockRun;
 using benchmarks::LoadChoice;
 using benchmarks::LoadKind;
-using benchmarks::RunChoice;
 using benchmarks::StageTimes;
-
-constexpr const char* FORK_DEFAULT = "prague";
 
 /// The load that is to be made here; an error says what is missing.
 Result<LoadChoice, std::string> load_choice(const config::BenchOptions& bench) {
@@ -101,29 +98,6 @@ std::string to_text(const BlockLoad& load, const std::string& fork, const BlockR
         stages.receipts / count, stages.persist / count);
 }
 
-/// The run of median CPU time, or one with a mismatch if there was any.
-Result<BlockRun, std::string> run_often(const BlockLoad& load, const RunChoice& choice,
-                                        uint64_t repeat) {
-    std::vector<BlockRun> runs;
-    for (uint64_t i = 0; i < repeat; ++i) {
-        TRY(BlockRun run, run_blocks(load, choice));
-        if (!run.mismatch.empty()) {
-            return run;
-        }
-        runs.push_back(std::move(run));
-    }
-    std::ranges::sort(runs, {}, &BlockRun::cpu_us);
-    return runs[(runs.size() - 1) / 2];
-}
-
-/// Forks to check: the one asked for, or all that the load has expectations of; the last is timed.
-std::vector<std::string> forks_of(const std::string& wanted, const BlockLoad& load) {
-    if (!wanted.empty()) {
-        return {wanted};
-    }
-    return load.forks.empty() ? std::vector<std::string>{FORK_DEFAULT} : load.forks;
-}
-
 }  // namespace
 
 int run_bench_block(const config::CommandLine& line) {
@@ -132,24 +106,14 @@ int run_bench_block(const config::CommandLine& line) {
         return misused(load.error(), line.command);
     }
     const config::BenchOptions& bench = line.tool.bench;
-    const std::vector<std::string> forks = forks_of(line.tool.fork, *load);
-    std::string mismatch;
-    BlockRun last;
-    for (const std::string& fork : forks) {
-        const bool timed = fork == forks.back();
-        auto run = run_often(*load, {.fork = fork, .sync = bench.sync}, timed ? bench.repeat : 1);
-        if (!run) {
-            return fail(run.error());
-        }
-        if (!run->mismatch.empty() && mismatch.empty()) {
-            mismatch = timed ? run->mismatch : fork + " " + run->mismatch;
-        }
-        last = *std::move(run);
+    const std::vector<std::string> forks = benchmarks::forks_of(line.tool.fork, *load);
+    const auto run = benchmarks::run_forks(*load, forks, bench.sync, bench.repeat);
+    if (!run) {
+        return fail(run.error());
     }
-    last.mismatch = mismatch;
     fmt::print("{}\n",
-               printable_lines((line.tool.json ? to_json : to_text)(*load, forks.back(), last)));
-    return mismatch.empty() ? 0 : 1;
+               printable_lines((line.tool.json ? to_json : to_text)(*load, forks.back(), *run)));
+    return run->mismatch.empty() ? 0 : 1;
 }
 
 }  // namespace otento::apps

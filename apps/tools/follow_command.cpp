@@ -1,10 +1,13 @@
 // otento follow: copies a running GoQuorum network into a data directory, block by block.
 #include <apps/shared/stop_signal.hpp>
+#include <apps/tools/failure.hpp>
 #include <apps/tools/follow_options.hpp>
 
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
+#include <tools/follow/cutover_files.hpp>
 #include <tools/follow/follower.hpp>
+#include <tools/tool_error/error_codes.hpp>
 
 #include <fmt/core.h>
 
@@ -63,11 +66,11 @@ class FollowTeller {
 
 /// `otento cutover` in another process asks us to end: at a height, or at the source's head.
 void obey_request(const FollowOptions& options, follow::Follower& follower) {
-    const auto request = read_cutover_request(options.datadir);
+    const auto request = follow::read_cutover_request(options.datadir);
     if (!request) {
         return;
     }
-    const uint64_t end = request->value_or(follower.status().source_head);
+    const uint64_t end = request->height.value_or(follower.status().source_head);
     logger::info("follow", "stopping at block {} as requested by 'otento cutover'", end);
     follower.set_until(std::max(end, follower.status().number));
 }
@@ -97,7 +100,8 @@ int follow_source(const FollowOptions& options, node::OpenedChain& opened, follo
                 return 0;
             case follow::FollowState::lie:
             case follow::FollowState::failed:
-                return fail(status.text);
+                return report_failure({.code = status.code.value_or(follow::SOURCE_INCONSISTENT),
+                                       .text = status.text});
         }
         obey_request(options, follower);
     }
@@ -112,19 +116,24 @@ int run_follow(const config::CommandLine& line) {
         return misused(options.error(), line.command);
     }
     listen_to_stop_signals();
-    if (const auto ended = read_cutover_record(options->datadir)) {
-        return fail(
-            fmt::format("{} was cut over and can no longer follow its source; start it as a node. "
-                        "Cutover record: {}",
-                        options->datadir, *ended));
+    if (const auto ended = follow::read_cutover_record(options->datadir)) {
+        return report_failure(
+            {.code = follow::FOLLOW_ALREADY_CUT_OVER,
+             .text = fmt::format(
+                 "{} was cut over and can no longer follow its source; start it as a node. "
+                 "Cutover record: {}",
+                 options->datadir, *ended)},
+            options->json);
     }
     auto transport = client::open_transport(options->from, {.interrupted = stop_wanted});
     if (!transport) {
-        return fail(transport.error().detail);
+        return report_failure(
+            {.code = follow::SOURCE_UNAVAILABLE, .text = transport.error().detail}, options->json);
     }
     auto opened = open_followed_chain(*options);
     if (!opened) {
-        return fail(opened.error());
+        return report_failure({.code = tool_error::TOOL_DATADIR_UNUSABLE, .text = opened.error()},
+                              options->json);
     }
     chain::Chain& chain = *opened->chain;
     logger::info("follow", "following {} into {}, whose head is block {}", options->from,

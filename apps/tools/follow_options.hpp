@@ -1,5 +1,4 @@
-// What `otento follow` and `otento cutover` have in common: their flags, their chain, and the two
-// files by which they speak to each other.
+// The options and the chain that `otento follow` and `otento cutover` share.
 #pragma once
 
 #include <apps/shared/commands.hpp>
@@ -37,17 +36,5 @@ struct FollowOptions {
 
 /// One JSON line on standard output.
 void print_status(const follow::FollowStatus& status);
-
-/// Asks the follower of a data directory to end, at a height or (empty) where its source is.
-[[nodiscard]] bool write_cutover_request(const std::string& datadir,
-                                         std::optional<uint64_t> height);
-/// Nothing: there is no request. A request without height is an empty optional inside.
-[[nodiscard]] std::optional<std::optional<uint64_t>> read_cutover_request(
-    const std::string& datadir);
-void remove_cutover_request(const std::string& datadir);
-
-/// What a cutover that passed has left, so that nobody follows any more.
-[[nodiscard]] bool write_cutover_record(const std::string& datadir, const std::string& text);
-[[nodiscard]] std::optional<std::string> read_cutover_record(const std::string& datadir);
 
 }  // namespace otento::apps

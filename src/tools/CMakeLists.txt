@@ -1,4 +1,5 @@
 # The modules behind the subcommands that run outside a node. Modules in other groups must not depend on them.
+add_subdirectory(tool_error)
 add_subdirectory(archive)
 add_subdirectory(benchmarks)
 add_subdirectory(conformance)

@@ -1,6 +1,7 @@
 #include <tools/archive/catalog.hpp>
 
 #include <tools/archive/damage.hpp>
+#include <tools/archive/error_codes.hpp>
 
 #include <fmt/core.h>
 
@@ -15,11 +16,12 @@ namespace {
 /// consecutive listings show it, or when this limit is reached.
 constexpr int LISTINGS_MAX = 4;
 
-PlaceFailure newer_format(const ObjectStore& store, const char* file, const std::string& error) {
-    return {.text = fmt::format("{}: {} {}", store.name(), file, error)};
+ToolError newer_format(const ObjectStore& store, const char* file, const std::string& error) {
+    return {.code = ARCHIVE_FORMAT_UNSUPPORTED,
+            .text = fmt::format("{}: {} {}", store.name(), file, error)};
 }
 
-PlaceResult<std::vector<Segment>> list_block_files(ObjectStore& store) {
+ToolResult<std::vector<Segment>> list_block_files(ObjectStore& store) {
     TRY(const auto files, store.list(BLOCKS_FOLDER));
     std::vector<Segment> out;
     for (const StoredFile& file : files) {
@@ -90,7 +92,7 @@ std::vector<BlockRange> Catalog::missing_blocks() const {
     return out;
 }
 
-PlaceResult<std::optional<ChainIdentity>> read_identity(ObjectStore& store) {
+ToolResult<std::optional<ChainIdentity>> read_identity(ObjectStore& store) {
     TRY(const auto content, store.read(IDENTITY_FILE));
     if (!content) {
         return std::optional<ChainIdentity>();
@@ -104,7 +106,7 @@ PlaceResult<std::optional<ChainIdentity>> read_identity(ObjectStore& store) {
     return std::optional(*identity);
 }
 
-PlaceResult<Catalog> scan_files(ObjectStore& store, const ChainIdentity& identity) {
+ToolResult<Catalog> scan_files(ObjectStore& store, const ChainIdentity& identity) {
     Catalog out{.identity = identity};
     TRY(const auto content, store.read(MANIFEST_FILE));
     if (content) {
@@ -131,7 +133,7 @@ PlaceResult<Catalog> scan_files(ObjectStore& store, const ChainIdentity& identit
     return out;
 }
 
-PlaceResult<std::optional<Catalog>> read_catalog(ObjectStore& store) {
+ToolResult<std::optional<Catalog>> read_catalog(ObjectStore& store) {
     TRY(auto identity, read_identity(store));
     if (!identity) {
         TRY(const auto files, list_block_files(store));
@@ -147,7 +149,7 @@ PlaceResult<std::optional<Catalog>> read_catalog(ObjectStore& store) {
     return std::optional(std::move(catalog));
 }
 
-PlaceResult<ArchiveSummary> summarize(const ObjectStore& store, const Catalog& catalog) {
+ToolResult<ArchiveSummary> summarize(const ObjectStore& store, const Catalog& catalog) {
     if (catalog.manifest_error) {
         TRY_VOID(check_manifest(store, catalog));
     }
@@ -161,7 +163,7 @@ PlaceResult<ArchiveSummary> summarize(const ObjectStore& store, const Catalog& c
     return out;
 }
 
-PlaceResult<std::optional<ArchiveSummary>> read_summary(ObjectStore& store) {
+ToolResult<std::optional<ArchiveSummary>> read_summary(ObjectStore& store) {
     TRY(const auto catalog, read_catalog(store));
     if (!catalog) {
         return std::optional<ArchiveSummary>();

@@ -41,13 +41,13 @@ struct Catalog {
 
 /// Reads the chain ID and genesis hash from ledger.json. Returns nothing if the file does not
 /// exist.
-[[nodiscard]] PlaceResult<std::optional<ChainIdentity>> read_identity(ObjectStore& store);
+[[nodiscard]] ToolResult<std::optional<ChainIdentity>> read_identity(ObjectStore& store);
 /// Reads the manifest and lists the block files, without reading ledger.json. A manifest that
 /// cannot be parsed sets `manifest_error`. A manifest of a newer format is an error.
-[[nodiscard]] PlaceResult<Catalog> scan_files(ObjectStore& store, const ChainIdentity& identity);
+[[nodiscard]] ToolResult<Catalog> scan_files(ObjectStore& store, const ChainIdentity& identity);
 /// Reads ledger.json and the manifest, and lists the block files. Returns nothing if there is no
 /// archive. Block files without ledger.json are an error.
-[[nodiscard]] PlaceResult<std::optional<Catalog>> read_catalog(ObjectStore& store);
+[[nodiscard]] ToolResult<std::optional<Catalog>> read_catalog(ObjectStore& store);
 
 /// The facts about an archive that a node needs before it bootstraps or recovers a cluster.
 struct ArchiveSummary {
@@ -62,10 +62,10 @@ struct ArchiveSummary {
 /// An error means that it is unknown whether the chain exists, so the caller must not bootstrap a
 /// new one. Missing blocks, files of the wrong size and an unparsable manifest are errors. A
 /// directory whose disk is not mounted looks like a store without an archive.
-[[nodiscard]] PlaceResult<std::optional<ArchiveSummary>> read_summary(ObjectStore& store);
+[[nodiscard]] ToolResult<std::optional<ArchiveSummary>> read_summary(ObjectStore& store);
 /// Returns the archived chain's identity and head from a catalog that the caller has already read.
 /// Fails if blocks are missing, a file has the wrong size, or the manifest cannot be parsed.
-[[nodiscard]] PlaceResult<ArchiveSummary> summarize(const ObjectStore& store,
-                                                    const Catalog& catalog);
+[[nodiscard]] ToolResult<ArchiveSummary> summarize(const ObjectStore& store,
+                                                   const Catalog& catalog);
 
 }  // namespace otento::archive

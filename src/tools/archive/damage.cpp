@@ -25,18 +25,18 @@ std::string describe_ranges(const std::vector<BlockRange>& ranges) {
 
 }  // namespace
 
-PlaceFailure damage(const ObjectStore& store, std::string_view problem) {
-    return {.text = fmt::format("{0}: {1}; to repair the archive from running nodes, run 'otento "
+ToolError damage(const ObjectStore& store, std::string_view problem) {
+    return {.code = ARCHIVE_DAMAGED,
+            .text = fmt::format("{0}: {1}; to repair the archive from running nodes, run 'otento "
                                 "archive --repair --from URL --to {0}'",
-                                store.name(), problem),
-            .damaged = true};
+                                store.name(), problem)};
 }
 
-PlaceFailure damage(const ObjectStore& store, const Segment& file, std::string_view problem) {
+ToolError damage(const ObjectStore& store, const Segment& file, std::string_view problem) {
     return damage(store, fmt::format("{}: {}", file.name(), problem));
 }
 
-PlaceResult<void> check_file_list(const ObjectStore& store, const Catalog& catalog) {
+ToolResult<void> check_file_list(const ObjectStore& store, const Catalog& catalog) {
     if (const auto missing = catalog.missing_blocks(); !missing.empty()) {
         return Err(damage(store, fmt::format("blocks {} are missing", describe_ranges(missing))));
     }
@@ -57,7 +57,7 @@ PlaceResult<void> check_file_list(const ObjectStore& store, const Catalog& catal
     return {};
 }
 
-PlaceResult<void> check_manifest(const ObjectStore& store, const Catalog& catalog) {
+ToolResult<void> check_manifest(const ObjectStore& store, const Catalog& catalog) {
     if (catalog.manifest) {
         return {};
     }
@@ -65,7 +65,7 @@ PlaceResult<void> check_manifest(const ObjectStore& store, const Catalog& catalo
         store, fmt::format("{} {}", MANIFEST_FILE, catalog.manifest_error.value_or("is missing"))));
 }
 
-PlaceResult<Bytes> read_genesis_file(ObjectStore& store, const Catalog& catalog) {
+ToolResult<Bytes> read_genesis_file(ObjectStore& store, const Catalog& catalog) {
     TRY(auto content, store.read(GENESIS_FILE));
     if (!content) {
         return Err(damage(store, fmt::format("{} is missing", GENESIS_FILE)));

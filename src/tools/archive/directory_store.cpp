@@ -1,5 +1,6 @@
 // An object store that keeps an archive in a local directory.
 #include <cluster/storage/durable_file.hpp>
+#include <tools/archive/error_codes.hpp>
 #include <tools/archive/object_store.hpp>
 
 #include <fmt/core.h>
@@ -22,10 +23,12 @@ namespace fs = std::filesystem;
 constexpr std::string_view TEMPORARY_PREFIX = ".unfinished-";
 constexpr size_t READ_BYTES = size_t{1} << 20;
 
-PlaceFailure failure(const std::string& path, int error) {
+ToolError failure(const std::string& path, int error) {
     const bool temporary = error == ENOSPC || error == EDQUOT || error == EIO || error == ESTALE ||
                            error == EMFILE || error == ENFILE;
-    return {.text = fmt::format("{}: {}", path, std::strerror(error)), .temporary = temporary};
+    return {.code = ARCHIVE_UNAVAILABLE,
+            .text = fmt::format("{}: {}", path, std::strerror(error)),
+            .temporary = temporary};
 }
 
 class DirectoryStore final : public ObjectStore {
@@ -34,12 +37,12 @@ class DirectoryStore final : public ObjectStore {
 
     [[nodiscard]] const std::string& name() const noexcept override { return folder_; }
 
-    [[nodiscard]] PlaceResult<std::optional<Bytes>> read(const std::string& file) override {
+    [[nodiscard]] ToolResult<std::optional<Bytes>> read(const std::string& file) override {
         const std::string path = path_of(file);
         const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
         if (descriptor < 0) {
             return errno == ENOENT || errno == ENOTDIR
-                       ? PlaceResult<std::optional<Bytes>>(std::nullopt)
+                       ? ToolResult<std::optional<Bytes>>(std::nullopt)
                        : Err(failure(path, errno));
         }
         Bytes out;
@@ -58,7 +61,7 @@ class DirectoryStore final : public ObjectStore {
         return std::optional(std::move(out));
     }
 
-    [[nodiscard]] PlaceResult<bool> create(const std::string& file, BytesView content) override {
+    [[nodiscard]] ToolResult<bool> create(const std::string& file, BytesView content) override {
         const std::string path = path_of(file);
         TRY(const std::string temporary_path, write_temporary(path, content));
         // Unlike rename(), link() fails if the target exists.
@@ -80,13 +83,13 @@ class DirectoryStore final : public ObjectStore {
         return error == 0;
     }
 
-    [[nodiscard]] PlaceResult<void> replace(const std::string& file, BytesView content) override {
+    [[nodiscard]] ToolResult<void> replace(const std::string& file, BytesView content) override {
         const std::string path = path_of(file);
         TRY(const std::string temporary_path, write_temporary(path, content));
         return rename_durably(temporary_path, path);
     }
 
-    [[nodiscard]] PlaceResult<std::vector<StoredFile>> list(const std::string& folder) override {
+    [[nodiscard]] ToolResult<std::vector<StoredFile>> list(const std::string& folder) override {
         std::vector<StoredFile> out;
         const std::string path = path_of(folder);
         std::error_code error;
@@ -106,7 +109,7 @@ class DirectoryStore final : public ObjectStore {
         return out;
     }
 
-    [[nodiscard]] PlaceResult<void> remove(const std::string& file) override {
+    [[nodiscard]] ToolResult<void> remove(const std::string& file) override {
         const std::string path = path_of(file);
         if (::unlink(path.c_str()) != 0 && errno != ENOENT) {
             return Err(failure(path, errno));
@@ -121,8 +124,8 @@ class DirectoryStore final : public ObjectStore {
 
     /// Writes and syncs `content` to a new temporary file in the directory of `path`. Returns the
     /// temporary file's path.
-    [[nodiscard]] static PlaceResult<std::string> write_temporary(const std::string& path,
-                                                                  BytesView content) {
+    [[nodiscard]] static ToolResult<std::string> write_temporary(const std::string& path,
+                                                                 BytesView content) {
         const fs::path folder = fs::path(path).parent_path();
         std::error_code error;
         fs::create_directories(folder, error);
@@ -156,8 +159,8 @@ class DirectoryStore final : public ObjectStore {
         return temporary_path;
     }
 
-    [[nodiscard]] static PlaceResult<void> rename_durably(const std::string& temporary_path,
-                                                          const std::string& path) {
+    [[nodiscard]] static ToolResult<void> rename_durably(const std::string& temporary_path,
+                                                         const std::string& path) {
         if (::rename(temporary_path.c_str(), path.c_str()) != 0) {
             const int error = errno;
             ::unlink(temporary_path.c_str());
@@ -166,10 +169,11 @@ class DirectoryStore final : public ObjectStore {
         return sync_folder_of(path);
     }
 
-    [[nodiscard]] static PlaceResult<void> sync_folder_of(const std::string& path) {
+    [[nodiscard]] static ToolResult<void> sync_folder_of(const std::string& path) {
         if (const auto synced = storage::sync_folder(fs::path(path).parent_path().string());
             !synced) {
-            return Err(PlaceFailure{.text = synced.error(), .temporary = true});
+            return Err(
+                ToolError{.code = ARCHIVE_UNAVAILABLE, .text = synced.error(), .temporary = true});
         }
         return {};
     }

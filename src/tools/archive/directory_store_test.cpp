@@ -1,3 +1,4 @@
+#include <tools/archive/error_codes.hpp>
 #include <tools/archive/object_store.hpp>
 
 #include <gtest/gtest.h>
@@ -49,7 +50,8 @@ TEST(OpenObjectStore, accepts_only_directories_and_s3_locations) {
     for (const char* name : {"", "http://x", "s3://", "s3://B/x", "s3:///x"}) {
         EXPECT_FALSE(open_object_store(name, {.region = "eu-west-1"}).has_value()) << name;
     }
-    EXPECT_FALSE(open_object_store("s3://bucket", {.endpoint = "host:9000"}).has_value());
+    EXPECT_EQ(open_object_store("s3://bucket", {.endpoint = "host:9000"}).error().code,
+              ARCHIVE_LOCATION_INVALID);
 }
 
 }  // namespace

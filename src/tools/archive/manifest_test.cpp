@@ -1,4 +1,5 @@
 #include <tools/archive/catalog.hpp>
+#include <tools/archive/damage.hpp>
 #include <tools/archive/testing/blocks.hpp>
 
 #include <gtest/gtest.h>
@@ -62,7 +63,7 @@ TEST(ReadSummary, does_not_report_a_damaged_archive_as_shorter_or_absent) {
     const auto is_damaged = [&] {
         const auto found = read_summary(store);
         store.files = intact;
-        return !found && found.error().damaged;
+        return !found && is_damage(found.error());
     };
     EXPECT_FALSE(is_damaged());
     for (const std::string& file : {middle, last, std::string(IDENTITY_FILE)}) {

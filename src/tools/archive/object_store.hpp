@@ -4,6 +4,7 @@
 
 #include <common/base/bytes.hpp>
 #include <common/base/result.hpp>
+#include <tools/tool_error/tool_error.hpp>
 
 #include <functional>
 #include <memory>
@@ -12,15 +13,6 @@
 #include <vector>
 
 namespace otento::archive {
-
-struct PlaceFailure {
-    std::string text;        ///< A sentence for the operator: cause and way out.
-    bool temporary = false;  ///< Later it may go well.
-    bool damaged = false;    ///< A file is missing or corrupt. See damage.hpp.
-};
-
-template <typename T>
-using PlaceResult = Result<T, PlaceFailure>;
 
 /// The path and size of a file in an object store.
 struct StoredFile {
@@ -41,16 +33,16 @@ class ObjectStore {
     [[nodiscard]] virtual const std::string& name() const noexcept = 0;
 
     /// Returns a file's content, or nothing if the file does not exist.
-    [[nodiscard]] virtual PlaceResult<std::optional<Bytes>> read(const std::string& file) = 0;
+    [[nodiscard]] virtual ToolResult<std::optional<Bytes>> read(const std::string& file) = 0;
     /// Creates a file durably. Returns false and changes nothing if the file already exists. An S3
     /// server that does not support conditional writes replaces the file instead.
-    [[nodiscard]] virtual PlaceResult<bool> create(const std::string& file, BytesView content) = 0;
+    [[nodiscard]] virtual ToolResult<bool> create(const std::string& file, BytesView content) = 0;
     /// Creates or replaces a file, atomically and durably.
-    [[nodiscard]] virtual PlaceResult<void> replace(const std::string& file, BytesView content) = 0;
+    [[nodiscard]] virtual ToolResult<void> replace(const std::string& file, BytesView content) = 0;
     /// Returns the files in a folder of the store, sorted by name. A missing folder has no files.
-    [[nodiscard]] virtual PlaceResult<std::vector<StoredFile>> list(const std::string& folder) = 0;
+    [[nodiscard]] virtual ToolResult<std::vector<StoredFile>> list(const std::string& folder) = 0;
     /// Deletes a file. Succeeds if the file does not exist.
-    [[nodiscard]] virtual PlaceResult<void> remove(const std::string& file) = 0;
+    [[nodiscard]] virtual ToolResult<void> remove(const std::string& file) = 0;
 };
 
 /// Settings for an S3 store. A directory store ignores them.
@@ -69,7 +61,7 @@ struct ObjectStoreOptions {
 
 /// Returns the store for a directory path or for s3://BUCKET/PREFIX. Creates no files and sends no
 /// requests.
-[[nodiscard]] Result<std::unique_ptr<ObjectStore>, std::string> open_object_store(
+[[nodiscard]] ToolResult<std::unique_ptr<ObjectStore>> open_object_store(
     const std::string& name, const ObjectStoreOptions& options);
 
 /// Returns a store in a local directory, which is created on the first write.

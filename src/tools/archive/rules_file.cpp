@@ -20,7 +20,7 @@ std::string print_rules_file(std::string_view document) {
     return out.take() + "\n";
 }
 
-PlaceResult<std::optional<std::string>> read_rules_file(ObjectStore& store) {
+ToolResult<std::optional<std::string>> read_rules_file(ObjectStore& store) {
     TRY(const auto content, store.read(RULES_FILE));
     if (!content) {
         return std::optional<std::string>();

@@ -20,6 +20,6 @@ inline constexpr const char* RULES_FILE = "rules.json";
 
 /// Returns the genesis document in rules.json, or nothing if the archive has no such file. Fails if
 /// the file is damaged.
-[[nodiscard]] PlaceResult<std::optional<std::string>> read_rules_file(ObjectStore& store);
+[[nodiscard]] ToolResult<std::optional<std::string>> read_rules_file(ObjectStore& store);
 
 }  // namespace otento::archive

@@ -1,5 +1,6 @@
 // An object store that keeps an archive in an S3 bucket.
 #include <common/aws/s3.hpp>
+#include <tools/archive/error_codes.hpp>
 #include <tools/archive/object_store.hpp>
 
 #include <fmt/core.h>
@@ -12,12 +13,12 @@ namespace {
 constexpr std::string_view SCHEME = "s3://";
 constexpr size_t FILE_BYTES_MAX = size_t{2} << 30;
 
-PlaceFailure failure(aws::S3Failure&& from) {
-    return {.text = std::move(from.text), .temporary = from.temporary};
+ToolError failure(aws::S3Failure&& from) {
+    return {.code = ARCHIVE_UNAVAILABLE, .text = std::move(from.text), .temporary = from.temporary};
 }
 
 template <typename T>
-PlaceResult<T> translated(Result<T, aws::S3Failure> result) {
+ToolResult<T> translated(Result<T, aws::S3Failure> result) {
     if (!result) {
         return Err(failure(std::move(result).error()));
     }
@@ -40,16 +41,16 @@ class S3Store final : public ObjectStore {
 
     [[nodiscard]] const std::string& name() const noexcept override { return name_; }
 
-    [[nodiscard]] PlaceResult<std::optional<Bytes>> read(const std::string& file) override {
+    [[nodiscard]] ToolResult<std::optional<Bytes>> read(const std::string& file) override {
         return translated(s3_.get(prefix_ + file, FILE_BYTES_MAX));
     }
-    [[nodiscard]] PlaceResult<bool> create(const std::string& file, BytesView content) override {
+    [[nodiscard]] ToolResult<bool> create(const std::string& file, BytesView content) override {
         return translated(s3_.create(prefix_ + file, content));
     }
-    [[nodiscard]] PlaceResult<void> replace(const std::string& file, BytesView content) override {
+    [[nodiscard]] ToolResult<void> replace(const std::string& file, BytesView content) override {
         return translated(s3_.put(prefix_ + file, content));
     }
-    [[nodiscard]] PlaceResult<std::vector<StoredFile>> list(const std::string& folder) override {
+    [[nodiscard]] ToolResult<std::vector<StoredFile>> list(const std::string& folder) override {
         TRY(auto objects, translated(s3_.list(prefix_ + folder + "/")));
         std::vector<StoredFile> out;
         for (aws::S3Object& object : objects) {
@@ -59,7 +60,7 @@ class S3Store final : public ObjectStore {
         }
         return out;
     }
-    [[nodiscard]] PlaceResult<void> remove(const std::string& file) override {
+    [[nodiscard]] ToolResult<void> remove(const std::string& file) override {
         return translated(s3_.remove(prefix_ + file));
     }
 

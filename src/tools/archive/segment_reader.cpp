@@ -37,7 +37,7 @@ Result<SegmentBlocks, std::string> check_segment(const Segment& segment, Bytes f
     return out;
 }
 
-PlaceResult<std::optional<SegmentBlocks>> SegmentReader::read(const BlockVisitor& each) {
+ToolResult<std::optional<SegmentBlocks>> SegmentReader::read(const BlockVisitor& each) {
     for (;;) {
         const auto at = std::ranges::lower_bound(catalog_.segments, next_, {}, &Segment::last);
         if (at == catalog_.segments.end()) {
@@ -62,7 +62,7 @@ PlaceResult<std::optional<SegmentBlocks>> SegmentReader::read(const BlockVisitor
     }
 }
 
-PlaceResult<std::optional<Bytes>> SegmentReader::fetch(const Segment& segment) {
+ToolResult<std::optional<Bytes>> SegmentReader::fetch(const Segment& segment) {
     TRY(auto file, store_.read(segment.name()));
     if (file) {
         return file;
@@ -77,8 +77,8 @@ PlaceResult<std::optional<Bytes>> SegmentReader::fetch(const Segment& segment) {
     return std::optional<Bytes>();
 }
 
-PlaceResult<std::optional<CheckedBlock>> read_block(ObjectStore& store, Catalog catalog,
-                                                    uint64_t number) {
+ToolResult<std::optional<CheckedBlock>> read_block(ObjectStore& store, Catalog catalog,
+                                                   uint64_t number) {
     std::optional<CheckedBlock> out;
     TRY_VOID(
         SegmentReader(store, catalog, number).read([&out](const CheckedBlock& block, BytesView) {
@@ -88,6 +88,18 @@ PlaceResult<std::optional<CheckedBlock>> read_block(ObjectStore& store, Catalog 
             return true;
         }));
     return out;
+}
+
+ToolResult<Hash> read_head_hash(ObjectStore& store, const Catalog& catalog) {
+    if (catalog.segments.empty()) {
+        return catalog.identity.genesis;
+    }
+    if (const ManifestEntry* const listed = catalog.find(catalog.segments.back())) {
+        return listed->hash;
+    }
+    TRY(const auto block, read_block(store, catalog, catalog.segments.back().last));
+    ASSERT(block.has_value());  // read_block() fails if a block of the catalog has disappeared.
+    return block->hash;
 }
 
 }  // namespace otento::archive

@@ -40,12 +40,12 @@ class SegmentReader {
     /// Returns the blocks of the next segment, or nothing after the last segment. Reloads the
     /// catalog if an archiver has merged that segment in the meantime.
     /// @param each  Called for every block that is read.
-    [[nodiscard]] PlaceResult<std::optional<SegmentBlocks>> read(const BlockVisitor& each = {});
+    [[nodiscard]] ToolResult<std::optional<SegmentBlocks>> read(const BlockVisitor& each = {});
 
   private:
     /// Returns a segment's content. If the segment has just been merged into another, reloads the
     /// catalog and returns nothing.
-    [[nodiscard]] PlaceResult<std::optional<Bytes>> fetch(const Segment& segment);
+    [[nodiscard]] ToolResult<std::optional<Bytes>> fetch(const Segment& segment);
 
     ObjectStore& store_;
     Catalog& catalog_;
@@ -54,7 +54,11 @@ class SegmentReader {
 };
 
 /// Reads and checks one block. Returns nothing if `number` is above the catalog's head.
-[[nodiscard]] PlaceResult<std::optional<CheckedBlock>> read_block(ObjectStore& store,
-                                                                  Catalog catalog, uint64_t number);
+[[nodiscard]] ToolResult<std::optional<CheckedBlock>> read_block(ObjectStore& store,
+                                                                 Catalog catalog, uint64_t number);
+
+/// Returns the hash of the newest archived block, or the genesis hash if no block is archived.
+/// Reads a block file only if the manifest does not list it.
+[[nodiscard]] ToolResult<Hash> read_head_hash(ObjectStore& store, const Catalog& catalog);
 
 }  // namespace otento::archive

@@ -2,6 +2,7 @@
 
 #include <common/base/hex.hpp>
 #include <tools/archive/damage.hpp>
+#include <tools/archive/error_codes.hpp>
 #include <tools/archive/rules_file.hpp>
 #include <tools/archive/segment_reader.hpp>
 
@@ -9,11 +10,12 @@
 
 namespace otento::archive {
 
-PlaceResult<VerifyReport> verify(ObjectStore& store,
-                                 const std::function<void(const VerifyProgress&)>& progress) {
+ToolResult<VerifyReport> verify(ObjectStore& store,
+                                const std::function<void(const VerifyProgress&)>& progress) {
     TRY(auto found, read_catalog(store));
     if (!found) {
-        return Err(PlaceFailure{
+        return Err(ToolError{
+            .code = ARCHIVE_NOT_FOUND,
             .text = fmt::format("{}: there is no archive here; check the location", store.name())});
     }
     Catalog& catalog = *found;

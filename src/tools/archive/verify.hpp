@@ -27,7 +27,7 @@ struct VerifyReport {
 /// Reads and checks the complete archive. The error names the first problem and its file. A
 /// temporary error means that the store could not be read, not that the archive is damaged.
 /// @param progress  Called after each file. May be unset.
-[[nodiscard]] PlaceResult<VerifyReport> verify(
+[[nodiscard]] ToolResult<VerifyReport> verify(
     ObjectStore& store, const std::function<void(const VerifyProgress&)>& progress = {});
 
 }  // namespace otento::archive

@@ -1,3 +1,5 @@
+#include <tools/archive/error_codes.hpp>
+#include <tools/archive/segment_reader.hpp>
 #include <tools/archive/testing/blocks.hpp>
 #include <tools/archive/verify.hpp>
 
@@ -74,6 +76,23 @@ TEST_F(VerifyTest, reports_missing_files_and_blocks) {
     EXPECT_EQ(problem(), with_remedy("blocks 20 to 21, 26 to 29 are missing"));
     store.files.clear();
     EXPECT_EQ(problem(), "memory: there is no archive here; check the location");
+}
+
+TEST_F(VerifyTest, distinguishes_failures_by_their_code) {
+    store.files.erase(GENESIS_FILE);
+    EXPECT_EQ(verify(store).error().code, ARCHIVE_DAMAGED);
+    store.files[MANIFEST_FILE] = to_bytes(bytes_of(R"({"format": 2})"));
+    EXPECT_EQ(verify(store).error().code, ARCHIVE_FORMAT_UNSUPPORTED);
+    store.files.clear();
+    EXPECT_EQ(verify(store).error().code, ARCHIVE_NOT_FOUND);
+    store.fails = [](const std::string&) { return true; };
+    EXPECT_EQ(verify(store).error().code, ARCHIVE_UNAVAILABLE);
+}
+
+TEST_F(VerifyTest, reads_the_head_hash_from_the_manifest_or_the_newest_file) {
+    EXPECT_EQ(*read_head_hash(store, **read_catalog(store)), testing::hash_of(blocks[19]));
+    testing::write_segment(store, blocks, 20, 24);
+    EXPECT_EQ(*read_head_hash(store, **read_catalog(store)), testing::hash_of(blocks[24]));
 }
 
 TEST_F(VerifyTest, detects_a_wrong_genesis_hash) {

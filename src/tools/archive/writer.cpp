@@ -3,6 +3,7 @@
 #include <common/base/hex.hpp>
 #include <common/crypto/precompiles.hpp>
 #include <tools/archive/damage.hpp>
+#include <tools/archive/error_codes.hpp>
 
 #include <fmt/core.h>
 
@@ -23,18 +24,20 @@ FixedBytes<8> hash_prefix_of(const Hash& hash) {
 
 /// Writes the documents of a new archive. ledger.json is written last, because the archive exists
 /// as soon as that file does.
-PlaceResult<void> create_archive(ObjectStore& store, const ChainIdentity& identity,
-                                 const std::optional<std::string>& genesis) {
+ToolResult<void> create_archive(ObjectStore& store, const ChainIdentity& identity,
+                                const std::optional<std::string>& genesis) {
     if (!genesis) {
-        return Err(
-            PlaceFailure{.text = "cannot create the archive because the source does not serve its "
+        return Err(ToolError{.code = ARCHIVE_GENESIS_REQUIRED,
+                             .text =
+                                 "cannot create the archive because the source does not serve its "
                                  "genesis document, which a restore needs; pass the file with "
                                  "--genesis, or add otento to --http.api on the source"});
     }
     TRY_VOID(store.create(GENESIS_FILE, bytes_of(*genesis)));
     TRY(const auto kept, store.read(GENESIS_FILE));
     if (!kept || as_text(*kept) != *genesis) {
-        return Err(PlaceFailure{
+        return Err(ToolError{
+            .code = ARCHIVE_WRONG_CHAIN,
             .text = fmt::format("cannot create an archive in {} because it already contains a "
                                 "different {}; choose another location or remove that file",
                                 store.name(), GENESIS_FILE)});
@@ -47,8 +50,8 @@ PlaceResult<void> create_archive(ObjectStore& store, const ChainIdentity& identi
 
 }  // namespace
 
-PlaceResult<std::unique_ptr<Writer>> Writer::open(ObjectStore& store, const ChainIdentity& identity,
-                                                  const std::optional<std::string>& genesis) {
+ToolResult<std::unique_ptr<Writer>> Writer::open(ObjectStore& store, const ChainIdentity& identity,
+                                                 const std::optional<std::string>& genesis) {
     TRY(auto catalog, read_catalog(store));
     if (!catalog) {
         TRY_VOID(create_archive(store, identity, genesis));
@@ -56,7 +59,8 @@ PlaceResult<std::unique_ptr<Writer>> Writer::open(ObjectStore& store, const Chai
     }
     if (!catalog || catalog->identity != identity) {
         const ChainIdentity found = catalog ? catalog->identity : ChainIdentity{};
-        return Err(PlaceFailure{
+        return Err(ToolError{
+            .code = ARCHIVE_WRONG_CHAIN,
             .text = fmt::format(
                 "{} holds the archive of another chain (chain ID {}, genesis block {}) than the "
                 "source (chain ID {}, genesis block {}); choose another location",
@@ -77,13 +81,14 @@ PlaceResult<std::unique_ptr<Writer>> Writer::open(ObjectStore& store, const Chai
     return out;
 }
 
-PlaceResult<void> Writer::reload() {
+ToolResult<void> Writer::reload() {
     TRY(auto catalog, read_catalog(store_));
     if (!catalog) {
         return Err(
-            PlaceFailure{.text = fmt::format("{}: the archive has disappeared; check whether it "
-                                             "was deleted or its disk was unmounted",
-                                             store_.name())});
+            ToolError{.code = ARCHIVE_NOT_FOUND,
+                      .text = fmt::format("{}: the archive has disappeared; check whether it "
+                                          "was deleted or its disk was unmounted",
+                                          store_.name())});
     }
     catalog_ = *std::move(catalog);
     merge_.reset();
@@ -106,7 +111,7 @@ void Writer::adopt_generation(const Manifest& manifest) {
     }
 }
 
-PlaceResult<void> Writer::refresh_generation() {
+ToolResult<void> Writer::refresh_generation() {
     TRY(const auto content, store_.read(MANIFEST_FILE));
     if (!content) {
         return {};
@@ -118,7 +123,7 @@ PlaceResult<void> Writer::refresh_generation() {
     return {};
 }
 
-PlaceResult<void> Writer::record_generation(uint64_t generation, std::vector<NodeKey> members) {
+ToolResult<void> Writer::record_generation(uint64_t generation, std::vector<NodeKey> members) {
     if (generation > generation_) {
         generation_ = generation;
         members_ = std::move(members);
@@ -127,7 +132,7 @@ PlaceResult<void> Writer::record_generation(uint64_t generation, std::vector<Nod
     return write_manifest();
 }
 
-PlaceResult<void> Writer::reset_from_store() {
+ToolResult<void> Writer::reset_from_store() {
     TRY_VOID(reload());
     pending_.clear();
     ends_.clear();
@@ -146,7 +151,7 @@ PlaceResult<void> Writer::reset_from_store() {
     return {};
 }
 
-PlaceResult<std::optional<Hash>> Writer::hash_of(uint64_t number) {
+ToolResult<std::optional<Hash>> Writer::hash_of(uint64_t number) {
     TRY(const auto block, read_block(store_, catalog_, number));
     return block ? std::optional(block->hash) : std::nullopt;
 }
@@ -158,7 +163,7 @@ void Writer::add(const CheckedBlock& block, BytesView encoded) {
     tip_ = {.number = block.header.number, .hash = block.hash};
 }
 
-PlaceResult<void> Writer::flush() {
+ToolResult<void> Writer::flush() {
     while (!hashes_.empty()) {
         const uint64_t first = tip_->number + 1 - hashes_.size();
         const size_t count = segment_length(first, ends_);
@@ -177,11 +182,10 @@ PlaceResult<void> Writer::flush() {
         }
     }
     // If these blocks filled a gap, continue after the segments that follow it.
-    return tip_ && catalog_.head() > tip_->number ? reset_from_store() : PlaceResult<void>();
+    return tip_ && catalog_.head() > tip_->number ? reset_from_store() : ToolResult<void>();
 }
 
-PlaceResult<void> Writer::write_segment(const Segment& segment, const Hash& hash,
-                                        BytesView blocks) {
+ToolResult<void> Writer::write_segment(const Segment& segment, const Hash& hash, BytesView blocks) {
     TRY(const bool created, store_.create(segment.name(), blocks));
     duplicate_write_ = duplicate_write_ || !created;
     bytes_written_ += blocks.size();
@@ -193,7 +197,7 @@ PlaceResult<void> Writer::write_segment(const Segment& segment, const Hash& hash
     return {};
 }
 
-PlaceResult<bool> Writer::compact() {
+ToolResult<bool> Writer::compact() {
     if (merge_) {
         TRY_VOID(continue_merge());
         return true;
@@ -210,7 +214,7 @@ PlaceResult<bool> Writer::compact() {
     return remove_redundant_segment();
 }
 
-PlaceResult<void> Writer::continue_merge() {
+ToolResult<void> Writer::continue_merge() {
     auto run = merge_->reader->read();
     if (!run) {
         merge_.reset();
@@ -223,10 +227,10 @@ PlaceResult<void> Writer::continue_merge() {
     }
     append(merge_->blocks, (*run)->blocks());
     merge_->tip = {.number = (*run)->last, .hash = (*run)->hash};
-    return merge_->tip->number == merge_->range.last ? finish_merge() : PlaceResult<void>();
+    return merge_->tip->number == merge_->range.last ? finish_merge() : ToolResult<void>();
 }
 
-PlaceResult<void> Writer::finish_merge() {
+ToolResult<void> Writer::finish_merge() {
     const std::unique_ptr<Merge> merge = std::move(merge_);
     const Hash& hash = merge->tip->hash;
     return write_segment({.first = merge->range.first,
@@ -248,7 +252,7 @@ bool Writer::manifest_is_due() const {
                       bytes_since_manifest_ >= BYTES_PER_MANIFEST_BYTE * manifest_bytes_);
 }
 
-PlaceResult<std::optional<ManifestEntry>> Writer::describe(const Segment& segment) {
+ToolResult<std::optional<ManifestEntry>> Writer::describe(const Segment& segment) {
     if (const ManifestEntry* const listed = catalog_.find(segment)) {
         return std::optional(*listed);
     }
@@ -268,7 +272,7 @@ PlaceResult<std::optional<ManifestEntry>> Writer::describe(const Segment& segmen
     return std::optional(ManifestEntry{.segment = segment, .sha256 = sha256, .hash = run->hash});
 }
 
-PlaceResult<std::optional<Manifest>> Writer::describe_all() {
+ToolResult<std::optional<Manifest>> Writer::describe_all() {
     Manifest out{.genesis_sha256 = genesis_sha256_,
                  .segments = {},
                  .members = members_,
@@ -283,7 +287,7 @@ PlaceResult<std::optional<Manifest>> Writer::describe_all() {
     return std::optional(std::move(out));
 }
 
-PlaceResult<void> Writer::write_manifest() {
+ToolResult<void> Writer::write_manifest() {
     if (!manifest_outdated_ || !catalog_.missing_blocks().empty()) {
         return {};
     }
@@ -295,7 +299,8 @@ PlaceResult<void> Writer::write_manifest() {
         TRY(manifest, describe_all());
     }
     if (!manifest) {
-        return Err(PlaceFailure{
+        return Err(ToolError{
+            .code = ARCHIVE_UNAVAILABLE,
             .text = fmt::format(
                 "{}: cannot update the manifest yet because another archiver is merging files",
                 store_.name()),
@@ -312,7 +317,7 @@ PlaceResult<void> Writer::write_manifest() {
     return {};
 }
 
-PlaceResult<bool> Writer::remove_redundant_segment() {
+ToolResult<bool> Writer::remove_redundant_segment() {
     const auto removable = [this](const Segment& segment) {
         const auto larger =
             std::ranges::lower_bound(catalog_.segments, segment.last, {}, &Segment::last);

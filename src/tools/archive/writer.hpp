@@ -24,7 +24,7 @@ class Writer {
     /// Opens the archive in a store, or creates one. Fails if it belongs to another chain.
     /// @param store    Must outlive the writer.
     /// @param genesis  The genesis document, which is required only to create an archive.
-    [[nodiscard]] static PlaceResult<std::unique_ptr<Writer>> open(
+    [[nodiscard]] static ToolResult<std::unique_ptr<Writer>> open(
         ObjectStore& store, const ChainIdentity& identity,
         const std::optional<std::string>& genesis);
 
@@ -34,7 +34,7 @@ class Writer {
     [[nodiscard]] std::optional<uint64_t> written() const noexcept { return catalog_.head(); }
 
     /// Reads an archived block and returns its hash, or nothing if the block is not archived.
-    [[nodiscard]] PlaceResult<std::optional<Hash>> hash_of(uint64_t number);
+    [[nodiscard]] ToolResult<std::optional<Hash>> hash_of(uint64_t number);
 
     /// Buffers the block that follows tip(). The block is pending until flush() writes it.
     void add(const CheckedBlock& block, BytesView encoded);
@@ -42,21 +42,21 @@ class Writer {
     [[nodiscard]] size_t pending_bytes() const noexcept { return pending_.size(); }
 
     /// Writes the pending blocks to the store. May be called again after a failure.
-    [[nodiscard]] PlaceResult<void> flush();
+    [[nodiscard]] ToolResult<void> flush();
     /// Returns whether this writer has tried to write a segment that another writer had already
     /// written, and clears that flag.
     [[nodiscard]] bool take_duplicate_write() noexcept {
         return std::exchange(duplicate_write_, false);
     }
     /// Discards the pending blocks, reloads the catalog and continues after the archive's head.
-    [[nodiscard]] PlaceResult<void> reset_from_store();
+    [[nodiscard]] ToolResult<void> reset_from_store();
 
     /// Performs one step of compaction: reads or writes one segment of a merge, updates the
     /// manifest, or deletes a redundant segment. Returns false if there is nothing to do.
-    [[nodiscard]] PlaceResult<bool> compact();
+    [[nodiscard]] ToolResult<bool> compact();
     /// Rewrites the manifest if it is out of date. Does nothing while blocks are missing, because
     /// the old manifest may be the only record of them.
-    [[nodiscard]] PlaceResult<void> write_manifest();
+    [[nodiscard]] ToolResult<void> write_manifest();
 
     /// Sets the cluster members that the next manifest lists.
     void set_members(std::vector<NodeKey> members) { members_ = std::move(members); }
@@ -65,11 +65,11 @@ class Writer {
     [[nodiscard]] uint64_t generation() const noexcept { return generation_; }
     /// Reads the manifest and adopts its generation and members if another archiver has recorded
     /// a higher generation.
-    [[nodiscard]] PlaceResult<void> refresh_generation();
+    [[nodiscard]] ToolResult<void> refresh_generation();
     /// Writes a higher generation and its members to the manifest. While blocks are missing, the
     /// manifest is written later.
-    [[nodiscard]] PlaceResult<void> record_generation(uint64_t generation,
-                                                      std::vector<NodeKey> members);
+    [[nodiscard]] ToolResult<void> record_generation(uint64_t generation,
+                                                     std::vector<NodeKey> members);
 
     [[nodiscard]] const Catalog& catalog() const noexcept { return catalog_; }
     [[nodiscard]] uint64_t bytes_written() const noexcept { return bytes_written_; }
@@ -87,22 +87,22 @@ class Writer {
     Writer(ObjectStore& store, Catalog catalog, Hash genesis_sha256)
         : store_(store), catalog_(std::move(catalog)), genesis_sha256_(genesis_sha256) {}
 
-    [[nodiscard]] PlaceResult<void> write_segment(const Segment& segment, const Hash& hash,
-                                                  BytesView blocks);
+    [[nodiscard]] ToolResult<void> write_segment(const Segment& segment, const Hash& hash,
+                                                 BytesView blocks);
     /// Reloads the catalog after another writer has changed the files. Keeps the pending blocks.
-    [[nodiscard]] PlaceResult<void> reload();
+    [[nodiscard]] ToolResult<void> reload();
     /// Returns the manifest entry for a segment, reading the file if its checksum is not known yet.
     /// Returns nothing if another writer has just merged the segment.
-    [[nodiscard]] PlaceResult<std::optional<ManifestEntry>> describe(const Segment& segment);
+    [[nodiscard]] ToolResult<std::optional<ManifestEntry>> describe(const Segment& segment);
     /// Returns a manifest for the current segments, or nothing if another writer has just merged
     /// one of them.
-    [[nodiscard]] PlaceResult<std::optional<Manifest>> describe_all();
-    [[nodiscard]] PlaceResult<void> continue_merge();
-    [[nodiscard]] PlaceResult<void> finish_merge();
+    [[nodiscard]] ToolResult<std::optional<Manifest>> describe_all();
+    [[nodiscard]] ToolResult<void> continue_merge();
+    [[nodiscard]] ToolResult<void> finish_merge();
     [[nodiscard]] bool manifest_is_due() const;
     void adopt_generation(const Manifest& manifest);
     /// Deletes one segment that a larger segment contains. Returns false if there is none.
-    [[nodiscard]] PlaceResult<bool> remove_redundant_segment();
+    [[nodiscard]] ToolResult<bool> remove_redundant_segment();
 
     ObjectStore& store_;
     Catalog catalog_;

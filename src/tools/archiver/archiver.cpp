@@ -4,6 +4,7 @@
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
 #include <tools/archive/damage.hpp>
+#include <tools/archiver/error_codes.hpp>
 #include <tools/archiver/genesis_document.hpp>
 
 #include <fmt/core.h>
@@ -13,7 +14,6 @@
 namespace otento::archiver {
 namespace {
 
-using archive::PlaceFailure;
 using follow::SourceError;
 using follow::SourceFailure;
 
@@ -69,12 +69,12 @@ Archiver::Archiver(archive::ObjectStore& store,
       options_(std::move(options)),
       batch_blocks_max_(BATCH_BLOCKS_MAX) {}
 
-const Status& Archiver::set_state(State state, std::string text) {
+const Status& Archiver::set_state(State state, std::optional<ErrorCode> code, std::string text) {
     // After a store error the state remains `stuck` until a write succeeds.
-    const bool stuck =
-        !store_error_.empty() && (state == State::copying || state == State::following);
+    const bool stuck = store_error_ && (state == State::copying || state == State::following);
     status_.state = stuck ? State::stuck : state;
-    status_.text = stuck ? store_error_ : std::move(text);
+    status_.text = stuck ? store_error_->text : std::move(text);
+    status_.code = stuck ? store_error_->code : code;
     status_.source = sources_.current().endpoint();
     if (writer_) {
         status_.number = writer_->written();
@@ -108,9 +108,9 @@ void Archiver::set_head(uint64_t head) {
     status_.source_head = std::max(status_.source_head, head);
 }
 
-const Status& Archiver::fail(const PlaceFailure& failure) {
-    store_error_ = failure.temporary ? failure.text : "";
-    return set_state(failure.temporary ? State::stuck : State::failed, failure.text);
+const Status& Archiver::fail(const ToolError& failure) {
+    store_error_ = failure.temporary ? std::optional(failure) : std::nullopt;
+    return set_state(failure.temporary ? State::stuck : State::failed, failure.code, failure.text);
 }
 
 const Status& Archiver::handle_source_failure(const SourceFailure& failure) {
@@ -125,7 +125,7 @@ const Status& Archiver::handle_source_failure(const SourceFailure& failure) {
     // tried.
     const bool wrong = failure.error == SourceError::wrong_block;
     if (wrong && ++invalid_blocks_ > sources_.size()) {
-        return set_state(State::inconsistent, failure.text);
+        return set_state(State::inconsistent, follow::SOURCE_INCONSISTENT, failure.text);
     }
     source_verified_ = false;  // The endpoint may serve another chain when it returns.
     const std::string endpoint = sources_.current().endpoint();
@@ -136,10 +136,11 @@ const Status& Archiver::handle_source_failure(const SourceFailure& failure) {
     }
     // Retrying does not help if the only source rejects the request.
     const bool permanent = sources_.size() == 1 && failure.error == SourceError::refused;
-    return set_state(permanent ? State::failed : State::unreachable, failure.text);
+    return set_state(permanent ? State::failed : State::unreachable, error_code_of(failure.error),
+                     failure.text);
 }
 
-const Status& Archiver::reject_source(const std::string& reason) {
+const Status& Archiver::reject_source(const ErrorCode& code, const std::string& reason) {
     source_verified_ = false;
     // The rejected source's head is not a target for the next source.
     status_.source_head = std::min(status_.source_head, std::max<uint64_t>(next_number(), 1) - 1);
@@ -149,7 +150,7 @@ const Status& Archiver::reject_source(const std::string& reason) {
         logger::warn("archive", "{}; switching to {}", reason, sources_.current().endpoint());
         return set_state(status_.state);
     }
-    return set_state(options_.once ? State::failed : State::unreachable, reason);
+    return set_state(options_.once ? State::failed : State::unreachable, code, reason);
 }
 
 const Status& Archiver::step() {
@@ -193,7 +194,7 @@ const Status& Archiver::step() {
         return fail(compacted.error());
     }
     if (writer_->pending_blocks() == 0) {
-        store_error_.clear();
+        store_error_.reset();
     }
     if (*compacted) {
         return await_block(next, 0);  // Merging must not keep new blocks waiting.
@@ -245,7 +246,7 @@ const Status& Archiver::open() {
     if (!*identity) {
         auto found = find_genesis(genesis_, wanted);
         if (!found) {
-            return set_state(State::failed, found.error());
+            return set_state(State::failed, archive::ARCHIVE_GENESIS_REQUIRED, found.error());
         }
         document = *std::move(found);
     }
@@ -291,7 +292,7 @@ std::optional<std::string> Archiver::compare_with_source() {
         return handle_source_failure(first.error()).text;
     }
     if (!*first || (*first)->hash != genesis_) {
-        return set_state(State::failed,
+        return set_state(State::failed, archive::ARCHIVE_WRONG_CHAIN,
                          fmt::format("{} has another genesis block ({}) than the archive ({}); "
                                      "check --from and --to",
                                      source.endpoint(), *first ? to_hex0x((*first)->hash) : "none",
@@ -311,7 +312,7 @@ std::optional<std::string> Archiver::compare_with_source() {
         return handle_source_failure(named.error()).text;
     }
     if (*named && (*named)->hash != tip.hash) {
-        return set_state(State::inconsistent,
+        return set_state(State::inconsistent, ARCHIVE_DIVERGED,
                          fmt::format(
                              "block {} is {} in the archive {}, but {} reports {}: the chains have "
                              "diverged; if the source is correct, archive it to a new location",
@@ -337,6 +338,7 @@ std::optional<std::string> Archiver::compare_across_gap() {
         return std::nullopt;
     }
     return reject_source(
+               ARCHIVE_DIVERGED,
                fmt::format(
                    "{} cannot supply the archive's missing blocks because it {} block {}. If the "
                    "chain was restored to an earlier block, archive it to a new location. {}",
@@ -361,7 +363,7 @@ std::optional<std::string> Archiver::compare_with_shorter_source() {
         return fail(ours.error()).text;
     }
     if (*named && *ours && (*named)->hash != **ours) {
-        return set_state(State::inconsistent,
+        return set_state(State::inconsistent, ARCHIVE_DIVERGED,
                          fmt::format("block {} is {} in the archive {}, but {} at {}, whose chain "
                                      "ends at that block: a chain that was restored to an earlier "
                                      "block needs a new archive location",
@@ -454,7 +456,7 @@ const Status& Archiver::flush() {
     const archive::Tip tip = *writer_->tip();
     if (const auto conflict = sources_.find_conflict(tip.number, tip.hash)) {
         return set_state(
-            State::inconsistent,
+            State::inconsistent, follow::SOURCE_INCONSISTENT,
             fmt::format("block {} is {} at {}, but {} at {}: the sources disagree, so the block is "
                         "not archived; check that all nodes in --from belong to the same cluster",
                         tip.number, to_hex0x(tip.hash), sources_.current().endpoint(),
@@ -466,7 +468,7 @@ const Status& Archiver::flush() {
     if (const auto flushed = writer_->flush(); !flushed) {
         return fail(flushed.error());
     }
-    store_error_.clear();
+    store_error_.reset();
     // A single duplicate may be this archiver's own write, retried after the response was lost.
     duplicate_writes_ = writer_->take_duplicate_write() ? duplicate_writes_ + 1 : 0;
     if (duplicate_writes_ > 1) {

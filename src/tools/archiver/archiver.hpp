@@ -39,8 +39,9 @@ struct Status {
     /// Time from learning of a block until it was archived, for the latest write. If nothing was
     /// written in this step, the age of the oldest unarchived block.
     uint64_t delay_ms = 0;
-    std::string source = {};  ///< Endpoint of the current source.
-    std::string text = {};    ///< Describes the error; empty if there is none.
+    std::string source = {};             ///< Endpoint of the current source.
+    std::string text = {};               ///< Describes the error; empty if there is none.
+    std::optional<ErrorCode> code = {};  ///< Code of the error in `text`; empty without an error.
 
     /// Returns the number of blocks that would be lost if all nodes failed now.
     [[nodiscard]] uint64_t lag() const noexcept {
@@ -74,16 +75,16 @@ class Archiver {
 
   private:
     /// Updates and returns the status.
-    const Status& set_state(State state, std::string text = {});
+    const Status& set_state(State state, std::optional<ErrorCode> code = {}, std::string text = {});
     /// Handles a failed request by reducing the batch size, switching to another source, or
     /// reporting the failure.
     const Status& handle_source_failure(const follow::SourceFailure& failure);
     /// Reports a store error: `stuck` if it is temporary, otherwise `failed`.
-    const Status& fail(const archive::PlaceFailure& failure);
+    const Status& fail(const ToolError& failure);
 
     /// Switches to another source because the current one's blocks must not be archived. If no
     /// other source is available, reports `unreachable`, or `failed` with ArchiverOptions::once.
-    const Status& reject_source(const std::string& reason);
+    const Status& reject_source(const ErrorCode& code, const std::string& reason);
 
     // The next four are in archiver_generation.cpp. Those that return false have set the status.
 
@@ -167,7 +168,7 @@ class Archiver {
     /// Number of consecutive writes that another archiver had already made.
     size_t duplicate_writes_ = 0;
     /// The temporary store error that is being retried; empty if the store works.
-    std::string store_error_;
+    std::optional<ToolError> store_error_;
     uint64_t flushed_ns_ = 0;
     uint64_t members_refreshed_ns_ = 0;
     std::optional<uint64_t> until_;  ///< With ArchiverOptions::once, the last block to copy.

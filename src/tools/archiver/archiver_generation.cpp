@@ -3,6 +3,7 @@
 #include <tools/archiver/archiver.hpp>
 
 #include <common/base/logger.hpp>
+#include <tools/archiver/error_codes.hpp>
 
 #include <fmt/core.h>
 
@@ -18,11 +19,14 @@ Result<bool, follow::SourceFailure> has_block(follow::Source& source, const arch
 }  // namespace
 
 const Status& Archiver::reject_generation(uint64_t generation) {
-    return reject_source(fmt::format(
-        "{} has generation {}, but the archive {} has generation {}: the chain was restored or "
-        "recovered without that node, so its blocks are not archived; pass nodes of the current "
-        "cluster to --from",
-        sources_.current().endpoint(), generation, store_.name(), writer_->generation()));
+    return reject_source(
+        ARCHIVE_SOURCE_OUTDATED,
+        fmt::format(
+            "{} has generation {}, but the archive {} has generation {}: the chain was restored or "
+            "recovered without that node, so its blocks are not archived; pass nodes of the "
+            "current "
+            "cluster to --from",
+            sources_.current().endpoint(), generation, store_.name(), writer_->generation()));
 }
 
 bool Archiver::check_generation() {
@@ -56,7 +60,7 @@ bool Archiver::record_generation() {
     // The first pass avoids reading the archive for a source that does not qualify. The second
     // pass covers blocks that another archiver has added.
     for (const bool reload : {false, true}) {
-        if (const auto loaded = reload ? writer_->reset_from_store() : archive::PlaceResult<void>();
+        if (const auto loaded = reload ? writer_->reset_from_store() : ToolResult<void>();
             !loaded) {
             fail(loaded.error());
             return false;

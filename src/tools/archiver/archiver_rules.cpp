@@ -3,6 +3,7 @@
 #include <tools/archiver/archiver.hpp>
 
 #include <common/base/logger.hpp>
+#include <tools/archive/damage.hpp>
 #include <tools/archive/rules_file.hpp>
 #include <tools/archiver/genesis_document.hpp>
 
@@ -65,7 +66,7 @@ bool Archiver::record_rules(std::string_view text, const std::string& name) {
         return true;
     }
     const auto stored = archive::read_rules_file(store_);
-    if (!stored && !stored.error().damaged) {
+    if (!stored && !archive::is_damage(stored.error())) {
         fail(stored.error());
         return false;
     }

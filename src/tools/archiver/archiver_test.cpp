@@ -2,10 +2,12 @@
 #include <ledger/chain/testing/fixture.hpp>
 #include <ledger/config/genesis.hpp>
 #include <ledger/state/genesis_state.hpp>
+#include <tools/archive/error_codes.hpp>
 #include <tools/archive/rules_file.hpp>
 #include <tools/archive/testing/blocks.hpp>
 #include <tools/archive/verify.hpp>
 #include <tools/archiver/archiver.hpp>
+#include <tools/archiver/error_codes.hpp>
 #include <tools/archiver/genesis_document.hpp>
 #include <tools/archiver/testing/node.hpp>
 
@@ -203,6 +205,7 @@ TEST_F(ArchiverTest, switches_source_when_one_is_down_or_lags) {
     one.down = two.down = true;
     while (archiver.step().state != State::unreachable) {
     }
+    EXPECT_EQ(archiver.status().code, follow::SOURCE_UNAVAILABLE);
     EXPECT_NE(archiver.status().text.find("is down"), std::string::npos);
     clock.now_ms += 60'000;
     two.down = false;
@@ -215,6 +218,7 @@ TEST_F(ArchiverTest, polls_a_source_without_the_otento_module) {
     one.otento = false;
     Archiver without_genesis = open({&one}, true);
     EXPECT_EQ(run(without_genesis, 300).state, State::failed);
+    EXPECT_EQ(without_genesis.status().code, archive::ARCHIVE_GENESIS_REQUIRED);
     EXPECT_NE(without_genesis.status().text.find("--genesis"), std::string::npos);
     EXPECT_TRUE(store.files.empty());
     one.otento = true;
@@ -243,6 +247,7 @@ TEST_F(ArchiverTest, rejects_invalid_blocks_and_names_conflicting_sources) {
     clock.now_ms += 10'000;  // The first source's backoff ends.
     const Status& status = run(archiver, 306);
     EXPECT_EQ(status.state, State::inconsistent);
+    EXPECT_EQ(status.code, follow::SOURCE_INCONSISTENT);
     EXPECT_NE(status.text.find("block 306 is 0x"), std::string::npos) << status.text;
     EXPECT_NE(status.text.find("at two, but 0x"), std::string::npos) << status.text;
     EXPECT_EQ(status.number, 305) << "it is not archived";
@@ -262,6 +267,7 @@ TEST_F(ArchiverTest, detects_a_chain_that_was_restored_to_an_earlier_block) {
     one.head = 201;
     const Status& status = run(archiver, 301);
     EXPECT_EQ(status.state, State::inconsistent);
+    EXPECT_EQ(status.code, ARCHIVE_DIVERGED);
     EXPECT_NE(status.text.find("restored to an earlier block needs a new archive location"),
               std::string::npos)
         << status.text;
@@ -272,6 +278,7 @@ TEST_F(ArchiverTest, stops_when_every_source_sends_invalid_blocks) {
     Archiver archiver = open({&one});
     const Status& status = run(archiver, 300);
     EXPECT_EQ(status.state, State::inconsistent);
+    EXPECT_EQ(status.code, follow::SOURCE_INCONSISTENT);
     EXPECT_NE(status.text.find("block 150 "), std::string::npos) << status.text;
 }
 
@@ -288,6 +295,7 @@ TEST_F(ArchiverTest, rejects_sources_of_another_chain) {
     run(mixed, 310);
     one.down = true;
     EXPECT_EQ(run(mixed, 320).state, State::failed);
+    EXPECT_EQ(mixed.status().code, archive::ARCHIVE_WRONG_CHAIN);
     EXPECT_NE(mixed.status().text.find("two has another genesis block"), std::string::npos);
     // This source serves a genesis document that does not match its chain.
     store.files.clear();
@@ -307,6 +315,7 @@ TEST_F(ArchiverTest, retries_while_the_store_is_unavailable) {
     while (archiver.step().state != State::stuck) {
         clock.now_ms += 50;
     }
+    EXPECT_EQ(archiver.status().code, archive::ARCHIVE_UNAVAILABLE);
     EXPECT_EQ(archiver.status().lag(), 10);
     one.head = 320;
     for (int i = 0; i < 50; ++i) {
@@ -425,6 +434,7 @@ TEST_F(ArchiverTest, archives_nothing_from_a_lower_generation) {
         once.status().text.find("two has generation 4, but the archive memory has generation 5"),
         std::string::npos)
         << once.status().text;
+    EXPECT_EQ(once.status().code, ARCHIVE_SOURCE_OUTDATED);
     Archiver service = open({&two});
     EXPECT_EQ(settle(service).state, State::unreachable);
     EXPECT_EQ(store.files, files);

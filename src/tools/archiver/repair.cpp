@@ -5,7 +5,9 @@
 #include <tools/archive/rules_file.hpp>
 #include <tools/archive/segment_reader.hpp>
 #include <tools/archiver/block_fetcher.hpp>
+#include <tools/archiver/error_codes.hpp>
 #include <tools/archiver/genesis_document.hpp>
+#include <tools/tool_error/error_codes.hpp>
 
 #include <fmt/core.h>
 
@@ -17,13 +19,11 @@ namespace {
 
 using archive::Catalog;
 using archive::ManifestEntry;
-using archive::PlaceResult;
 using archive::Segment;
 
-Err<archive::PlaceFailure> cannot_repair(const archive::ObjectStore& store,
-                                         std::string_view reason) {
-    return Err(
-        archive::PlaceFailure{.text = fmt::format("cannot repair {}: {}", store.name(), reason)});
+Err<ToolError> cannot_repair(const archive::ObjectStore& store, std::string_view reason,
+                             const ErrorCode& code = ARCHIVE_REPAIR_FAILED) {
+    return tool_failure(code, fmt::format("cannot repair {}: {}", store.name(), reason));
 }
 
 /// Returns the source's genesis hash if the source has the archive's newest block.
@@ -50,7 +50,7 @@ class Repair {
     Repair(archive::ObjectStore& store, const RepairOptions& options)
         : store_(store), options_(options) {}
 
-    PlaceResult<void> run(std::span<const std::unique_ptr<follow::Source>> sources) {
+    ToolResult<void> run(std::span<const std::unique_ptr<follow::Source>> sources) {
         TRY_VOID(open());
         TRY_VOID(choose_sources(sources));
         TRY_VOID(repair_named_files());
@@ -66,9 +66,9 @@ class Repair {
         Hash parent;  ///< Parent hash of the file's first block.
     };
 
-    PlaceResult<void> open() {
+    ToolResult<void> open() {
         const auto identity = archive::read_identity(store_);
-        if (!identity && !identity.error().damaged) {
+        if (!identity && !archive::is_damage(identity.error())) {
             return Err(identity.error());
         }
         identity_ = identity.value_or(std::nullopt);
@@ -76,17 +76,18 @@ class Repair {
         if (!identity_ && !catalog_.newest_file()) {
             return cannot_repair(store_,
                                  "there is no archive here; run the command without "
-                                 "--repair to create one");
+                                 "--repair to create one",
+                                 archive::ARCHIVE_NOT_FOUND);
         }
         return {};
     }
 
-    PlaceResult<void> rescan() {
+    ToolResult<void> rescan() {
         TRY(catalog_, archive::scan_files(store_, identity_.value_or(archive::ChainIdentity{})));
         return {};
     }
 
-    PlaceResult<void> choose_sources(std::span<const std::unique_ptr<follow::Source>> all) {
+    ToolResult<void> choose_sources(std::span<const std::unique_ptr<follow::Source>> all) {
         std::string errors;
         for (const auto& source : all) {
             const auto genesis = match_source(*source, catalog_);
@@ -105,14 +106,15 @@ class Repair {
         return {};
     }
 
-    PlaceResult<void> check_stop() const {
+    ToolResult<void> check_stop() const {
         if (options_.stop && options_.stop()) {
-            return cannot_repair(store_, "interrupted; run the same command again to continue");
+            return cannot_repair(store_, "interrupted; run the same command again to continue",
+                                 tool_error::TOOL_INTERRUPTED);
         }
         return {};
     }
 
-    PlaceResult<void> write(const std::string& file, BytesView content) {
+    ToolResult<void> write(const std::string& file, BytesView content) {
         TRY_VOID(store_.replace(file, content));
         if (options_.repaired) {
             options_.repaired(file);
@@ -120,7 +122,7 @@ class Repair {
         return {};
     }
 
-    PlaceResult<FetchedBlocks> fetch(const archive::BlockRange& range, BytesView last_hash) {
+    ToolResult<FetchedBlocks> fetch(const archive::BlockRange& range, BytesView last_hash) {
         TRY_VOID(check_stop());
         auto blocks = fetch_blocks(sources_, range, last_hash);
         if (!blocks) {
@@ -131,8 +133,8 @@ class Repair {
 
     /// Writes `count` blocks of `blocks`, starting at `index`, as one file.
     /// @param first  Number of the first block in `blocks`.
-    PlaceResult<void> write_blocks(const FetchedBlocks& blocks, uint64_t first, size_t index,
-                                   size_t count) {
+    ToolResult<void> write_blocks(const FetchedBlocks& blocks, uint64_t first, size_t index,
+                                  size_t count) {
         const uint64_t begin = index == 0 ? 0 : blocks.ends[index - 1];
         const size_t last = index + count - 1;
         const BytesView content =
@@ -151,7 +153,7 @@ class Repair {
     }
 
     /// Writes a file again under its old name, which a running archiver may still refer to.
-    PlaceResult<void> refetch(const Segment& segment) {
+    ToolResult<void> refetch(const Segment& segment) {
         TRY(const auto blocks,
             fetch({.first = segment.first, .last = segment.last}, segment.hash_prefix));
         return write_blocks(blocks, segment.first, 0, blocks.hashes.size());
@@ -160,7 +162,7 @@ class Repair {
     /// Reads a file and replaces it if it is damaged. The file's content decides, because the
     /// manifest's checksum may itself be damaged. Returns null if an archiver has just merged the
     /// file into another one.
-    PlaceResult<const IntactFile*> ensure_intact(const Segment& segment) {
+    ToolResult<const IntactFile*> ensure_intact(const Segment& segment) {
         const std::string name = segment.name();
         if (intact_.contains(name)) {
             return &intact_.at(name);
@@ -192,7 +194,7 @@ class Repair {
     }
 
     /// Repairs the files that exist, and the missing files that the manifest lists.
-    PlaceResult<void> repair_named_files() {
+    ToolResult<void> repair_named_files() {
         for (const auto* const files : {&catalog_.segments, &catalog_.extra_segments}) {
             for (const Segment& segment : *files) {
                 TRY_VOID(ensure_intact(segment));
@@ -215,13 +217,13 @@ class Repair {
 
     /// Fetches the missing blocks that the manifest does not list. Each gap is filled from its end,
     /// so that the following block proves every batch before the batch is written.
-    PlaceResult<void> fill_gaps() {
+    ToolResult<void> fill_gaps() {
         TRY_VOID(rescan());
         for (const archive::BlockRange& gap : catalog_.missing_blocks()) {
             const auto following =
                 std::ranges::find(catalog_.extra_segments, gap.last + 1, &Segment::first);
             TRY(const IntactFile* const file, following == catalog_.extra_segments.end()
-                                                  ? PlaceResult<const IntactFile*>(nullptr)
+                                                  ? ToolResult<const IntactFile*>(nullptr)
                                                   : ensure_intact(*following));
             if (file == nullptr) {
                 return files_changed();
@@ -240,7 +242,7 @@ class Repair {
     }
 
     /// Writes blocks of one window in files of the usual size.
-    PlaceResult<void> write_window(const FetchedBlocks& blocks, uint64_t first) {
+    ToolResult<void> write_window(const FetchedBlocks& blocks, uint64_t first) {
         for (size_t index = 0; index < blocks.ends.size();) {
             const uint64_t begin = index == 0 ? 0 : blocks.ends[index - 1];
             std::vector<uint64_t> ends;
@@ -254,7 +256,7 @@ class Repair {
         return {};
     }
 
-    Err<archive::PlaceFailure> files_changed() const {
+    Err<ToolError> files_changed() const {
         return cannot_repair(store_,
                              "its files changed during the repair; stop the archiver and "
                              "run the same command again");
@@ -269,7 +271,7 @@ class Repair {
     }
 
     /// Returns the genesis document of --genesis, or else that of a source.
-    PlaceResult<std::optional<GenesisDocument>> replacement_genesis() const {
+    ToolResult<std::optional<GenesisDocument>> replacement_genesis() const {
         if (!options_.genesis.empty()) {
             auto document = accept_genesis(options_.genesis);
             // The genesis hash does not cover the chain ID.
@@ -291,9 +293,9 @@ class Repair {
     }
 
     /// Returns the SHA-256 of the intact genesis document.
-    PlaceResult<Hash> repair_genesis_and_identity() {
+    ToolResult<Hash> repair_genesis_and_identity() {
         const auto stored = archive::read_genesis_file(store_, catalog_);
-        if (!stored && !stored.error().damaged) {
+        if (!stored && !archive::is_damage(stored.error())) {
             return Err(stored.error());
         }
         auto document = stored ? accept_genesis(as_text(*stored)) : std::nullopt;
@@ -322,12 +324,12 @@ class Repair {
 
     /// Rewrites a damaged rules.json. A missing one is not damage, because older archives have
     /// none.
-    PlaceResult<void> repair_rules() {
+    ToolResult<void> repair_rules() {
         const auto stored = archive::read_rules_file(store_);
         if (stored) {
             return {};
         }
-        if (!stored.error().damaged) {
+        if (!archive::is_damage(stored.error())) {
             return Err(stored.error());
         }
         TRY(const auto document, replacement_genesis());
@@ -341,7 +343,7 @@ class Repair {
     }
 
     /// Sets the generation and members from the source with the highest generation.
-    PlaceResult<void> fetch_generation(archive::Manifest& manifest) const {
+    ToolResult<void> fetch_generation(archive::Manifest& manifest) const {
         for (follow::Source* const source : sources_) {
             const auto reported = source->identity();
             if (!reported) {
@@ -360,7 +362,7 @@ class Repair {
         return {};
     }
 
-    PlaceResult<void> repair_manifest(const Hash& genesis_sha256) {
+    ToolResult<void> repair_manifest(const Hash& genesis_sha256) {
         TRY_VOID(rescan());
         const auto is_correct = [this](const ManifestEntry& listed) {
             const auto file = intact_.find(listed.segment.name());
@@ -401,12 +403,12 @@ class Repair {
 
 }  // namespace
 
-PlaceResult<archive::VerifyReport> repair(archive::ObjectStore& store,
-                                          std::span<const std::unique_ptr<follow::Source>> sources,
-                                          const RepairOptions& options) {
+ToolResult<archive::VerifyReport> repair(archive::ObjectStore& store,
+                                         std::span<const std::unique_ptr<follow::Source>> sources,
+                                         const RepairOptions& options) {
     TRY_VOID(Repair(store, options).run(sources));
     auto report = archive::verify(store);
-    if (!report && report.error().damaged) {
+    if (!report && archive::is_damage(report.error())) {
         return cannot_repair(
             store, fmt::format("it holds intact files of different chains, and a repair never "
                                "replaces those. Remove the file of the wrong chain first. {}",

@@ -25,7 +25,7 @@ struct RepairOptions {
 /// Only sources that have the newest archived block are used. Every block must also match a hash
 /// that the archive still holds, in a file name or as the parent of a later block. An intact block
 /// file is never replaced. An interrupted repair can be run again.
-[[nodiscard]] archive::PlaceResult<archive::VerifyReport> repair(
+[[nodiscard]] ToolResult<archive::VerifyReport> repair(
     archive::ObjectStore& store, std::span<const std::unique_ptr<follow::Source>> sources,
     const RepairOptions& options);
 

@@ -1,4 +1,4 @@
-// Runs of `otento bench block`: one chain on disk, recovery threads before it, times by stage.
+// Runs a block benchmark on a chain on disk and measures the time of each stage.
 #include <tools/benchmarks/block_bench.hpp>
 
 #include <cluster/storage/segment_log.hpp>
@@ -17,14 +17,14 @@
 namespace otento::benchmarks {
 namespace {
 
-/// Blocks that recovery may be ahead of the chain.
+/// Maximum number of blocks by which sender recovery may be ahead of execution.
 constexpr size_t AHEAD_MAX = 4;
 
 double to_us(uint64_t ns) noexcept {
     return static_cast<double>(ns) * 1e-3;
 }
 
-/// CPU time of this thread since the last call.
+/// Measures the CPU time of this thread between successive calls.
 class Lap {
   public:
     double take() noexcept {
@@ -107,7 +107,7 @@ void recover(const LoadBlock& block, const execution::Rules& rules, Recovered& o
     out.recover_us = lap.take();
 }
 
-/// Recovers blocks on its own threads, in order, a few ahead of whoever takes them.
+/// Recovers the senders of blocks on worker threads, a few blocks ahead of the consumer.
 class RecoveryThreads {
   public:
     RecoveryThreads(const BlockLoad& load, const execution::Rules& rules)
@@ -127,7 +127,7 @@ class RecoveryThreads {
         }
     }
 
-    /// Waits for block `i`; ask in order.
+    /// Waits until block `i` is recovered and returns it. Blocks must be taken in order.
     Recovered& take(size_t i) {
         blocks_[i].ready.wait(false);
         taken_ = i + 1;
@@ -177,7 +177,7 @@ class LoadSource final : public execution::CandidateSource {
 
 // ---- The chain
 
-/// What stands for Raft's log under --sync: every block is durable before it is committed.
+/// Stands in for the Raft log with --sync: every block is durable before it is committed.
 class BlockLog {
   public:
     static Result<std::unique_ptr<BlockLog>, std::string> open(const std::string& directory) {

@@ -1,4 +1,5 @@
-otento_module(follow DEPS client migrate
-  SOURCES rebuild.cpp source.cpp follower.cpp cutover.cpp
-  TESTS rebuild_test.cpp follower_test.cpp
+# Copies a running GoQuorum network over JSON-RPC and checks the cutover to Otento.
+otento_module(follow DEPS client config migrate
+  SOURCES cutover.cpp cutover_files.cpp follower.cpp rebuild.cpp source.cpp
+  TESTS cutover_test.cpp follower_test.cpp rebuild_test.cpp
   TEST_SOURCES ../../ledger/chain/testing/fixture.cpp)

@@ -1,10 +1,14 @@
 #include <tools/follow/cutover.hpp>
 
 #include <common/base/hex.hpp>
+#include <common/crypto/secp256k1.hpp>
+#include <ledger/config/node_key.hpp>
+#include <ledger/config/static_nodes.hpp>
 
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <filesystem>
 
 namespace otento::follow {
 namespace {
@@ -159,6 +163,45 @@ bool CutoverReport::passed() const noexcept {
 
 CutoverReport cut_over(chain::Chain& chain, Source& source, const CutoverOptions& options) {
     return Cutover(chain, source, options).run();
+}
+
+void check_member_identity(const std::string& datadir, CutoverReport& report) {
+    const auto nodes = config::load_static_nodes(datadir);
+    if (!nodes || nodes->empty()) {
+        report.items.push_back(
+            {Verdict::failed,
+             nodes ? "static-nodes.json is missing: copy it from the source into the data "
+                     "directory, because its order determines the members' Raft IDs"
+                   : nodes.error().message});
+        return;
+    }
+    std::error_code error;
+    const std::string path = config::node_key_path(datadir);
+    if (!std::filesystem::exists(path, error)) {
+        report.items.push_back(
+            {Verdict::failed,
+             fmt::format("{} is missing: copy the source's node key, which identifies this member",
+                         path)});
+        return;
+    }
+    const auto key = config::read_node_key(path);
+    const auto public_key = key ? crypto::public_key(*key) : std::nullopt;
+    const auto id = public_key ? config::raft_id_by_position(*nodes, *public_key)
+                               : Result<uint64_t, config::Error>(
+                                     Err(config::Error{fmt::format("{} is not a node key", path)}));
+    if (!id) {
+        report.items.push_back({Verdict::failed, id.error().message});
+        return;
+    }
+    report.items.push_back(
+        {Verdict::ok,
+         fmt::format("this node has Raft ID {} in a list of {} members", *id, nodes->size())});
+    if (report.members && *report.members != nodes->size()) {
+        report.items.push_back(
+            {Verdict::note,
+             fmt::format("static-nodes.json lists {} members, but the source's cluster has {}",
+                         nodes->size(), *report.members)});
+    }
 }
 
 }  // namespace otento::follow

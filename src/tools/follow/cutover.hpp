@@ -40,4 +40,8 @@ struct CutoverReport {
 [[nodiscard]] CutoverReport cut_over(chain::Chain& chain, Source& source,
                                      const CutoverOptions& options);
 
+/// Checks that the data directory has a node key and a static-nodes.json that lists it, which the
+/// node needs to start as a member. Appends the results to `report`.
+void check_member_identity(const std::string& datadir, CutoverReport& report);
+
 }  // namespace otento::follow

@@ -3,6 +3,7 @@
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
 #include <tools/migrate/rule_search.hpp>
+#include <tools/tool_error/error_codes.hpp>
 
 #include <fmt/core.h>
 
@@ -28,8 +29,10 @@ std::string_view to_string(FollowState state) noexcept {
     return "unknown";
 }
 
-const FollowStatus& Follower::end(FollowState state, std::string text) {
+const FollowStatus& Follower::end(FollowState state, std::string text,
+                                  std::optional<ErrorCode> code) {
     status_.state = state;
+    status_.code = code;
     status_.text = std::move(text);
     return status_;
 }
@@ -38,12 +41,12 @@ const FollowStatus& Follower::fail(const SourceFailure& failure) {
     switch (failure.error) {
         case SourceError::unreachable:
             same_chain_ = false;  // What comes back may be another.
-            return end(FollowState::unreachable, failure.text);
+            return end(FollowState::unreachable, failure.text, error_code_of(failure.error));
         case SourceError::too_much:
             options_.batch_blocks_max = batch_blocks_ = std::max<size_t>(batch_blocks_ / 2, 1);
-            return end(FollowState::unreachable, failure.text);
+            return end(FollowState::unreachable, failure.text, error_code_of(failure.error));
         case SourceError::refused:
-            return end(FollowState::failed, failure.text);
+            return end(FollowState::failed, failure.text, error_code_of(failure.error));
         case SourceError::wrong_block:
             break;
     }
@@ -51,9 +54,9 @@ const FollowStatus& Follower::fail(const SourceFailure& failure) {
     if (!suspicion_) {
         suspicion_ = failure.text;
         logger::warn("follow", "{}; requesting the block again", failure.text);
-        return end(FollowState::copying, failure.text);
+        return end(FollowState::copying, failure.text, error_code_of(failure.error));
     }
-    return end(FollowState::lie, failure.text);
+    return end(FollowState::lie, failure.text, error_code_of(failure.error));
 }
 
 std::optional<std::string> Follower::check_same_chain() {
@@ -67,12 +70,14 @@ std::optional<std::string> Follower::check_same_chain() {
         }
         const auto found = known->hash_of(number);
         if (!found) {
-            return end(FollowState::failed, found.error().text).text;
+            return end(FollowState::failed, found.error().text, tool_error::TOOL_STORAGE_FAILED)
+                .text;
         }
         const std::optional<Hash>& ours = *found;
         if (!*named || !ours) {
             end(FollowState::unreachable,
-                fmt::format("{} does not have block {} yet", source_.endpoint(), number));
+                fmt::format("{} does not have block {} yet", source_.endpoint(), number),
+                SOURCE_UNAVAILABLE);
             return status_.text;
         }
         if ((*named)->hash != *ours) {
@@ -84,7 +89,8 @@ std::optional<std::string> Follower::check_same_chain() {
                     : fmt::format("block {} is {} in the data directory, but {} reports {}: the "
                                   "source has a different chain than the one that was copied",
                                   number, to_hex0x(*ours), source_.endpoint(),
-                                  to_hex0x((*named)->hash)));
+                                  to_hex0x((*named)->hash)),
+                number == 0 ? SOURCE_WRONG_CHAIN : SOURCE_INCONSISTENT);
             return status_.text;
         }
     }
@@ -127,7 +133,7 @@ const FollowStatus& Follower::copy_batch() {
         }
         const auto problem = take(block);
         if (storage_problem_) {
-            return end(FollowState::failed, *storage_problem_);
+            return end(FollowState::failed, *storage_problem_, tool_error::TOOL_STORAGE_FAILED);
         }
         if (problem) {
             return fail({.error = SourceError::wrong_block,

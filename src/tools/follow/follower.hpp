@@ -29,7 +29,8 @@ struct FollowStatus {
     uint64_t source_head = 0;  ///< As far as it is known.
     uint64_t copied = 0;       ///< Blocks since the start.
     uint64_t transactions = 0;
-    std::string text = {};  ///< Why unreachable, lie or failed.
+    std::string text = {};               ///< Why unreachable, lie or failed.
+    std::optional<ErrorCode> code = {};  ///< Code of the error in `text`; empty without an error.
 
     [[nodiscard]] uint64_t lag() const noexcept {
         return source_head > number ? source_head - number : 0;
@@ -61,7 +62,8 @@ class Follower {
     void set_until(uint64_t number) noexcept { options_.until = number; }
 
   private:
-    const FollowStatus& end(FollowState state, std::string text);
+    const FollowStatus& end(FollowState state, std::string text,
+                            std::optional<ErrorCode> code = {});
     const FollowStatus& fail(const SourceFailure& failure);
     /// The source is the chain we have, up to our head.
     [[nodiscard]] std::optional<std::string> check_same_chain();

@@ -223,6 +223,7 @@ TEST_F(FollowerTest, bytes_that_do_not_hash_to_their_name_are_a_lie) {
     Follower follower(*copy_, *source_, {});
     const FollowStatus status = run(follower);
     EXPECT_EQ(status.state, FollowState::lie);
+    EXPECT_EQ(status.code, SOURCE_INCONSISTENT);
     EXPECT_EQ(status.number, 8u);
     EXPECT_TRUE(status.text.starts_with("block 9 has the reported hash 0x")) << status.text;
 }
@@ -237,6 +238,7 @@ TEST_F(FollowerTest, a_consistent_lie_fails_in_execution) {
     Follower follower(*copy_, *source_, {});
     const FollowStatus status = run(follower);
     EXPECT_EQ(status.state, FollowState::lie);
+    EXPECT_EQ(status.code, SOURCE_INCONSISTENT);
     EXPECT_TRUE(status.text.starts_with("block 9 failed validation when it was executed: "))
         << status.text;
     EXPECT_EQ(copy_->head_number(), 8u);
@@ -262,6 +264,7 @@ TEST_F(FollowerTest, a_source_that_changed_its_history_is_caught) {
                                             R"(","stateRoot":"0x)" + std::string(64, 'b') + R"("})";
     const FollowStatus status = run(follower);
     EXPECT_EQ(status.state, FollowState::lie);
+    EXPECT_EQ(status.code, SOURCE_INCONSISTENT);
     EXPECT_TRUE(status.text.starts_with("block 5 is 0x")) << status.text;
 }
 
@@ -298,6 +301,7 @@ TEST_F(FollowerTest, another_chain_is_refused) {
     Follower follower(*chain, *source_, {});
     const FollowStatus status = run(follower);
     EXPECT_EQ(status.state, FollowState::failed);
+    EXPECT_EQ(status.code, SOURCE_WRONG_CHAIN);
     EXPECT_NE(status.text.find("another genesis"), std::string::npos) << status.text;
 }
 

@@ -4,6 +4,7 @@
 #include <common/base/bytes.hpp>
 #include <common/client/transport.hpp>
 #include <common/jsonrpc/json.hpp>
+#include <tools/follow/error_codes.hpp>
 
 #include <memory>
 #include <optional>
@@ -19,6 +20,13 @@ enum class SourceError {
     refused,      ///< It answers, but not to this: a method is off, or a proxy says no.
     wrong_block,  ///< What it says of one block does not add up.
 };
+
+/// Returns the stable error code for a failed request to a source.
+[[nodiscard]] constexpr ErrorCode error_code_of(SourceError error) noexcept {
+    return error == SourceError::refused       ? SOURCE_REJECTED_REQUEST
+           : error == SourceError::wrong_block ? SOURCE_INCONSISTENT
+                                               : SOURCE_UNAVAILABLE;
+}
 
 struct SourceFailure {
     SourceError error = SourceError::unreachable;

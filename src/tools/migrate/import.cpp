@@ -5,6 +5,7 @@
 #include <tools/migrate/block_file.hpp>
 #include <tools/migrate/last_block.hpp>
 #include <tools/migrate/rule_search.hpp>
+#include <tools/tool_error/error_codes.hpp>
 
 #include <fmt/core.h>
 #include <sys/stat.h>
@@ -30,8 +31,9 @@ struct Item {
     // After decoding:
     bool known = false;  ///< The chain has it.
     std::optional<DecodedBlock> block;
-    std::string problem;  ///< Instead of a block.
-    uint64_t number = 0;  ///< As far as the header could be read.
+    std::string problem;                   ///< Instead of a block.
+    ErrorCode code = IMPORT_FILE_INVALID;  ///< Code of `problem`.
+    uint64_t number = 0;                   ///< As far as the header could be read.
 };
 
 struct Batch {
@@ -158,14 +160,14 @@ class Importer {
         }
         held_.reset();
         if (const auto written = chain_.write_gathered(); !written && failure_.empty()) {
+            code_ = tool_error::TOOL_STORAGE_FAILED;
             failure_ = fmt::format("blocks cannot be stored: {}: {}",
                                    to_string(written.error().error), written.error().detail);
         }
         tell(true);
         if (!failure_.empty()) {
-            return Err(ImportFailure{.message = std::move(failure_),
-                                     .progress = progress_,
-                                     .block_rejected = block_rejected_});
+            return Err(ImportFailure{
+                .message = std::move(failure_), .progress = progress_, .code = code_});
         }
         return ImportReport{.progress = progress_, .stopped = stopped_};
     }
@@ -226,8 +228,10 @@ class Importer {
             const auto ours = known_->hash_of(header->number);
             item.known = ours && *ours == hash;
             if (!ours) {
+                item.code = tool_error::TOOL_STORAGE_FAILED;
                 item.problem = ours.error().text;
             } else if (!item.known) {
+                item.code = IMPORT_WRONG_CHAIN;
                 item.problem = header->number == 0
                                    ? fmt::format(
                                          "the genesis block of the file is {}, but the data "
@@ -263,6 +267,8 @@ class Importer {
             }
             if (item.problem.empty()) {
                 item.problem = extend(batch, item);
+            } else {
+                code_ = item.code;
             }
             if (!item.problem.empty()) {
                 fail({batch.file, item.number, item.place}, item.problem);
@@ -300,11 +306,13 @@ class Importer {
         }
         if (options_.rules_are_new && progress_.imported == 0 && options_.rules_found) {
             if (const auto kept = options_.rules_found(chain_.config(), {}); !kept) {
+                code_ = tool_error::TOOL_STORAGE_FAILED;
                 fail(held.place, kept.error());
                 return false;
             }
         }
         if (const auto committed = chain_.gather(held.block, chain_.applied_index()); !committed) {
+            code_ = tool_error::TOOL_STORAGE_FAILED;
             fail(held.place,
                  fmt::format("cannot be stored: {}: {}", to_string(committed.error().error),
                              committed.error().detail));
@@ -325,6 +333,7 @@ class Importer {
         }
         // The view must show all blocks below.
         if (const auto written = chain_.write_gathered(); !written) {
+            code_ = tool_error::TOOL_STORAGE_FAILED;
             return fmt::format("the preceding blocks cannot be stored: {}", written.error().detail);
         }
         const Trust trust = KnownMinters(*chain_.view()).judge(*held.block->executed()->block);
@@ -362,6 +371,7 @@ class Importer {
         const types::Header& header = decoded.block->header;
         const uint64_t next = chain_.head_number() + 1;
         if (header.number > next) {
+            code_ = IMPORT_BLOCKS_MISSING;
             return fmt::format("the chain ends at block {}: import the blocks from {} on first",
                                next - 1, next);
         }
@@ -379,12 +389,14 @@ class Importer {
                 return problem;
             }
             if (!block) {
-                block_rejected_ = true;
+                code_ = IMPORT_BLOCK_REJECTED;
                 return describe(fault) + advice(fault, header.number);
             }
         }
         if (!block) {
-            block_rejected_ = block.error().error != execution::BlockError::state_unreadable;
+            code_ = block.error().error == execution::BlockError::state_unreadable
+                        ? tool_error::TOOL_STORAGE_FAILED
+                        : IMPORT_BLOCK_REJECTED;
             return describe(block.error());
         }
         held_ = Held{.block = *std::move(block), .place = {batch.file, item.number, item.place}};
@@ -403,6 +415,7 @@ class Importer {
                 continue;
             }
             if (!options_.detect_rules) {
+                code_ = IMPORT_RULES_MISMATCH;
                 chain_.amend_rules(before);
                 problem = fmt::format(
                     "the block is invalid under the specified rules but valid under others: {}. "
@@ -415,6 +428,7 @@ class Importer {
             if (options_.rules_found) {
                 if (const auto kept = options_.rules_found(candidate.config, candidate.what);
                     !kept) {
+                    code_ = tool_error::TOOL_STORAGE_FAILED;
                     problem = kept.error();
                 }
             }
@@ -463,7 +477,7 @@ class Importer {
     std::shared_ptr<const chain::ChainView> known_;  ///< The chain as it was at the start.
     types::ChainConfig config_;  ///< Likewise: decoding does not depend on what is searched.
     std::string failure_;
-    bool block_rejected_ = false;
+    ErrorCode code_ = IMPORT_FILE_INVALID;  ///< Code of `failure_`.
     bool stopped_ = false;
 };
 

@@ -5,6 +5,7 @@
 #include <common/base/clock.hpp>
 #include <common/base/executor.hpp>
 #include <ledger/chain/chain.hpp>
+#include <tools/migrate/error_codes.hpp>
 
 #include <functional>
 #include <string>
@@ -56,7 +57,7 @@ struct ImportReport {
 struct ImportFailure {
     std::string message;  ///< One sentence: file, block, reason.
     ImportProgress progress;
-    bool block_rejected = false;  ///< A block is invalid under the chain's rules.
+    ErrorCode code;
 };
 
 /// Files are read one after another as one chain. Block 0 must be this chain's.

@@ -146,6 +146,16 @@ TEST_F(Import, a_block_of_another_chain_is_refused_where_it_stands) {
     }
 }
 
+TEST_F(Import, distinguishes_failures_by_their_code) {
+    World world(testing::classic_genesis());
+    EXPECT_EQ(world.import({"/no/such/file"}).error().code, IMPORT_FILE_INVALID);
+    EXPECT_EQ(world.import({file_of({blocks[5]})}).error().code, IMPORT_BLOCKS_MISSING);
+    types::Genesis genesis = testing::classic_genesis();
+    genesis.gas_limit += 1;
+    World other(genesis);
+    EXPECT_EQ(other.import({file_of(blocks)}).error().code, IMPORT_WRONG_CHAIN);
+}
+
 TEST_F(Import, another_genesis_is_named) {
     types::Genesis genesis = testing::classic_genesis();
     genesis.gas_limit += 1;
@@ -257,6 +267,7 @@ TEST_F(ImportRules, the_height_of_the_upgrade_is_found_and_told) {
                   "but valid under others: GoQuorum 2.6 or later made the blocks from 7 on"),
               std::string::npos)
         << refused.error().message;
+    EXPECT_EQ(refused.error().code, IMPORT_RULES_MISMATCH);
     EXPECT_EQ(told.chain->head_number(), 6U);
 }
 

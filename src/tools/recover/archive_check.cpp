@@ -2,6 +2,7 @@
 
 #include <tools/archive/damage.hpp>
 #include <tools/archive/segment_reader.hpp>
+#include <tools/recover/error_codes.hpp>
 
 #include <fmt/core.h>
 
@@ -11,26 +12,25 @@ namespace otento::recover {
 namespace {
 
 /// Returns whether the archive and the survivor have the same block `number`.
-archive::PlaceResult<bool> same_block(archive::ObjectStore& store, const archive::Catalog& catalog,
-                                      const SurvivorChain& survivor, uint64_t number) {
+ToolResult<bool> same_block(archive::ObjectStore& store, const archive::Catalog& catalog,
+                            const SurvivorChain& survivor, uint64_t number) {
     TRY(const auto archived, archive::read_block(store, catalog, number));
     const auto own = survivor.hash_of(number);
     if (!archived || !own) {
-        return Err(
-            archive::PlaceFailure{.text = fmt::format("{} cannot read block {}",
-                                                      own ? "the archive" : "this node", number)});
+        return Err(ToolError{.code = RECOVER_ARCHIVE_UNREADABLE,
+                             .text = fmt::format("{} cannot read block {}",
+                                                 own ? "the archive" : "this node", number)});
     }
     return archived->hash == *own;
 }
 
 /// Returns the first block number at which the archive and the survivor differ, or at which one of
 /// them has ended. Both must have the same genesis block.
-archive::PlaceResult<uint64_t> first_difference(archive::ObjectStore& store,
-                                                const archive::Catalog& catalog,
-                                                const SurvivorChain& survivor) {
+ToolResult<uint64_t> first_difference(archive::ObjectStore& store, const archive::Catalog& catalog,
+                                      const SurvivorChain& survivor) {
     uint64_t different = std::min(catalog.head().value_or(0), survivor.head);
-    TRY(const bool agree, different == 0 ? archive::PlaceResult<bool>(true)
-                                         : same_block(store, catalog, survivor, different));
+    TRY(const bool agree,
+        different == 0 ? ToolResult<bool>(true) : same_block(store, catalog, survivor, different));
     if (agree) {
         return different + 1;
     }
@@ -44,7 +44,7 @@ archive::PlaceResult<uint64_t> first_difference(archive::ObjectStore& store,
     return different;
 }
 
-RecoverCheck cannot_compare(const archive::PlaceFailure& failure) {
+RecoverCheck cannot_compare(const ToolError& failure) {
     return {.objection = RecoverObjection::unreadable,
             .text = "the archive cannot be checked, so it may have blocks that this node lacks: " +
                     failure.text};
@@ -86,11 +86,12 @@ RecoverCheck check_recovery(archive::ObjectStore& store, const SurvivorChain& su
         return cannot_compare(found.error());
     }
     if (!*found) {
-        return cannot_compare({.text = fmt::format("there is no archive at {}", store.name())});
+        return cannot_compare({.code = archive::ARCHIVE_NOT_FOUND,
+                               .text = fmt::format("there is no archive at {}", store.name())});
     }
     const archive::Catalog& catalog = **found;
     if (catalog.identity.genesis != survivor.genesis) {
-        return {.objection = RecoverObjection::other_ledger,
+        return {.objection = RecoverObjection::other_chain,
                 .text = fmt::format("the archive {} has another genesis block than this node",
                                     store.name())};
     }
@@ -105,6 +106,38 @@ RecoverCheck check_recovery(archive::ObjectStore& store, const SurvivorChain& su
         out.objection = RecoverObjection::later_generation;
     }
     return out;
+}
+
+std::optional<ToolError> archive_rejection(const RecoverCheck& check, const std::string& location) {
+    const std::string command =
+        fmt::format("'otento restore --from {} --datadir NEW_DIR'", location);
+    const auto rejection = [&check](const ErrorCode& code, const std::string& remedy) {
+        return ToolError{
+            .code = code,
+            .text = fmt::format("{}. {}. To recover from this node anyway, add --ignore-archive",
+                                check.text, remedy)};
+    };
+    switch (check.objection) {
+        case RecoverObjection::none:
+            return std::nullopt;
+        case RecoverObjection::later_generation:
+            return rejection(RECOVER_GENERATION_OUTDATED,
+                             fmt::format("If the newer cluster is running, start this node with "
+                                         "--join and the address of "
+                                         "a member. Otherwise run {}",
+                                         command));
+        case RecoverObjection::blocks_lost:
+            return rejection(RECOVER_WOULD_LOSE_BLOCKS,
+                             fmt::format("To keep them, run {} instead", command));
+        case RecoverObjection::unreadable:
+        case RecoverObjection::other_chain:
+            break;
+    }
+    return rejection(check.objection == RecoverObjection::other_chain ? archive::ARCHIVE_WRONG_CHAIN
+                                                                      : RECOVER_ARCHIVE_UNREADABLE,
+                     fmt::format("Check --archive and the access to it; if the archive has more "
+                                 "blocks than this node, run {} instead",
+                                 command));
 }
 
 }  // namespace otento::recover

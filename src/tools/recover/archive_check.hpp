@@ -23,7 +23,7 @@ struct SurvivorChain {
 enum class RecoverObjection {
     none,
     unreadable,        ///< The archive is absent, damaged or cannot be compared.
-    other_ledger,      ///< The archive has another genesis block.
+    other_chain,       ///< The archive has another genesis block.
     later_generation,  ///< The chain has already been restored or recovered without this node.
     blocks_lost,       ///< The archive has blocks that the survivor lacks or has replaced.
 };
@@ -37,5 +37,11 @@ struct RecoverCheck {
 /// Compares the archive's generation and newest block with the survivor's.
 [[nodiscard]] RecoverCheck check_recovery(archive::ObjectStore& store,
                                           const SurvivorChain& survivor);
+
+/// Returns the error with which `otento recover` rejects the recovery, including the remedy, or
+/// nothing if the check has no objection.
+/// @param location  The archive's location, for the message.
+[[nodiscard]] std::optional<ToolError> archive_rejection(const RecoverCheck& check,
+                                                         const std::string& location);
 
 }  // namespace otento::recover

@@ -1,6 +1,8 @@
 // Compares survivors with an archive of blocks 0 to 29.
+#include <tools/archive/error_codes.hpp>
 #include <tools/archive/testing/blocks.hpp>
 #include <tools/recover/archive_check.hpp>
+#include <tools/recover/error_codes.hpp>
 
 #include <gmock/gmock.h>
 
@@ -50,12 +52,23 @@ TEST_F(RecoverCheckTest, rejects_a_survivor_of_an_earlier_generation) {
     EXPECT_EQ(check(blocks, 29, 7).objection, RecoverObjection::none);
 }
 
+TEST(ArchiveRejection, has_one_code_for_each_objection) {
+    const auto code = [](RecoverObjection objection) {
+        return archive_rejection({.objection = objection}, "archive")->code;
+    };
+    EXPECT_FALSE(archive_rejection({}, "archive").has_value());
+    EXPECT_EQ(code(RecoverObjection::unreadable), RECOVER_ARCHIVE_UNREADABLE);
+    EXPECT_EQ(code(RecoverObjection::other_chain), archive::ARCHIVE_WRONG_CHAIN);
+    EXPECT_EQ(code(RecoverObjection::later_generation), RECOVER_GENERATION_OUTDATED);
+    EXPECT_EQ(code(RecoverObjection::blocks_lost), RECOVER_WOULD_LOSE_BLOCKS);
+}
+
 TEST_F(RecoverCheckTest, rejects_what_it_cannot_compare) {
     std::vector<Bytes> own = blocks;
     own[29].clear();
     EXPECT_EQ(check(own, 39).objection, RecoverObjection::unreadable);
     own[0] = blocks[1];
-    EXPECT_EQ(check(own, 39).objection, RecoverObjection::other_ledger);
+    EXPECT_EQ(check(own, 39).objection, RecoverObjection::other_chain);
     store.files.erase(archive::testing::write_segment(store, blocks, 10, 19).segment.name());
     EXPECT_EQ(check(blocks, 39).objection, RecoverObjection::unreadable);
     EXPECT_THAT(check(blocks, 15).text, ::testing::HasSubstr("blocks 16 to 29 would be lost"));

@@ -2,9 +2,12 @@
 
 #include <cluster/consensus/seal.hpp>
 #include <common/base/clock.hpp>
+#include <tools/archive/damage.hpp>
 #include <tools/archive/segment_reader.hpp>
 #include <tools/migrate/block_file.hpp>
 #include <tools/restore/restore_plan.hpp>
+#include <tools/restore/restore_rules.hpp>
+#include <tools/tool_error/error_codes.hpp>
 
 #include <fmt/core.h>
 
@@ -80,15 +83,16 @@ uint64_t block_time_ns(const types::Header& header) noexcept {
     return header.timestamp > SECONDS_MAX ? header.timestamp : header.timestamp * NS_PER_SECOND;
 }
 
-Result<ImportReport, ImportFailure> restore(archive::ObjectStore& store, archive::Catalog catalog,
-                                            chain::Chain& chain, Executor& executor, Clock& clock,
-                                            const RestoreOptions& options) {
+migrate::ImportResult restore_blocks(archive::ObjectStore& store, archive::Catalog catalog,
+                                     chain::Chain& chain, Executor& executor, Clock& clock,
+                                     const RestoreOptions& options) {
     const uint64_t next = chain.head_number() + 1;
     ProgressTotal total(catalog, next, options, clock);
     ImportReport out;
     out.progress.head = chain.head_number();
-    const auto failed = [&](std::string text) {
-        return Err(ImportFailure{.message = std::move(text), .progress = out.progress});
+    const auto failed = [&](const ErrorCode& code, std::string text) {
+        return Err(
+            ImportFailure{.message = std::move(text), .progress = out.progress, .code = code});
     };
 
     migrate::ImportOptions import = options.import;
@@ -106,12 +110,13 @@ Result<ImportReport, ImportFailure> restore(archive::ObjectStore& store, archive
             wanted.bytes += wanted.last ? 0 : encoded.size();
             return true;
         });
-        if (!run && run.error().damaged) {
-            return failed(fmt::format("{}; {}", run.error().text,
+        if (!run && archive::is_damage(run.error())) {
+            return failed(run.error().code,
+                          fmt::format("{}; {}", run.error().text,
                                       partial_restore_advice(chain.head_number())));
         }
         if (!run) {
-            return failed(run.error().text);
+            return failed(run.error().code, run.error().text);
         }
         if (!*run) {
             break;
@@ -121,20 +126,37 @@ Result<ImportReport, ImportFailure> restore(archive::ObjectStore& store, archive
         }
         if (const auto written = write_file(options.scratch, (*run)->blocks().first(wanted.bytes));
             !written) {
-            return failed(fmt::format("{} {}", options.scratch, written.error()));
+            return failed(tool_error::TOOL_STORAGE_FAILED,
+                          fmt::format("{} {}", options.scratch, written.error()));
         }
         const auto imported = migrate::import_files(chain, executor, clock, import);
         ::unlink(options.scratch.c_str());
         out.progress = total.with(imported ? imported->progress : imported.error().progress);
         if (!imported) {
-            return Err(ImportFailure{.message = imported.error().message,
-                                     .progress = out.progress,
-                                     .block_rejected = imported.error().block_rejected});
+            return failed(imported.error().code, imported.error().message);
         }
         total.add(imported->progress);
         out.stopped = imported->stopped;
     }
     return out;
+}
+
+std::optional<ToolError> restore_error(const migrate::ImportResult& result,
+                                       const std::string& directory, uint64_t head) {
+    if (result && !result->stopped) {
+        return std::nullopt;
+    }
+    const ErrorCode code = result ? tool_error::TOOL_INTERRUPTED : result.error().code;
+    const std::string advice =
+        code == migrate::IMPORT_BLOCK_REJECTED
+            ? fmt::format("The chain may have a fork that this genesis document lacks: {}",
+                          INIT_BEFORE_RESTORE)
+            : "Run the same command again to continue from there";
+    return ToolError{
+        .code = code,
+        .text = fmt::format("{}; {} has block {}. {}",
+                            result ? "the restore was stopped" : result.error().message, directory,
+                            head, advice)};
 }
 
 }  // namespace otento::restore

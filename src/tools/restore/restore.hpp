@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tools/archive/catalog.hpp>
-#include <tools/migrate/import.hpp>
+#include <tools/migrate/import_report.hpp>
 
 #include <string>
 
@@ -18,9 +18,16 @@ struct RestoreOptions {
 
 /// Executes the archived blocks that follow the chain's head, up to the limits in `options`.
 /// Progress is measured in bytes of all segments that are needed.
-[[nodiscard]] Result<migrate::ImportReport, migrate::ImportFailure> restore(
-    archive::ObjectStore& store, archive::Catalog catalog, chain::Chain& chain, Executor& executor,
-    Clock& clock, const RestoreOptions& options);
+[[nodiscard]] migrate::ImportResult restore_blocks(archive::ObjectStore& store,
+                                                   archive::Catalog catalog, chain::Chain& chain,
+                                                   Executor& executor, Clock& clock,
+                                                   const RestoreOptions& options);
+
+/// Returns the error for a restore that failed or was interrupted, or nothing if it completed.
+/// @param directory  Path of the data directory, for the message.
+/// @param head       Number of the chain's head after the restore.
+[[nodiscard]] std::optional<ToolError> restore_error(const migrate::ImportResult& result,
+                                                     const std::string& directory, uint64_t head);
 
 /// Returns a block's creation time in Unix nanoseconds, from its seal if it has one and otherwise
 /// from its header.

@@ -16,15 +16,18 @@ struct RestoreTarget {
 
 /// Fails unless the archive has every block up to the target. The error names the missing blocks
 /// and the remedies. Damage inside a file is found later, when the restore reads that file.
-[[nodiscard]] Result<void, std::string> check_restore_target(archive::ObjectStore& store,
-                                                             const archive::Catalog& catalog,
-                                                             const RestoreTarget& target);
+[[nodiscard]] ToolResult<void> check_restore_target(archive::ObjectStore& store,
+                                                    const archive::Catalog& catalog,
+                                                    const RestoreTarget& target);
 
 /// Returns the generation of a cluster that is restored from this archive: one more than the
 /// manifest's generation or the newest readable block's time in milliseconds, whichever is higher.
 /// It depends only on the archive, so every restored node gets the same value.
-[[nodiscard]] archive::PlaceResult<uint64_t> restored_generation(archive::ObjectStore& store,
-                                                                 const archive::Catalog& catalog);
+[[nodiscard]] ToolResult<uint64_t> restored_generation(archive::ObjectStore& store,
+                                                       const archive::Catalog& catalog);
+
+/// Logs what the restore cannot check if the archive's manifest is missing or damaged.
+void warn_without_manifest(const archive::ObjectStore& store, const archive::Catalog& catalog);
 
 /// Returns the advice for restoring a damaged archive up to block `last_intact`.
 [[nodiscard]] std::string partial_restore_advice(uint64_t last_intact);

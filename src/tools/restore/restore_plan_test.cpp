@@ -1,6 +1,8 @@
 // Tests the checks before a restore, and the restored cluster's generation.
 #include <common/base/clock.hpp>
+#include <tools/archive/error_codes.hpp>
 #include <tools/archive/testing/blocks.hpp>
+#include <tools/restore/error_codes.hpp>
 #include <tools/restore/restore_plan.hpp>
 
 #include <gmock/gmock.h>
@@ -20,7 +22,7 @@ class RestorePlanTest : public ::testing::Test {
     }
     std::string error(const RestoreTarget& target) {
         const auto checked = check_restore_target(store, **archive::read_catalog(store), target);
-        return checked ? std::string() : checked.error();
+        return checked ? std::string() : checked.error().text;
     }
     uint64_t generation() { return *restored_generation(store, **archive::read_catalog(store)); }
     static RestoreTarget time_of(uint64_t number) {
@@ -40,6 +42,15 @@ TEST_F(RestorePlanTest, rejects_a_gap_unless_the_target_is_before_it) {
     }
     EXPECT_EQ(error({.block = 9}), "");
     EXPECT_EQ(error(time_of(8)), "");
+}
+
+TEST_F(RestorePlanTest, distinguishes_a_wrong_target_from_a_damaged_archive) {
+    const auto code = [this](const RestoreTarget& target) {
+        return check_restore_target(store, **archive::read_catalog(store), target).error().code;
+    };
+    EXPECT_EQ(code({.block = 30}), RESTORE_TARGET_OUT_OF_RANGE);
+    store.files.erase(file(10));
+    EXPECT_EQ(code({}), archive::ARCHIVE_DAMAGED);
 }
 
 TEST_F(RestorePlanTest, rejects_a_missing_last_file) {

@@ -7,14 +7,16 @@
 #include <tools/archive/damage.hpp>
 #include <tools/archive/rules_file.hpp>
 #include <tools/archiver/genesis_document.hpp>
+#include <tools/restore/error_codes.hpp>
+#include <tools/tool_error/error_codes.hpp>
 
 #include <fmt/core.h>
 
 namespace otento::restore {
 namespace {
 
-/// Returns whether a genesis document has the rules `config`. What an import finds out about a
-/// GoQuorum chain does not count, because the restore finds it again.
+/// Returns whether a genesis document has the rules `config`. Ignores the GoQuorum settings that an
+/// import detects, because the restore detects them again.
 bool has_rules(std::string_view document, const types::ChainConfig& config) {
     auto genesis = config::parse_genesis(document, nullptr, archive::GENESIS_FILE);
     if (!genesis) {
@@ -31,8 +33,8 @@ bool has_rules(std::string_view document, const types::ChainConfig& config) {
 
 }  // namespace
 
-archive::PlaceResult<std::string> genesis_for_restore(archive::ObjectStore& store,
-                                                      const archive::Catalog& catalog) {
+ToolResult<std::string> genesis_for_restore(archive::ObjectStore& store,
+                                            const archive::Catalog& catalog) {
     TRY(const Bytes text, archive::read_genesis_file(store, catalog));
     TRY(const auto rules, archive::read_rules_file(store));
     auto document = rules ? archiver::with_rules(as_text(text), *rules)
@@ -54,20 +56,20 @@ archive::PlaceResult<std::string> genesis_for_restore(archive::ObjectStore& stor
     return std::move(document->text);
 }
 
-Result<void, std::string> check_initialized_rules(const config::Datadir& datadir,
-                                                  archive::ObjectStore& store,
-                                                  const archive::Catalog& catalog) {
+ToolResult<void> check_initialized_rules(const config::Datadir& datadir,
+                                         archive::ObjectStore& store,
+                                         const archive::Catalog& catalog) {
     const auto own = config::load_genesis_outline(datadir.genesis(), true);
     if (!own) {
-        return Err(own.error().message);
+        return tool_failure(tool_error::TOOL_DATADIR_UNUSABLE, own.error().message);
     }
     const auto recorded = archive::read_rules_file(store);
-    if (!recorded && !recorded.error().damaged) {
-        return Err(recorded.error().text);
+    if (!recorded && !archive::is_damage(recorded.error())) {
+        return Err(recorded.error());
     }
     if (!recorded || !*recorded) {
         logger::warn("restore",
-                     "{} has no intact {}, so the restore cannot check that {} has the ledger's "
+                     "{} has no intact {}, so the restore cannot check that {} has the chain's "
                      "current fork schedule",
                      store.name(), archive::RULES_FILE, datadir.genesis());
         return {};
@@ -76,15 +78,16 @@ Result<void, std::string> check_initialized_rules(const config::Datadir& datadir
         return {};
     }
     const auto original = archive::read_genesis_file(store, catalog);
-    if (!original && !original.error().damaged) {
-        return Err(original.error().text);
+    if (!original && !archive::is_damage(original.error())) {
+        return Err(original.error());
     }
     if (original && has_rules(as_text(*original), own->config)) {
-        return Err(fmt::format(
-            "{} has outdated chain rules: the ledger has changed its fork schedule or other rules "
-            "since {} was created. Restore into a new directory without 'otento init' to use the "
-            "current rules",
-            datadir.genesis(), store.name()));
+        return tool_failure(
+            RESTORE_RULES_OUTDATED,
+            fmt::format("{} has outdated chain rules: the chain has changed its fork schedule or "
+                        "other rules since {} was created. Restore into a new directory without "
+                        "'otento init' to use the current rules",
+                        datadir.genesis(), store.name()));
     }
     logger::warn("restore",
                  "the chain rules in {} differ from the newest ones in {}. The restore uses those "

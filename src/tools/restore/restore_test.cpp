@@ -2,6 +2,7 @@
 #include <ledger/chain/testing/fixture.hpp>
 #include <tools/archive/testing/blocks.hpp>
 #include <tools/restore/restore.hpp>
+#include <tools/tool_error/error_codes.hpp>
 
 #include <gtest/gtest.h>
 
@@ -35,9 +36,9 @@ class RestoreTest : public ::testing::Test {
     std::string restore_to(uint64_t block, uint64_t time_ns = UINT64_MAX) {
         InlineExecutor executor;
         SystemClock clock;
-        const auto restored =
-            restore(store, **archive::read_catalog(store), *copy, executor, clock,
-                    {.to_block = block, .to_time_ns = time_ns, .scratch = folder.path("scratch")});
+        const auto restored = restore_blocks(
+            store, **archive::read_catalog(store), *copy, executor, clock,
+            {.to_block = block, .to_time_ns = time_ns, .scratch = folder.path("scratch")});
         EXPECT_FALSE(std::filesystem::exists(folder.path("scratch")));
         return restored ? std::string() : restored.error().message;
     }
@@ -78,6 +79,21 @@ TEST_F(RestoreTest, does_not_read_a_damaged_file_after_the_last_wanted_block) {
     store.files[archive::testing::write_segment(store, blocks, 10, 19).segment.name()].resize(10);
     EXPECT_EQ(restore_to(9), "");
     EXPECT_EQ(copy->head_number(), 9);
+}
+
+TEST(RestoreError, suggests_a_missing_fork_only_for_a_rejected_block) {
+    const auto error_for = [](const ErrorCode& code) {
+        return *restore_error(
+            Err(migrate::ImportFailure{.message = "bad", .progress = {}, .code = code}), "dir", 4);
+    };
+    EXPECT_TRUE(error_for(migrate::IMPORT_BLOCK_REJECTED)
+                    .text.starts_with("bad; dir has block 4. The chain may have a fork"));
+    EXPECT_TRUE(error_for(tool_error::TOOL_STORAGE_FAILED)
+                    .text.starts_with("bad; dir has block 4. Run the same command"));
+    EXPECT_EQ(error_for(tool_error::TOOL_STORAGE_FAILED).code, tool_error::TOOL_STORAGE_FAILED);
+    EXPECT_EQ(restore_error(migrate::ImportReport{.progress = {}, .stopped = true}, "dir", 4)->code,
+              tool_error::TOOL_INTERRUPTED);
+    EXPECT_FALSE(restore_error(migrate::ImportReport{}, "dir", 4).has_value());
 }
 
 TEST_F(RestoreTest, does_not_need_the_manifest) {

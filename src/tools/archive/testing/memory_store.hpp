@@ -1,6 +1,7 @@
 // An in-memory object store for tests, with fault injection.
 #pragma once
 
+#include <tools/archive/error_codes.hpp>
 #include <tools/archive/object_store.hpp>
 
 #include <functional>
@@ -13,23 +14,23 @@ class MemoryStore final : public ObjectStore {
   public:
     [[nodiscard]] const std::string& name() const noexcept override { return name_; }
 
-    [[nodiscard]] PlaceResult<std::optional<Bytes>> read(const std::string& file) override {
+    [[nodiscard]] ToolResult<std::optional<Bytes>> read(const std::string& file) override {
         TRY_VOID(begin("read " + file));
         const auto found = files.find(file);
         return found == files.end() ? std::optional<Bytes>() : std::optional(found->second);
     }
-    [[nodiscard]] PlaceResult<bool> create(const std::string& file, BytesView content) override {
+    [[nodiscard]] ToolResult<bool> create(const std::string& file, BytesView content) override {
         TRY_VOID(begin("create " + file));
         bytes_written += content.size();
         return files.try_emplace(file, to_bytes(content)).second;
     }
-    [[nodiscard]] PlaceResult<void> replace(const std::string& file, BytesView content) override {
+    [[nodiscard]] ToolResult<void> replace(const std::string& file, BytesView content) override {
         TRY_VOID(begin("replace " + file));
         bytes_written += content.size();
         files[file] = to_bytes(content);
         return {};
     }
-    [[nodiscard]] PlaceResult<std::vector<StoredFile>> list(const std::string& folder) override {
+    [[nodiscard]] ToolResult<std::vector<StoredFile>> list(const std::string& folder) override {
         TRY_VOID(begin("list " + folder));
         std::vector<StoredFile> out;
         for (const auto& [file, content] : files) {
@@ -39,7 +40,7 @@ class MemoryStore final : public ObjectStore {
         }
         return out;
     }
-    [[nodiscard]] PlaceResult<void> remove(const std::string& file) override {
+    [[nodiscard]] ToolResult<void> remove(const std::string& file) override {
         TRY_VOID(begin("remove " + file));
         files.erase(file);
         return {};
@@ -53,10 +54,12 @@ class MemoryStore final : public ObjectStore {
     std::function<bool(const std::string& operation)> fails;
 
   private:
-    PlaceResult<void> begin(const std::string& operation) {
+    ToolResult<void> begin(const std::string& operation) {
         ++operations;
         if (fails && fails(operation)) {
-            return Err(PlaceFailure{.text = "injected failure: " + operation, .temporary = true});
+            return Err(ToolError{.code = ARCHIVE_UNAVAILABLE,
+                                 .text = "injected failure: " + operation,
+                                 .temporary = true});
         }
         return {};
     }

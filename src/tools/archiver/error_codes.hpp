@@ -1,0 +1,25 @@
+// Error codes of `otento archive`.
+#pragma once
+
+#include <common/base/error_code.hpp>
+
+namespace otento::archiver {
+
+inline constexpr ErrorCode ARCHIVE_SOURCE_OUTDATED{
+    "ARCHIVE_SOURCE_OUTDATED",
+    "The source node has a lower generation than the archive, so its cluster has been replaced by "
+    "a restore or recovery.",
+    "Pass nodes of the current cluster to --from."};
+
+inline constexpr ErrorCode ARCHIVE_DIVERGED{
+    "ARCHIVE_DIVERGED",
+    "The source node has other blocks than the archive, or lacks the archived blocks that come "
+    "after a gap.",
+    "If the chain was restored to an earlier block, archive it to a new location. Otherwise check "
+    "--from."};
+
+inline constexpr ErrorCode ARCHIVE_REPAIR_FAILED{
+    "ARCHIVE_REPAIR_FAILED", "The archive could not be repaired from the given nodes.",
+    "Follow the advice in the message, then run the repair again."};
+
+}  // namespace otento::archiver

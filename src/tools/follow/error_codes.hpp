@@ -1,0 +1,33 @@
+// Error codes for copying blocks from another node with `otento follow` or `otento archive`.
+#pragma once
+
+#include <common/base/error_code.hpp>
+
+namespace otento::follow {
+
+inline constexpr ErrorCode SOURCE_UNAVAILABLE{
+    "SOURCE_UNAVAILABLE",
+    "The node named by --from cannot be reached or cannot supply blocks at the moment.",
+    "Check the address and that the node is running. Once started, the command keeps retrying."};
+
+inline constexpr ErrorCode SOURCE_REJECTED_REQUEST{
+    "SOURCE_REJECTED_REQUEST", "The node named by --from rejects a required JSON-RPC request.",
+    "Enable the eth module and batch requests on that node, and check any proxy in front of it."};
+
+inline constexpr ErrorCode SOURCE_INCONSISTENT{
+    "SOURCE_INCONSISTENT",
+    "The node named by --from keeps sending invalid blocks, has changed its history, or disagrees "
+    "with another source.",
+    "Compare the named block on several nodes, and copy from a node that has the correct one."};
+
+inline constexpr ErrorCode SOURCE_WRONG_CHAIN{
+    "SOURCE_WRONG_CHAIN",
+    "The node named by --from has another genesis block than the data directory.",
+    "Check --from and --genesis."};
+
+inline constexpr ErrorCode FOLLOW_ALREADY_CUT_OVER{
+    "FOLLOW_ALREADY_CUT_OVER",
+    "The data directory has passed a cutover and can no longer follow its source.",
+    "Start it as a node, or follow into a new data directory."};
+
+}  // namespace otento::follow

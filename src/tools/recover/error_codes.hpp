@@ -1,0 +1,42 @@
+// Error codes of `otento recover`.
+#pragma once
+
+#include <common/base/error_code.hpp>
+
+namespace otento::recover {
+
+inline constexpr ErrorCode RECOVER_NOT_A_MEMBER{
+    "RECOVER_NOT_A_MEMBER",
+    "The data directory has no Raft log, has the wrong node key, or belongs to a member that was "
+    "removed.",
+    "Run the command on a current member's data directory, or restore from an archive."};
+
+inline constexpr ErrorCode RECOVER_NOT_NEEDED{
+    "RECOVER_NOT_NEEDED", "The cluster has a leader, or a majority of its voters is available.",
+    "Start the node normally."};
+
+inline constexpr ErrorCode RECOVER_LOG_BEHIND{
+    "RECOVER_LOG_BEHIND", "Another reachable member has a more recent Raft log than this node.",
+    "Stop that member and run the command on its data directory."};
+
+inline constexpr ErrorCode RECOVER_ARCHIVE_UNREADABLE{
+    "RECOVER_ARCHIVE_UNREADABLE",
+    "The archive is absent, damaged or inaccessible, so it cannot be compared with this node.",
+    "Check --archive and the access to it, or add --ignore-archive."};
+
+inline constexpr ErrorCode RECOVER_GENERATION_OUTDATED{
+    "RECOVER_GENERATION_OUTDATED",
+    "The chain has already been restored or recovered without this node.",
+    "Join the newer cluster with --join, or restore from the archive."};
+
+inline constexpr ErrorCode RECOVER_WOULD_LOSE_BLOCKS{
+    "RECOVER_WOULD_LOSE_BLOCKS",
+    "The archive has blocks that this node lacks or that differ from its own.",
+    "Restore from the archive instead, or add --ignore-archive to discard those blocks."};
+
+inline constexpr ErrorCode RECOVER_NOT_CONFIRMED{
+    "RECOVER_NOT_CONFIRMED",
+    "The confirmation did not match the chain ID, and nothing was changed.",
+    "Type the chain ID at the prompt, or pass it to --yes."};
+
+}  // namespace otento::recover

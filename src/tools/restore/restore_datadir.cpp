@@ -1,0 +1,108 @@
+#include <tools/restore/restore_datadir.hpp>
+
+#include <cluster/storage/durable_file.hpp>
+#include <common/base/hex.hpp>
+#include <common/text/text_file.hpp>
+#include <ledger/config/genesis.hpp>
+#include <tools/archive/damage.hpp>
+#include <tools/archiver/genesis_document.hpp>
+#include <tools/restore/error_codes.hpp>
+#include <tools/restore/restore.hpp>
+#include <tools/restore/restore_rules.hpp>
+#include <tools/tool_error/error_codes.hpp>
+
+#include <fmt/core.h>
+
+#include <filesystem>
+
+namespace otento::restore {
+namespace {
+
+using tool_error::TOOL_DATADIR_UNUSABLE;
+
+bool path_exists(const std::string& path) {
+    std::error_code error;
+    return std::filesystem::exists(path, error);
+}
+
+Err<ToolError> datadir_conflict(const std::string& problem) {
+    return tool_failure(RESTORE_DATADIR_CONFLICT, problem + "; restore into a new directory");
+}
+
+}  // namespace
+
+ToolResult<void> check_datadir(const config::NodeOptions& options,
+                               const archive::ChainIdentity& identity) {
+    const config::Datadir directory{.root = options.datadir};
+    if (path_exists(node::raft_log_directory(options))) {
+        return datadir_conflict(
+            fmt::format("{} belongs to a node that has already run", directory.root));
+    }
+    if (!path_exists(directory.genesis())) {
+        if (path_exists(directory.chain())) {
+            return datadir_conflict(fmt::format(
+                "{} has a chain but no genesis document that identifies it", directory.root));
+        }
+        return {};
+    }
+    const auto text = text::read_text_file(directory.genesis(), config::GENESIS_BYTES_MAX);
+    if (!text) {
+        return tool_failure(TOOL_DATADIR_UNUSABLE, text.error().message);
+    }
+    TRY(const auto document, with_code(TOOL_DATADIR_UNUSABLE, archiver::read_genesis_document(
+                                                                  *text, directory.genesis())));
+    if (document.identity.genesis != identity.genesis) {
+        return datadir_conflict(fmt::format(
+            "{} holds another chain: its genesis block is {}, but the archive's is {}",
+            directory.root, to_hex0x(document.identity.genesis), to_hex0x(identity.genesis)));
+    }
+    return {};
+}
+
+ToolResult<node::OpenedChain> open_restored_chain(const config::NodeOptions& options,
+                                                  archive::ObjectStore& store,
+                                                  const archive::Catalog& catalog) {
+    const config::Datadir directory{.root = options.datadir};
+    TRY_VOID(check_datadir(options, catalog.identity));
+    if (path_exists(directory.genesis())) {
+        TRY_VOID(check_initialized_rules(directory, store, catalog));
+    } else {
+        const auto text = genesis_for_restore(store, catalog);
+        if (!text && archive::is_damage(text.error())) {
+            return tool_failure(
+                text.error().code,
+                fmt::format(
+                    "{}; or run 'otento init --datadir {} GENESIS.json' with a copy of the genesis "
+                    "document, and restore again",
+                    text.error().text, directory.root));
+        }
+        if (!text) {
+            return Err(text.error());
+        }
+        TRY_VOID(with_code(TOOL_DATADIR_UNUSABLE, node::open_datadir(options)));
+        TRY_VOID(with_code(tool_error::TOOL_STORAGE_FAILED, node::keep_document(directory, *text)));
+    }
+    config::NodeOptions existing = options;
+    existing.genesis.clear();
+    return with_code(TOOL_DATADIR_UNUSABLE, node::open_chain_for_import(existing));
+}
+
+ToolResult<void> check_not_past_target(const chain::Chain& chain, const RestoreTarget& target,
+                                       const std::string& directory) {
+    const uint64_t head = chain.head_number();
+    const bool too_late = head > 0 && block_time_ns(chain.head()->block->header) >
+                                          target.time_ns.value_or(UINT64_MAX);
+    if (head > target.block.value_or(UINT64_MAX) || too_late) {
+        return datadir_conflict(fmt::format(
+            "{} already has block {}, which is after the restore target", directory, head));
+    }
+    return {};
+}
+
+ToolResult<void> write_generation(const config::Datadir& directory, uint64_t generation) {
+    return with_code(
+        tool_error::TOOL_STORAGE_FAILED,
+        storage::write_durably(directory.generation(), bytes_of(fmt::format("{}\n", generation))));
+}
+
+}  // namespace otento::restore

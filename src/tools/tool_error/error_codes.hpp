@@ -1,0 +1,22 @@
+// Error codes that the import, follow, archive, restore and recover commands share.
+#pragma once
+
+#include <common/base/error_code.hpp>
+
+namespace otento::tool_error {
+
+inline constexpr ErrorCode TOOL_DATADIR_UNUSABLE{
+    "TOOL_DATADIR_UNUSABLE",
+    "The command cannot open the data directory: it is missing, uninitialized, damaged, in use by "
+    "another process, or in a state that the command does not accept.",
+    "Follow the advice in the message. Stop any node that uses the directory."};
+
+inline constexpr ErrorCode TOOL_STORAGE_FAILED{
+    "TOOL_STORAGE_FAILED", "The command could not read or write files in the data directory.",
+    "Check the disk and its free space, then run the command again."};
+
+inline constexpr ErrorCode TOOL_INTERRUPTED{"TOOL_INTERRUPTED",
+                                            "A signal stopped the command before it had finished.",
+                                            "Run the same command again to continue."};
+
+}  // namespace otento::tool_error
