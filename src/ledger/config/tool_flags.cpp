@@ -105,12 +105,12 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
     add(followers, {"until", "height"}, {number, tool.height}, "Number of the last block to copy");
     add(followers, {"poll"}, {milliseconds, tool.poll_ms},
         "Interval at which the source is polled for new blocks");
-    add(followers, {"quiet"}, {milliseconds, tool.quiet_ms},
+    add(followers, {"quiet-period", "quiet"}, {milliseconds, tool.quiet_ms},
         "How long the source must mint no block for the cutover to pass");
-    add(followers, {"patience"}, {milliseconds, tool.wait_timeout_ms},
+    add(followers, {"wait-timeout", "patience"}, {milliseconds, tool.wait_timeout_ms},
         "How long the cutover waits for the source to deliver missing blocks, and for a running "
         "'otento follow' to exit");
-    add(followers, {"leave-behind"}, {toggle, tool.leave_behind},
+    add(followers, {"discard-later-blocks", "leave-behind"}, {toggle, tool.leave_behind},
         "Let the cutover pass even if the source has blocks after the cutover block. Those blocks "
         "are not copied");
 

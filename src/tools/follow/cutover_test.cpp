@@ -2,6 +2,7 @@
 #include <common/base/hex.hpp>
 #include <common/crypto/secp256k1.hpp>
 #include <ledger/chain/testing/fixture.hpp>
+#include <ledger/config/command_line.hpp>
 #include <tools/follow/cutover.hpp>
 #include <tools/follow/cutover_files.hpp>
 
@@ -64,6 +65,19 @@ TEST_F(CutoverTest, waits_only_for_a_locked_chain_and_only_until_the_timeout) {
     ::close(descriptor);
     EXPECT_EQ(waited_ms, 1'200);
     EXPECT_FALSE(read_cutover_request(root).has_value());
+}
+
+TEST(CutoverFlags, accept_the_documented_names_and_their_aliases) {
+    const std::vector<std::string> lines[] = {
+        {"cutover", "--quiet-period", "5", "--wait-timeout", "7", "--discard-later-blocks"},
+        {"cutover", "--quiet", "5", "--patience", "7", "--leave-behind"}};
+    for (const auto& words : lines) {
+        const auto line = config::parse_command_line(words);
+        ASSERT_TRUE(line.has_value()) << line.error().message;
+        EXPECT_EQ(line->tool.quiet_ms, 5);
+        EXPECT_EQ(line->tool.wait_timeout_ms, 7);
+        EXPECT_TRUE(line->tool.leave_behind);
+    }
 }
 
 TEST_F(CutoverTest, records_a_passed_cutover) {
