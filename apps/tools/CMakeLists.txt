@@ -6,3 +6,9 @@ otento_program(otento-tools DEPS node archiver conformance benchmarks migrate re
     ../shared/allocator.cpp ../shared/commands.cpp ../shared/crash_report.cpp ../shared/stop_signal.cpp
   LIBS ${allocator})
 otento_select_allocator()
+
+if(OTENTO_TESTS)
+  add_test(NAME tools.error_codes COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/error_codes_test.mjs
+    $<TARGET_FILE:otento> $<TARGET_FILE:otento-tools>)
+  set_tests_properties(tools.error_codes PROPERTIES LABELS "cases;quick")
+endif()
