@@ -45,8 +45,7 @@ ToolResult<uint64_t> compare_with_archive(const config::CommandLine& line,
     if (options.archive.empty()) {
         fmt::print(
             "\nNo archive was checked. If the chain has one, pass it with --archive, because it "
-            "may have "
-            "blocks that this node lacks.\n");
+            "may have blocks that this node lacks.\n");
         return uint64_t{0};
     }
     std::signal(SIGPIPE, SIG_IGN);  // The object store may close its connection.
@@ -95,9 +94,8 @@ ToolResult<void> check_and_recover(const config::CommandLine& line) {
     TRY(const uint64_t archive_generation, compare_with_archive(line, survivor.blocks));
     fmt::print(
         "\nThe cluster will continue from block {} with this node as its only member. Blocks that "
-        "only the "
-        "unreachable members have will be lost, and those members cannot rejoin with their current "
-        "data.\n",
+        "only the unreachable members have will be lost, and those members cannot rejoin with "
+        "their current data.\n",
         own.number);
     if (!is_confirmed(line.tool.yes, survivor.chain_id)) {
         return tool_failure(recover::RECOVER_NOT_CONFIRMED,
@@ -112,8 +110,7 @@ ToolResult<void> check_and_recover(const config::CommandLine& line) {
     fmt::print("The cluster's generation is now {}.\n", generation);
     fmt::print(
         "Done. Start this node with its usual flags. Then add nodes with empty data directories, "
-        "or start "
-        "the unreachable members, which will join as new members.\n");
+        "or start the unreachable members, which will join as new members.\n");
     return {};
 }
 

@@ -21,12 +21,11 @@ Result<bool, follow::SourceFailure> has_block(follow::Source& source, const arch
 const Status& Archiver::reject_generation(uint64_t generation) {
     return reject_source(
         ARCHIVE_SOURCE_OUTDATED,
-        fmt::format(
-            "{} has generation {}, but the archive {} has generation {}: the chain was restored or "
-            "recovered without that node, so its blocks are not archived; pass nodes of the "
-            "current "
-            "cluster to --from",
-            sources_.current().endpoint(), generation, store_.name(), writer_->generation()));
+        fmt::format("{} has generation {}, but the archive {} has generation {}: the chain was "
+                    "restored or recovered without that node, so its blocks are not archived; pass "
+                    "nodes of the current cluster to --from",
+                    sources_.current().endpoint(), generation, store_.name(),
+                    writer_->generation()));
 }
 
 bool Archiver::check_generation() {

@@ -1,4 +1,4 @@
-// Loads of blocks from JSON files: a genesis, signed transactions, and what they must come to.
+// Reads a benchmark load from a JSON file: a genesis, signed transactions and the expected results.
 #include <tools/benchmarks/block_bench.hpp>
 
 #include <common/base/hex.hpp>
@@ -12,7 +12,7 @@ namespace {
 using simdjson::dom::element;
 using simdjson::dom::object;
 
-/// Text that is no value of the wanted kind; caught in read_block_load.
+/// Thrown for a field with an invalid value, and caught in read_block_load().
 struct BadField {
     std::string text;
 };
@@ -26,7 +26,7 @@ Bytes bytes_at(element value) {
     return *std::move(out);
 }
 
-/// A hex quantity, or a number.
+/// Parses a hexadecimal string or a JSON number.
 uint256 quantity(element value) {
     if (value.is_uint64()) {
         return uint64_t{value};
@@ -67,7 +67,7 @@ Address address_of(std::string_view text) {
     return *out;
 }
 
-/// A field that may be absent.
+/// Calls `use` with the field `name` if the object has that field.
 template <typename Use>
 void with(const object& from, std::string_view name, Use use) {
     element found;

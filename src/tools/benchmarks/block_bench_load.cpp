@@ -1,4 +1,4 @@
-// Loads of blocks made here: transfers between random accounts, with keys and signatures.
+// Generates a benchmark load: signed transfers between random accounts.
 #include <tools/benchmarks/block_bench.hpp>
 
 #include <common/base/hex.hpp>
@@ -62,7 +62,7 @@ constexpr uint64_t NATIVE_GAS = 21'000;
 constexpr uint64_t TOKEN_GAS = 100'000;
 constexpr uint64_t CREATION_GAS = 200'000;
 constexpr uint64_t NEW_ACCOUNT_GAS = 30'000;
-/// Deploys ten bytes that return 42.
+/// Init code that deploys a ten-byte contract which returns 42.
 constexpr std::string_view CREATION_CODE = "600a600c600039600a6000f3602a60005260206000f3";
 
 Hash word_of(uint64_t seed, uint64_t i, uint64_t salt) {
@@ -77,7 +77,8 @@ Hash padded(const Address& address) {
     return Hash::right_aligned(address);
 }
 
-/// Slot of `mapping(address => uint256)` in slot 0 (Solidity's storage layout).
+/// Returns the storage slot of a holder's balance in a Solidity `mapping(address => uint256)` at
+/// slot 0.
 Hash balance_slot(const Address& holder) {
     uint8_t preimage[64] = {};
     std::memcpy(preimage, padded(holder).data(), Hash::SIZE);
@@ -131,7 +132,8 @@ class LoadMaker {
         }
     }
 
-    /// Only senders need keys; the others get addresses without known ones, which is faster.
+    /// Creates the accounts. Only senders get keys; the other accounts get arbitrary addresses,
+    /// which is faster.
     void make_accounts() {
         for (const Pair& pair : pairs_) {
             if (secrets_[pair.from].is_zero()) {
@@ -199,7 +201,8 @@ class LoadMaker {
         append(tx.data, uint256{1 + random_.below(1000)}.to_be());
     }
 
-    /// Transfers, tokens, some creations and new accounts. All succeed.
+    /// Makes `tx` a random ether transfer, token transfer, contract creation or transfer to a new
+    /// account. All of these succeed.
     void fill_mixed(types::Transaction& tx, const Address& to) {
         const uint64_t kind = random_.below(20);
         if (kind < 9) {
@@ -220,7 +223,7 @@ class LoadMaker {
     Random random_;
     Address token_;
     std::vector<Pair> pairs_;
-    std::vector<Hash> secrets_;  ///< Zero for accounts that never send.
+    std::vector<Hash> secrets_;  ///< Private key of each account; zero if it never sends.
     std::vector<Address> addresses_;
     std::vector<uint64_t> nonces_;
 };

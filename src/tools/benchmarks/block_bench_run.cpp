@@ -36,7 +36,7 @@ class Lap {
     double last_ = to_us(benchmarks::thread_cpu_ns());
 };
 
-/// A new folder, gone at the end.
+/// A temporary directory that the destructor deletes.
 class TemporaryFolder {
   public:
     TemporaryFolder() {
@@ -54,7 +54,7 @@ class TemporaryFolder {
             std::filesystem::remove_all(path_, ignored);
         }
     }
-    /// Empty if there is none.
+    /// Returns the directory's path, or an empty string if it could not be created.
     [[nodiscard]] const std::string& path() const noexcept { return path_; }
 
   private:
@@ -66,7 +66,7 @@ class TemporaryFolder {
 /// A block's transactions with their senders.
 struct Recovered {
     std::vector<types::RecoveredPtr> candidates;
-    std::string fault;  ///< Empty: all are well-formed.
+    std::string fault;  ///< Describes the first invalid transaction; empty if all are valid.
     double decode_us = 0;
     double recover_us = 0;
     std::atomic<bool> ready = false;
@@ -155,7 +155,7 @@ class RecoveryThreads {
     std::vector<std::thread> threads_;
 };
 
-/// Gives out a block's candidates; refusals are mismatches.
+/// Supplies a block's transactions to the block builder and records a rejection as a mismatch.
 class LoadSource final : public execution::CandidateSource {
   public:
     explicit LoadSource(std::vector<types::RecoveredPtr>& candidates) : candidates_(candidates) {}
@@ -207,7 +207,8 @@ uint64_t successes(const chain::ExecutedBlock& block) {
         std::ranges::count_if(block.receipts, [](const auto& receipt) { return receipt.success; }));
 }
 
-/// Empty, or which field of the block differs.
+/// Compares an executed block with the expected result. Returns the field that differs, or an empty
+/// string.
 std::string judge(const chain::ExecutedBlock& block, const LoadBlock& load,
                   const BlockExpectation* expected) {
     const types::Header& header = block.block->header;
@@ -273,7 +274,7 @@ class Runner {
         if (choice_.sync) {
             TRY(log_, BlockLog::open(folder_.path() + "/log"));
         }
-        return flush();  // What the genesis left behind is no block's cost.
+        return flush();  // Flush now, so that writing the genesis is not timed.
     }
 
     Result<void, std::string> run_all() {
@@ -326,7 +327,7 @@ class Runner {
         if (const auto flushed = chain_->flush(); !flushed) {
             return Err("flush: " + flushed.error().detail);
         }
-        // A flush may start merges, and one merge the next: they belong to what was written.
+        // A flush may start a chain of compactions, which count towards the cost of the writes.
         constexpr int QUIET_MS = 3;
         for (int quiet = 0; quiet < QUIET_MS;) {
             std::this_thread::sleep_for(std::chrono::milliseconds(1));
@@ -335,7 +336,7 @@ class Runner {
         return {};
     }
 
-    /// The first one counts.
+    /// Records a mismatch unless an earlier one has been recorded.
     void mismatch(std::string what) {
         if (out_.mismatch.empty()) {
             out_.mismatch = std::move(what);
