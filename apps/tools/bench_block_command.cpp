@@ -1,6 +1,6 @@
 // otento bench block: speed and roots of whole blocks.
 #include <apps/shared/commands.hpp>
-#include <apps/tools/bench_block.hpp>
+#include <tools/benchmarks/block_bench.hpp>
 
 #include <common/base/printable.hpp>
 #include <common/jsonrpc/writer.hpp>
@@ -13,7 +13,11 @@
 namespace otento::apps {
 namespace {
 
-constexpr const char* FORK_DEFAULT = "prague";
+using benchmarks::BlockLoad;
+using benchmarks::BlockRun;
+using benchmarks::LoadChoice;
+using benchmarks::LoadKind;
+using benchmarks::StageTimes;
 
 /// The load that is to be made here; an error says what is missing.
 Result<LoadChoice, std::string> load_choice(const config::BenchOptions& bench) {
@@ -29,7 +33,8 @@ Result<LoadChoice, std::string> load_choice(const config::BenchOptions& bench) {
     if (bench.accounts < 2 || bench.accounts > LIMIT || bench.count == 0 ||
         bench.transactions == 0 || bench.count > LIMIT / bench.transactions) {
         return Err(fmt::format(
-            "--kind needs --accounts of 2 or more, and --count and --txs of 1 or more, {} at most",
+            "--kind needs --accounts of at least 2, and --count and --txs of at least 1; neither "
+            "the accounts nor the total number of transactions may exceed {}",
             LIMIT));
     }
     return LoadChoice{.kind = kind->second,
@@ -42,18 +47,18 @@ Result<LoadChoice, std::string> load_choice(const config::BenchOptions& bench) {
 Result<BlockLoad, std::string> load_of(const config::CommandLine& line) {
     const config::BenchOptions& bench = line.tool.bench;
     types::ForkSchedule unused;
-    if (!line.tool.fork.empty() && !schedule_forks(unused, line.tool.fork)) {
+    if (!line.tool.fork.empty() && !benchmarks::schedule_forks(unused, line.tool.fork)) {
         return Err(
             fmt::format("invalid value \"{}\" for --fork: there is no such fork", line.tool.fork));
     }
     if (bench.kind.empty() == bench.blocks.empty()) {
-        return Err(std::string("either --blocks or --kind is needed"));
+        return Err(std::string("pass exactly one of --blocks and --kind"));
     }
     if (!bench.blocks.empty()) {
-        return read_block_load(bench.blocks);
+        return benchmarks::read_block_load(bench.blocks);
     }
     TRY(const LoadChoice choice, load_choice(bench));
-    return make_block_load(choice);
+    return benchmarks::make_block_load(choice);
 }
 
 std::string to_json(const BlockLoad& load, const std::string& fork, const BlockRun& run) {
@@ -93,29 +98,6 @@ std::string to_text(const BlockLoad& load, const std::string& fork, const BlockR
         stages.receipts / count, stages.persist / count);
 }
 
-/// The run of median CPU time, or one with a mismatch if there was any.
-Result<BlockRun, std::string> run_often(const BlockLoad& load, const RunChoice& choice,
-                                        uint64_t repeat) {
-    std::vector<BlockRun> runs;
-    for (uint64_t i = 0; i < repeat; ++i) {
-        TRY(BlockRun run, run_blocks(load, choice));
-        if (!run.mismatch.empty()) {
-            return run;
-        }
-        runs.push_back(std::move(run));
-    }
-    std::ranges::sort(runs, {}, &BlockRun::cpu_us);
-    return runs[(runs.size() - 1) / 2];
-}
-
-/// Forks to check: the one asked for, or all that the load has expectations of; the last is timed.
-std::vector<std::string> forks_of(const std::string& wanted, const BlockLoad& load) {
-    if (!wanted.empty()) {
-        return {wanted};
-    }
-    return load.forks.empty() ? std::vector<std::string>{FORK_DEFAULT} : load.forks;
-}
-
 }  // namespace
 
 int run_bench_block(const config::CommandLine& line) {
@@ -124,24 +106,14 @@ int run_bench_block(const config::CommandLine& line) {
         return misused(load.error(), line.command);
     }
     const config::BenchOptions& bench = line.tool.bench;
-    const std::vector<std::string> forks = forks_of(line.tool.fork, *load);
-    std::string mismatch;
-    BlockRun last;
-    for (const std::string& fork : forks) {
-        const bool timed = fork == forks.back();
-        auto run = run_often(*load, {.fork = fork, .sync = bench.sync}, timed ? bench.repeat : 1);
-        if (!run) {
-            return fail(run.error());
-        }
-        if (!run->mismatch.empty() && mismatch.empty()) {
-            mismatch = timed ? run->mismatch : fork + " " + run->mismatch;
-        }
-        last = *std::move(run);
+    const std::vector<std::string> forks = benchmarks::forks_of(line.tool.fork, *load);
+    const auto run = benchmarks::run_forks(*load, forks, bench.sync, bench.repeat);
+    if (!run) {
+        return fail(run.error());
     }
-    last.mismatch = mismatch;
     fmt::print("{}\n",
-               printable_lines((line.tool.json ? to_json : to_text)(*load, forks.back(), last)));
-    return mismatch.empty() ? 0 : 1;
+               printable_lines((line.tool.json ? to_json : to_text)(*load, forks.back(), *run)));
+    return run->mismatch.empty() ? 0 : 1;
 }
 
 }  // namespace otento::apps

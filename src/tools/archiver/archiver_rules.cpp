@@ -1,8 +1,9 @@
-// How the archiver keeps the ledger's current chain rules in rules.json, so that a restore knows
+// How the archiver keeps the current chain rules in rules.json, so that a restore knows
 // the forks that were scheduled after the archive was created.
 #include <tools/archiver/archiver.hpp>
 
 #include <common/base/logger.hpp>
+#include <tools/archive/damage.hpp>
 #include <tools/archive/rules_file.hpp>
 #include <tools/archiver/genesis_document.hpp>
 
@@ -24,7 +25,7 @@ bool Archiver::update_rules() {
     if (const auto& tip = writer_->tip()) {
         const auto header = source.header(tip->number);
         if (!header) {
-            leave_source(header.error());
+            handle_source_failure(header.error());
             return false;
         }
         if (!*header || (*header)->hash != tip->hash) {
@@ -33,7 +34,7 @@ bool Archiver::update_rules() {
     }
     const auto served = source.genesis_document();
     if (!served && served.error().error == follow::SourceError::unreachable) {
-        leave_source(served.error());
+        handle_source_failure(served.error());
         return false;
     }
     const bool serves_none =
@@ -42,11 +43,11 @@ bool Archiver::update_rules() {
     if (served && *served) {
         recorded = record_rules(**served, "the genesis document of " + source.endpoint());
     } else if (serves_none && !options_.genesis.empty()) {
-        recorded = record_rules(options_.genesis, "the document of --genesis");
+        recorded = record_rules(options_.genesis, "the --genesis file");
     } else if (checked_rules_ != source_rules_) {
         logger::warn("archive",
                      "the chain rules are not recorded, because {} does not serve its genesis "
-                     "document; add otento to its --http.api, or name the file with --genesis",
+                     "document; add otento to its --http.api, or pass the file with --genesis",
                      source.endpoint());
     }
     if (!recorded) {
@@ -59,13 +60,13 @@ bool Archiver::update_rules() {
 
 bool Archiver::record_rules(std::string_view text, const std::string& name) {
     const auto document = read_genesis_document(text, name);
-    if (!document || document->mark != writer_->catalog().mark) {
+    if (!document || document->identity != writer_->catalog().identity) {
         logger::warn("archive", "the chain rules are not recorded: {}",
-                     document ? name + " belongs to another ledger" : document.error());
+                     document ? name + " belongs to another chain" : document.error());
         return true;
     }
-    const auto stored = archive::read_rules_file(place_);
-    if (!stored && !stored.error().damaged) {
+    const auto stored = archive::read_rules_file(store_);
+    if (!stored && !archive::is_damage(stored.error())) {
         fail(stored.error());
         return false;
     }
@@ -73,7 +74,7 @@ bool Archiver::record_rules(std::string_view text, const std::string& name) {
         return true;
     }
     const auto written =
-        place_.replace(archive::RULES_FILE, bytes_of(archive::print_rules_file(document->rules)));
+        store_.replace(archive::RULES_FILE, bytes_of(archive::print_rules_file(document->rules)));
     if (!written) {
         fail(written.error());
         return false;

@@ -3,9 +3,11 @@
 #include <common/crypto/precompiles.hpp>
 #include <tools/archive/damage.hpp>
 #include <tools/archive/rules_file.hpp>
-#include <tools/archive/run_reader.hpp>
+#include <tools/archive/segment_reader.hpp>
 #include <tools/archiver/block_fetcher.hpp>
+#include <tools/archiver/error_codes.hpp>
 #include <tools/archiver/genesis_document.hpp>
+#include <tools/tool_error/error_codes.hpp>
 
 #include <fmt/core.h>
 
@@ -16,13 +18,12 @@ namespace otento::archiver {
 namespace {
 
 using archive::Catalog;
-using archive::ListedPiece;
-using archive::Piece;
-using archive::PlaceResult;
+using archive::ManifestEntry;
+using archive::Segment;
 
-Err<archive::PlaceFailure> cannot_repair(const archive::Place& place, std::string_view reason) {
-    return Err(
-        archive::PlaceFailure{.text = fmt::format("cannot repair {}: {}", place.name(), reason)});
+Err<ToolError> cannot_repair(const archive::ObjectStore& store, std::string_view reason,
+                             const ErrorCode& code = ARCHIVE_REPAIR_FAILED) {
+    return tool_failure(code, fmt::format("cannot repair {}: {}", store.name(), reason));
 }
 
 /// Returns the source's genesis hash if the source has the archive's newest block.
@@ -37,55 +38,56 @@ Result<Hash, std::string> match_source(follow::Source& source, const Catalog& ca
     if (!*first || !*last) {
         return Err(fmt::format("{} does not have block {}", source.endpoint(), number));
     }
-    if (newest ? !newest->ends_with((*last)->hash) : (*last)->hash != catalog.mark.genesis) {
+    if (newest ? !newest->ends_with((*last)->hash) : (*last)->hash != catalog.identity.genesis) {
         return Err(fmt::format("{} has a different block {}", source.endpoint(), number));
     }
     return (*first)->hash;
 }
 
-/// One run of repair().
+/// Holds the state of one call to repair().
 class Repair {
   public:
-    Repair(archive::Place& place, const RepairOptions& options)
-        : place_(place), options_(options) {}
+    Repair(archive::ObjectStore& store, const RepairOptions& options)
+        : store_(store), options_(options) {}
 
-    PlaceResult<void> run(std::span<const std::unique_ptr<follow::Source>> sources) {
+    ToolResult<void> run(std::span<const std::unique_ptr<follow::Source>> sources) {
         TRY_VOID(open());
         TRY_VOID(choose_sources(sources));
         TRY_VOID(repair_named_files());
         TRY_VOID(fill_gaps());
-        TRY(const Hash genesis_sha256, repair_genesis_and_mark());
+        TRY(const Hash genesis_sha256, repair_genesis_and_identity());
         TRY_VOID(repair_rules());
         return repair_manifest(genesis_sha256);
     }
 
   private:
     struct IntactFile {
-        ListedPiece listed;
-        Hash parent;  ///< Parent hash of its first block.
+        ManifestEntry listed;
+        Hash parent;  ///< Parent hash of the file's first block.
     };
 
-    PlaceResult<void> open() {
-        const auto mark = archive::read_mark(place_);
-        if (!mark && !mark.error().damaged) {
-            return Err(mark.error());
+    ToolResult<void> open() {
+        const auto identity = archive::read_identity(store_);
+        if (!identity && !archive::is_damage(identity.error())) {
+            return Err(identity.error());
         }
-        mark_ = mark.value_or(std::nullopt);
+        identity_ = identity.value_or(std::nullopt);
         TRY_VOID(rescan());
-        if (!mark_ && !catalog_.newest_file()) {
-            return cannot_repair(place_,
+        if (!identity_ && !catalog_.newest_file()) {
+            return cannot_repair(store_,
                                  "there is no archive here; run the command without "
-                                 "--repair to create one");
+                                 "--repair to create one",
+                                 archive::ARCHIVE_NOT_FOUND);
         }
         return {};
     }
 
-    PlaceResult<void> rescan() {
-        TRY(catalog_, archive::scan_files(place_, mark_.value_or(archive::Mark{})));
+    ToolResult<void> rescan() {
+        TRY(catalog_, archive::scan_files(store_, identity_.value_or(archive::ChainIdentity{})));
         return {};
     }
 
-    PlaceResult<void> choose_sources(std::span<const std::unique_ptr<follow::Source>> all) {
+    ToolResult<void> choose_sources(std::span<const std::unique_ptr<follow::Source>> all) {
         std::string errors;
         for (const auto& source : all) {
             const auto genesis = match_source(*source, catalog_);
@@ -97,114 +99,117 @@ class Repair {
             }
         }
         if (sources_.empty()) {
-            return cannot_repair(place_,
-                                 fmt::format("no source has the archived chain ({}); name an "
-                                             "up-to-date node of this ledger with --from",
-                                             errors));
+            return cannot_repair(store_, fmt::format("no source has the archived chain ({}); pass "
+                                                     "an up-to-date node of this chain to --from",
+                                                     errors));
         }
         return {};
     }
 
-    PlaceResult<void> check_stop() const {
+    ToolResult<void> check_stop() const {
         if (options_.stop && options_.stop()) {
-            return cannot_repair(place_, "interrupted; run the same command again to continue");
+            return cannot_repair(store_, "interrupted; run the same command again to continue",
+                                 tool_error::TOOL_INTERRUPTED);
         }
         return {};
     }
 
-    PlaceResult<void> write(const std::string& file, BytesView content) {
-        TRY_VOID(place_.replace(file, content));
+    ToolResult<void> write(const std::string& file, BytesView content) {
+        TRY_VOID(store_.replace(file, content));
         if (options_.repaired) {
             options_.repaired(file);
         }
         return {};
     }
 
-    PlaceResult<FetchedBlocks> fetch(const archive::BlockRange& range, BytesView last_hash) {
+    ToolResult<FetchedBlocks> fetch(const archive::BlockRange& range, BytesView last_hash) {
         TRY_VOID(check_stop());
         auto blocks = fetch_blocks(sources_, range, last_hash);
         if (!blocks) {
-            return cannot_repair(place_, blocks.error());
+            return cannot_repair(store_, blocks.error());
         }
         return *std::move(blocks);
     }
 
     /// Writes `count` blocks of `blocks`, starting at `index`, as one file.
     /// @param first  Number of the first block in `blocks`.
-    PlaceResult<void> write_blocks(const FetchedBlocks& blocks, uint64_t first, size_t index,
-                                   size_t count) {
+    ToolResult<void> write_blocks(const FetchedBlocks& blocks, uint64_t first, size_t index,
+                                  size_t count) {
         const uint64_t begin = index == 0 ? 0 : blocks.ends[index - 1];
         const size_t last = index + count - 1;
         const BytesView content =
             BytesView(blocks.encoded).subspan(begin, blocks.ends[last] - begin);
-        const Piece piece{.first = first + index,
-                          .last = first + last,
-                          .tip = FixedBytes<8>::from(BytesView(blocks.hashes[last]).first(8)),
-                          .bytes = content.size()};
-        TRY_VOID(write(piece.name(), content));
-        intact_[piece.name()] = {.listed = {.piece = piece,
-                                            .sha256 = crypto::sha256(content),
-                                            .hash = blocks.hashes[last]},
-                                 .parent = index == 0 ? blocks.parent : blocks.hashes[index - 1]};
+        const Segment segment{
+            .first = first + index,
+            .last = first + last,
+            .hash_prefix = FixedBytes<8>::from(BytesView(blocks.hashes[last]).first(8)),
+            .bytes = content.size()};
+        TRY_VOID(write(segment.name(), content));
+        intact_[segment.name()] = {.listed = {.segment = segment,
+                                              .sha256 = crypto::sha256(content),
+                                              .hash = blocks.hashes[last]},
+                                   .parent = index == 0 ? blocks.parent : blocks.hashes[index - 1]};
         return {};
     }
 
     /// Writes a file again under its old name, which a running archiver may still refer to.
-    PlaceResult<void> refetch(const Piece& piece) {
-        TRY(const auto blocks, fetch({.first = piece.first, .last = piece.last}, piece.tip));
-        return write_blocks(blocks, piece.first, 0, blocks.hashes.size());
+    ToolResult<void> refetch(const Segment& segment) {
+        TRY(const auto blocks,
+            fetch({.first = segment.first, .last = segment.last}, segment.hash_prefix));
+        return write_blocks(blocks, segment.first, 0, blocks.hashes.size());
     }
 
     /// Reads a file and replaces it if it is damaged. The file's content decides, because the
     /// manifest's checksum may itself be damaged. Returns null if an archiver has just merged the
     /// file into another one.
-    PlaceResult<const IntactFile*> ensure_intact(const Piece& piece) {
-        const std::string name = piece.name();
+    ToolResult<const IntactFile*> ensure_intact(const Segment& segment) {
+        const std::string name = segment.name();
         if (intact_.contains(name)) {
             return &intact_.at(name);
         }
         TRY_VOID(check_stop());
-        TRY(auto content, place_.read(name));
+        TRY(auto content, store_.read(name));
         if (!content) {
             return nullptr;
         }
-        IntactFile file{.listed = {.piece = piece, .sha256 = crypto::sha256(*content), .hash = {}},
-                        .parent = {}};
-        file.listed.piece.bytes = content->size();
+        IntactFile file{
+            .listed = {.segment = segment, .sha256 = crypto::sha256(*content), .hash = {}},
+            .parent = {}};
+        file.listed.segment.bytes = content->size();
         const auto checked =
-            archive::check_piece(piece, *std::move(content), piece.first, {},
-                                 [&](const archive::CheckedBlock& block, BytesView) {
-                                     if (block.header.number == piece.first) {
-                                         file.parent = block.header.parent_hash;
-                                     }
-                                     return true;
-                                 });
+            archive::check_segment(segment, *std::move(content), segment.first, {},
+                                   [&](const archive::CheckedBlock& block, BytesView) {
+                                       if (block.header.number == segment.first) {
+                                           file.parent = block.header.parent_hash;
+                                       }
+                                       return true;
+                                   });
         if (checked) {
             file.listed.hash = checked->hash;
             intact_[name] = file;
         } else {
-            TRY_VOID(refetch(piece));
+            TRY_VOID(refetch(segment));
         }
         return &intact_.at(name);
     }
 
     /// Repairs the files that exist, and the missing files that the manifest lists.
-    PlaceResult<void> repair_named_files() {
-        for (const auto* const files : {&catalog_.pieces, &catalog_.others}) {
-            for (const Piece& piece : *files) {
-                TRY_VOID(ensure_intact(piece));
+    ToolResult<void> repair_named_files() {
+        for (const auto* const files : {&catalog_.segments, &catalog_.extra_segments}) {
+            for (const Segment& segment : *files) {
+                TRY_VOID(ensure_intact(segment));
             }
         }
         if (!catalog_.manifest) {
             return {};
         }
         const auto gaps = catalog_.missing_blocks();
-        for (const ListedPiece& listed : catalog_.manifest->pieces) {
+        for (const ManifestEntry& listed : catalog_.manifest->segments) {
             const auto overlaps = [&listed](const archive::BlockRange& gap) {
-                return gap.first <= listed.piece.last && listed.piece.first <= gap.last;
+                return gap.first <= listed.segment.last && listed.segment.first <= gap.last;
             };
             if (std::ranges::any_of(gaps, overlaps)) {
-                TRY_VOID(refetch(listed.piece));
+                TRY_VOID(refetch(listed.segment));
             }
         }
         return {};
@@ -212,12 +217,13 @@ class Repair {
 
     /// Fetches the missing blocks that the manifest does not list. Each gap is filled from its end,
     /// so that the following block proves every batch before the batch is written.
-    PlaceResult<void> fill_gaps() {
+    ToolResult<void> fill_gaps() {
         TRY_VOID(rescan());
         for (const archive::BlockRange& gap : catalog_.missing_blocks()) {
-            const auto following = std::ranges::find(catalog_.others, gap.last + 1, &Piece::first);
-            TRY(const IntactFile* const file, following == catalog_.others.end()
-                                                  ? PlaceResult<const IntactFile*>(nullptr)
+            const auto following =
+                std::ranges::find(catalog_.extra_segments, gap.last + 1, &Segment::first);
+            TRY(const IntactFile* const file, following == catalog_.extra_segments.end()
+                                                  ? ToolResult<const IntactFile*>(nullptr)
                                                   : ensure_intact(*following));
             if (file == nullptr) {
                 return files_changed();
@@ -236,22 +242,22 @@ class Repair {
     }
 
     /// Writes blocks of one window in files of the usual size.
-    PlaceResult<void> write_window(const FetchedBlocks& blocks, uint64_t first) {
+    ToolResult<void> write_window(const FetchedBlocks& blocks, uint64_t first) {
         for (size_t index = 0; index < blocks.ends.size();) {
             const uint64_t begin = index == 0 ? 0 : blocks.ends[index - 1];
             std::vector<uint64_t> ends;
             for (const uint64_t end : std::span(blocks.ends).subspan(index)) {
                 ends.push_back(end - begin);
             }
-            const size_t count = archive::piece_length(first + index, ends);
+            const size_t count = archive::segment_length(first + index, ends);
             TRY_VOID(write_blocks(blocks, first, index, count));
             index += count;
         }
         return {};
     }
 
-    Err<archive::PlaceFailure> files_changed() const {
-        return cannot_repair(place_,
+    Err<ToolError> files_changed() const {
+        return cannot_repair(store_,
                              "its files changed during the repair; stop the archiver and "
                              "run the same command again");
     }
@@ -259,21 +265,21 @@ class Repair {
     /// Parses a genesis document. Returns nothing unless it produces the chain's genesis block.
     std::optional<GenesisDocument> accept_genesis(std::string_view text) const {
         auto document = read_genesis_document(text, archive::GENESIS_FILE);
-        return document && document->mark.genesis == genesis_hash_
+        return document && document->identity.genesis == genesis_hash_
                    ? std::optional(*std::move(document))
                    : std::nullopt;
     }
 
     /// Returns the genesis document of --genesis, or else that of a source.
-    PlaceResult<std::optional<GenesisDocument>> replacement_genesis() const {
+    ToolResult<std::optional<GenesisDocument>> replacement_genesis() const {
         if (!options_.genesis.empty()) {
             auto document = accept_genesis(options_.genesis);
             // The genesis hash does not cover the chain ID.
-            if (!document ||
-                (mark_ && mark_->genesis == genesis_hash_ && *mark_ != document->mark)) {
-                return cannot_repair(place_,
-                                     "the file named by --genesis is not this ledger's "
-                                     "genesis document; use geth/genesis.json of a node");
+            if (!document || (identity_ && identity_->genesis == genesis_hash_ &&
+                              *identity_ != document->identity)) {
+                return cannot_repair(store_,
+                                     "the file named by --genesis is not this chain's genesis "
+                                     "document; use geth/genesis.json of a node");
             }
             return document;
         }
@@ -287,9 +293,9 @@ class Repair {
     }
 
     /// Returns the SHA-256 of the intact genesis document.
-    PlaceResult<Hash> repair_genesis_and_mark() {
-        const auto stored = archive::read_genesis_file(place_, catalog_);
-        if (!stored && !stored.error().damaged) {
+    ToolResult<Hash> repair_genesis_and_identity() {
+        const auto stored = archive::read_genesis_file(store_, catalog_);
+        if (!stored && !archive::is_damage(stored.error())) {
             return Err(stored.error());
         }
         auto document = stored ? accept_genesis(as_text(*stored)) : std::nullopt;
@@ -305,42 +311,43 @@ class Repair {
         }
         if (!document) {
             return cannot_repair(
-                place_, fmt::format("{} is damaged and no source serves the genesis document; "
-                                    "name a node's geth/genesis.json with --genesis",
+                store_, fmt::format("{} is damaged and no source serves the genesis document; pass "
+                                    "a node's geth/genesis.json with --genesis",
                                     archive::GENESIS_FILE));
         }
-        if (mark_ != document->mark) {
-            TRY_VOID(write(archive::MARK_FILE, bytes_of(archive::print_mark(document->mark))));
+        if (identity_ != document->identity) {
+            TRY_VOID(write(archive::IDENTITY_FILE,
+                           bytes_of(archive::print_identity(document->identity))));
         }
         return crypto::sha256(content);
     }
 
     /// Rewrites a damaged rules.json. A missing one is not damage, because older archives have
     /// none.
-    PlaceResult<void> repair_rules() {
-        const auto stored = archive::read_rules_file(place_);
+    ToolResult<void> repair_rules() {
+        const auto stored = archive::read_rules_file(store_);
         if (stored) {
             return {};
         }
-        if (!stored.error().damaged) {
+        if (!archive::is_damage(stored.error())) {
             return Err(stored.error());
         }
         TRY(const auto document, replacement_genesis());
         if (!document) {
             return cannot_repair(
-                place_, fmt::format("{} is damaged and no source serves the genesis document; "
-                                    "name a node's geth/genesis.json with --genesis",
+                store_, fmt::format("{} is damaged and no source serves the genesis document; pass "
+                                    "a node's geth/genesis.json with --genesis",
                                     archive::RULES_FILE));
         }
         return write(archive::RULES_FILE, bytes_of(archive::print_rules_file(document->rules)));
     }
 
     /// Sets the generation and members from the source with the highest generation.
-    PlaceResult<void> ask_generation(archive::Manifest& manifest) const {
+    ToolResult<void> fetch_generation(archive::Manifest& manifest) const {
         for (follow::Source* const source : sources_) {
             const auto reported = source->identity();
             if (!reported) {
-                return cannot_repair(place_, reported.error().text);
+                return cannot_repair(store_, reported.error().text);
             }
             const uint64_t generation =
                 std::min(reported->generation.value_or(0), archive::GENERATION_MAX);
@@ -355,15 +362,15 @@ class Repair {
         return {};
     }
 
-    PlaceResult<void> repair_manifest(const Hash& genesis_sha256) {
+    ToolResult<void> repair_manifest(const Hash& genesis_sha256) {
         TRY_VOID(rescan());
-        const auto is_correct = [this](const ListedPiece& listed) {
-            const auto file = intact_.find(listed.piece.name());
+        const auto is_correct = [this](const ManifestEntry& listed) {
+            const auto file = intact_.find(listed.segment.name());
             return file == intact_.end() || file->second.listed == listed;
         };
         const std::optional<archive::Manifest>& old = catalog_.manifest;
         if (old && old->genesis_sha256 == genesis_sha256 &&
-            std::ranges::all_of(old->pieces, is_correct)) {
+            std::ranges::all_of(old->segments, is_correct)) {
             return {};
         }
         if (!catalog_.missing_blocks().empty()) {
@@ -371,37 +378,39 @@ class Repair {
         }
         archive::Manifest manifest = old.value_or(archive::Manifest{});
         manifest.genesis_sha256 = genesis_sha256;
-        manifest.pieces.clear();
-        for (const Piece& piece : catalog_.pieces) {
-            TRY(const IntactFile* const file, ensure_intact(piece));
+        manifest.segments.clear();
+        for (const Segment& segment : catalog_.segments) {
+            TRY(const IntactFile* const file, ensure_intact(segment));
             if (file == nullptr) {
                 return files_changed();
             }
-            manifest.pieces.push_back(file->listed);
+            manifest.segments.push_back(file->listed);
         }
-        TRY_VOID(ask_generation(manifest));
+        TRY_VOID(fetch_generation(manifest));
         return write(archive::MANIFEST_FILE, bytes_of(archive::print_manifest(manifest)));
     }
 
-    archive::Place& place_;
+    archive::ObjectStore& store_;
     const RepairOptions& options_;
-    std::optional<archive::Mark> mark_;  ///< Empty if the file is missing or damaged.
+    /// Content of ledger.json; empty if that file is missing or damaged.
+    std::optional<archive::ChainIdentity> identity_;
     Catalog catalog_;
-    std::vector<follow::Source*> sources_;  ///< Those that have the archived chain.
+    std::vector<follow::Source*> sources_;  ///< The sources that have the archived chain.
     Hash genesis_hash_;
-    std::map<std::string, IntactFile> intact_;  ///< By file name.
+    /// Files that are known to be intact, by file name.
+    std::map<std::string, IntactFile> intact_;
 };
 
 }  // namespace
 
-PlaceResult<archive::VerifyReport> repair(archive::Place& place,
-                                          std::span<const std::unique_ptr<follow::Source>> sources,
-                                          const RepairOptions& options) {
-    TRY_VOID(Repair(place, options).run(sources));
-    auto report = archive::verify(place);
-    if (!report && report.error().damaged) {
+ToolResult<archive::VerifyReport> repair(archive::ObjectStore& store,
+                                         std::span<const std::unique_ptr<follow::Source>> sources,
+                                         const RepairOptions& options) {
+    TRY_VOID(Repair(store, options).run(sources));
+    auto report = archive::verify(store);
+    if (!report && archive::is_damage(report.error())) {
         return cannot_repair(
-            place, fmt::format("it holds intact files of different chains, and a repair never "
+            store, fmt::format("it holds intact files of different chains, and a repair never "
                                "replaces those. Remove the file of the wrong chain first. {}",
                                report.error().text));
     }

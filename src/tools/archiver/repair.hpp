@@ -1,7 +1,7 @@
 // Repairs a damaged archive from running nodes.
 #pragma once
 
-#include <tools/archive/place.hpp>
+#include <tools/archive/object_store.hpp>
 #include <tools/archive/verify.hpp>
 #include <tools/follow/source.hpp>
 
@@ -25,8 +25,8 @@ struct RepairOptions {
 /// Only sources that have the newest archived block are used. Every block must also match a hash
 /// that the archive still holds, in a file name or as the parent of a later block. An intact block
 /// file is never replaced. An interrupted repair can be run again.
-[[nodiscard]] archive::PlaceResult<archive::VerifyReport> repair(
-    archive::Place& place, std::span<const std::unique_ptr<follow::Source>> sources,
+[[nodiscard]] ToolResult<archive::VerifyReport> repair(
+    archive::ObjectStore& store, std::span<const std::unique_ptr<follow::Source>> sources,
     const RepairOptions& options);
 
 }  // namespace otento::archiver

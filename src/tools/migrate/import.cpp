@@ -5,6 +5,7 @@
 #include <tools/migrate/block_file.hpp>
 #include <tools/migrate/last_block.hpp>
 #include <tools/migrate/rule_search.hpp>
+#include <tools/tool_error/error_codes.hpp>
 
 #include <fmt/core.h>
 #include <sys/stat.h>
@@ -30,8 +31,9 @@ struct Item {
     // After decoding:
     bool known = false;  ///< The chain has it.
     std::optional<DecodedBlock> block;
-    std::string problem;  ///< Instead of a block.
-    uint64_t number = 0;  ///< As far as the header could be read.
+    std::string problem;                   ///< Instead of a block.
+    ErrorCode code = IMPORT_FILE_INVALID;  ///< Code of `problem`.
+    uint64_t number = 0;                   ///< As far as the header could be read.
 };
 
 struct Batch {
@@ -158,14 +160,14 @@ class Importer {
         }
         held_.reset();
         if (const auto written = chain_.write_gathered(); !written && failure_.empty()) {
+            code_ = tool_error::TOOL_STORAGE_FAILED;
             failure_ = fmt::format("blocks cannot be stored: {}: {}",
                                    to_string(written.error().error), written.error().detail);
         }
         tell(true);
         if (!failure_.empty()) {
-            return Err(ImportFailure{.message = std::move(failure_),
-                                     .progress = progress_,
-                                     .block_rejected = block_rejected_});
+            return Err(ImportFailure{
+                .message = std::move(failure_), .progress = progress_, .code = code_});
         }
         return ImportReport{.progress = progress_, .stopped = stopped_};
     }
@@ -226,17 +228,20 @@ class Importer {
             const auto ours = known_->hash_of(header->number);
             item.known = ours && *ours == hash;
             if (!ours) {
+                item.code = tool_error::TOOL_STORAGE_FAILED;
                 item.problem = ours.error().text;
             } else if (!item.known) {
-                item.problem =
-                    header->number == 0
-                        ? fmt::format(
-                              "the genesis block of the file is {}, that of the data "
-                              "directory {}: run 'otento init' with the genesis of this "
-                              "chain in a new data directory",
-                              to_hex0x(hash), to_hex0x(chain_.genesis_hash()))
-                        : fmt::format("{} is not the block that the chain has there ({})",
-                                      to_hex0x(hash), to_hex0x(**ours));
+                item.code = IMPORT_WRONG_CHAIN;
+                item.problem = header->number == 0
+                                   ? fmt::format(
+                                         "the genesis block of the file is {}, but the data "
+                                         "directory has {}; run 'otento init' with this chain's "
+                                         "genesis file in a new data directory",
+                                         to_hex0x(hash), to_hex0x(chain_.genesis_hash()))
+                                   : fmt::format(
+                                         "its hash is {}, but the data directory has a different "
+                                         "block with this number ({})",
+                                         to_hex0x(hash), to_hex0x(**ours));
             }
             return false;
         }
@@ -262,6 +267,8 @@ class Importer {
             }
             if (item.problem.empty()) {
                 item.problem = extend(batch, item);
+            } else {
+                code_ = item.code;
             }
             if (!item.problem.empty()) {
                 fail({batch.file, item.number, item.place}, item.problem);
@@ -274,13 +281,13 @@ class Importer {
         }
         if (!batch.problem.empty()) {
             failure_ = batch.items.empty() ? fmt::format("{}: {}", batch.file, batch.problem)
-                                           : fmt::format("{}: behind block {}: {}", batch.file,
+                                           : fmt::format("{}: after block {}: {}", batch.file,
                                                          batch.items.back().number, batch.problem);
         }
     }
 
     void fail(const Place& at, const std::string& why) {
-        failure_ = fmt::format("{}: block {} (number {} of the file): {}", at.file, at.number,
+        failure_ = fmt::format("{}: block {} (entry {} in the file): {}", at.file, at.number,
                                at.in_file, why);
     }
 
@@ -299,11 +306,13 @@ class Importer {
         }
         if (options_.rules_are_new && progress_.imported == 0 && options_.rules_found) {
             if (const auto kept = options_.rules_found(chain_.config(), {}); !kept) {
+                code_ = tool_error::TOOL_STORAGE_FAILED;
                 fail(held.place, kept.error());
                 return false;
             }
         }
         if (const auto committed = chain_.gather(held.block, chain_.applied_index()); !committed) {
+            code_ = tool_error::TOOL_STORAGE_FAILED;
             fail(held.place,
                  fmt::format("cannot be stored: {}: {}", to_string(committed.error().error),
                              committed.error().detail));
@@ -324,7 +333,8 @@ class Importer {
         }
         // The view must show all blocks below.
         if (const auto written = chain_.write_gathered(); !written) {
-            return fmt::format("blocks below cannot be stored: {}", written.error().detail);
+            code_ = tool_error::TOOL_STORAGE_FAILED;
+            return fmt::format("the preceding blocks cannot be stored: {}", written.error().detail);
         }
         const Trust trust = KnownMinters(*chain_.view()).judge(*held.block->executed()->block);
         // The block after the next one tells whether the next one is as it was.
@@ -334,14 +344,14 @@ class Importer {
         const bool doubtful =
             trust == Trust::damaged || (trust == Trust::renamed && !child_is_whole);
         if (doubtful && (has_child || options_.check_last_seal)) {
-            return "the header is damaged: its seal is not by the node that it names, and no next "
-                   "block confirms its hash (--any-seal takes a last block like this)";
+            return "the header is damaged: its seal is not signed by the minter that it names, and "
+                   "no following block confirms its hash (--any-seal accepts such a last block)";
         }
         // If the next block fits but for the hash that it names, one of the two is damaged.
         if (trust != Trust::whole && has_child && child_is_whole && fits(held, *child)) {
-            return fmt::format("the header is damaged: its hash is {}, but the next block names {}",
-                               to_hex0x(held.block->hash()),
-                               to_hex0x(child->block->header.parent_hash));
+            return fmt::format(
+                "the header is damaged: its hash is {}, but the next block has the parent hash {}",
+                to_hex0x(held.block->hash()), to_hex0x(child->block->header.parent_hash));
         }
         return {};
     }
@@ -361,6 +371,7 @@ class Importer {
         const types::Header& header = decoded.block->header;
         const uint64_t next = chain_.head_number() + 1;
         if (header.number > next) {
+            code_ = IMPORT_BLOCKS_MISSING;
             return fmt::format("the chain ends at block {}: import the blocks from {} on first",
                                next - 1, next);
         }
@@ -378,12 +389,14 @@ class Importer {
                 return problem;
             }
             if (!block) {
-                block_rejected_ = true;
+                code_ = IMPORT_BLOCK_REJECTED;
                 return describe(fault) + advice(fault, header.number);
             }
         }
         if (!block) {
-            block_rejected_ = block.error().error != execution::BlockError::state_unreadable;
+            code_ = block.error().error == execution::BlockError::state_unreadable
+                        ? tool_error::TOOL_STORAGE_FAILED
+                        : IMPORT_BLOCK_REJECTED;
             return describe(block.error());
         }
         held_ = Held{.block = *std::move(block), .place = {batch.file, item.number, item.place}};
@@ -402,17 +415,20 @@ class Importer {
                 continue;
             }
             if (!options_.detect_rules) {
+                code_ = IMPORT_RULES_MISMATCH;
                 chain_.amend_rules(before);
                 problem = fmt::format(
-                    "it does not fit the rules that were told, but others do: {}. Import again "
-                    "without --rules and --code-size, which finds them",
+                    "the block is invalid under the specified rules but valid under others: {}. "
+                    "Import again without --rules and --code-size to detect the rules "
+                    "automatically",
                     candidate.what);
                 return out;
             }
-            logger::info("import", "{}: going on with those rules", candidate.what);
+            logger::info("import", "{}; continuing with the matching rules", candidate.what);
             if (options_.rules_found) {
                 if (const auto kept = options_.rules_found(candidate.config, candidate.what);
                     !kept) {
+                    code_ = tool_error::TOOL_STORAGE_FAILED;
                     problem = kept.error();
                 }
             }
@@ -428,9 +444,10 @@ class Importer {
         if (!classic || fault.error == BlockError::invalid_transaction) {
             return {};
         }
-        return "; neither the rules of GoQuorum before 2.6 nor those after it fit: the block is "
-               "damaged, the genesis is not that of this chain, or contracts above its "
-               "maxCodeSize were allowed at the time (--code-size BLOCK:KIB)";
+        return "; the block is invalid under the rules of GoQuorum both before and since 2.6. It "
+               "is damaged, the genesis file belongs to another chain, or contracts larger than "
+               "the genesis file's maxCodeSize were allowed at the time (see --code-size "
+               "BLOCK:KIB)";
     }
 
     void tell(bool last) {
@@ -460,7 +477,7 @@ class Importer {
     std::shared_ptr<const chain::ChainView> known_;  ///< The chain as it was at the start.
     types::ChainConfig config_;  ///< Likewise: decoding does not depend on what is searched.
     std::string failure_;
-    bool block_rejected_ = false;
+    ErrorCode code_ = IMPORT_FILE_INVALID;  ///< Code of `failure_`.
     bool stopped_ = false;
 };
 
