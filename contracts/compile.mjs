@@ -28,7 +28,7 @@ function compile(files, runs, viaIR = false) {
             outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object', 'evm.deployedBytecode.object'] } } },
     }), { import: (/** @type {string} */ path) => {
         const file = fileURLToPath(new URL(`node_modules/${path}`, import.meta.url));
-        return existsSync(file) ? { contents: readFileSync(file, 'utf8') } : { error: `there is no ${path}` };
+        return existsSync(file) ? { contents: readFileSync(file, 'utf8') } : { error: `import not found: ${path}` };
     } }));
     const errors = (output.errors ?? []).map((one) => one.formattedMessage).filter((text) => !text.includes('older than constantinople is deprecated'));
     if (errors.length > 0) throw new Error(errors.join('\n'));
@@ -48,7 +48,7 @@ export function compilePermission() {
     return files.map((file) => file.slice(0, -4)).filter((name) => name !== 'Managed').map((name) => {
         const { abi, evm } = output[`permission/${name}.sol`][name];
         const code = evm.deployedBytecode.object;
-        if (code.length / 2 > CODE_BYTES_MAX) throw new Error(`${name} has ${code.length / 2} bytes of code, and a ledger takes ${CODE_BYTES_MAX}`);
+        if (code.length / 2 > CODE_BYTES_MAX) throw new Error(`${name} has ${code.length / 2} bytes of code, but the limit is ${CODE_BYTES_MAX}`);
         return { name, abi, code };
     });
 }

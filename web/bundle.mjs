@@ -53,7 +53,7 @@ export async function bundle(page) {
         plugins: [svelte(HERE)],
         logLevel: 'warning',
     });
-    if (built.warnings.length > 0) throw new Error('the warnings above are to be mended');
+    if (built.warnings.length > 0) throw new Error('the build produced warnings: fix those printed above');
     const files = built.outputFiles.map((file) => ({ path: `/${basename(file.path)}`, bytes: Buffer.from(file.contents) }));
     const icon = readFileSync(join(HERE, 'shared/icon.svg'));
     files.push({ path: `/icon-${hashOf(icon).slice(0, 8)}.svg`, bytes: icon });

@@ -20,7 +20,7 @@ function passOn(target, from, to) {
         to.writeHead(answer.statusCode, answer.headers);
         answer.pipe(to);
     });
-    onward.on('error', () => to.writeHead(502, { 'content-type': 'text/plain' }).end('the node does not answer\n'));
+    onward.on('error', () => to.writeHead(502, { 'content-type': 'text/plain' }).end('the backend is not responding\n'));
     from.pipe(onward);
 }
 

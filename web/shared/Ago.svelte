@@ -6,7 +6,7 @@
 </script>
 
 {#if time === null}
-    <span class="muted">{full ? 'The genesis block tells no time' : 'at the beginning'}</span>
+    <span class="muted">{full ? 'The genesis block has no timestamp' : 'at genesis'}</span>
 {:else if full}
     <time datetime={new Date(time).toISOString()}>{fullTime(time)}</time> <span class="muted whole">({ago(time, clock.now, language)})</span>
 {:else}

@@ -63,8 +63,8 @@
         {#if here.route.view === 'home'}
             <Home />
         {:else if here.route.view === 'unknown'}
-            <h1>There is nothing here</h1>
-            <Notice>The address of this page leads nowhere. Search above, or go to <a href="#/">the newest blocks</a>.</Notice>
+            <h1>Page not found</h1>
+            <Notice>This URL is not a page of the explorer. Search above, or go to <a href="#/">the newest blocks</a>.</Notice>
         {:else if inspect}
             {#if here.route.view === 'block'}<inspect.Block id={here.route.value} />
             {:else if here.route.view === 'tx'}<inspect.Transaction hash={here.route.value} />
@@ -78,7 +78,7 @@
     {/key}
 </main>
 <footer>
-    <p>This page is served by the node itself and asks nobody else.</p>
+    <p>The node serves this page itself. The page contacts no other server.</p>
     <p><a href="./licences.txt">Licences</a></p>
 </footer>
 <Away />

@@ -17,10 +17,10 @@ export async function find(typed: string): Promise<string> {
         const [transaction, header] = await askEach([['eth_getTransactionByHash', hash], ['eth_getHeaderByHash', hash]]);
         if (transaction && !(transaction instanceof Error)) return linkTo('tx', hash);
         if (header && !(header instanceof Error)) return linkTo('block', hash);
-        throw new Error('This node knows no block and no transaction with this hash. One that was sent just now may take a moment.');
+        throw new Error('This node has no block or transaction with this hash. A transaction that was just sent may take a moment to appear.');
     }
     if (digits) {
         throw new Error(`That has ${digits.length} hexadecimal digits. A hash has 64, an address 40; block numbers are decimal.`);
     }
-    throw new Error(`That is none of what can be found here: ${ACCEPTED}.`);
+    throw new Error(`The search does not recognise this. Enter ${ACCEPTED}.`);
 }

@@ -18,7 +18,7 @@ function parseList(text: string, hint: string): unknown {
     try {
         return JSON.parse(quoted);
     } catch {
-        throw new Error(`Write a list in square brackets, such as ${hint}; texts in double quotes.`);
+        throw new Error(`Write a list in square brackets, such as ${hint}; put strings in double quotes.`);
     }
 }
 
@@ -34,7 +34,7 @@ function parseInteger(type: string, text: string): bigint {
     const signed = type.startsWith('int');
     const most = 2n ** (signed ? bits - 1n : bits) - 1n;
     if (value > most || value < (signed ? -most - 1n : 0n)) {
-        throw new Error(value < 0n && !signed ? 'It cannot be negative.' : `That is too large for ${type}: the most is ${most}.`);
+        throw new Error(value < 0n && !signed ? 'The value cannot be negative.' : `That is too large for ${type}: the maximum is ${most}.`);
     }
     return value;
 }
@@ -54,7 +54,7 @@ function parseAddress(text: string): string {
     try {
         return getAddress(value);
     } catch {
-        throw new Error('There is a typing error in this address: its capital letters do not match its digits.');
+        throw new Error('This address has an invalid checksum. Check it for a typing error.');
     }
 }
 
@@ -63,7 +63,7 @@ function fit(param: ParamType, value: unknown): unknown {
     if (baseType === 'array') {
         if (!Array.isArray(value)) throw new Error(`Write a list in square brackets, such as ${hintOf(param)}.`);
         if (param.arrayLength !== -1 && value.length !== param.arrayLength) {
-            throw new Error(`It takes ${param.arrayLength} values, not ${value.length}.`);
+            throw new Error(`This array needs ${param.arrayLength} values, not ${value.length}.`);
         }
         return value.map((item) => fit(param.arrayChildren!, item));
     }
@@ -80,7 +80,7 @@ function fit(param: ParamType, value: unknown): unknown {
         if (value !== true && value !== false) throw new Error('Write true or false.');
         return value;
     }
-    if (typeof value !== 'string') throw new Error(`${JSON.stringify(value)} is no ${param.type}.`);
+    if (typeof value !== 'string') throw new Error(`${JSON.stringify(value)} is not a valid ${param.type}.`);
     if (baseType === 'string') return value;
     if (baseType === 'address') return parseAddress(value);
     return baseType.startsWith('bytes') ? parseBytes(baseType, value) : parseInteger(baseType, value);

@@ -88,11 +88,11 @@ export const movedBy = (log: Log, event: Decoded | null): string | null =>
 
 export function decodeResult(coder: Interface, fragment: FunctionFragment, data: Hex): Value[] {
     if (data === '0x' && fragment.outputs.length > 0) {
-        throw new Error('The contract answered nothing: it does not have this function, or the ABI belongs to another one.');
+        throw new Error('The contract returned no data: it does not have this function, or the ABI belongs to another contract.');
     }
     try {
         return valuesOf(fragment.outputs, coder.decodeFunctionResult(fragment, data));
     } catch {
-        throw new Error(`The answer does not fit the ABI: ${data}`);
+        throw new Error(`The returned data does not match the ABI: ${data}`);
     }
 }

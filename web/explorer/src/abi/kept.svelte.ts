@@ -34,8 +34,8 @@ function store(list: Kept[]) {
     try {
         localStorage.setItem(STORE, JSON.stringify(list));
     } catch {
-        throw new Error('This browser does not let the page keep it: its storage is full or switched off. ' +
-            'Forget ABIs that you no longer need.');
+        throw new Error('The ABI could not be saved: the browser storage is full or disabled. ' +
+            'Remove ABIs that you no longer need.');
     }
     shelf.list = list;
 }

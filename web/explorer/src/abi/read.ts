@@ -16,7 +16,7 @@ const object = (value: unknown): Json => typeof value === 'object' && value !== 
 
 function parse(text: string): unknown {
     const trimmed = text.replace(/^\ufeff/, '').trim();
-    if (trimmed === '') throw new Error('There is nothing in it.');
+    if (trimmed === '') throw new Error('The file is empty.');
     try {
         return JSON.parse(trimmed);
     } catch (error) {
@@ -31,7 +31,7 @@ function entriesOf(json: unknown): unknown[] {
     const found = Array.isArray(json) ? json : abi ?? object(output).abi;
     const list = typeof found === 'string' ? parse(found) : found;
     if (!Array.isArray(list)) {
-        throw new Error('There is no ABI in it. An ABI is a JSON array, or the "abi" of a file that a compiler wrote.');
+        throw new Error('No ABI was found. An ABI is a JSON array, or the "abi" of a file that a compiler wrote.');
     }
     return list;
 }
@@ -60,7 +60,7 @@ export function readAbi(text: string, fileName = ''): Found {
             return [];
         }
     });
-    if (fragments.length === 0) throw new Error('The ABI in it is empty: it names no function and no event.');
+    if (fragments.length === 0) throw new Error('The ABI is empty: it has no functions or events.');
     const functions = fragments.filter((fragment) => fragment instanceof FunctionFragment);
     return {
         name: nameIn(json, fileName),

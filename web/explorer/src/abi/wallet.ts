@@ -21,6 +21,6 @@ export async function sendByWallet(to: Hex, data: Hex, value: bigint): Promise<H
         return await provider.request({ method: 'eth_sendTransaction', params: [transaction] }) as Hex;
     } catch (error) {
         const { code, message } = error as { code?: number; message?: string };
-        throw new Error(code === 4001 ? 'The wallet was told not to send it.' : message ?? String(error));
+        throw new Error(code === 4001 ? 'The transaction was rejected in the wallet.' : message ?? String(error));
     }
 }

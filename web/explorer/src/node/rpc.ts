@@ -29,19 +29,19 @@ async function post(body: unknown): Promise<unknown> {
             signal: AbortSignal.timeout(TIMEOUT_MS),
         });
     } catch {
-        throw new AwayError('The node does not answer. It may be restarting, or the network is down.');
+        throw new AwayError('The node is not responding. It may be restarting, or the network is down.');
     }
     const text = await response.text();
     try {
         return JSON.parse(text);
     } catch {
-        throw new AwayError(`The node answered with status ${response.status}: ${text.slice(0, 200) || response.statusText}`);
+        throw new AwayError(`The node responded with HTTP status ${response.status}: ${text.slice(0, 200) || response.statusText}`);
     }
 }
 
 function errorOf({ code, message, data }: NonNullable<Answer['error']>): RpcError {
-    if (code === 4444) return new RpcError(`This node does not have that, or not yet: ${message}`, code, data);
-    if (code === -32601) return new RpcError(`The node does not serve what the page needs: ${message}. Is eth in --http.api?`, code, data);
+    if (code === 4444) return new RpcError(`This node does not have the requested data: ${message}`, code, data);
+    if (code === -32601) return new RpcError(`The node does not serve a method that this page needs: ${message}. Check that --http.api includes eth.`, code, data);
     return new RpcError(message, code, data);
 }
 
@@ -51,11 +51,11 @@ export async function askEach(calls: Call[]): Promise<unknown[]> {
     for (let start = 0; start < calls.length; start += BATCH) {
         const part = calls.slice(start, start + BATCH);
         const answers = await post(part.map(([method, ...params], id) => ({ jsonrpc: '2.0', id, method, params })));
-        if (!Array.isArray(answers)) throw errorOf((answers as Answer).error ?? { code: 0, message: 'the answer is no batch' });
+        if (!Array.isArray(answers)) throw errorOf((answers as Answer).error ?? { code: 0, message: 'The response of the node is not a JSON-RPC batch.' });
         const byId = new Map((answers as Answer[]).map((answer) => [answer.id, answer]));
         part.forEach((_, id) => {
             const answer = byId.get(id);
-            results.push(!answer ? new RpcError('The node left this question out.', 0)
+            results.push(!answer ? new RpcError('The node returned no result for this call.', 0)
                 : answer.error ? errorOf(answer.error) : answer.result);
         });
     }

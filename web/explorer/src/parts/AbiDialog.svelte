@@ -86,7 +86,7 @@
     aria-labelledby="abi-title">
     <form onsubmit={submit} novalidate>
         <h2 id="abi-title">Add an ABI</h2>
-        <p class="muted">As the compiler wrote it: a JSON array, or the file of Hardhat, Foundry or Truffle. It stays in this browser.</p>
+        <p class="muted">Choose a JSON ABI or an artifact from Hardhat, Foundry or Truffle. It is saved only in this browser.</p>
         <div class="field">
             <label for="abi-file">File</label>
             <input id="abi-file" type="file" accept=".json,.abi,.txt" onchange={choose} />
@@ -99,7 +99,7 @@
             </div>
         {:else}
             <p class="summary">{plural(found.functions, 'function')} and {plural(found.events, 'event')}{#if found.skipped > 0};
-                {plural(found.skipped, 'entry', 'entries')} left out that no ABI can have{/if}.</p>
+                {plural(found.skipped, 'entry', 'entries')} skipped as invalid{/if}.</p>
             <div class="field">
                 <label for="abi-name">Name</label>
                 <input id="abi-name" type="text" maxlength="100" autocomplete="off" bind:value={name} />
@@ -108,17 +108,17 @@
                 <legend>Use it for</legend>
                 <label><input type="radio" bind:group={everywhere} value={false} />
                     {addition.address ? `this contract, ${shorten(addition.address)}` : 'one contract'}</label>
-                <label><input type="radio" bind:group={everywhere} value={true} /> every contract that fits</label>
+                <label><input type="radio" bind:group={everywhere} value={true} /> every matching contract</label>
             </fieldset>
             {#if !everywhere && !addition.address}
-                <div class="field"><label for="abi-address">Its address</label>
+                <div class="field"><label for="abi-address">Contract address</label>
                     <input id="abi-address" type="text" class="mono" placeholder="0x…" autocomplete="off" spellcheck="false"
                         bind:value={address} /></div>
             {/if}
         {/if}
         <p class="problem" role="alert">{problem}</p>
         <div class="buttons">
-            <button type="submit" class="main">Keep</button>
+            <button type="submit" class="main">Save</button>
             {#if waiting.length > 0}<button type="button" onclick={nextFile}>Skip</button>{/if}
             <button type="button" onclick={close}>Cancel</button>
         </div>

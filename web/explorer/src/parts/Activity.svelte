@@ -53,15 +53,15 @@
     <section class="activity">
         <div class="looked">
             <p role="status">
-                {#if walking}Looking through the blocks, {whole(Math.max(0, seen.next))} is next…
-                {:else if seen.next < 0}Looked through all {plural(looked, 'block')}.
-                {:else}Looked through {plural(looked, 'block')}, back to {whole(seen.next + 1)}.{/if}
+                {#if walking}Scanning blocks; block {whole(Math.max(0, seen.next))} is next…
+                {:else if seen.next < 0}Scanned all {plural(looked, 'block')}.
+                {:else}Scanned {plural(looked, 'block')}, back to {whole(seen.next + 1)}.{/if}
             </p>
             <div class="buttons">
-                {#if newer > 0}<button type="button" onclick={begin} disabled={walking}>Look at {plural(newer, 'newer block')}</button>{/if}
-                {#if seen.next >= 0}<button type="button" onclick={goOn} disabled={walking}>Look further back</button>{/if}
+                {#if newer > 0}<button type="button" onclick={begin} disabled={walking}>Scan {plural(newer, 'newer block')}</button>{/if}
+                {#if seen.next >= 0}<button type="button" onclick={goOn} disabled={walking}>Scan older blocks</button>{/if}
             </div>
-            <progress max={seen.top + 1} value={looked} aria-label="Blocks looked through"></progress>
+            <progress max={seen.top + 1} value={looked} aria-label="Blocks scanned"></progress>
         </div>
         {#if problem}<Notice retry={goOn}>{problem}</Notice>{/if}
         <div class="lists">
@@ -74,7 +74,7 @@
                         {/each}
                     </ol>
                     <Pager bind:page size={SIZE} count={seen.transactions.length} what="transactions" />
-                {:else if !walking}<p class="empty">None in the blocks that were looked through.</p>{/if}
+                {:else if !walking}<p class="empty">No transactions in the scanned blocks.</p>{/if}
             </section>
             <section class="panel">
                 <h2>Events <span class="muted">{seen.logs.length || ''}</span></h2>
@@ -85,7 +85,7 @@
                             {/each}
                     </ol>
                     <Pager bind:page={logPage} size={SIZE} count={seen.logs.length} what="events" />
-                {:else if !walking}<p class="empty">No event of this address, or that names it.</p>{/if}
+                {:else if !walking}<p class="empty">No events from or about this address in the scanned blocks.</p>{/if}
             </section>
         </div>
     </section>

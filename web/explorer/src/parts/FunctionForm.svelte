@@ -73,12 +73,12 @@
                 <p class="problem" id="{uid}-{i}-problem">{problems[i] ?? ''}</p>
             </div>
         {/each}
-        {#if !writes}<button type="submit" disabled={busy}>Ask</button>
+        {#if !writes}<button type="submit" disabled={busy}>Call</button>
         {:else if wallet()}<button type="submit" disabled={busy}>{busy ? 'Waiting for the wallet…' : 'Send with the wallet'}</button>
         {:else}<button type="submit" disabled>No wallet in this browser</button>{/if}
     </form>
     <div class="outcome" role="status">
-        {#if result}{#if result.length > 0}<Values values={result} />{:else}<p>Done; it answers nothing.</p>{/if}{/if}
+        {#if result}{#if result.length > 0}<Values values={result} />{:else}<p>The call succeeded and returned no value.</p>{/if}{/if}
         {#if sent}<p>Sent: <Id kind="tx" value={sent} full /></p>{/if}
         {#if refusal}<p class="problem"><LongText text={refusal.text} /></p>{#if refusal.values}<Values values={refusal.values} />{/if}{/if}
     </div>

@@ -18,21 +18,20 @@
     <h2>Contract</h2>
     {#if !own}
         <p class="empty">
-            {functions.length > 0 ? 'These functions are known without an ABI.' : 'Nothing here says what this contract can do.'}
+            {functions.length > 0 ? 'These functions are known without an ABI.' : 'The functions of this contract are unknown.'}
             <button type="button" class="link" onclick={add}>Add its ABI</button>, or drop the file anywhere on this page,
             to see and use all of them.
             </p>
     {/if}
     {#if plain.length > 0}<Readings {address} functions={plain} />{/if}
     {#if asked.length > 0}
-        <h3>Ask</h3>
+        <h3>Read</h3>
         {#each asked as { coder, fragment } (fragment.selector)}<FunctionForm {address} {coder} {fragment} />{/each}
     {/if}
     {#if writing.length > 0}
-        <h3>Change</h3>
+        <h3>Write</h3>
         {#if !wallet()}
-            <p class="empty">Changes are signed by a wallet in the browser, and this browser has none.
-                With one, such as MetaMask, they can be made here.</p>
+            <p class="empty">To send transactions from this page, install a browser wallet such as MetaMask.</p>
         {/if}
         {#each writing as { coder, fragment } (fragment.selector)}<FunctionForm {address} {coder} {fragment} />{/each}
     {/if}

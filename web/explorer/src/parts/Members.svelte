@@ -7,7 +7,7 @@
     const connected = $derived(members.list.filter((member) => member.nodeActive).length);
 
     function progress(number: number | null): string {
-        if (number === null) return 'not heard yet';
+        if (number === null) return 'unknown';
         return number >= members.reached ? 'up to date' : `${whole(members.reached - number)} behind`;
     }
 </script>

@@ -19,7 +19,7 @@
         <dl class="facts">
             {#each roles as role (role.roleId)}
                 <div><dt>Role</dt>
-                    <dd><bdi>{name(role.roleId)}</bdi>: {role.isAdmin ? 'administers, everything' : role.allows}{role.active ? '' : ', given up'}</dd></div>
+                    <dd><bdi>{name(role.roleId)}</bdi>: {role.isAdmin ? 'administrator, all permissions' : role.allows}{role.active ? '' : ', removed'}</dd></div>
             {/each}
             {#each accounts as account (account.acctId)}
                 <div><dt>Account</dt><dd><Id kind="address" value={account.acctId} /> <bdi>{name(account.roleId)}</bdi>, {account.state}</dd></div>

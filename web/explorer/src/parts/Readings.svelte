@@ -18,7 +18,7 @@
             const values = decodeResult(coder, fragment, String(answer));
             return values.length === 1 ? { ...values[0]!, name } : { name, type: `${values.length} values`, parts: values };
         } catch (error) {
-            return { name, type: 'no answer', text: reasonOf(error, address).text };
+            return { name, type: 'error', text: reasonOf(error, address).text };
         }
     }
 

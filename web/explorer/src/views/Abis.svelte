@@ -11,25 +11,23 @@
     <h1>ABIs</h1>
     <p><button type="button" class="main" onclick={() => startAdding(null)}>Add an ABI</button></p>
 </div>
-<p>An ABI names what a contract can do and tell. With one, inputs and events
-    are shown by name, and the page of the contract offers its functions.
-    Drop a file anywhere, on any page. ABIs stay in this browser: the node never sees them.</p>
+<p>An ABI describes a contract's functions and events. With an ABI, the explorer decodes inputs and events and lets you call the contract. To add one, drop its file on any page. ABIs stay in this browser: the node never sees them.</p>
 
 {#if shelf.list.length > 0}
     <section class="panel">
-        <h2>{plural(shelf.list.length, 'ABI')} kept</h2>
+        <h2>{plural(shelf.list.length, 'ABI')} saved</h2>
         <ul class="rows">
             {#each shelf.list as { id, name, address, methods } (id)}
                 <li class="kept">
                     <bdi class="name">{cut(printable(name), 80)}</bdi>
                     <span class="muted">{plural(Object.keys(methods).length, 'function')}</span>
-                    <span>{#if address}<a class="mono" href="#/address/{address}">{address}</a>{:else}every contract that fits{/if}</span>
-                    <button type="button" onclick={() => forget(id)} aria-label="Forget {cut(printable(name), 80)}">Forget</button>
+                    <span>{#if address}<a class="mono" href="#/address/{address}">{address}</a>{:else}every matching contract{/if}</span>
+                    <button type="button" onclick={() => forget(id)} aria-label="Remove {cut(printable(name), 80)}">Remove</button>
                 </li>
             {/each}
         </ul>
     </section>
 {:else}
-    <section class="panel"><h2>None kept yet</h2>
-        <p class="empty">Tokens (ERC-20) are understood without one.</p></section>
+    <section class="panel"><h2>No saved ABIs</h2>
+        <p class="empty">ERC-20 tokens are decoded without an ABI.</p></section>
 {/if}

@@ -46,11 +46,11 @@
         {#if found.code === '0x' || delegate}
             <div><dt>Nonce</dt><dd>{whole(found.nonce)}
                 <span class="muted">{Number(found.nonce) === 1 ? 'transaction' : 'transactions'} sent</span></dd></div>{/if}
-        {#if delegate}<div><dt>Acts as</dt><dd><Id kind="address" value={delegate} full /></dd></div>
+        {#if delegate}<div><dt>Delegates to</dt><dd><Id kind="address" value={delegate} full /></dd></div>
         {:else if found.code !== '0x'}<div><dt>Code</dt><dd>{plural(found.code.length / 2 - 1, 'byte')}</dd></div>{/if}
         {#if found.token}
             <div><dt>Token</dt><dd>{amount(found.token.supply, found.token.decimals)} <bdi>{found.token.symbol}</bdi>
-                <span class="muted">in all, with {plural(found.token.decimals, 'decimal')}</span></dd></div>{/if}
+                <span class="muted">total supply, with {plural(found.token.decimals, 'decimal')}</span></dd></div>{/if}
     </dl>
     {#if found.code !== '0x'}<Functions {address} code={found.code} add={() => startAdding(address)} />{/if}
 {:else if account.problem}

@@ -65,7 +65,7 @@
         <h2>{found.transactions.length === 0 ? 'No transactions' : plural(found.transactions.length, 'transaction')}</h2>
         {#if found.transactions.length === 0}
             <p class="empty">{number === 0 ? 'The genesis block sets the first balances; it has no transactions.'
-                : 'Empty blocks confirm what came before them, for clients that wait for more than one block.'}</p>
+                : 'Empty blocks are created for clients that wait for several confirmations.'}</p>
         {:else if transactions.value}
             <ol class="rows">{#each transactions.value as transaction (transaction.hash)}<TransactionRow {transaction} />{/each}</ol>
             <Pager bind:page size={SIZE} count={found.transactions.length} what="transactions" />
@@ -76,7 +76,7 @@
     <Notice retry={block.load}>{block.problem}</Notice>
 {:else if found === null}
     <Notice>
-        {#if byHash}This node knows no block with the hash <span class="mono">{id}</span>.
+        {#if byHash}This node has no block with the hash <span class="mono">{id}</span>.
         {:else}There is no such block yet{#if live.number !== null}:
             the newest is <a href="#/block/{live.number}">{whole(live.number)}</a>{/if}.
             It appears here as soon as it is minted.{/if}

@@ -37,8 +37,8 @@
         {#if newest}
             <Ago time={timeOf(newest.header)} />, {counted(newest.count)}{#if minter !== null},
                 minted by member {minter}{/if}
-        {:else if live.state === 'away'}The node does not answer yet.
-        {:else}Asking the node…{/if}
+        {:else if live.state === 'away'}The node is not responding yet.
+        {:else}Connecting to the node…{/if}
     </p>
 </section>
 
@@ -46,9 +46,9 @@
 
 <div class="lists-head">
     <p class="muted">
-        {paused ? 'Paused.' : pointed ? 'The lists stand still while you are on them.' : 'New blocks come only when they are needed.'}
+        {paused ? 'Paused.' : pointed ? 'The lists pause while you point at them.' : 'Blocks are created only when they are needed.'}
     </p>
-    <button type="button" aria-pressed={paused} onclick={() => { paused = !paused; }}>{paused ? 'Go on' : 'Pause'}</button>
+    <button type="button" aria-pressed={paused} onclick={() => { paused = !paused; }}>{paused ? 'Resume' : 'Pause'}</button>
 </div>
 <div class="lists" role="group" aria-label="The newest blocks and transactions" {...hold}>
     <section class="panel">

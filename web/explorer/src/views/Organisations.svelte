@@ -20,19 +20,19 @@
 <svelte:head><title>Organisations · Otento</title></svelte:head>
 
 <h1>Organisations</h1>
-<p>What accounts and nodes may do on this ledger is decided on the ledger itself, by the administrators of its organisations.</p>
+<p>The administrators of these organisations set the permissions of accounts and nodes. The permissions are stored on the chain.</p>
 
 {#if permissions.problem}<Notice retry={permissions.load}>{permissions.problem}</Notice>{/if}
 {#if all === null}
-    <section class="panel"><h2>Everybody may do everything</h2><p class="empty">This ledger has no permission contracts, or its node does not tell.</p></section>
+    <section class="panel"><h2>No permissions are configured</h2><p class="empty">This chain has no permission contracts, or the node does not serve otento_permissions.</p></section>
 {:else if all}
     {#if all.pending}
         <section class="panel" aria-live="polite">
-            <h2>Waits for approval <span class="muted">{all.pending.votes} of {all.pending.voters} administrators have approved; a majority decides</span></h2>
+            <h2>Awaiting approval <span class="muted">{all.pending.votes} of {all.pending.voters} administrators have approved; a majority decides</span></h2>
             <dl class="facts">
-                <div><dt>What</dt><dd>{all.pending.what}: <bdi>{name(all.pending.orgId)}</bdi></dd></div>
+                <div><dt>Proposal</dt><dd>{all.pending.what}: <bdi>{name(all.pending.orgId)}</bdi></dd></div>
                 <div><dt>To approve</dt><dd>in <code>otento attach</code>: <span class="mono">{cut(printable(command), 600)}</span>
-                    <Copy text={command} what="call that approves" /></dd></div>
+                    <Copy text={command} what="approval command" /></dd></div>
             </dl>
         </section>
     {/if}

@@ -64,7 +64,7 @@
 {#if t}
     {#if failed}
         <div class="notice alarm">
-            <p><strong>Why it failed:</strong> {#if reason}<LongText text={reason.text} />{:else}playing it again…{/if}</p>
+            <p><strong>Why it failed:</strong> {#if reason}<LongText text={reason.text} />{:else}replaying the transaction…{/if}</p>
             {#if reason?.values}<Values values={reason.values} />{/if}
         </div>
     {/if}
@@ -72,7 +72,7 @@
         <div><dt>Hash</dt><dd><Id kind="tx" value={t.hash} full link={false} /></dd></div>
         <div><dt>Block</dt><dd>
             {#if header}<a href="#/block/{Number(header.number)}">{whole(header.number)}</a>
-            {:else}<span class="muted">none yet; this page looks again by itself</span>{/if}</dd></div>
+            {:else}<span class="muted">none yet; this page updates automatically</span>{/if}</dd></div>
         {#if header}<div><dt>Time</dt><dd><Ago time={timeOf(header)} full /></dd></div>{/if}
         <div><dt>From</dt><dd><Id kind="address" value={t.from} full /></dd></div>
         <div><dt>To</dt><dd>
@@ -97,14 +97,12 @@
                     </ol>
                 <Pager bind:page size={SIZE} count={receipt.logs.length} what="events" />
             {:else}
-                <p class="empty">{failed ? 'What fails leaves no events.' : 'It called nothing that tells of what it does.'}</p>
+                <p class="empty">{failed ? 'A failed transaction emits no events.' : 'This transaction emitted no events.'}</p>
             {/if}
         </section>
     {/if}
 {:else if found.problem}
     <Notice retry={found.load}>{found.problem}</Notice>
 {:else if t === null}
-    <Notice>This node knows no transaction with the hash <span class="mono">{hash}</span>. One that was sent just now
-        may take a moment: this page
-        looks again by itself.</Notice>
+    <Notice>This node has no transaction with the hash <span class="mono">{hash}</span>. A transaction that was just sent may take a moment to appear. This page updates automatically.</Notice>
 {/if}
