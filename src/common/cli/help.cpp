@@ -135,8 +135,8 @@ std::string help_text(const Program& program, std::span<const Flag> flags, const
     }
     if (!command.name.empty() && command.takes_program_flags && command.refusal.empty()) {
         out += '\n' + row({},
-                          fmt::format("The flags of '{0}' are understood, too; '{0} --help' lists "
-                                      "them.",
+                          fmt::format("This subcommand also accepts the flags of '{0}'. Run '{0} "
+                                      "--help' to list them.",
                                       program.name),
                           0);
     }

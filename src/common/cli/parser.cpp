@@ -84,10 +84,12 @@ class Parser {
                 continue;  // An unset variable in quotes.
             }
             if (trimmed(word).empty()) {
-                complain(out, fmt::format("unexpected argument \"{}\": the script has line ends of "
-                                          "Windows, and the flags of its next lines are not read; "
-                                          "save it with those of Unix",
-                                          printable(word)));
+                complain(
+                    out,
+                    fmt::format(
+                        "unexpected argument \"{}\": the script has Windows line endings, so the "
+                        "flags on its following lines are lost; save it with Unix line endings",
+                        printable(word)));
             } else if (!begins_flag(word)) {
                 out.positional.emplace_back(word);
             } else {
@@ -245,8 +247,8 @@ class Parser {
         const std::string text = printable(word);
         if (word == "true" || word == "false") {
             return fmt::format(
-                "unexpected argument \"{0}\": a switch takes its value behind an "
-                "equals sign, as in --flag={0}",
+                "unexpected argument \"{0}\": give a boolean flag its value with an equals sign, "
+                "as in --flag={0}",
                 text);
         }
         if (!command.name.empty() || program_.commands.size() == 1) {
@@ -271,10 +273,9 @@ Result<std::string, std::string> value_of(const Written& written) {
         return std::string("true");
     }
     if (written.flag->value.kind == ValueKind::toggle && begins_flag(written.value)) {
-        return Err(
-            fmt::format("{} and \"{}\" stand in one word: take away the quotes around "
-                        "several flags",
-                        written.source, printable(written.value)));
+        return Err(fmt::format(
+            "{} and \"{}\" were passed as one argument: remove the quotes around the flags",
+            written.source, printable(written.value)));
     }
     return written.value;
 }
@@ -287,8 +288,8 @@ void note_repetition(const Written& written, const std::string& value, const std
         return;
     }
     notices.push_back(flag.secret
-                          ? fmt::format("{} is given twice: the last one counts", written.source)
-                          : fmt::format("{} is given twice: \"{}\" counts, \"{}\" does not",
+                          ? fmt::format("{} is given twice: using the last value", written.source)
+                          : fmt::format("{} is given twice: using \"{}\" and ignoring \"{}\"",
                                         written.source, printable(value), printable(before)));
 }
 
@@ -305,7 +306,7 @@ Result<void, std::string> apply_all(const std::vector<Written>& flags,
         }
         if (written.flag->value.kind == ValueKind::path && trimmed(value).empty()) {
             notices.push_back(fmt::format(
-                "{}: its value is empty; is a variable of the script not set?", written.source));
+                "{}: the value is empty; check whether a shell variable is unset", written.source));
         }
     }
     return {};

@@ -126,8 +126,8 @@ TEST(Parser, errors_name_the_flag_the_value_and_the_way_out) {
     EXPECT_EQ(parse({"key", "new", "--fast"}).error,
               "unknown flag --fast for 'tool key new'; it belongs to 'tool'");
     EXPECT_EQ(parse({"--fast", "true"}).error,
-              "unexpected argument \"true\": a switch takes its value behind an equals sign, as in "
-              "--flag=true");
+              "unexpected argument \"true\": give a boolean flag its value with an equals sign, as "
+              "in --flag=true");
     EXPECT_EQ(parse({"--danger"}).error, "--danger is not supported: it would do harm");
     EXPECT_EQ(parse({"--danger=false"}).error, "");
 }
@@ -143,7 +143,7 @@ TEST(Parser, files_of_settings_are_read_first) {
 TEST(Parser, tells_what_was_taken_though_it_looks_odd) {
     EXPECT_EQ(parse({"--old", "x"}).arguments.notices, Words{"--old: has no effect"});
     EXPECT_EQ(parse({"--port", "1", "-p", "2"}).arguments.notices,
-              Words{"-p is given twice: \"2\" counts, \"1\" does not"});
+              Words{"-p is given twice: using \"2\" and ignoring \"1\""});
     EXPECT_TRUE(parse({"--port", "1", "-p", "1"}).arguments.notices.empty());
 }
 

@@ -27,7 +27,7 @@ constexpr KindWords words_of(ValueKind kind) noexcept {
         case ValueKind::toggle:
             return {"", "true or false"};
         case ValueKind::text:
-            return {"TEXT", "a text"};
+            return {"TEXT", "text"};
         case ValueKind::script:
             return {"SCRIPT", "a script"};
         case ValueKind::word:
@@ -201,11 +201,12 @@ Result<CleanValue, std::string> clean_path(std::string_view typed) {
         // Whoever has run on it for years goes on to do so.
         return CleanValue{
             .text = as_typed,
-            .notice = changed
-                          ? fmt::format("{} exists under this very name and is taken; rename "
-                                        "it, and repair the script or file that the name is from",
-                                        in_quotes(typed))
-                          : std::string()};
+            .notice =
+                changed
+                    ? fmt::format("{} exists under exactly this name, so it is used unchanged; "
+                                  "rename it and correct the script or file that supplies the name",
+                                  in_quotes(typed))
+                    : std::string()};
     }
     if (!meant) {
         return Err(std::move(meant).error());
@@ -235,11 +236,11 @@ Result<CleanValue, std::string> clean_host(std::string_view typed) {
         host = host.substr(0, host.find(':'));
     }
     if (port.size() > 1) {
-        return Err(
-            fmt::format("must be a host without port, {}: the port has a flag of its own", host));
+        return Err(fmt::format(
+            "must be a host without a port, such as {}; set the port with its own flag", host));
     }
     if (host == "*") {
-        return Err(std::string("must be 0.0.0.0 for all addresses"));
+        return Err(std::string("must be 0.0.0.0 to listen on all addresses"));
     }
     constexpr size_t HOST_BYTES_MAX = 253;  // RFC 1035
     const auto fits = [](char c) {
@@ -295,8 +296,9 @@ Result<CleanValue, std::string> clean_number(std::string_view typed, ValueKind k
     }
     const size_t colon = text.rfind(':');
     if (kind == ValueKind::port && colon != std::string::npos) {
-        return Err(fmt::format("must be a port without host, {}: the host has a flag of its own",
-                               text.substr(colon + 1)));
+        return Err(
+            fmt::format("must be a port without a host, such as {}; set the host with its own flag",
+                        text.substr(colon + 1)));
     }
     const bool has_decimals =
         kind == ValueKind::decimal || kind == ValueKind::ether || kind == ValueKind::seconds;

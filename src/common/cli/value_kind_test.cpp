@@ -74,11 +74,12 @@ TEST(ValueKind, a_host_is_a_name_or_an_address) {
     }
     EXPECT_EQ(clean(ValueKind::host, "[::1]"), "::1");
     EXPECT_EQ(clean(ValueKind::host, "http://127.0.0.1/"), "127.0.0.1");
-    EXPECT_EQ(clean(ValueKind::host, "127.0.0.1:21000"),
-              "error: must be a host without port, 127.0.0.1: the port has a flag of its own");
+    EXPECT_EQ(
+        clean(ValueKind::host, "127.0.0.1:21000"),
+        "error: must be a host without a port, such as 127.0.0.1; set the port with its own flag");
     EXPECT_EQ(clean(ValueKind::host, "https://[::1]:8545/x"),
-              "error: must be a host without port, ::1: the port has a flag of its own");
-    EXPECT_EQ(clean(ValueKind::host, "*"), "error: must be 0.0.0.0 for all addresses");
+              "error: must be a host without a port, such as ::1; set the port with its own flag");
+    EXPECT_EQ(clean(ValueKind::host, "*"), "error: must be 0.0.0.0 to listen on all addresses");
     for (const std::string_view none :
          {"a b", "a/b", "user@host", "256.1.1.1", "1.2.3.4.5", "1:2:3", "a,b", "a\x1b[2J", "://"}) {
         EXPECT_TRUE(clean(ValueKind::host, none).starts_with("error: ")) << none;
@@ -100,7 +101,7 @@ TEST(ValueKind, separators_in_numbers_are_refused_with_the_number) {
     EXPECT_EQ(clean(ValueKind::seconds, "0.125"), "0.125");
     EXPECT_EQ(clean(ValueKind::port, ":8545"), "8545");
     EXPECT_EQ(clean(ValueKind::port, "0.0.0.0:8545"),
-              "error: must be a port without host, 8545: the host has a flag of its own");
+              "error: must be a port without a host, such as 8545; set the host with its own flag");
 }
 
 TEST(ValueKind, accounts_are_addresses_or_places) {
@@ -141,7 +142,7 @@ TEST(ValueKind, a_path_that_exists_as_it_was_typed_is_taken_so) {
     std::filesystem::remove_all(folder);
     ASSERT_TRUE(taken);
     EXPECT_EQ(taken->text, odd);
-    EXPECT_NE(taken->notice.find("data\\r\" exists under this very name"), std::string::npos);
+    EXPECT_NE(taken->notice.find("data\\r\" exists under exactly this name"), std::string::npos);
     EXPECT_EQ(taken->notice.find('\r'), std::string::npos);
 }
 

@@ -25,10 +25,10 @@ struct Cause {
 [[nodiscard]] Result<uint64_t, Cause> decode_number64(Value value, std::string_view wanted);
 /// The height of a block, either way.
 [[nodiscard]] inline Result<uint64_t, Cause> decode_height(Value value) {
-    return decode_number64(value, "want a block number");
+    return decode_number64(value, "expected a block number");
 }
 [[nodiscard]] inline Result<uint64_t, Cause> decode_raft_id(Value value) {
-    return decode_number64(value, "want a raft ID");
+    return decode_number64(value, "expected a Raft ID");
 }
 /// `0x` and an even number of digits.
 [[nodiscard]] Result<Bytes, Cause> decode_data(Value value);

@@ -47,9 +47,10 @@ inline Result<Value, std::string> result_of(Value answers, std::string_view id) 
             return *result;
         }
         const auto error = answer.find("error");
-        return Err(error ? std::string(text_of(*error, "message")) : "an answer without result");
+        return Err(error ? std::string(text_of(*error, "message"))
+                         : "the JSON-RPC response has neither a result nor an error");
     }
-    return Err(std::string("not all calls were answered"));
+    return Err(std::string("the JSON-RPC batch response lacks the result of a call"));
 }
 
 }  // namespace otento::jsonrpc

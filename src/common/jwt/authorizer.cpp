@@ -48,7 +48,7 @@ bool Authorizer::read_keys_again() {
     }
     read_keys();
     if (const std::string problem = trouble(); !problem.empty()) {
-        logger::warn("rpc", "Keys of tokens not read reason=\"{}\"", problem);
+        logger::warn("rpc", "Could not reload the keys that verify tokens reason=\"{}\"", problem);
     }
     return true;
 }
@@ -64,17 +64,19 @@ std::string Authorizer::refusal_of(const Claims& claims) const {
         return "the token has expired";
     }
     if (std::max(claims.issued_at.value_or(0), claims.not_before.value_or(0)) > now_s + LEEWAY_S) {
-        return "the token is of the future: compare the clocks";
+        return "the token is not valid yet: check that the clocks of the client and the server "
+               "agree";
     }
     if (!claims.expires_at && claims.issued_at.value_or(0) < now_s - LEEWAY_S) {
-        return "the token is stale: one without 'exp' needs an 'iat' of the last 60 seconds";
+        return "the token is stale: a token without an 'exp' claim needs an 'iat' claim from the "
+               "last 60 seconds";
     }
     if (!rules_.issuer.empty() && claims.issuer != rules_.issuer) {
-        return "the token is of another issuer";
+        return "the token has the wrong issuer ('iss' claim)";
     }
     if (!rules_.audience.empty() &&
         std::ranges::find(claims.audience, rules_.audience) == claims.audience.end()) {
-        return "the token is made for another audience";
+        return "the token has the wrong audience ('aud' claim)";
     }
     return {};
 }
@@ -100,11 +102,11 @@ std::string Authorizer::refusal(std::string_view authorization) {
         case Keys::Answer::good:
             return refusal_of(token->claims);
         case Keys::Answer::forged:
-            return "the token's signature is not of its key";
+            return "the token's signature is invalid";
         case Keys::Answer::unknown_key:
             break;
     }
-    return "the token is signed with a key that is not known here";
+    return "the token is signed with an unknown key";
 }
 
 }  // namespace otento::jwt

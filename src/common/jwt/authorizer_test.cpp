@@ -45,15 +45,16 @@ TEST_F(AuthorizerTest, opens_for_good_tokens_of_the_right_time_issuer_and_audien
     clock.now_s = EXPIRES_AT + 61;
     EXPECT_EQ(door.refusal(bearer(testing::RS256)), "the token has expired");
     clock.now_s = ISSUED_AT - 61;
-    EXPECT_EQ(door.refusal(bearer(testing::RS256)),
-              "the token is of the future: compare the clocks");
+    EXPECT_EQ(
+        door.refusal(bearer(testing::RS256)),
+        "the token is not valid yet: check that the clocks of the client and the server agree");
 }
 
 TEST_F(AuthorizerTest, tokens_for_others_open_nothing) {
     EXPECT_EQ(make({.issuer = "https://evil.example"}).refusal(bearer(testing::RS256)),
-              "the token is of another issuer");
+              "the token has the wrong issuer ('iss' claim)");
     EXPECT_EQ(make({.audience = "ledge"}).refusal(bearer(testing::RS256)),
-              "the token is made for another audience");
+              "the token has the wrong audience ('aud' claim)");
 }
 
 TEST_F(AuthorizerTest, says_what_a_header_lacks) {
@@ -106,7 +107,7 @@ TEST_F(AuthorizerTest, withdrawn_keys_are_forgotten) {
     jwks = R"({"keys":[)" + jwks.substr(jwks.find(R"(,{"kty":"EC")") + 1);  // Without "r1".
     EXPECT_EQ(door.refusal(bearer(testing::RS256)), "");
     clock.now_s += 3'601;
-    EXPECT_NE(door.refusal(bearer(testing::RS256)).find("not known"), std::string::npos);
+    EXPECT_NE(door.refusal(bearer(testing::RS256)).find("unknown key"), std::string::npos);
 }
 
 }  // namespace

@@ -178,7 +178,7 @@ Result<Keys, std::string> Keys::published(std::string_view jwks) {
     const auto document = jsonrpc::parse(std::string(jwks), JWKS_LIMITS);
     const auto list = document ? document->root().find("keys") : std::nullopt;
     if (!list || !list->is_array()) {
-        return Err("no JSON Web Key Set: there is no list 'keys'");
+        return Err("not a JSON Web Key Set: the document has no 'keys' list");
     }
     std::vector<KeyPtr> keys;
     for (const Value value : *list) {
@@ -187,7 +187,7 @@ Result<Keys, std::string> Keys::published(std::string_view jwks) {
         }
     }
     if (keys.empty()) {
-        return Err("none of its keys is for RS256 (2048 bits or more) or ES256 signatures");
+        return Err("the key set has no key for RS256 (2048 bits or more) or ES256 signatures");
     }
     return Keys(std::move(keys));
 }

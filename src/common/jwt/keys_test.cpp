@@ -62,11 +62,11 @@ TEST(Keys, notice_every_changed_byte) {
 }
 
 TEST(Keys, say_what_is_wrong_with_a_key_set) {
-    EXPECT_NE(Keys::published("<html>").error().find("no list 'keys'"), std::string::npos);
-    EXPECT_NE(Keys::published(R"({"keys":{}})").error().find("no list 'keys'"), std::string::npos);
+    EXPECT_NE(Keys::published("<html>").error().find("no 'keys' list"), std::string::npos);
+    EXPECT_NE(Keys::published(R"({"keys":{}})").error().find("no 'keys' list"), std::string::npos);
     for (const char* useless : {R"({"keys":[]})", R"({"keys":[1,null,{"kty":"RSA"}]})",
                                 R"({"keys":[{"kty":"EC","crv":"P-256","x":"AA","y":"AA"}]})"}) {
-        EXPECT_NE(Keys::published(useless).error().find("none of its keys"), std::string::npos);
+        EXPECT_NE(Keys::published(useless).error().find("has no key for RS256"), std::string::npos);
     }
 }
 

@@ -19,7 +19,7 @@ Result<jsonrpc::Document, std::string> read_part(std::string_view part, std::str
         bytes ? jsonrpc::parse(std::string(bytes->begin(), bytes->end()), PART_LIMITS)
               : Result<jsonrpc::Document, jsonrpc::ParseError>(Err(jsonrpc::ParseError::malformed));
     if (!document || !document->root().is_object()) {
-        return Err("malformed token: its " + std::string(name) + " is no JSON object");
+        return Err("malformed token: its " + std::string(name) + " is not a JSON object");
     }
     return *std::move(document);
 }
@@ -41,7 +41,7 @@ Result<std::optional<int64_t>, std::string> time_of(Value object, std::string_vi
     const auto [end, error] = std::from_chars(text.begin(), text.end(), out);
     if (value->kind() != jsonrpc::Kind::number || error != std::errc{} ||
         (end != text.end() && *end != '.')) {
-        return Err("malformed token: '" + std::string(key) + "' is no time");
+        return Err("malformed token: '" + std::string(key) + "' is not a Unix timestamp");
     }
     return std::optional(out);
 }
@@ -81,17 +81,17 @@ Result<Token, std::string> read_token(std::string_view text) {
     const size_t first = text.find('.');
     const size_t second = first == std::string_view::npos ? first : text.find('.', first + 1);
     if (second == std::string_view::npos || text.find('.', second + 1) != std::string_view::npos) {
-        return Err("malformed token: want three parts with dots between them");
+        return Err("malformed token: expected three parts separated by dots");
     }
     TRY(const auto header, read_part(text.substr(0, first), "header"));
     TRY(const auto claims, read_part(text.substr(first + 1, second - first - 1), "payload"));
     // RFC 7515 4.1.11: what the sender wants understood and we do not understand is refused.
     if (header.root().find("crit")) {
-        return Err("the token has critical extensions, which are not understood");
+        return Err("the token has critical extensions ('crit' header), which are not supported");
     }
     auto signature = from_base64url(text.substr(second + 1));
     if (!signature) {
-        return Err("malformed token: its signature is no base64url");
+        return Err("malformed token: its signature is not valid base64url");
     }
     TRY(Claims read, read_claims(claims.root()));
     return Token{.algorithm = string_of(header.root(), "alg"),

@@ -56,7 +56,7 @@ TEST(Token, of_another_form_is_refused_with_the_cause) {
     EXPECT_NE(error("a.b.c.d").find("three parts"), std::string::npos);
     EXPECT_NE(error("!.e30.").find("header"), std::string::npos);
     EXPECT_NE(error(make("{}", "[]")).find("payload"), std::string::npos);
-    EXPECT_NE(error(make("{}", R"({"exp":"tomorrow"})")).find("'exp' is no time"),
+    EXPECT_NE(error(make("{}", R"({"exp":"tomorrow"})")).find("'exp' is not a Unix timestamp"),
               std::string::npos);
     EXPECT_NE(error(make("{}", R"({"exp":99999999999999999999})")).find("'exp'"),
               std::string::npos);

@@ -11,7 +11,8 @@ namespace otento::text {
 namespace {
 
 constexpr size_t CHARACTER_BYTES_MAX = 4;
-constexpr std::string_view ZERO_BYTES = "a zero byte: the file is damaged, or no text";
+constexpr std::string_view ZERO_BYTES =
+    "found a zero byte: the file is damaged or is not a text file";
 
 /// Eight characters of ASCII, none of them zero.
 bool is_plain(const char* bytes) noexcept {
@@ -93,8 +94,8 @@ size_t TextDecoder::take_utf8(std::string_view bytes, bool last, std::string& ou
                 break;
             }
             trouble_ = fmt::format(
-                "no UTF-8 text (byte 0x{:02x}): the file is in another encoding, such as Shift_JIS "
-                "or Windows-1252, or no text at all; save it as UTF-8",
+                "invalid UTF-8 (byte 0x{:02x}): the file is in another encoding, such as Shift_JIS "
+                "or Windows-1252, or is not a text file; save it as UTF-8",
                 static_cast<uint8_t>(bytes[at]));
             break;
         }
@@ -137,7 +138,7 @@ size_t TextDecoder::take_utf16(std::string_view bytes, bool last, std::string& o
         at += size;
     }
     if (last && at < bytes.size() && trouble_.empty()) {
-        trouble_ = "UTF-16 text that ends within a character; save the file as UTF-8";
+        trouble_ = "the UTF-16 text ends in the middle of a character; save the file as UTF-8";
     }
     append_lines(text, out);
     return at;

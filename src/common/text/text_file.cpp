@@ -35,8 +35,7 @@ Error failed(const std::string& path, const char* what) {
 }
 
 std::string too_large(const std::string& path, size_t bytes_max) {
-    return fmt::format("{}: larger than the {} MiB that such a file may have", path,
-                       bytes_max >> 20);
+    return fmt::format("{}: the file is larger than the limit of {} MiB", path, bytes_max >> 20);
 }
 
 /// Why a file of this kind is not read; empty for files, for pipes (`<(command)` of a shell), for
@@ -46,7 +45,7 @@ std::string_view why_no_file(int fd, const struct stat& status) noexcept {
         return {};
     }
     if (S_ISDIR(status.st_mode)) {
-        return "is a folder, not a file";
+        return "is a directory, not a file";
     }
     const bool nothing = S_ISCHR(status.st_mode) && status.st_rdev == makedev(1, 3);
     return nothing || ::isatty(fd) == 1 ? std::string_view{} : "is a device, not a file";

@@ -53,14 +53,14 @@ TEST(TextFile, the_same_text_however_it_was_saved) {
 }
 
 TEST(TextFile, names_the_line_and_the_way_out_where_nobody_can_tell_the_encoding) {
-    EXPECT_EQ(
-        text_of("a\nb\n\x93\xfa\x96\x7b"),  // Shift_JIS
-        "error: f: line 3: no UTF-8 text (byte 0x93): the file is in another encoding, such as "
-        "Shift_JIS or Windows-1252, or no text at all; save it as UTF-8");
+    EXPECT_EQ(text_of("a\nb\n\x93\xfa\x96\x7b"),  // Shift_JIS
+              "error: f: line 3: invalid UTF-8 (byte 0x93): the file is in another encoding, such "
+              "as Shift_JIS or Windows-1252, or is not a text file; save it as UTF-8");
     EXPECT_EQ(text_of("[\"half\n\0\0\0\0"s),
-              "error: f: line 2: a zero byte: the file is damaged, or no text");
+              "error: f: line 2: found a zero byte: the file is damaged or is not a text file");
     EXPECT_EQ(text_of(utf16(u"ab") + "c"),
-              "error: f: line 1: UTF-16 text that ends within a character; save the file as UTF-8");
+              "error: f: line 1: the UTF-16 text ends in the middle of a character; save the file "
+              "as UTF-8");
     EXPECT_EQ(text_of(utf16(u"ab") + "\x01\xd8z\0"s),
               "error: f: line 1: damaged UTF-16 text; save the file as UTF-8");
 }
@@ -84,7 +84,7 @@ TEST(TextFile, refuses_at_once_what_is_no_file_of_the_kind) {
     const testing::TemporaryFolder folder;
     const std::string path = folder.path() + "/f";
     EXPECT_EQ(read_text_file(folder.path()).error().message,
-              folder.path() + " is a folder, not a file");
+              folder.path() + " is a directory, not a file");
     EXPECT_EQ(read_text_file("/dev/zero").error().message, "/dev/zero is a device, not a file");
     EXPECT_EQ(read_text_file("/dev/null").value(), "") << "the usual way to say: nothing";
     EXPECT_EQ(read_text_file(path).error().message,
@@ -94,7 +94,7 @@ TEST(TextFile, refuses_at_once_what_is_no_file_of_the_kind) {
     }
     std::filesystem::resize_file(path, uintmax_t{1} << 40);  // A hole: takes no room.
     EXPECT_EQ(read_text_file(path).error().message,
-              path + ": larger than the 16 MiB that such a file may have");
+              path + ": the file is larger than the limit of 16 MiB");
 }
 
 TEST(TextFile, what_is_written_reads_back) {

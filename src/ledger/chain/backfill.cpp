@@ -17,7 +17,7 @@ namespace {
     auto outcomes = decode_receipts(receipts);
     if (!outcomes || outcomes->size() != block.transactions.size() ||
         execution::receipts_root(*outcomes) != block.header.receipts_root) {
-        return Err(std::string("its receipts are not those of the header"));
+        return Err(std::string("its receipts do not match the header's receipts root"));
     }
     uint64_t gas_before = 0;
     for (size_t i = 0; i < outcomes->size(); ++i) {
@@ -55,7 +55,8 @@ namespace {
             return Err(fmt::format("block {}: {}", number, decoded[i].error().detail));
         }
         if (decoded[i]->hash != expected) {
-            return Err(fmt::format("block {} is not the one that its child names", number));
+            return Err(
+                fmt::format("block {} does not match the parent hash in the next block", number));
         }
         expected = decoded[i]->block->header.parent_hash;
         auto proven = prove(*std::move(decoded[i]), newest_first[i].receipts);
@@ -121,7 +122,7 @@ Result<Backfill, std::string> Backfill::of(std::shared_ptr<ViewSource> source) {
     }
     TRY(const auto above, source->blocks.header(begin));
     if (!above) {
-        return Err(fmt::format("block {} should be here and is not", begin));
+        return Err(fmt::format("block {} is missing from the database", begin));
     }
     return Backfill(std::move(source), above->parent_hash);
 }
@@ -193,7 +194,7 @@ Result<void, std::string> checkpoint_state(const database::KeyValueStore& store,
     const BlockStore blocks(**copy, BlockStore::first_column(), {});
     TRY(const auto head, blocks.head());
     if (!head) {
-        return Err(std::string("the state has no head"));
+        return Err(std::string("the database has no head block"));
     }
     auto batch = (*copy)->batch();
     TRY_VOID(blocks.stage_newest(batch, BlockStore(store, BlockStore::first_column(), {}),

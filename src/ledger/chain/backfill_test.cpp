@@ -273,11 +273,11 @@ TEST_F(BackfillTest, what_is_not_proven_is_not_taken) {
         EXPECT_NE(taken.error().find(why), std::string::npos) << taken.error();
         EXPECT_EQ(missing.wanted(), HEIGHT - 1) << "all or none";
     };
-    refused({whole[1]}, "block 299 is not the one that its child names");
-    refused({whole[0], whole[2]}, "block 298 is not the one that its child names");
+    refused({whole[1]}, "block 299 does not match the parent hash in the next block");
+    refused({whole[0], whole[2]}, "block 298 does not match the parent hash in the next block");
     auto changed = whole;
     changed[2].receipts = {0xc0};
-    refused(changed, "block 297: its receipts are not those of the header");
+    refused(changed, "block 297: its receipts do not match the header's receipts root");
     changed = whole;
     changed[1].receipts.pop_back();
     refused(changed, "block 298: its receipts");

@@ -194,7 +194,7 @@ std::optional<uint64_t> BlockStore::block_of(const database::Damage& damage) {
 
 void BlockStore::report_missing(uint64_t number) const {
     kv_.report_damage(column(bodies), number_key(number),
-                      fmt::format("block {} should be here and is not", number));
+                      fmt::format("block {} is missing from the database", number));
 }
 
 Err<std::string> BlockStore::damaged(Column which, BytesView key, std::string text) const {
@@ -495,7 +495,7 @@ Result<void, std::string> BlockStore::stage_newest(WriteBatch& batch, const Bloc
     const auto copy = [&](Column which, uint64_t number) -> Result<void, std::string> {
         TRY(const auto record, from.get(which, number_key(number)));
         if (!record) {
-            return Err(fmt::format("block {} is not here", number));
+            return Err(fmt::format("block {} is not in the source database", number));
         }
         batch.put(column(which), number_key(number), *record);
         return {};

@@ -30,13 +30,13 @@ std::string_view to_string(ChainError error) noexcept {
         case ChainError::no_genesis:
             return "no genesis block";
         case ChainError::bad_genesis:
-            return "bad genesis document";
+            return "invalid genesis file";
         case ChainError::storage:
             return "storage failed";
         case ChainError::corrupt:
             return "corrupt chain data";
         case ChainError::wrong_parent:
-            return "not a child of the head";
+            return "the block is not a child of the head block";
     }
     return "chain error";
 }
@@ -293,12 +293,13 @@ Result<void, ChainFailure> Chain::Impl::load(const ChainOptions& options,
     TRY(const auto applied, checked_read(*source, source->blocks.applied_index()));
     TRY(const auto carried, checked_read(*source, source->blocks.head_index()));
     if (!head_record) {
-        return failure(ChainError::corrupt, "head record");
+        return failure(ChainError::corrupt, "the head record is missing");
     }
     const uint64_t number = head_record->number;
     TRY(auto block, checked_read(*source, source->blocks.block(number)));
     if (!block || block->hash != head_record->hash) {
-        return failure(ChainError::corrupt, fmt::format("head block {}", number));
+        return failure(ChainError::corrupt,
+                       fmt::format("head block {} is missing or has the wrong hash", number));
     }
     if (state->number() != number || state->state_root() != block->block->header.state_root) {
         return failure(ChainError::corrupt,
@@ -307,7 +308,7 @@ Result<void, ChainFailure> Chain::Impl::load(const ChainOptions& options,
     for (uint64_t n = number - std::min(number, BLOCK_HASH_WINDOW); n < number; ++n) {
         TRY(const auto hash, checked_read(*source, source->blocks.hash_of(n)));
         if (!hash) {
-            return failure(ChainError::corrupt, fmt::format("hash of block {}", n));
+            return failure(ChainError::corrupt, fmt::format("the hash of block {} is missing", n));
         }
         recent_hashes_.push_back(*hash);
     }
@@ -351,14 +352,16 @@ Result<void, ChainFailure> Chain::Impl::prove_hashes() const {
     uint64_t number = head->block->header.number;
     // The members confirm only the head's hash. This check ties the state root to that hash.
     if (types::header_hash(head->block->header) != head->hash) {
-        return failure(ChainError::corrupt, fmt::format("header of block {}", number));
+        return failure(ChainError::corrupt,
+                       fmt::format("the header of block {} does not match its hash", number));
     }
     Hash expected = head->block->header.parent_hash;
     for (size_t known = recent_hashes_.size(); known > 1; --known) {
         const auto header = source->blocks.header(--number);
         if (!header || !*header || types::header_hash(**header) != expected ||
             recent_hashes_[known - 2] != expected) {
-            return failure(ChainError::corrupt, fmt::format("header of block {}", number));
+            return failure(ChainError::corrupt,
+                           fmt::format("the header of block {} does not match its hash", number));
         }
         expected = (*header)->parent_hash;
     }
@@ -610,7 +613,7 @@ Result<void, ChainFailure> Chain::Impl::commit(const PendingPtr& block, uint64_t
     }
     if (history_ != 0 && block->number() > history_) {
         if (!state->prune_history(block->number() - history_, PRUNE_BLOCKS_PER_COMMIT)) {
-            logger::warn("chain", "history was not pruned at block {}", block->number());
+            logger::warn("chain", "could not prune the state history at block {}", block->number());
         }
     }
     publish();
@@ -786,8 +789,8 @@ Result<void, ChainFailure> Chain::prove_state() {
     const Hash& expected = head()->block->header.state_root;
     if (*root != expected) {
         return failure(ChainError::corrupt,
-                       fmt::format("the state has the root {}, block {} says {}", to_hex0x(*root),
-                                   head_number(), to_hex0x(expected)));
+                       fmt::format("the state has the root {}, but block {} says {}",
+                                   to_hex0x(*root), head_number(), to_hex0x(expected)));
     }
     return {};
 }

@@ -6,17 +6,16 @@ namespace otento::chain {
 
 ReadFault not_here_yet(uint64_t number) {
     return {.kind = ReadFault::not_here,
-            .text = fmt::format("block {} is not here yet: this node has joined lately and fetches "
-                                "old blocks while in service",
+            .text = fmt::format("block {} is not here yet: this node joined recently and is still "
+                                "downloading old blocks; retry later or use another node",
                                 number)};
 }
 
 ReadFault unreadable(std::string_view what) {
     return {
         .kind = ReadFault::unreadable,
-        .text = fmt::format("{} cannot be read from this node's disk: ask again in a moment, or "
-                            "another node",
-                            what)};
+        .text = fmt::format(
+            "{} cannot be read from this node's disk: retry shortly or use another node", what)};
 }
 
 Result<uint64_t, ReadFault> next_nonce(const ChainView& view, const Address& address) {

@@ -130,7 +130,9 @@ constexpr uint64_t QUORUM_GAS_LIMIT_DIVISOR = 4096;
     }
     if (*header.blob_gas_used % execution::GAS_PER_BLOB != 0 ||
         *header.blob_gas_used > rules.blob.max * execution::GAS_PER_BLOB) {
-        return wrong(fmt::format("blob gas used {}", *header.blob_gas_used));
+        return wrong(
+            fmt::format("blob gas used {} is above the limit or not a whole number of blobs",
+                        *header.blob_gas_used));
     }
     const uint64_t expected = execution::next_excess_blob_gas(parent, rules);
     if (*header.excess_blob_gas != expected) {
@@ -276,7 +278,8 @@ Header prepare_header(const ChainConfig& config, const Header& parent, const Has
 Result<void, BlockFault> check_header(const ChainConfig& config, const Header& header,
                                       const Header& parent) {
     if (header.number != parent.number + 1) {
-        return wrong(fmt::format("number {} after {}", header.number, parent.number));
+        return wrong(fmt::format("block number {} does not follow the parent's {}", header.number,
+                                 parent.number));
     }
     const Rules rules = execution::rules_at(config, header.number, header.timestamp);
     switch (config.rule_set_at(header.number)) {
@@ -292,7 +295,7 @@ Result<void, BlockFault> check_header(const ChainConfig& config, const Header& h
 
 Result<void, BlockFault> check_size(size_t encoded_size, const Rules& rules) {
     if (rules.at_least(Fork::osaka) && encoded_size > BLOCK_SIZE_MAX) {
-        return wrong(fmt::format("block of {} bytes", encoded_size));
+        return wrong(fmt::format("block of {} bytes exceeds the size limit", encoded_size));
     }
     return {};
 }

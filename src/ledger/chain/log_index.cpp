@@ -140,7 +140,7 @@ std::optional<uint64_t> LogIndex::end() const {
         return std::nullopt;
     }
     if (*record && (*record)->size() != sizeof(uint64_t)) {
-        kv_.report_damage(column_, bytes_of(INDEX_END_KEY), "corrupt end of the index of logs");
+        kv_.report_damage(column_, bytes_of(INDEX_END_KEY), "corrupt end marker in the log index");
         return std::nullopt;
     }
     return *record ? load_be<uint64_t>((*record)->data()) : 0;
@@ -223,7 +223,7 @@ bool LogIndex::collect(BytesView key, BytesView record, uint64_t term,
                         out)) {
         return true;
     }
-    kv_.report_damage(column_, key, "corrupt record in the index of logs");
+    kv_.report_damage(column_, key, "corrupt record in the log index");
     return false;
 }
 

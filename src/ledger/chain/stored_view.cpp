@@ -113,7 +113,7 @@ Found<uint64_t> StoredView::number_of(const Hash& block_hash) const {
     }
     const auto number = source_->blocks.number_of(block_hash);
     if (!number) {
-        return Err(unreadable("the index of blocks"));
+        return Err(unreadable("the block index"));
     }
     return *number && **number <= head_number() ? *number : std::nullopt;
 }
@@ -168,7 +168,7 @@ Result<void, ReadFault> StoredView::visit_logs(uint64_t number, const LogQuery& 
 Found<TxLocation> StoredView::find_transaction(const Hash& tx_hash) const {
     const auto location = source_->blocks.find_transaction(tx_hash);
     if (!location) {
-        return Err(unreadable("the index of transactions"));
+        return Err(unreadable("the transaction index"));
     }
     return *location && (*location)->number <= head_number() ? *location : std::nullopt;
 }

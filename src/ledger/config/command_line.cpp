@@ -19,8 +19,8 @@ constexpr std::array<uint16_t, 19> PORTS_NO_BROWSER_ASKS{1719, 1720, 1723, 2049,
 void note_port(std::string_view flag, uint16_t port, std::vector<std::string>& notices) {
     if (std::ranges::binary_search(PORTS_NO_BROWSER_ASKS, port)) {
         notices.push_back(
-            fmt::format("--{} {}: browsers and JavaScript's fetch() refuse to ask this port "
-                        "(\"bad port\"); any other one will do",
+            fmt::format("--{} {}: browsers and JavaScript's fetch() refuse to connect to this port "
+                        "(\"bad port\"); choose another port",
                         flag, port));
     }
 }

@@ -79,10 +79,9 @@ TEST(CommandLine, switches_take_no_second_word) {
     EXPECT_TRUE(line->options.http.enabled);
     EXPECT_FALSE(line->options.emit_checkpoints);
     EXPECT_EQ(line->positional, (std::vector<std::string>{"no", "--rpcport", "1"}));
-    EXPECT_EQ(
-        line_error("--rpc false"),
-        "unexpected argument \"false\": a switch takes its value behind an equals sign, as in "
-        "--flag=false");
+    EXPECT_EQ(line_error("--rpc false"),
+              "unexpected argument \"false\": give a boolean flag its value with an equals sign, "
+              "as in --flag=false");
 }
 
 TEST(CommandLine, later_flags_win_and_two_values_are_worth_a_word) {
@@ -90,8 +89,8 @@ TEST(CommandLine, later_flags_win_and_two_values_are_worth_a_word) {
     ASSERT_TRUE(line);
     EXPECT_EQ(line->options.http.port, 2);
     EXPECT_EQ(line->options.join, (std::vector<std::string>{"a:1", "b:2"}));
-    EXPECT_EQ(line->notices,
-              std::vector<std::string>{"--http.port is given twice: \"2\" counts, \"1\" does not"});
+    EXPECT_EQ(line->notices, std::vector<std::string>{
+                                 "--http.port is given twice: using \"2\" and ignoring \"1\""});
 }
 
 TEST(CommandLine, a_port_that_no_browser_asks_is_worth_a_word) {
@@ -106,7 +105,7 @@ TEST(CommandLine, secrets_are_repeated_by_no_message) {
     ASSERT_TRUE(line);
     EXPECT_EQ(line->options.join_token, "second");
     EXPECT_EQ(line->notices,
-              std::vector<std::string>{"--join-token is given twice: the last one counts"});
+              std::vector<std::string>{"--join-token is given twice: using the last value"});
     const std::vector<std::string> words{"--accept-join-token", "sec\x1bret"};
     EXPECT_EQ(parse_command_line(words).error().message,
               "invalid value for --accept-join-token: must not contain control characters");
@@ -145,11 +144,12 @@ TEST(CommandLine, wrong_values_name_the_flag) {
               "invalid value \"maybe\" for --rpc: must be true or false");
     EXPECT_EQ(line_error("--networkid 1"),
               "invalid value \"1\" for --networkid: Cannot have chain id or network id as 1.");
-    EXPECT_EQ(line_error("--raft=false"),
-              "invalid value \"false\" for --raft: must be true: Raft is the only consensus there "
-              "is");
+    EXPECT_EQ(
+        line_error("--raft=false"),
+        "invalid value \"false\" for --raft: must be true: Raft cannot be disabled with this flag");
     EXPECT_EQ(line_error("--testnet"),
-              "--testnet is not supported: this is a private ledger; give it a genesis file");
+              "--testnet is not supported: Otento runs private networks only; initialise it with "
+              "your own genesis file");
 }
 
 TEST(CommandLine, file_is_read_first_wherever_its_flag_stands) {
@@ -186,14 +186,14 @@ TEST(CommandLine, an_empty_path_is_worth_a_word) {
     ASSERT_TRUE(line) << line.error().message;
     EXPECT_EQ(line->notices,
               std::vector<std::string>{
-                  "--datadir: its value is empty; is a variable of the script not set?"});
+                  "--datadir: the value is empty; check whether a shell variable is unset"});
 }
 
 TEST(CommandLine, a_line_that_windows_cut_off_does_not_start) {
     const auto line = parse_words({"--datadir", "d", "--http", "\r"});
     ASSERT_FALSE(line);
     EXPECT_TRUE(line.error().message.starts_with(
-        "unexpected argument \"\\r\": the script has line ends of Windows"));
+        "unexpected argument \"\\r\": the script has Windows line endings"));
 }
 
 TEST(CommandLine, flags_are_understood_as_documents_and_lists_write_them) {
@@ -211,8 +211,8 @@ TEST(CommandLine, flags_are_understood_as_documents_and_lists_write_them) {
     EXPECT_EQ(line->options.cache_mb, 2048u);
     EXPECT_TRUE(line->positional.empty());
     EXPECT_EQ(parse_words({"--http --http.port 1"}).error().message,
-              "--http and \"--http.port 1\" stand in one word: take away the quotes around several "
-              "flags");
+              "--http and \"--http.port 1\" were passed as one argument: remove the quotes around "
+              "the flags");
 }
 
 TEST(CommandLine, a_subcommand_stands_before_between_or_behind_flags) {
@@ -267,11 +267,12 @@ TEST(CommandLine, members_of_a_development_cluster_have_whole_ports) {
 }
 
 TEST(CommandLine, what_geth_does_by_a_subcommand_has_its_place_named) {
-    EXPECT_EQ(line_error("dumpconfig"),
-              "otento dumpconfig: not supported; --config reads the file that geth dumps");
+    EXPECT_EQ(
+        line_error("dumpconfig"),
+        "otento dumpconfig: not supported; --config can read a file written by 'geth dumpconfig'");
     EXPECT_EQ(line_error("--datadir D account"),
-              "otento account: needs to know what to do: account new, account list, account import "
-              "or account update");
+              "otento account: needs a subcommand: account new, account list, account import or "
+              "account update");
     EXPECT_EQ(parse_line("--datadir D account new")->command, find_subcommand("account new"));
 }
 

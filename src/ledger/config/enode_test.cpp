@@ -72,9 +72,9 @@ TEST(Enode, is_understood_as_people_copy_it) {
         EXPECT_EQ(*enode, *plain);
     }
     EXPECT_EQ(enode_error("enode://" + ID + "@10.0.0.1:１"),
-              "invalid port (it has '１', the full-width form of '1')");
+              "invalid port (it contains '１', the full-width form of '1')");
     EXPECT_EQ(enode_error("enode://" + ID + "@10.0.0.1:1?raftport=2 "),
-              "invalid raftport in query (a space stands at its end)");
+              "invalid raftport in query (it ends with a space)");
 }
 
 TEST(Enode, the_key_alone_can_be_read) {

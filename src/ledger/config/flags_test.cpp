@@ -54,7 +54,7 @@ TEST(Flags, help_lists_what_does_something) {
     const std::string all = help_text(*find_subcommand(""));
     EXPECT_NE(all.find("  --http, --rpc "), std::string::npos);
     EXPECT_NE(all.find("  --raftport PORT "), std::string::npos);
-    EXPECT_NE(all.find("Raft port (default: 50400)"), std::string::npos);
+    EXPECT_NE(all.find("TCP port for Raft traffic (default: 50400)"), std::string::npos);
     EXPECT_EQ(all.find("Node."), std::string::npos) << "keys of a file are no flags";
     EXPECT_EQ(all.find("--ptm.url"), std::string::npos);
     EXPECT_NE(help_text(*find_subcommand("import")).find("  --rules WORD "), std::string::npos);

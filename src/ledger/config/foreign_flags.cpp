@@ -22,25 +22,30 @@ void add_refused(std::vector<Flag>& out, ValueKind kind, std::string_view why, N
 
 void add_network(std::vector<Flag>& out) {
     constexpr std::string_view MEMBERS =
-        "members are named by static-nodes.json and raft_addPeer; there is no discovery";
+        "ignored: there is no peer discovery; members come from static-nodes.json and raft_addPeer";
     add_ignored(out, ValueKind::text, MEMBERS,
                 {"bootnodes", "bootnodesv4", "bootnodesv5", "discovery.dns", "discovery.port",
                  "maxpendpeers"});
-    add_ignored(out, ValueKind::text, "every member is a peer, however many there are",
+    add_ignored(out, ValueKind::text, "ignored: the node connects to every member of the cluster",
                 {"maxpeers", "Node.P2P.MaxPeers"});
-    add_ignored(out, ValueKind::toggle, "names in enode URLs are always resolved, at every dial",
+    add_ignored(out, ValueKind::toggle,
+                "ignored: host names in enode URLs are always resolved on every connection attempt",
                 {"raftdnsenable"});
-    add_ignored(out, ValueKind::toggle, "there is no discovery, so nothing to switch off",
+    add_ignored(out, ValueKind::toggle, "ignored: there is no peer discovery",
                 {"nodiscover", "no-discover", "v5disc", "discovery.v4", "discovery.v5",
                  "Node.P2P.NoDiscovery"});
     add_ignored(out, ValueKind::text,
-                "ports are not mapped; --advertise names the host others dial", {"nat"});
-    add_ignored(out, ValueKind::text,
-                "whoever has no member's key is refused, from whatever address", {"netrestrict"});
-    constexpr std::string_view FULL = "every node executes every block (full)";
+                "ignored: the node does not map ports; use --advertise to set the host that other "
+                "nodes connect to",
+                {"nat"});
+    add_ignored(
+        out, ValueKind::text,
+        "ignored: peers are authenticated by their node keys, regardless of their IP address",
+        {"netrestrict"});
+    constexpr std::string_view FULL = "ignored: every node executes every block (full sync)";
     add_ignored(out, ValueKind::text, FULL, {"syncmode", "Eth.SyncMode"});
     add_ignored(out, ValueKind::toggle, FULL, {"fast", "light", "snapshot"});
-    constexpr std::string_view NO_LIGHT_CLIENTS = "light clients are not served";
+    constexpr std::string_view NO_LIGHT_CLIENTS = "ignored: light clients are not supported";
     add_ignored(out, ValueKind::text, NO_LIGHT_CLIENTS,
                 {"lightserv", "lightpeers", "light.serve", "light.maxpeers", "light.ingress",
                  "light.egress", "ulc.servers", "ulc.fraction", "ulc.trusted"});
@@ -49,7 +54,7 @@ void add_network(std::vector<Flag>& out) {
 }
 
 void add_consensus(std::vector<Flag>& out) {
-    constexpr std::string_view NO_MINING = "blocks are ordered by Raft, nothing is mined";
+    constexpr std::string_view NO_MINING = "ignored: Raft orders the blocks and there is no mining";
     add_ignored(out, ValueKind::text, NO_MINING,
                 {"minerthreads", "miner.threads", "miner.notify", "miner.extradata", "extradata",
                  "miner.recommit", "miner.newpayload-timeout", "istanbul.blockperiod",
@@ -59,24 +64,27 @@ void add_consensus(std::vector<Flag>& out) {
     add_ignored(out, ValueKind::toggle, NO_MINING,
                 {"mine", "miner.noverify", "miner.notify.full", "fakepow", "ethash.cacheslockmmap",
                  "ethash.dagslockmmap"});
-    add_ignored(out, ValueKind::text, "the coinbase of a block is fixed by the rules of the chain",
+    add_ignored(out, ValueKind::text, "ignored: the chain's rules fix the coinbase of a block",
                 {"etherbase", "miner.etherbase"});
     add_ignored(
-        out, ValueKind::text, "gas prices are set by the genesis",
+        out, ValueKind::text, "ignored: the genesis file determines gas prices",
         {"gasprice", "miner.gasprice", "txpool.pricelimit", "txpool.pricebump", "gpoblocks",
          "gpopercentile", "gpo.blocks", "gpo.percentile", "gpo.maxprice", "gpo.ignoreprice"});
-    add_ignored(out, ValueKind::text, "a block is not judged by this machine's clock",
+    add_ignored(out, ValueKind::text,
+                "ignored: block timestamps are not checked against this machine's clock",
                 {"allowedfutureblocktime"});
-    add_ignored(out, ValueKind::text, "a committed block is final, whatever its hash",
+    add_ignored(out, ValueKind::text,
+                "ignored: committed blocks are final, so there are no forks to choose between",
                 {"whitelist", "authorizationlist", "eth.requiredblocks"});
-    add_ignored(out, ValueKind::toggle, "there is no beacon client to talk to", {"catalyst"});
-    add_ignored(out, ValueKind::text, "contracts run in the built-in interpreter",
+    add_ignored(out, ValueKind::toggle, "ignored: Otento does not use a beacon client",
+                {"catalyst"});
+    add_ignored(out, ValueKind::text, "ignored: contracts always run in the built-in EVM",
                 {"vm.evm", "vm.ewasm", "vmtrace", "vmtrace.jsonconfig"});
 }
 
 void add_privacy(std::vector<Flag>& out) {
     constexpr std::string_view NO_PRIVACY =
-        "there are no private transactions; this node talks to no transaction manager";
+        "ignored: private transactions are not supported, and the node uses no transaction manager";
     add_ignored(
         out, ValueKind::text, NO_PRIVACY,
         {"ptm.socket", "ptm.url", "ptm.timeout", "ptm.dialtimeout", "ptm.http.idletimeout",
@@ -84,7 +92,7 @@ void add_privacy(std::vector<Flag>& out) {
          "ptm.tls.clientcert", "ptm.tls.clientkey", "private.cache.trie.journal"});
     add_ignored(out, ValueKind::toggle, NO_PRIVACY,
                 {"ptm.tls.insecureskipverify", "privatetriecache.enable", "privacymarker.enable"});
-    constexpr std::string_view NO_QLIGHT = "qlight clients are not served";
+    constexpr std::string_view NO_QLIGHT = "ignored: qlight clients are not supported";
     add_ignored(
         out, ValueKind::text, NO_QLIGHT,
         {"qlight.server.p2p.port", "qlight.server.p2p.maxpeers", "qlight.server.p2p.netrestrict",
@@ -97,40 +105,47 @@ void add_privacy(std::vector<Flag>& out) {
         out, ValueKind::toggle, NO_QLIGHT,
         {"qlight.server", "qlight.server.p2p.permissioning", "qlight.client.token.enabled",
          "qlight.client.rpc.tls", "qlight.client.rpc.tls.insecureskipverify", "qlight.tls"});
-    constexpr std::string_view NO_PLUGINS = "plugins are not loaded";
+    constexpr std::string_view NO_PLUGINS = "ignored: plugins are not supported";
     add_ignored(out, ValueKind::text, NO_PLUGINS, {"plugins.publickey", "plugins.account.config"});
     add_ignored(out, ValueKind::toggle, NO_PLUGINS, {"plugins.skipverify", "plugins.localverify"});
 }
 
 void add_storage(std::vector<Flag>& out) {
     add_ignored(out, ValueKind::text,
-                "states are kept for every block unless --history bounds them", {"gcmode"});
+                "ignored: the state of every block is kept unless --history sets a limit",
+                {"gcmode"});
     add_ignored(out, ValueKind::text,
-                "the pool keeps what it accepted until it is committed; there is no journal file",
+                "ignored: the pool always keeps accepted transactions until they are committed, "
+                "and its journal is not configurable",
                 {"txpool.journal", "txpool.rejournal", "txpool.locals", "txpool.blobpool.datadir"});
-    add_ignored(out, ValueKind::toggle, "transactions of all accounts are treated alike",
+    add_ignored(out, ValueKind::toggle,
+                "ignored: the pool treats transactions from all accounts alike",
                 {"txpool.nolocals"});
-    constexpr std::string_view ONE_CACHE = "one cache, sized by --cache, serves all";
+    constexpr std::string_view ONE_CACHE =
+        "ignored: use --cache to set the total size of all caches";
     add_ignored(out, ValueKind::text, ONE_CACHE,
                 {"cache.database", "cache.gc", "cache.trie", "cache.trie.journal",
                  "cache.trie.rejournal", "cache.snapshot", "cache.blocklogs", "trie-cache-gens",
                  "bloomfilter.size", "fdlimit", "crypto.kzg"});
     add_ignored(out, ValueKind::toggle, ONE_CACHE, {"cache.preimages", "cache.noprefetch"});
-    add_ignored(out, ValueKind::text, "the store has one layout",
+    add_ignored(out, ValueKind::text, "ignored: the database layout is not configurable",
                 {"db.engine", "state.scheme", "datadir.ancient", "datadir.minfreedisk",
                  "history.transactions", "history.state", "history.logs", "immutabilitythreshold",
                  "txlookuplimit"});
-    add_ignored(out, ValueKind::toggle, "the store looks after itself", {"nocompaction"});
+    add_ignored(out, ValueKind::toggle, "ignored: the database manages compaction automatically",
+                {"nocompaction"});
 }
 
 void add_interfaces(std::vector<Flag>& out) {
-    add_ignored(out, ValueKind::text, "use --verbosity; the log is one line an event",
+    add_ignored(out, ValueKind::text,
+                "ignored: the log always has one line per event; use --verbosity to set its level",
                 {"vmodule", "log.vmodule", "backtrace", "log.backtrace", "log.format",
                  "log.maxsize", "log.maxbackups", "log.maxage", "ethstats", "Ethstats.URL"});
-    add_ignored(out, ValueKind::toggle, "use --verbosity; the log is one line an event",
+    add_ignored(out, ValueKind::toggle,
+                "ignored: the log always has one line per event; use --verbosity to set its level",
                 {"debug", "log.debug", "log.json", "log.compress", "log.rotate", "vmdebug"});
     constexpr std::string_view NO_PROFILES =
-        "profiling and pushed metrics are not offered; see --metrics";
+        "ignored: profiling and pushing metrics are not supported; see --metrics";
     add_ignored(out, ValueKind::text, NO_PROFILES,
                 {"pprofaddr",
                  "pprof.addr",
@@ -154,61 +169,71 @@ void add_interfaces(std::vector<Flag>& out) {
                  "metrics.influxdb.organization"});
     add_ignored(out, ValueKind::toggle, NO_PROFILES,
                 {"pprof", "metrics.expensive", "metrics.influxdb", "metrics.influxdbv2"});
-    add_ignored(out, ValueKind::text, "metrics are served at /metrics of the HTTP port",
+    add_ignored(out, ValueKind::text, "ignored: metrics are served at /metrics on the HTTP port",
                 {"metrics.addr", "metrics.port"});
     add_ignored(out, ValueKind::text,
-                "eth_call ends with its gas, not with a time: see --rpc.gascap",
+                "ignored: eth_call is limited by gas, not by time; see --rpc.gascap",
                 {"rpc.evmtimeout", "vm.calltimeout"});
-    add_ignored(out, ValueKind::text, "JSON-RPC is served on every path of its port",
+    add_ignored(out, ValueKind::text, "ignored: the URL path of JSON-RPC is not configurable",
                 {"http.rpcprefix", "ws.rpcprefix"});
-    add_ignored(out, ValueKind::text, "not offered",
+    add_ignored(out, ValueKind::text, "ignored: Otento does not have this feature",
                 {"graphql.addr", "graphql.port", "graphql.corsdomain", "graphql.vhosts", "docroot",
                  "rpc.logquerylimit", "shh.maxmessagesize", "shh.pow", "dashboard.addr",
                  "dashboard.port", "dashboard.host", "dashboard.refresh", "dashboard.assets"});
-    add_ignored(out, ValueKind::toggle, "not offered",
+    add_ignored(out, ValueKind::toggle, "ignored: Otento does not have this feature",
                 {"graphql", "shh", "shh.restrict-light", "dashboard"});
-    add_ignored(out, ValueKind::toggle, "hardware wallets are not used", {"nousb", "usb"});
-    add_ignored(out, ValueKind::text, "hardware wallets are not used", {"pcscdpath"});
-    add_ignored(out, ValueKind::text,
-                "keys are in --keystore, or with the client that signs by itself", {"signer"});
+    add_ignored(out, ValueKind::toggle, "ignored: hardware wallets are not supported",
+                {"nousb", "usb"});
+    add_ignored(out, ValueKind::text, "ignored: hardware wallets are not supported", {"pcscdpath"});
+    add_ignored(
+        out, ValueKind::text,
+        "ignored: external signers are not supported; use --keystore, or sign in the client",
+        {"signer"});
     add_ignored(out, ValueKind::toggle,
-                "an unprotected transaction is accepted where the rules of the chain accept it",
+                "ignored: transactions without replay protection are accepted if the chain's rules "
+                "allow them",
                 {"rpc.allow-unprotected-txs"});
-    add_ignored(out, ValueKind::toggle, "a revert always carries its data", {"revertreason"});
-    constexpr std::string_view OF_CONSOLE = "of the console: start the node, then 'otento attach'";
+    add_ignored(out, ValueKind::toggle, "ignored: revert data is always returned",
+                {"revertreason"});
+    constexpr std::string_view OF_CONSOLE =
+        "ignored: this is a console flag; start the node, then pass it to 'otento attach'";
     add_ignored(out, ValueKind::text, OF_CONSOLE, {"jspath", "preload"});
     add_ignored(out, ValueKind::script, OF_CONSOLE, {"exec"});
     constexpr std::string_view NO_CREDENTIALS =
-        "a node is asked without a token, and its certificate checked by the system's list";
+        "ignored: the console sends no token and verifies certificates with the system's CA list";
     add_ignored(out, ValueKind::text, NO_CREDENTIALS,
                 {"rpcclitoken", "rpcclitls.cert", "rpcclitls.cacert", "rpcclitls.ciphersuites"});
     add_ignored(out, ValueKind::toggle, NO_CREDENTIALS, {"rpcclitls.insecureskipverify"});
-    add_ignored(out, ValueKind::toggle, "of a subcommand of geth that is not here",
+    add_ignored(out, ValueKind::toggle,
+                "ignored: this flag belongs to a geth subcommand that Otento does not have",
                 {"iterative", "nostorage", "nocode", "incompletes", "preload.disable"});
 }
 
 /// Better to stop than to go on without them.
 void add_dangerous(std::vector<Flag>& out) {
-    add_refused(out, ValueKind::toggle, "this is a private ledger; give it a genesis file",
+    add_refused(out, ValueKind::toggle,
+                "Otento runs private networks only; initialise it with your own genesis file",
                 {"mainnet", "testnet", "rinkeby", "ropsten", "goerli", "sepolia", "holesky",
                  "hoodi", "yolov2", "yolov3", "ottoman"});
-    add_refused(out, ValueKind::toggle,
-                "a chain needs a genesis file; 'otento devnet' makes one with keys and accounts",
-                {"dev"});
+    add_refused(
+        out, ValueKind::toggle,
+        "every chain needs a genesis file; 'otento devnet' creates one with keys and accounts",
+        {"dev"});
     add_refused(out, ValueKind::text,
-                "the rules of a chain are those of its genesis document on every node: write the "
-                "fork's block into it and run 'otento init'",
+                "all nodes must take the fork schedule from the genesis file; set the fork's block "
+                "there and run 'otento init'",
                 {"override.istanbul", "override.berlin", "override.london"});
     add_refused(out, ValueKind::toggle,
-                "tenants are not kept apart here, each would see what belongs to the others",
+                "Otento does not isolate tenants, so each tenant would see the data of the others",
                 {"multitenancy"});
     add_refused(out, ValueKind::text,
-                "plugins are not loaded, and what they guard or sign would be left to nobody",
+                "Otento does not load plugins, so any authentication or signing that they provide "
+                "would be missing",
                 {"plugins"});
     add_refused(out, ValueKind::toggle,
-                "a node holds the whole chain here; start it as a member, or as a learner",
+                "every node stores the full chain; start this node as a member or a learner",
                 {"qlight.client"});
-    add_refused(out, ValueKind::toggle, "a member of a raft cluster runs until it is stopped",
+    add_refused(out, ValueKind::toggle, "a member of a Raft cluster runs until it is stopped",
                 {"exitwhensynced"});
 }
 

@@ -170,7 +170,7 @@ Result<Genesis, Error> load(const std::string& path, Accounts accounts,
     std::error_code error;
     if (!std::filesystem::exists(path, error)) {
         return Err(Error{fmt::format(
-            "there is no genesis document {}; 'otento genesis' prints one to begin with", path)});
+            "genesis file {} does not exist; 'otento genesis' prints one to start from", path)});
     }
     Reader reader(path, accounts, notices);
     const size_t bytes_max = accounts == Accounts::read ? GENESIS_BYTES_MAX : SIZE_MAX;

@@ -16,7 +16,7 @@ Result<void, Error> read_storage(const JsonInput& storage, std::map<Hash, Hash>&
         const auto key = parse_slot(slot.key());
         const auto word = slot.is_string() ? parse_slot(slot.text()) : std::nullopt;
         if (!key || !word) {
-            return Err(slot.error("want keys and values of up to 32 bytes in hex" +
+            return Err(slot.error("storage keys and values must be at most 32 bytes in hex" +
                                   spelling_hint(key ? slot.text() : slot.key())));
         }
         out.insert_or_assign(*key, *word);
@@ -55,7 +55,8 @@ Result<void, Error> GenesisAllocReader::read(const JsonInput& accounts) {
         next = std::next(accounts_.insert_or_assign(next, entry.address, std::move(entry.account)));
         if (accounts_.size() == before && !told_of_doubles_) {
             told_of_doubles_ = true;
-            notices_.add(entry.place, "the address stands in alloc twice; the last entry counts");
+            notices_.add(entry.place,
+                         "this address appears twice in alloc; the last entry is used");
         }
     }
     return {};

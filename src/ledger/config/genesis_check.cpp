@@ -14,11 +14,11 @@ Result<void, Error> validate_genesis(const types::Genesis& genesis, bool public_
             return {};
         }
         return Err(
-            Error{"config: a genesis of Ethereum's public clients; a GoQuorum chain needs "
-                  "\"isQuorum\": true in config, a new chain \"otento\": {}"});
+            Error{"config: this genesis file is for a public Ethereum client; add \"isQuorum\": "
+                  "true to config for a GoQuorum chain, or \"otento\": {} for a new chain"});
     }
     if (config.chain_id == 0 && !classic) {
-        return Err(Error{"config.chainId: a new chain needs one above 0"});
+        return Err(Error{"config.chainId: must be above 0 for a new chain"});
     }
     if (config.chain_id == 1 && classic) {
         return Err(Error{"config.chainId: Cannot have chain id or network id as 1."});
@@ -36,16 +36,18 @@ Result<void, Error> validate_genesis(const types::Genesis& genesis, bool public_
             continue;
         }
         if (classic && at && (fork.by_time || fork.name == "london" || fork.name == "paris")) {
-            return Err(Error{
-                fmt::format("config.{}: the rules of a GoQuorum chain end at Berlin; a new chain "
-                            "needs \"otento\": {{}} in config",
-                            fork.key)});
+            return Err(
+                Error{fmt::format("config.{}: GoQuorum chains support no fork after Berlin; for a "
+                                  "new chain, add \"otento\": {{}} to config",
+                                  fork.key)});
         }
         if (at && before != nullptr) {
             const auto earlier = config.forks.*before->field;
             if (!earlier || (before->by_time == fork.by_time && *earlier > *at)) {
-                return Err(Error{fmt::format("config.{}: the fork before it ({}) is {}", fork.key,
-                                             before->key, earlier ? "later" : "not scheduled")});
+                return Err(
+                    Error{fmt::format("config.{}: forks must be scheduled in order, but the "
+                                      "preceding fork ({}) is {}",
+                                      fork.key, before->key, earlier ? "later" : "not scheduled")});
             }
         }
         if (at || !optional) {

@@ -65,7 +65,7 @@ bool is(const JsonInput& member, std::string_view key) noexcept {
 /// Nothing between quotes is no height: a fork would be active from block 0 on.
 Result<uint64_t, Error> height_of(const JsonInput& field) {
     if (field.is_string() && field.text().empty()) {
-        return Err(field.error("want a number, got \"\""));
+        return Err(field.error("expected a number, got \"\""));
     }
     return number64_of(field);
 }
@@ -169,9 +169,9 @@ Result<bool, Error> GenesisConfigReader::read_quorum_field(const JsonInput& fiel
         TRY(const bool is_quorum, boolean_of(field));
         have_is_quorum_ = true;
         if (!is_quorum) {
-            return Err(field.error(
-                "false is not supported: a Raft chain of GoQuorum has true, a new chain has "
-                "config.otento"));
+            return Err(
+                field.error("false is not supported: use true for a GoQuorum Raft chain, or use "
+                            "config.otento for a new chain"));
         }
     } else if (is(field, "txnSizeLimit")) {
         TRY(config_.tx_size_max,
@@ -209,7 +209,7 @@ Result<void, Error> GenesisConfigReader::read_code_sizes(const JsonInput& list) 
             }
         }
         if (!code_sizes_.empty() && step.block <= code_sizes_.back().block) {
-            return Err(entry.error("blocks must ascend"));
+            return Err(entry.error("block numbers must be in ascending order"));
         }
         code_sizes_.push_back(step);
     }
@@ -279,7 +279,7 @@ Result<void, Error> GenesisConfigReader::read_otento(const JsonInput& otento) {
         } else if (is(field, "transactionGasLimit")) {
             TRY(config_.tx_gas_max, height_of(field));
             if (config_.tx_gas_max < types::TX_GAS_MIN) {
-                return Err(field.error("too low: a transfer alone takes 21000"));
+                return Err(field.error("must be at least 21000, the gas of a plain transfer"));
             }
         } else if (is(field, "permissions")) {
             TRY(auto rules, read_permissions(field));
@@ -288,7 +288,7 @@ Result<void, Error> GenesisConfigReader::read_otento(const JsonInput& otento) {
             TRY(classic.switch_block, height_of(field));
             have_classic_ = true;
             if (classic.switch_block == 0) {
-                return Err(field.error("must be above 0: leave it out for a new chain"));
+                return Err(field.error("must be above 0; omit it for a new chain"));
             }
         } else if (is(field, "quorumUpgradeBlock")) {
             have_classic_ = true;
@@ -301,23 +301,23 @@ Result<void, Error> GenesisConfigReader::read_otento(const JsonInput& otento) {
             newest_fork_ = field.text();
             ForkSchedule probe;
             if (!activate_all(probe, newest_fork_)) {
-                return Err(field.error(fmt::format("\"{}\" is not a fork we know", newest_fork_)));
+                return Err(field.error(fmt::format("unknown fork \"{}\"", newest_fork_)));
             }
         } else {
             return Err(field.error("unknown key"));
         }
     }
     if (config_.free_gas && config_.fee_market) {
-        return Err(otento.error("freeGas and feeMarket exclude each other: leave one of them out"));
+        return Err(otento.error("freeGas and feeMarket cannot both be true: remove one of them"));
     }
     if (config_.permissions && have_classic_) {
-        return Err(otento.error(
-            "permissions are for a new ledger: a chain that came from GoQuorum has its contracts "
-            "named in permission-config.json"));
+        return Err(
+            otento.error("permissions can be set here only for a new chain; a chain migrated from "
+                         "GoQuorum lists its contracts in permission-config.json"));
     }
     const bool has_own_blocks = !have_classic_ || classic.switch_block.has_value();
     if (has_own_blocks && !says_who_pays) {
-        notices_.add(otento, "accounts pay for gas; \"freeGas\": true makes it free");
+        notices_.add(otento, "accounts must pay for gas; set \"freeGas\": true to make gas free");
     }
     return {};
 }
@@ -391,7 +391,7 @@ void GenesisConfigReader::forget_later_forks(const JsonInput& config) {
             config_.forks.*fork.field = std::nullopt;
             times_.erase(std::string(fork.name));
             notices_.add(config.find(fork.key).value_or(config),
-                         "ignored, as GoQuorum does not know it: its chains go on under Berlin");
+                         "ignored, as in GoQuorum: a GoQuorum chain stays on the Berlin rules");
         }
     }
     merged_at_genesis_ = false;
@@ -408,7 +408,7 @@ Result<void, Error> GenesisConfigReader::settle_classic(const JsonInput& config)
     if (dao_fork_supported_ && dao_fork_.value_or(0) != 0) {
         return Err(config.find("daoForkBlock")
                        .value_or(config)
-                       .error("moving the DAO's balances is not supported"));
+                       .error("the DAO fork's transfer of balances is not supported"));
     }
     forget_later_forks(config);
     settle_upgrade();
@@ -422,9 +422,9 @@ Result<void, Error> GenesisConfigReader::settle_classic(const JsonInput& config)
 
 Result<types::ChainConfig, Error> GenesisConfigReader::finish(const JsonInput& config) {
     if (!have_chain_id_) {
-        return Err(config.error(
-            "chainId is missing: name the id that the network's transactions are signed for (0 if "
-            "a GoQuorum chain never had one)"));
+        return Err(
+            config.error("chainId is missing: set the chain ID that the network's transactions are "
+                         "signed for, or 0 for a GoQuorum chain that never had one"));
     }
     config_.rule_set = rule_set();
     if (config_.rule_set != RuleSet::ethereum) {

@@ -80,11 +80,11 @@ TEST(GenesisSize, a_comma_between_accounts_is_neither_missing_nor_too_many) {
         EXPECT_TRUE(refused(text, "expected a comma")) << comma;
         text[comma] = ',';
         text.insert(comma, ",");
-        EXPECT_TRUE(refused(text, "a comma too many")) << comma;
+        EXPECT_TRUE(refused(text, "unexpected comma")) << comma;
     }
     std::string text = good;
     text.insert(text.size() - 3, ",");
-    EXPECT_TRUE(refused(text, "a comma too many"));
+    EXPECT_TRUE(refused(text, "unexpected comma"));
 }
 
 }  // namespace

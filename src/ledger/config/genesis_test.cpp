@@ -148,7 +148,7 @@ TEST(Genesis, new_chain_may_name_its_newest_fork) {
     EXPECT_EQ(berlin->config.forks.berlin_block, 0u);
     EXPECT_FALSE(berlin->config.forks.london_block);
     EXPECT_EQ(genesis_error(with_config(R"({"chainId": 7, "otento": {"fork": "moon"}})")),
-              "config.otento.fork: \"moon\" is not a fork we know");
+              "config.otento.fork: unknown fork \"moon\"");
     EXPECT_EQ(genesis_error(
                   with_config(R"({"chainId": 7, "berlinBlock": 0, "otento": {"fork": "berlin"}})")),
               "config.otento.fork: cannot be combined with keys such as osakaTime. Remove it and "
@@ -165,9 +165,10 @@ TEST(Genesis, gas_may_be_free_and_a_transaction_may_be_large) {
     EXPECT_EQ(genesis->config.tx_gas_max, 90'000'000u);
     EXPECT_EQ(genesis_error(
                   with_config(R"({"chainId": 7, "otento": {"freeGas": true, "feeMarket": true}})")),
-              "config.otento: freeGas and feeMarket exclude each other: leave one of them out");
-    EXPECT_EQ(genesis_error(with_config(R"({"chainId": 7, "otento": {"transactionGasLimit": 5}})")),
-              "config.otento.transactionGasLimit: too low: a transfer alone takes 21000");
+              "config.otento: freeGas and feeMarket cannot both be true: remove one of them");
+    EXPECT_EQ(
+        genesis_error(with_config(R"({"chainId": 7, "otento": {"transactionGasLimit": 5}})")),
+        "config.otento.transactionGasLimit: must be at least 21000, the gas of a plain transfer");
 }
 
 TEST(Genesis, whoever_does_not_say_who_pays_for_gas_is_told) {
@@ -224,7 +225,7 @@ TEST(Genesis, zero_gas_limit_and_null_difficulty_are_replaced) {
 }
 
 TEST(Genesis, errors_say_which_field) {
-    EXPECT_EQ(genesis_error("[]"), "want an object, got a list");
+    EXPECT_EQ(genesis_error("[]"), "expected an object, got a list");
     EXPECT_EQ(genesis_error(R"({"config": {"chainId": 5}})"),
               "missing required field 'gasLimit' for Genesis");
     EXPECT_EQ(genesis_error(R"({"config": {"chainId": 5}, "gasLimit": 1})"),
@@ -232,30 +233,29 @@ TEST(Genesis, errors_say_which_field) {
     EXPECT_EQ(genesis_error(R"({"config": {"chainId": 5}, "gasLimit": 1, "alloc": {}})"),
               "missing required field 'difficulty' for Genesis");
     EXPECT_EQ(genesis_error(R"({"gasLimit": "0x1g"})"),
-              "gasLimit: \"0x1g\" is no decimal or 0x-prefixed number below 2^256");
+              "gasLimit: \"0x1g\" is not a decimal or 0x-prefixed number below 2^256");
     EXPECT_EQ(genesis_error(R"({"gasLimit": "0x10000000000000000"})"),
               "gasLimit: \"0x10000000000000000\" is above 2^64 - 1");
     EXPECT_EQ(genesis_error(R"({"gasLimit": 1.5})"),
-              "gasLimit: \"1.5\" is no decimal or 0x-prefixed number below 2^256: write a whole "
-              "number, all its digits, in quotes");
+              "gasLimit: \"1.5\" is not a decimal or 0x-prefixed number below 2^256: write the "
+              "integer in quotes, with all its digits");
     EXPECT_EQ(genesis_error(R"({"alloc": {"0x12": {"balance": "1"}}})"),
               "alloc.0x12: the key is not an address of 20 bytes in hex");
     EXPECT_EQ(genesis_error(R"({"alloc": {"0x0000000000000000000000000000000000000001": {}}})"),
               "alloc.0x0000000000000000000000000000000000000001: missing required field 'balance'");
     EXPECT_EQ(genesis_error(
                   R"({"alloc": {"0x0000000000000000000000000000000000000001": {"balance": "x"}}})"),
-              "alloc.0x0000000000000000000000000000000000000001.balance: \"x\" is no decimal or "
-              "0x-prefixed "
-              "number below 2^256");
+              "alloc.0x0000000000000000000000000000000000000001.balance: \"x\" is not a decimal or "
+              "0x-prefixed number below 2^256");
     EXPECT_EQ(genesis_error(R"({"extraData": "0x1"})"),
-              "extraData: want 0x and an even number of hexadecimal digits");
-    EXPECT_EQ(genesis_error(R"({"mixHash": "0x1"})"), "mixHash: want 32 bytes in hex");
+              "extraData: expected 0x and an even number of hexadecimal digits");
+    EXPECT_EQ(genesis_error(R"({"mixHash": "0x1"})"), "mixHash: expected 32 bytes in hex");
     EXPECT_EQ(genesis_error(R"({"number": 5})"), "number: must be 0");
-    EXPECT_EQ(genesis_error(R"({"config": []})"), "config: want an object, got a list");
+    EXPECT_EQ(genesis_error(R"({"config": []})"), "config: expected an object, got a list");
     EXPECT_EQ(genesis_error(with_config(R"({"chainId": "x"})")),
-              "config.chainId: \"x\" is no decimal or 0x-prefixed number below 2^256");
+              "config.chainId: \"x\" is not a decimal or 0x-prefixed number below 2^256");
     EXPECT_EQ(genesis_error(with_config(R"({"homesteadBlock": true})")),
-              "config.homesteadBlock: want a number, got true or false");
+              "config.homesteadBlock: expected a number, got true or false");
 }
 
 TEST(Genesis, errors_name_the_place_in_the_file) {
@@ -272,21 +272,20 @@ TEST(Genesis, errors_name_the_place_in_the_file) {
     };
     EXPECT_EQ(changed("5", "5"), "none");
     EXPECT_EQ(changed("5}", "\"x\"}"),
-              "g.json: line 2, column 25: config.chainId: \"x\" is no decimal or 0x-prefixed "
+              "g.json: line 2, column 25: config.chainId: \"x\" is not a decimal or 0x-prefixed "
               "number below 2^256");
-    EXPECT_EQ(changed("\"2\"", "true"),
-              "g.json: line 7, column 63: "
-              "alloc.0x0000000000000000000000000000000000000002.balance: want a number, "
-              "got true or false");
+    EXPECT_EQ(
+        changed("\"2\"", "true"),
+        "g.json: line 7, column 63: alloc.0x0000000000000000000000000000000000000002.balance: "
+        "expected a number, got true or false");
     EXPECT_EQ(changed("\"1\"},", "\"1\"}"),
               "g.json: line 6, column 67: alloc.0x0000000000000000000000000000000000000001: "
               "expected a comma or '}'");
     EXPECT_EQ(changed("\"2\"}", "\"2\"},"),
-              "g.json: line 8, column 3: alloc.0x0000000000000000000000000000000000000002: a comma "
-              "too many "
-              "before this '}'");
+              "g.json: line 8, column 3: alloc.0x0000000000000000000000000000000000000002: "
+              "unexpected comma before '}'");
     EXPECT_EQ(changed("\"0x1\",", "\"0x1,"),
-              "g.json: line 3, column 15: gasLimit: the closing quote is missing in this line");
+              "g.json: line 3, column 15: gasLimit: the closing quote is missing on this line");
     // What follows the accounts keeps its line.
     EXPECT_EQ(changed("\n  }\n}", "\n  },\n  \"number\": 1}"),
               "g.json: line 9, column 13: number: must be 0");
@@ -321,11 +320,11 @@ TEST(Genesis, numbers_are_written_as_geth_takes_them) {
     EXPECT_EQ(balance("\"0X10\""), "16");
     EXPECT_EQ(balance("\"010\""), "10");
     EXPECT_EQ(balance("\"\""), "0");
-    EXPECT_TRUE(balance("1e+27").ends_with(": write a whole number, all its digits, in quotes"));
-    EXPECT_TRUE(balance("\"１０\"").ends_with("(it has '１', the full-width form of '1')"));
-    EXPECT_TRUE(balance("\"10 \"").ends_with("(a space stands at its end)"));
+    EXPECT_TRUE(balance("1e+27").ends_with(": write the integer in quotes, with all its digits"));
+    EXPECT_TRUE(balance("\"１０\"").ends_with("(it contains '１', the full-width form of '1')"));
+    EXPECT_TRUE(balance("\"10 \"").ends_with("(it ends with a space)"));
     EXPECT_EQ(genesis_error(with_config(R"({"berlinBlock": ""})")),
-              "config.berlinBlock: want a number, got \"\"")
+              "config.berlinBlock: expected a number, got \"\"")
         << "no fork becomes active because nobody filled it in";
 }
 
@@ -344,7 +343,7 @@ TEST(Genesis, of_what_stands_in_it_twice_the_last_counts) {
     EXPECT_EQ(genesis->alloc.begin()->second.balance, uint256{2});
     EXPECT_EQ(genesis->alloc.begin()->second.nonce, 0u);
     ASSERT_EQ(notices.size(), 1u);
-    EXPECT_NE(notices[0].find("stands in alloc twice"), std::string::npos);
+    EXPECT_NE(notices[0].find("appears twice in alloc"), std::string::npos);
 }
 
 TEST(Genesis, forks_that_quorum_does_not_know_are_ignored_with_a_word) {
@@ -363,7 +362,7 @@ TEST(Genesis, forks_that_quorum_does_not_know_are_ignored_with_a_word) {
     EXPECT_FALSE(genesis->config.forks.paris_block);
     EXPECT_FALSE(genesis->config.forks.cancun_time);
     ASSERT_EQ(notices.size(), 2u);
-    EXPECT_NE(notices[0].find("config.londonBlock: ignored, as GoQuorum"), std::string::npos);
+    EXPECT_NE(notices[0].find("config.londonBlock: ignored, as in GoQuorum"), std::string::npos);
 }
 
 TEST(Genesis, quorum_limits_keep_their_bounds_and_words) {
@@ -406,7 +405,7 @@ TEST(Genesis, code_sizes_of_all_versions_become_one_schedule) {
     EXPECT_EQ(
         genesis_error(with_config(
             R"({"maxCodeSizeConfig": [{"block": 9, "size": 24}, {"block": 9, "size": 32}]})")),
-        "config.maxCodeSizeConfig[1]: blocks must ascend");
+        "config.maxCodeSizeConfig[1]: block numbers must be in ascending order");
 }
 
 TEST(Genesis, what_the_chain_does_not_say_stands_in_config_otento) {
@@ -442,7 +441,7 @@ TEST(Genesis, what_the_chain_does_not_say_stands_in_config_otento) {
         expect_same(*genesis, *again);
     }
     EXPECT_EQ(genesis_error(with_config(R"({"otento": {"switchBlock": 0}})")),
-              "config.otento.switchBlock: must be above 0: leave it out for a new chain");
+              "config.otento.switchBlock: must be above 0; omit it for a new chain");
 }
 
 TEST(Genesis, the_fork_order_of_old_quorum_files_is_taken) {
@@ -477,15 +476,18 @@ TEST(Genesis, validation_refuses_what_a_node_cannot_run) {
     EXPECT_EQ(verdict(R"({"chainId": 1})"),
               "config.chainId: Cannot have chain id or network id as 1.");
     EXPECT_EQ(verdict(R"({"chainId": 0, "otento": {}})"),
-              "config.chainId: a new chain needs one above 0");
+              "config.chainId: must be above 0 for a new chain");
     EXPECT_TRUE(verdict(R"({"chainId": 10, "londonBlock": 0})")
-                    .starts_with("config: a genesis of Ethereum's public clients"));
+                    .starts_with("config: this genesis file is for a public Ethereum client"));
     EXPECT_EQ(verdict(R"({"chainId": 10, "homesteadBlock": 0, "eip158Block": 0})"),
-              "config.eip158Block: the fork before it (eip150Block) is not scheduled");
+              "config.eip158Block: forks must be scheduled in order, but the preceding fork "
+              "(eip150Block) is not scheduled");
     EXPECT_EQ(verdict(R"({"chainId": 10, "eip150Block": 5, "eip158Block": 4})"),
-              "config.eip158Block: the fork before it (eip150Block) is later");
+              "config.eip158Block: forks must be scheduled in order, but the preceding fork "
+              "(eip150Block) is later");
     EXPECT_EQ(verdict(R"({"chainId": 10, "homesteadBlock": 5, "eip150Block": 4, "otento": {}})"),
-              "config.eip150Block: the fork before it (homesteadBlock) is later");
+              "config.eip150Block: forks must be scheduled in order, but the preceding fork "
+              "(homesteadBlock) is later");
     EXPECT_EQ(verdict(R"({"chainId": 10, "homesteadBlock": 0, "eip150Block": 0, "eip155Block": 0,
                           "eip158Block": 0, "byzantiumBlock": 0, "constantinopleBlock": 0, "istanbulBlock": 9})"),
               "none");

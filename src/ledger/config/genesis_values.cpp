@@ -13,16 +13,16 @@ std::string quoted(const JsonInput& value) {
     constexpr size_t BYTES_MAX = 100;
     const std::string_view text = value.text();
     return text.size() <= BYTES_MAX ? fmt::format("\"{}\"", text)
-                                    : fmt::format("a text of {} characters", text.size());
+                                    : fmt::format("a string of {} characters", text.size());
 }
 
 Error no_number(const JsonInput& value) {
     // JavaScript and jq write large numbers this way.
     const bool exponent =
         value.kind() == JsonKind::number && value.text().find_first_of("eE.") != std::string::npos;
-    return value.error(fmt::format("{} is no decimal or 0x-prefixed number below 2^256{}",
+    return value.error(fmt::format("{} is not a decimal or 0x-prefixed number below 2^256{}",
                                    quoted(value),
-                                   exponent ? ": write a whole number, all its digits, in quotes"
+                                   exponent ? ": write the integer in quotes, with all its digits"
                                             : spelling_hint(value.text())));
 }
 
@@ -30,7 +30,7 @@ Error no_number(const JsonInput& value) {
 
 Result<uint256, Error> number_of(const JsonInput& value) {
     if (value.kind() != JsonKind::number && !value.is_string()) {
-        return Err(value.error(fmt::format("want a number, got {}", describe(value.kind()))));
+        return Err(value.error(fmt::format("expected a number, got {}", describe(value.kind()))));
     }
     // "0x" alone is 0 in geth's HexOrDecimal too.
     const std::string_view text = value.text();
@@ -60,8 +60,8 @@ Result<Bytes, Error> data_of(const JsonInput& value) {
     const bool prefixed = text.empty() || text.starts_with("0x") || text.starts_with("0X");
     auto bytes = prefixed ? from_hex(text) : std::nullopt;
     if (!bytes) {
-        return Err(
-            value.error("want 0x and an even number of hexadecimal digits" + spelling_hint(text)));
+        return Err(value.error("expected 0x and an even number of hexadecimal digits" +
+                               spelling_hint(text)));
     }
     return *std::move(bytes);
 }
@@ -69,7 +69,7 @@ Result<Bytes, Error> data_of(const JsonInput& value) {
 Result<Hash, Error> hash_of(const JsonInput& value) {
     const auto parsed = fixed_from_hex<32>(value.text());
     if (!value.is_string() || !parsed) {
-        return Err(value.error("want 32 bytes in hex" + spelling_hint(value.text())));
+        return Err(value.error("expected 32 bytes in hex" + spelling_hint(value.text())));
     }
     return *parsed;
 }
@@ -77,7 +77,8 @@ Result<Hash, Error> hash_of(const JsonInput& value) {
 Result<Address, Error> address_of(const JsonInput& value) {
     const auto parsed = fixed_from_hex<20>(value.text());
     if (!value.is_string() || !parsed) {
-        return Err(value.error("want an address of 20 bytes in hex" + spelling_hint(value.text())));
+        return Err(
+            value.error("expected an address of 20 bytes in hex" + spelling_hint(value.text())));
     }
     return *parsed;
 }

@@ -104,7 +104,7 @@ Error JsonInput::error(std::string_view what) const {
 
 Result<void, Error> JsonInput::want(JsonKind wanted) const {
     if (kind() != wanted) {
-        return Err(error(fmt::format("want {}, got {}", describe(wanted), describe(kind()))));
+        return Err(error(fmt::format("expected {}, got {}", describe(wanted), describe(kind()))));
     }
     return {};
 }
@@ -118,7 +118,7 @@ std::string_view describe(JsonKind kind) noexcept {
         case JsonKind::number:
             return "a number";
         case JsonKind::string:
-            return "a text in quotes";
+            return "a string";
         case JsonKind::array:
             return "a list";
         case JsonKind::object:

@@ -42,7 +42,7 @@ TEST(JsonInput, a_value_of_the_wrong_kind_is_named_with_its_place) {
     ASSERT_TRUE(document);
     const JsonInput list = *document->root().find("config")->find("x");
     EXPECT_EQ(list.want(JsonKind::object).error().message,
-              "f.json: line 2, column 27: config.x: want an object, got a list");
+              "f.json: line 2, column 27: config.x: expected an object, got a list");
     EXPECT_EQ((*list.begin()).error("odd").message, "f.json: line 2, column 28: config.x[0]: odd");
     EXPECT_EQ(document->root().error("odd").message, "f.json: line 1, column 1: odd");
     const auto entries = parse_document("[1,\n2]");
@@ -54,43 +54,42 @@ TEST(JsonInput, a_value_of_the_wrong_kind_is_named_with_its_place) {
 
 TEST(JsonInput, names_the_place_and_the_cause_of_a_fault) {
     const std::pair<const char*, const char*> FAULTS[] = {
-        {"", "f.json: line 1, column 1: there is nothing in it"},
-        {" \n", "f.json: line 1, column 1: there is nothing in it"},
+        {"", "f.json: line 1, column 1: the file is empty"},
+        {" \n", "f.json: line 1, column 1: the file is empty"},
         {"{\"a\": 1\n \"b\": 2}", "f.json: line 1, column 8: a: expected a comma or '}'"},
-        {"{\"a\": 1,\n}", "f.json: line 2, column 1: a: a comma too many before this '}'"},
-        {"[1,]", "f.json: line 1, column 4: entry 1: a comma too many before this ']'"},
-        {"[,1]", "f.json: line 1, column 2: entry 1: a comma too many"},
-        {"{\"a\": 1,, \"b\": 2}", "f.json: line 1, column 9: a comma too many"},
+        {"{\"a\": 1,\n}", "f.json: line 2, column 1: a: unexpected comma before '}'"},
+        {"[1,]", "f.json: line 1, column 4: entry 1: unexpected comma before ']'"},
+        {"[,1]", "f.json: line 1, column 2: entry 1: unexpected comma"},
+        {"{\"a\": 1,, \"b\": 2}", "f.json: line 1, column 9: unexpected comma"},
         {"{\"a\" 1}", "f.json: line 1, column 6: a: expected a colon, found '1' without quotes"},
         {"{a: 1}",
          "f.json: line 1, column 2: expected a name in double quotes, found 'a' without quotes"},
         {"{'a': 1}", "f.json: line 1, column 2: expected a name in double quotes, found '''"},
         {"{\"a\": 1 // one\n}",
-         "f.json: line 1, column 9: a: a comment, which JSON does not know: take it out"},
-        {"# one\n{}", "f.json: line 1, column 1: a comment, which JSON does not know: take it out"},
+         "f.json: line 1, column 9: a: JSON does not allow comments: remove this one"},
+        {"# one\n{}", "f.json: line 1, column 1: JSON does not allow comments: remove this one"},
         {"{\"a\": 0x10}",
-         "f.json: line 1, column 7: a: 0x10 is not a number as JSON writes it: put it in quotes"},
+         "f.json: line 1, column 7: a: 0x10 is not a valid JSON number: put it in quotes"},
         {"{\"a\": 007}",
-         "f.json: line 1, column 7: a: 007 is not a number as JSON writes it: put it in quotes"},
+         "f.json: line 1, column 7: a: 007 is not a valid JSON number: put it in quotes"},
         {"{\"a\": True}", "f.json: line 1, column 7: a: True must be written true"},
         {"{\"a\": yes}",
          "f.json: line 1, column 7: a: expected a value, found 'yes' without quotes"},
         {"{\"a\": \"x}\n",
-         "f.json: line 1, column 7: a: the closing quote is missing in this line"},
+         "f.json: line 1, column 7: a: the closing quote is missing on this line"},
         {"{\"a\": \"C:\\Users\"}",
-         "f.json: line 1, column 10: a: a backslash within quotes must be written \\\\"},
+         "f.json: line 1, column 10: a: a backslash inside a string must be escaped as \\\\"},
         {"{\"a\": {\"b\": 1}",
          "f.json: line 1, column 15: a: the text ends here: expected a comma or '}'"},
-        {"{\"a\": 1}}", "f.json: line 1, column 9: a '}' too many"},
-        {"{} {}", "f.json: line 1, column 4: something stands behind the end: '{'"},
+        {"{\"a\": 1}}", "f.json: line 1, column 9: unmatched '}'"},
+        {"{} {}", "f.json: line 1, column 4: unexpected text after the JSON value: '{'"},
         // A Japanese keyboard, a word processor, a web page.
         {"{\"a\"：1}",
          "f.json: line 1, column 5: a: expected a colon, found '：', the full-width form of ':'"},
         {"{\"a\": 1、\"b\": 2}",
-         "f.json: line 1, column 8: a: expected a comma or '}', found '、' in the place of ','"},
+         "f.json: line 1, column 8: a: expected a comma or '}', found '、' instead of ','"},
         {"{“a”: 1}",
-         "f.json: line 1, column 2: expected a name in double quotes, found '“' in the place of "
-         "'\"'"},
+         "f.json: line 1, column 2: expected a name in double quotes, found '“' instead of '\"'"},
         {"{\"a\":\u00a01}",
          "f.json: line 1, column 6: a: expected a value, found a no-break space (U+00A0)"},
         {"{\"a\": １２}",

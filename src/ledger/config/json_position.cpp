@@ -36,14 +36,14 @@ class Walk {
     JsonPosition go() {
         skip_space();
         if (at_end() && target_ > at_) {
-            return {.offset = 0, .path = {}, .fault = "there is nothing in it"};
+            return {.offset = 0, .path = {}, .fault = "the file is empty"};
         }
         if (value(1)) {
             skip_space();
             if (!at_end()) {
                 (void)wrong(at_, peek() == '}' || peek() == ']'
-                                     ? fmt::format("a '{}' too many", peek())
-                                     : comment().value_or("something stands behind the end: " +
+                                     ? fmt::format("unmatched '{}'", peek())
+                                     : comment().value_or("unexpected text after the JSON value: " +
                                                           describe_character(rest())));
             }
         }
@@ -67,9 +67,8 @@ class Walk {
 
     [[nodiscard]] std::optional<std::string> comment() const {
         const bool found = rest().starts_with("//") || rest().starts_with("/*") || peek() == '#';
-        return found
-                   ? std::optional<std::string>("a comment, which JSON does not know: take it out")
-                   : std::nullopt;
+        return found ? std::optional<std::string>("JSON does not allow comments: remove this one")
+                     : std::nullopt;
     }
 
     /// Something else stands where `wanted` must.
@@ -78,7 +77,7 @@ class Walk {
             return wrong(at_, fmt::format("the text ends here: expected {}", wanted));
         }
         if (peek() == ',') {
-            return wrong(at_, "a comma too many");
+            return wrong(at_, "unexpected comma");
         }
         if (const auto found = comment()) {
             return wrong(at_, *found);
@@ -121,10 +120,9 @@ class Walk {
         const char first = token.empty() ? '\0' : token.front();
         if (first == '-' || is_digit(first)) {
             if (!number(token)) {
-                return wrong(at_,
-                             fmt::format("{} is not a number as JSON writes it: put it in quotes",
-                                         token.substr(0, NAME_BYTES_MAX)) +
-                                 spelling_hint(token));
+                return wrong(at_, fmt::format("{} is not a valid JSON number: put it in quotes",
+                                              token.substr(0, NAME_BYTES_MAX)) +
+                                      spelling_hint(token));
             }
         } else if (token != "true" && token != "false" && token != "null") {
             for (const std::string_view word : {"true", "false", "null"}) {
@@ -161,15 +159,14 @@ class Walk {
         const size_t begin = at_++;
         for (; !at_end() && peek() != '"'; ++at_) {
             if (peek() == '\n' || peek() == '\r') {
-                return wrong(begin, "the closing quote is missing in this line");
+                return wrong(begin, "the closing quote is missing on this line");
             }
             if (static_cast<uint8_t>(peek()) < 0x20) {
                 return wrong(at_, describe_character(rest()) +
-                                      " within quotes must be written \\t or "
-                                      "\\u00..");
+                                      " inside a string must be escaped as \\t or \\u00XX");
             }
             if (peek() == '\\' && !escape()) {
-                return wrong(at_, "a backslash within quotes must be written \\\\");
+                return wrong(at_, "a backslash inside a string must be escaped as \\\\");
             }
         }
         if (at_end()) {
@@ -235,7 +232,7 @@ class Walk {
         ++at_;
         skip_space();
         if (peek() == close) {
-            (void)wrong(at_, fmt::format("a comma too many before this '{}'", close));
+            (void)wrong(at_, fmt::format("unexpected comma before '{}'", close));
             return Next::stop;
         }
         return Next::another;

@@ -80,103 +80,134 @@ void add_files(std::vector<Flag>& out, CommandLine& line) {
     add_group(
         out, "Files and keys",
         {
-            {{"datadir", "Node.DataDir"}, {path, o.datadir}, "Folder of chain, keys and logs"},
-            {{"genesis"}, {path, o.genesis}, "Genesis file, used if there is no chain yet"},
+            {{"datadir", "Node.DataDir"},
+             {path, o.datadir},
+             "Directory for the node's chain data, keys and Raft log"},
+            {{"genesis"},
+             {path, o.genesis},
+             "Genesis file from which to initialise the chain if the data directory has none"},
             {.names = {"config"},
              .value = {path, read_settings},
-             .help = "TOML file; flags win over it",
+             .help = "TOML file with settings; flags override it",
              .is_file = true},
-            {{"nodekey"}, {path, o.node_key_file}, "File with the node key in hex"},
+            {{"nodekey"},
+             {path, o.node_key_file},
+             "File that contains the node's private key in hex"},
             {.names = {"nodekeyhex"},
              .value = {word, o.node_key_hex},
-             .help = "The node key itself, in hex",
+             .help = "The node's private key in hex, as an alternative to --nodekey",
              .secret = true},
-            {{"identity", "Node.UserIdent"}, {text, o.identity}, "Part of web3_clientVersion"},
+            {{"identity", "Node.UserIdent"},
+             {text, o.identity},
+             "Custom node name to include in web3_clientVersion"},
             {{"keystore", "Node.KeyStoreDir"},
              {path, o.keystore},
-             "Folder of key files (default: <datadir>/keystore)"},
-            {{"unlock"}, {accounts, o.unlock}, "Accounts that sign without their passwords"},
-            {{"password"}, {path, o.password_file}, "File with the passwords of --unlock"},
+             "Directory of the accounts' key files (default: <datadir>/keystore)"},
+            {{"unlock"},
+             {accounts, o.unlock},
+             "Accounts to unlock at startup so that the node signs for them without a password, "
+             "given as addresses or keystore indexes"},
+            {{"password"},
+             {path, o.password_file},
+             "File with the passwords for --unlock, one per line"},
             {{"allow-insecure-unlock", "Node.InsecureUnlockAllowed"},
              {toggle, o.allow_insecure_unlock},
-             "Unlocked accounts sign over HTTP, too"},
-            {{"lightkdf"}, {toggle, o.light_kdf}, "Key files that open with less work"},
+             "Let HTTP and WebSocket clients unlock accounts and sign with unlocked accounts"},
+            {{"lightkdf"},
+             {toggle, o.light_kdf},
+             "Encrypt new key files with a faster but weaker key derivation"},
         });
 }
 
 void add_network(std::vector<Flag>& out, NodeOptions& o) {
     const auto private_id = [](const std::optional<uint64_t>& id) { return id != 1; };
     add_group(
-        out, "Network and members",
+        out, "Network and membership",
         {
             {{"networkid", "Eth.NetworkId"},
              {number, o.network_id, private_id, "Cannot have chain id or network id as 1."},
-             "Network id; nodes of different ids do not talk (default: the chain id)"},
-            {{"port"}, {port, o.p2p_port}, "Peer port"},
+             "Network ID; nodes with different IDs do not connect (default: the chain ID)"},
+            {{"port"}, {port, o.p2p_port}, "TCP port for connections from other nodes"},
             {{"Node.P2P.ListenAddr"},
              {text, [&o](std::string_view value) { return set_listen_address(o, value); }}},
-            {{"listen.addr"}, {host, o.listen_host}, "Address of the peer and raft ports"},
-            {{"advertise"}, {host, o.advertise_host}, "Host by which others reach this node"},
+            {{"listen.addr"},
+             {host, o.listen_host},
+             "Local address on which the peer port and the Raft port listen"},
+            {{"advertise"},
+             {host, o.advertise_host},
+             "Host name or IP address at which other nodes reach this node"},
             {{"join"},
              each(text, o.join),  // Paths may be among them: the case of letters counts.
-             "Nodes of the cluster: HOST:PORT (p2p), an enode, dns:NAME, srv:NAME or file:PATH; "
-             "may "
-             "be repeated"},
+             "Node to contact in order to join or bootstrap a cluster: HOST:PORT (its peer port), "
+             "an enode URL, dns:NAME, srv:NAME or file:PATH; may be repeated"},
             {{"bootstrap-expect"},
              {number, o.bootstrap_expect},
-             "Where there is no ledger yet, found one as soon as so many nodes are there"},
+             "If no cluster exists yet, bootstrap one when this many nodes, including this one, "
+             "have found each other; 0 never bootstraps"},
             {.names = {"join-token"},
              .value = {text,
                        [&o](std::string_view value) { return set_secret(o.join_token, value); }},
-             .help = "Joins without an operator, if allowed; file:PATH keeps it out of the command "
-                     "line",
+             .help = "Token that lets this node join a cluster without an operator's approval (see "
+                     "--accept-join-token); use file:PATH to keep it off the command line",
              .secret = true},
             {.names = {"accept-join-token"},
              .value = {text,
                        [&o](std::string_view value) {
                            return set_secret(o.accept_join_token, value);
                        }},
-             .help = "Adds whoever joins with this token as a peer (default: nobody)",
+             .help = "Add any node that presents this token to the cluster; file:PATH reads it "
+                     "from a file (default: no token is accepted)",
              .secret = true},
             {{"archive"},
              {path, o.archive},
-             "Place of the ledger's archive: no second ledger is founded while it has one, and a "
-             "log in etcd keeps the blocks that it lacks"},
+             "Location of the chain's archive, a directory or s3://BUCKET/PREFIX. The node does "
+             "not bootstrap a new chain if the archive holds one, and with --order it keeps blocks "
+             "in etcd until they are archived"},
             {{"archive.endpoint"},
              {text, o.archive_endpoint},
-             "Server of an object store that is not Amazon's"},
-            {{"archive.region"}, {word, o.archive_region}, "Region of the archive's bucket"},
+             "URL of the S3-compatible server that holds the archive, if it is not Amazon S3"},
+            {{"archive.region"},
+             {word, o.archive_region},
+             "Region of the S3 bucket that holds the archive"},
             {{"leave-on-terminate"},
              {toggle, o.leave_on_terminate},
-             "Told to end (SIGTERM), leave the cluster for good, once another node can take the "
-             "place: for nodes whose disks go with them"},
+             "On SIGTERM, leave the cluster permanently once another node can replace this one; "
+             "use it for nodes whose disk is deleted when they stop"},
             {{"autopilot.forget-after"},
              {milliseconds, o.forget_after_ms},
-             "Silence after which a member counts as dead, as 2h (default: none does)"},
+             "Treat a member as permanently failed after it has been unreachable for this long, "
+             "such as 2h; at least 1m, or 0 for never"},
             {{"permissioned", "Node.EnableNodePermission", "Eth.EnableNodePermission",
               "Node.P2P.EnableNodePermission"},
              {toggle, o.permissioned},
-             "Only nodes of permissioned-nodes.json may connect"},
+             "Accept connections only from the nodes listed in permissioned-nodes.json"},
             {{"removed.refuse"},
              {toggle, o.removed_refuses},
-             "Answer no reads once this node was removed"},
+             "Reject all JSON-RPC requests, including reads, after this node is removed from the "
+             "cluster"},
         });
 }
 
 void add_order(std::vector<Flag>& out, NodeOptions& o) {
     add_group(
-        out, "Blocks ordered by etcd",
+        out, "Block ordering with etcd",
         {
             {{"order"},
              {text, o.order},
-             "etcd://HOST:PORT,…/PREFIX, or etcds:// with TLS, instead of the built-in Raft"},
-            {{"order.cacert"}, {path, o.order_authorities}, "Whom its servers are proven by"},
-            {{"order.cert"}, {path, o.order_certificate}, "Certificate that we show it"},
-            {{"order.key"}, {path, o.order_key}, "Its key"},
+             "Order blocks with etcd instead of the built-in Raft: etcd://HOST:PORT,…/PREFIX, or "
+             "etcds://… for TLS"},
+            {{"order.cacert"},
+             {path, o.order_authorities},
+             "CA certificate (PEM) used to verify the etcd servers"},
+            {{"order.cert"},
+             {path, o.order_certificate},
+             "Client certificate (PEM) that this node presents to etcd"},
+            {{"order.key"}, {path, o.order_key}, "Private key (PEM) for --authrpc.tlscert"},
             {.names = {"order.user"},
              .value = {text,
                        [&o](std::string_view value) { return set_secret(o.order_user, value); }},
-             .help = "NAME:PASSWORD at etcd; file:PATH keeps it out of the command line",
+             .help = "etcd credentials as NAME:PASSWORD; use file:PATH to keep them off the "
+                     "command line",
              .secret = true},
         });
 }
@@ -188,49 +219,58 @@ void add_raft(std::vector<Flag>& out, CommandLine& line) {
         out, "Raft",
         {
             {{"raft", "Eth.RaftMode"},
-             {toggle, o.raft, std::identity{}, "must be true: Raft is the only consensus there is"},
-             "Raft consensus"},
-            {{"raftport"}, {port, o.raft_port}, "Raft port"},
+             {toggle, o.raft, std::identity{},
+              "must be true: Raft cannot be disabled with this flag"},
+             "Use Raft consensus; accepted for compatibility with GoQuorum and cannot be false"},
+            {{"raftport"}, {port, o.raft_port}, "TCP port for Raft traffic"},
             {{"raftblocktime"},
              {milliseconds, o.block_time_ms},
-             "Least time between blocks, on the average"},
+             "Minimum average interval between blocks, in milliseconds"},
             {{"confirmations"},
              {number, o.confirmations},
-             "Blocks that a client can wait for behind its transaction: where no other transaction "
-             "comes they are empty; 0: never an empty one"},
+             "Maximum number of confirmations that a client can wait for; while it waits on an "
+             "idle chain, the leader creates empty blocks. 0 disables empty blocks"},
             {{"raftjoinexisting"},
              {number, o.join_existing},
-             "Raft id given by the cluster to join, 0 for none; --join says where it is"},
+             "Join an existing cluster with this Raft ID, as returned by raft_addPeer; 0 for none. "
+             "Use --join to say where the cluster is"},
             {{"raftelectionmin"},
              {milliseconds, times.election_min_ms},
-             "Election timeout from (default: 150, or half of the other)"},
+             "Minimum election timeout in milliseconds (default: 150, or half of "
+             "--raftelectionmax)"},
             {{"raftelectionmax"},
              {milliseconds, times.election_max_ms},
-             "Election timeout to (default: 300, or twice the other)"},
+             "Maximum election timeout in milliseconds (default: 300, or twice --raftelectionmin)"},
             {{"raftheartbeat"},
              {milliseconds, times.heartbeat_ms},
-             "Heartbeat (default: 50, or a third of the shortest election timeout)"},
+             "Interval between the leader's heartbeats in milliseconds (default: 50, or a third of "
+             "the minimum election timeout if that is less)"},
             {{"raftlogdir", "Node.RaftLogDir"},
              {path, o.raft_log_dir},
-             "Folder of the raft log (default: <datadir>)"},
+             "Directory for the Raft log (default: <datadir>)"},
             {{"raftlogkeep"},
              {number, o.log_entries_kept, std::identity{}, "must be 1 or more"},
-             "Log entries kept for members that were away"},
+             "Number of applied Raft log entries to keep so that lagging members can catch up from "
+             "the log"},
             {{"members.gone"},
              each(words, o.members_gone),
-             "Raft ids of members that will never come back, where the start waits for all"},
+             "Raft IDs of members that have failed permanently, so that a start that needs every "
+             "member does not wait for them; give every node the same list"},
             {{"skipblock"},
              each(words, o.skipped_blocks),
-             "Hashes of committed blocks to skip because no member can execute them"},
+             "Hashes of committed blocks to skip because no member can execute them; may be "
+             "repeated"},
             {{"statesync.mbps"},
              {megabytes, o.state_mb_per_second},
-             "Megabytes a second given to members that fetch the state"},
+             "Rate limit for sending the state to members that download it, in megabytes per "
+             "second"},
             {{"statesync.blocks"},
              {megabytes, o.state_block_mb},
-             "Megabytes of newest blocks to fetch before taking part; older ones follow"},
+             "Megabytes of recent blocks that a joining node downloads before it takes part in the "
+             "cluster; it downloads older blocks afterwards"},
             {{"emitcheckpoints"},
              {toggle, o.emit_checkpoints},
-             "QUORUM-CHECKPOINT lines for harnesses"},
+             "Log GoQuorum's QUORUM-CHECKPOINT lines, which test harnesses read"},
         });
 }
 
@@ -238,51 +278,80 @@ void add_rpc(std::vector<Flag>& out, NodeOptions& o) {
     add_group(
         out, "JSON-RPC",
         {
-            {{"http", "rpc"}, {toggle, o.http.enabled}, "JSON-RPC over HTTP"},
-            {{"http.addr", "rpcaddr"}, {host, o.http.host}, "Its address"},
+            {{"http", "rpc"}, {toggle, o.http.enabled}, "Serve JSON-RPC over HTTP"},
+            {{"http.addr", "rpcaddr"},
+             {host, o.http.host},
+             "Local address on which the operator port listens"},
             {{"Node.HTTPHost"}, opens(o.http)},
-            {{"http.port", "rpcport", "Node.HTTPPort"}, {port, o.http.port}, "Its port"},
-            {{"http.api", "rpcapi", "Node.HTTPModules"}, {words, o.http.modules}, "Its modules"},
+            {{"http.port", "rpcport", "Node.HTTPPort"},
+             {port, o.http.port},
+             "TCP port for operator requests"},
+            {{"http.api", "rpcapi", "Node.HTTPModules"},
+             {words, o.http.modules},
+             "JSON-RPC namespaces to serve on the WebSocket port"},
             {{"http.corsdomain", "rpccorsdomain", "Node.HTTPCors"},
              {words, o.http.origins},
-             "Allowed origins"},
+             "Web origins that may send cross-origin (CORS) requests to the HTTP server; * allows "
+             "all"},
             {{"http.vhosts", "rpcvhosts", "Node.HTTPVirtualHosts"},
              {words, o.http_virtual_hosts},
-             "Allowed hosts"},
+             "Host names that the operator port accepts in the Host header; * allows all"},
             {{"http.seconds"},
              {toggle, o.http_seconds},
-             "Block times in seconds, on chains of GoQuorum as well: ethers.js needs it"},
-            {{"http.page"}, {toggle, o.http_page}, "A web page of the node for browsers, at /"},
-            {{"http.threads"}, {number, o.http_threads}, "Server threads"},
+             "Report block timestamps in seconds even on GoQuorum chains, which store nanoseconds; "
+             "ethers.js requires this"},
+            {{"http.page"},
+             {toggle, o.http_page},
+             "Serve the block explorer at / on the HTTP port"},
+            {{"http.threads"},
+             {number, o.http_threads},
+             "Number of threads for each JSON-RPC server"},
             {{"shutdown.delay"},
              {seconds, o.shutdown_delay_s},
-             "Time to serve on after SIGTERM, /readyz saying 503, for balancers to see it"},
+             "Seconds to keep serving after SIGTERM while /readyz returns 503, so that load "
+             "balancers can drain the node"},
             {{"ws"},
              {toggle, o.ws.enabled},
-             "WebSocket at a port of its own; the port of --http takes them, too"},
-            {{"ws.addr", "wsaddr"}, {host, o.ws.host}, "Its address"},
+             "Serve JSON-RPC over WebSocket on a separate port; the HTTP port also accepts "
+             "WebSocket connections"},
+            {{"ws.addr", "wsaddr"},
+             {host, o.ws.host},
+             "Local address on which the operator port listens"},
             {{"Node.WSHost"}, opens(o.ws)},
-            {{"ws.port", "wsport", "Node.WSPort"}, {port, o.ws.port}, "Its port"},
-            {{"ws.api", "wsapi", "Node.WSModules"}, {words, o.ws.modules}, "Its modules"},
+            {{"ws.port", "wsport", "Node.WSPort"},
+             {port, o.ws.port},
+             "TCP port for operator requests"},
+            {{"ws.api", "wsapi", "Node.WSModules"},
+             {words, o.ws.modules},
+             "JSON-RPC namespaces to serve on the WebSocket port"},
             {{"ws.origins", "wsorigins", "Node.WSOrigins"},
              {words, o.ws.origins},
-             "Pages that may connect; none given: those of this machine"},
-            {{"ipcdisable"}, {toggle, o.ipc_disabled}, "No local socket"},
-            {{"ipcpath", "Node.IPCPath"}, {path, o.ipc_path}, "Local socket, within the datadir"},
-            {{"rpc.gascap", "Eth.RPCGasCap"}, {number, o.rpc_gas_cap}, "Most gas of eth_call"},
+             "Web origins that may open a WebSocket connection (default: pages served from this "
+             "machine)"},
+            {{"ipcdisable"}, {toggle, o.ipc_disabled}, "Do not serve JSON-RPC on the IPC socket"},
+            {{"ipcpath", "Node.IPCPath"},
+             {path, o.ipc_path},
+             "Path of the IPC socket; a relative path is inside the data directory"},
+            {{"rpc.gascap", "Eth.RPCGasCap"},
+             {number, o.rpc_gas_cap},
+             "Maximum gas for eth_call, eth_estimateGas and other simulated calls; 0 for no limit"},
             {{"rpc.txfeecap", "Eth.RPCTxFeeCap"},
              {ether,
               [&o](std::string_view value) { return set_fee_cap(o.rpc_tx_fee_cap_wei, value); },
               "1"},
-             "Most ether a transaction may cost; 0: any"},
-            {{"rpc.batch-request-limit"}, {number, o.rpc_batch_items_max}, "Calls in a batch"},
+             "Maximum fee in ether of a transaction submitted over JSON-RPC; 0 for no limit"},
+            {{"rpc.batch-request-limit"},
+             {number, o.rpc_batch_items_max},
+             "Maximum number of calls in a JSON-RPC batch"},
             {{"rpc.batch-response-max-size"},
              {bytes, o.rpc_batch_bytes_max},
-             "Bytes of its answer"},
+             "Maximum size of the response to a JSON-RPC batch, in bytes"},
             {{"rpc.logblocksmax"},
              {number, o.rpc_log_blocks_max},
-             "Block range of eth_getLogs; 0: any"},
-            {{"rpc.logresultsmax"}, {number, o.rpc_log_results_max}, "Logs it may return; 0: any"},
+             "Maximum number of blocks that one eth_getLogs call may search; 0 for no limit"},
+            {{"rpc.logresultsmax"},
+             {number, o.rpc_log_results_max},
+             "Maximum number of logs that one eth_getLogs call may return; 0 for no limit"},
         });
 }
 
@@ -291,36 +360,51 @@ void add_operator_port(std::vector<Flag>& out, OperatorPortOptions& o) {
         return clients == "none" || clients == "browsers" || clients == "remote";
     };
     add_group(
-        out, "JSON-RPC for operators",
+        out, "Authenticated JSON-RPC for operators",
         {
             {{"authrpc"},
              {toggle, o.listener.enabled},
-             "Every module at a port of its own, for who brings a token or a certificate"},
-            {{"authrpc.addr", "Node.AuthAddr"}, {host, o.listener.host}, "Its address"},
-            {{"authrpc.port", "Node.AuthPort"}, {port, o.listener.port}, "Its port"},
-            {{"authrpc.api"}, {words, o.listener.modules}, "Its modules (default: all)"},
+             "Serve JSON-RPC on a separate operator port that requires a token or a client "
+             "certificate"},
+            {{"authrpc.addr", "Node.AuthAddr"},
+             {host, o.listener.host},
+             "Local address on which the operator port listens"},
+            {{"authrpc.port", "Node.AuthPort"},
+             {port, o.listener.port},
+             "TCP port for operator requests"},
+            {{"authrpc.api"},
+             {words, o.listener.modules},
+             "JSON-RPC namespaces to serve on the operator port (default: all)"},
             {{"authrpc.vhosts", "Node.AuthVirtualHosts"},
              {words, o.virtual_hosts},
-             "Allowed hosts"},
+             "Host names that the operator port accepts in the Host header; * allows all"},
             {{"authrpc.jwtsecret", "Node.JWTSecret"},
              {path, o.jwt_secret},
-             "File with the secret of HS256 tokens, 64 hexadecimal digits; made if there is none "
-             "(default: <datadir>/geth/jwtsecret)"},
+             "File with the secret for HS256 tokens, as 64 hexadecimal digits; created if it is "
+             "missing (default: <datadir>/geth/jwtsecret)"},
             {{"authrpc.jwks"},
              {text, o.jwks},
-             "File or URL with the keys of a provider, for RS256 and ES256 tokens"},
-            {{"authrpc.audience"}, {text, o.audience}, "What its tokens have to be made for"},
-            {{"authrpc.issuer"}, {text, o.issuer}, "Who has to have issued them (default: any)"},
-            {{"authrpc.tlscert"}, {path, o.tls_certificate}, "Certificate for HTTPS, PEM"},
-            {{"authrpc.tlskey"}, {path, o.tls_key}, "Its key"},
+             "File or URL with an identity provider's public keys (JWKS), used to verify RS256 and "
+             "ES256 tokens"},
+            {{"authrpc.audience"},
+             {text, o.audience},
+             "Audience (aud claim) that tokens verified with --authrpc.jwks must have"},
+            {{"authrpc.issuer"},
+             {text, o.issuer},
+             "Issuer (iss claim) that tokens verified with --authrpc.jwks must have (default: "
+             "any)"},
+            {{"authrpc.tlscert"},
+             {path, o.tls_certificate},
+             "Server certificate (PEM) that enables HTTPS on the operator port"},
+            {{"authrpc.tlskey"}, {path, o.tls_key}, "Private key (PEM) for --authrpc.tlscert"},
             {{"authrpc.clientca"},
              {path, o.client_ca},
-             "Authorities whose client certificates may connect; then a token is not needed, "
-             "unless a flag above names one"},
+             "CA certificates (PEM) used to verify the clients of the operator port. Clients then "
+             "need no token unless --authrpc.jwtsecret or --authrpc.jwks is also set"},
             {{"rpc.operator-token"},
              {word, o.token_required_from, known_clients, "must be none, browsers or remote"},
-             "Clients of --http and --ws that need such a token to change the cluster: none, "
-             "browsers, or remote (browsers and other machines)"},
+             "Which clients of the HTTP and WebSocket ports need the operator token to change the "
+             "cluster: none, browsers, or remote (browsers and clients on other machines)"},
         });
 }
 
@@ -334,32 +418,41 @@ void add_ledger(std::vector<Flag>& out, NodeOptions& o) {
         {
             {{"acknowledge.copies"},
              {number, o.acknowledge_copies, one_or_none, "must be 0 or 1"},
-             "1: a hash waits until another member has the transaction written, too, and "
-             "outlives the loss of any one machine; 0: this node's disk is enough"},
+             "Number of other members that must store a transaction before this node returns its "
+             "hash. With 1, the transaction survives the loss of any one machine; with 0, it is "
+             "only on this node's disk"},
             {{"miner.gaslimit", "Eth.MinerGasCeil", "Eth.Miner.GasCeil"},
              {number, o.gas_limit_ceiling},
-             "Block gas limit, ceiling"},
+             "Upper bound towards which the leader adjusts the block gas limit"},
             {{"miner.gastarget", "targetgaslimit", "Eth.MinerGasFloor", "Eth.Miner.GasFloor"},
              {number, o.gas_limit_floor},
-             "Block gas limit, floor"},
-            {{"history"}, {number, o.history_blocks}, "Blocks whose state is kept; 0: all"},
-            {{"cache"}, {megabytes, o.cache_mb}, "Megabytes for the state cache; 0: our choice"},
+             "Lower bound towards which the leader adjusts the block gas limit"},
+            {{"history"},
+             {number, o.history_blocks},
+             "Number of recent blocks whose state is kept; 0 keeps the state of every block"},
+            {{"cache"},
+             {megabytes, o.cache_mb},
+             "Total size of the state and database caches in megabytes; 0 uses the built-in sizes"},
             {{"txpool.accountslots", "Eth.TxPool.AccountSlots"},
              {number, o.pool.account_slots},
-             "Executable per account; smaller values change nothing"},
+             "Maximum number of executable transactions per account in the pool; values below the "
+             "default have no effect"},
             {{"txpool.globalslots", "Eth.TxPool.GlobalSlots"},
              {number, o.pool.global_slots},
-             "Executable in all"},
+             "Pool capacity for executable transactions from all accounts"},
             {{"txpool.accountqueue", "Eth.TxPool.AccountQueue"},
              {number, o.pool.account_queue},
-             "Queued behind a nonce gap per account"},
+             "Maximum number of transactions per account that wait in the pool for a missing "
+             "nonce"},
             {{"txpool.globalqueue", "Eth.TxPool.GlobalQueue"},
              {number, o.pool.global_queue},
-             "Queued in all"},
+             "Maximum number of transactions from all accounts that wait in the pool for a missing "
+             "nonce"},
             {{"Eth.TxPool.Lifetime"}, {number, set_lifetime}},
             {{"txpool.lifetime"},
              {seconds, o.pool.lifetime_s},
-             "Time a queued transaction is kept, in seconds or as 3h0m0s"},
+             "How long the pool keeps a transaction that waits for a missing nonce, in seconds or "
+             "as a duration such as 3h"},
         });
 }
 
@@ -369,17 +462,20 @@ void add_observation(std::vector<Flag>& out, CommandLine& line) {
         bool wanted = true;
         Wrong wrong = cli::assign(wanted, value);
         if (!wanted) {
-            line.notices.emplace_back("--metrics: /metrics is served wherever --http is");
+            line.notices.emplace_back(
+                "--metrics: cannot be disabled; /metrics is always served on the HTTP port");
         }
         return wrong;
     };
-    add_group(out, "Log and metrics",
+    add_group(out, "Logging and metrics",
               {
-                  {{"verbosity"}, {number, o.verbosity}, "0 silent to 5 detail"},
-                  {{"log.file"}, {path, o.log_file}, "Log to this file as well"},
+                  {{"verbosity"},
+                   {number, o.verbosity},
+                   "Log level: 0 or 1 errors, 2 warnings, 3 info, 4 debug, 5 trace"},
+                  {{"log.file"}, {path, o.log_file}, "File that receives a copy of the log"},
                   {{"metrics"},
                    {toggle, set_metrics, "true"},
-                   "Prometheus metrics at /metrics of the HTTP port"},
+                   "Serve Prometheus metrics at /metrics on the HTTP port; always enabled"},
               });
 }
 

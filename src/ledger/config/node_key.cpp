@@ -15,7 +15,7 @@ Result<Hash, Error> parse_node_key(std::string_view text) {
     text = to == std::string_view::npos ? std::string_view{} : text.substr(from, to + 1 - from);
     const auto key = fixed_from_hex<32>(text);
     if (!key) {
-        return Err(Error{"node key: want 64 hexadecimal digits" + spelling_hint(text)});
+        return Err(Error{"node key: expected 64 hexadecimal digits" + spelling_hint(text)});
     }
     return *key;
 }

@@ -40,9 +40,10 @@ TEST(NodeKey, is_read_however_the_file_was_saved) {
         EXPECT_EQ((*key)[31], 0x1a);
     }
     ASSERT_TRUE(text::write_text_file(path, std::string(63, '0') + "７", true));
-    EXPECT_EQ(
-        read_node_key(path).error().message,
-        path + ": node key: want 64 hexadecimal digits (it has '７', the full-width form of '7')");
+    EXPECT_EQ(read_node_key(path).error().message,
+              path +
+                  ": node key: expected 64 hexadecimal digits (it contains '７', the full-width "
+                  "form of '7')");
 }
 
 TEST(NodeKey, lies_in_the_geth_folder_unless_only_the_other_place_has_one) {

@@ -119,11 +119,12 @@ Result<PermissionRules, Error> read_permissions(const JsonInput& value) {
     TRY_VOID(read_fields(value, out));
     if (!names_an_organisation(out.admin_organisation)) {
         return Err(
-            value.error("want \"nwAdminOrg\", the name of the network administrators' "
-                        "organisation: letters, digits, - and _"));
+            value.error("\"nwAdminOrg\" must be the name of the network administrators' "
+                        "organisation, using only letters, digits, - and _"));
     }
     if (out.first_administrators.empty()) {
-        return Err(value.error("want \"accounts\", the addresses of the first administrators"));
+        return Err(value.error(
+            "\"accounts\" must list the address of at least one initial administrator"));
     }
     if (out.admin_role == out.organisation_role) {
         return Err(value.error("nwAdminRole and orgAdminRole must differ"));

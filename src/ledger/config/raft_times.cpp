@@ -55,14 +55,15 @@ Result<void, Error> settle_raft_times(CommandLine& line) {
         given.heartbeat_ms.value_or(std::min(out.heartbeat_ms, out.election_timeout_min_ms / 3));
     if (out.election_timeout_min_ms > out.election_timeout_max_ms) {
         return refuse(
-            fmt::format("--raftelectionmin {} is above --raftelectionmax {}: election timeouts lie "
-                        "between them",
+            fmt::format("--raftelectionmin {} is above --raftelectionmax {}: the minimum election "
+                        "timeout must not exceed the maximum",
                         out.election_timeout_min_ms, out.election_timeout_max_ms));
     }
     if (out.heartbeat_ms >= out.election_timeout_min_ms) {
         return refuse(fmt::format(
-            "--raftheartbeat {} is not below the shortest election timeout, {} ms: every leader "
-            "would be replaced before it is heard of again; set --raftelectionmin to {} or more",
+            "--raftheartbeat {} is not below the minimum election timeout of {} ms, so followers "
+            "would replace every leader before its next heartbeat; set --raftelectionmin to {} or "
+            "more",
             out.heartbeat_ms, out.election_timeout_min_ms, 3 * uint64_t{out.heartbeat_ms}));
     }
     return {};

@@ -51,12 +51,12 @@ TEST(RaftTimes, what_no_cluster_can_run_with_is_refused_in_words) {
               "invalid value \"4294967295\" for --raftelectionmax: must be from 10 to 3600000 "
               "milliseconds");
     EXPECT_EQ(times_of("--raftelectionmin 500 --raftelectionmax 300"),
-              "--raftelectionmin 500 is above --raftelectionmax 300: election timeouts lie between "
-              "them");
-    EXPECT_EQ(
-        times_of("--raftelectionmin 100 --raftheartbeat 100"),
-        "--raftheartbeat 100 is not below the shortest election timeout, 100 ms: every leader "
-        "would be replaced before it is heard of again; set --raftelectionmin to 300 or more");
+              "--raftelectionmin 500 is above --raftelectionmax 300: the minimum election timeout "
+              "must not exceed the maximum");
+    EXPECT_EQ(times_of("--raftelectionmin 100 --raftheartbeat 100"),
+              "--raftheartbeat 100 is not below the minimum election timeout of 100 ms, so "
+              "followers would replace every leader before its next heartbeat; set "
+              "--raftelectionmin to 300 or more");
 }
 
 }  // namespace

@@ -18,7 +18,7 @@ std::string_view name_of_space(char32_t code) noexcept {
             return "a tab";
         case '\n':
         case '\r':
-            return "a line end";
+            return "a line break";
         case 0xa0:
         case 0x202f:
             return "a no-break space";
@@ -79,7 +79,7 @@ std::string describe_character(std::string_view text) {
     constexpr char32_t FULL_WIDTH_LAST = 0xff5e;
     const auto [code, size] = first_character(text);
     if (size == 0) {
-        return "a byte that is no UTF-8";
+        return "a byte that is not valid UTF-8";
     }
     if (const auto space = name_of_space(code); !space.empty()) {
         return code < 0x80 ? std::string(space)
@@ -91,7 +91,7 @@ std::string describe_character(std::string_view text) {
                            static_cast<char>(code - FULL_WIDTH_FIRST + '!'));
     }
     if (const char typed = typed_for(code); typed != 0) {
-        return fmt::format("'{}' in the place of '{}'", itself, typed);
+        return fmt::format("'{}' instead of '{}'", itself, typed);
     }
     return fmt::format("'{}'", itself);
 }
@@ -100,7 +100,7 @@ std::string spelling_hint(std::string_view text) {
     for (std::string_view rest = text; !rest.empty();) {
         const size_t size = first_character(rest).size;
         if (size != 1) {
-            return fmt::format(" (it has {})", describe_character(rest));
+            return fmt::format(" (it contains {})", describe_character(rest));
         }
         rest.remove_prefix(size);
     }
@@ -108,11 +108,10 @@ std::string spelling_hint(std::string_view text) {
         return {};
     }
     if (SPACE.find(text.front()) != std::string_view::npos) {
-        return fmt::format(" ({} stands before it)", describe_character(text));
+        return fmt::format(" (it starts with {})", describe_character(text));
     }
     if (SPACE.find(text.back()) != std::string_view::npos) {
-        return fmt::format(" ({} stands at its end)",
-                           describe_character(text.substr(text.size() - 1)));
+        return fmt::format(" (it ends with {})", describe_character(text.substr(text.size() - 1)));
     }
     return {};
 }

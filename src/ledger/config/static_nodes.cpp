@@ -14,7 +14,8 @@ namespace {
 
 Result<void, Error> want_entry(const JsonInput& entry) {
     if (!entry.is_string()) {
-        return Err(entry.error(fmt::format("want an enode URL, got {}", describe(entry.kind()))));
+        return Err(
+            entry.error(fmt::format("expected an enode URL, got {}", describe(entry.kind()))));
     }
     return {};
 }
@@ -41,7 +42,7 @@ Result<std::vector<Enode>, Error> parse_static_nodes(std::string json, const std
     const JsonInput root = document.root();
     TRY_VOID(root.want(JsonKind::array));
     if (root.size() > STATIC_NODES_MAX) {
-        return Err(root.error(fmt::format("{} entries, but at most {} may stand in this file",
+        return Err(root.error(fmt::format("the file has {} entries, but the limit is {}",
                                           root.size(), STATIC_NODES_MAX)));
     }
     std::vector<Enode> nodes;
@@ -49,8 +50,9 @@ Result<std::vector<Enode>, Error> parse_static_nodes(std::string json, const std
         TRY(Enode enode, member(entry));
         const auto same = std::ranges::find(nodes, enode.node_id, &Enode::node_id);
         if (same != nodes.end()) {
-            return Err(entry.error(fmt::format("the same node as entry {}: take one of them out",
-                                               same - nodes.begin() + 1)));
+            return Err(
+                entry.error(fmt::format("this is the same node as entry {}: remove one of them",
+                                        same - nodes.begin() + 1)));
         }
         nodes.push_back(std::move(enode));
     }

@@ -42,8 +42,8 @@ TEST(StaticNodes, errors_name_the_entry) {
     EXPECT_FALSE(parse_static_nodes("[1]"));
     const auto twice = parse_static_nodes("[\"" + url('1', 1) + "\", \"" + url('1', 2) + "\"]");
     ASSERT_FALSE(twice);
-    EXPECT_TRUE(
-        twice.error().message.ends_with("entry 2: the same node as entry 1: take one of them out"));
+    EXPECT_TRUE(twice.error().message.ends_with(
+        "entry 2: this is the same node as entry 1: remove one of them"));
     const auto no_raft =
         parse_static_nodes("[\"enode://" + std::string(128, '1') + "@127.0.0.1:1?discport=0\"]");
     ASSERT_FALSE(no_raft);
@@ -61,9 +61,9 @@ TEST(StaticNodes, too_many_are_told_with_the_file_and_the_limit) {
     }
     const auto nodes = parse_static_nodes(text + "]", "d/static-nodes.json");
     ASSERT_FALSE(nodes);
-    EXPECT_EQ(nodes.error().message,
-              "d/static-nodes.json: line 1, column 1: 1025 entries, but at most 1024 may stand in "
-              "this file");
+    EXPECT_EQ(
+        nodes.error().message,
+        "d/static-nodes.json: line 1, column 1: the file has 1025 entries, but the limit is 1024");
 }
 
 TEST(StaticNodes, of_a_list_of_keys_all_that_can_be_read_counts) {
@@ -77,7 +77,7 @@ TEST(StaticNodes, of_a_list_of_keys_all_that_can_be_read_counts) {
     ASSERT_EQ(list->problems.size(), 2u);
     EXPECT_TRUE(
         list->problems[0].ends_with("entry 4: invalid node ID (wrong length, want 128 hex chars)"));
-    EXPECT_TRUE(list->problems[1].ends_with("entry 5: want an enode URL, got a number"));
+    EXPECT_TRUE(list->problems[1].ends_with("entry 5: expected an enode URL, got a number"));
     EXPECT_FALSE(parse_node_keys("{}", "p.json"));
     EXPECT_FALSE(parse_node_keys("", "p.json"));
 }

@@ -5,75 +5,90 @@ namespace otento::config {
 namespace {
 
 constexpr cli::Command COMMANDS[] = {
-    {"", "--datadir DIR [flags]", "", "Runs a node, or what the subcommand says."},
-    {"init", "--datadir DIR", "GENESIS.json", "Make block 0 and keep the genesis document"},
+    {"", "--datadir DIR [flags]", "", "Runs an Otento node, or one of the subcommands."},
+    {"init", "--datadir DIR", "GENESIS.json",
+     "Initialise a data directory: create block 0 from a genesis file and store that file"},
     {"genesis", "[--chainid N] [--fund ADDRESS,…]", "",
-     "Print a genesis document for a new ledger, for 'init' or --genesis", false},
+     "Print a genesis file for a new chain, for use with 'init' or --genesis", false},
     {"import", "--datadir DIR", "FILE…",
-     "Take in blocks of 'geth export' files, each executed; '-' reads standard input"},
+     "Import and execute blocks from files written by 'geth export'; '-' reads standard input"},
     {"export", "--datadir DIR", "FILE [FIRST LAST]",
-     "Write blocks as 'geth export' does; a range is appended, .gz is compressed"},
+     "Export blocks in the format of 'geth export'. A range of blocks is appended to FILE, and a "
+     "FILE ending in .gz is compressed"},
     {"audit", "--datadir DIR", "[FILE…]",
-     "Check the numbers, parents, bodies and seals of the blocks in a data directory or in files"},
-    {"account new", "--datadir DIR", "", "Make the key of an account in the keystore folder"},
-    {"account list", "--datadir DIR", "", "List the accounts whose keys are there"},
-    {"account import", "--datadir DIR", "KEYFILE", "Take in a private key, written in hex"},
-    {"account update", "--datadir DIR", "ADDRESS", "Give a key another password"},
+     "Verify the numbers, parent hashes, bodies and seals of the blocks in a data directory or in "
+     "exported files"},
+    {"account new", "--datadir DIR", "", "Create an account and store its key in the keystore"},
+    {"account list", "--datadir DIR", "", "List the accounts in the keystore"},
+    {"account import", "--datadir DIR", "KEYFILE",
+     "Import a private key, given in hex in KEYFILE, into the keystore"},
+    {"account update", "--datadir DIR", "ADDRESS",
+     "Change the password of an account in the keystore"},
     {"enode", "--datadir DIR | --nodekey FILE", "",
-     "Print by which URL others know a node: --advertise, --port and --raftport stand in it"},
+     "Print a node's enode URL, built from its key, --advertise, --port and --raftport"},
     {"attach", "", "[ENDPOINT]",
-     "Open a JavaScript console on a running node: HOST:PORT, a URL, its socket or its data "
-     "directory"},
+     "Open a JavaScript console on a running node. ENDPOINT is HOST:PORT, a URL, an IPC socket or "
+     "a data directory"},
     {"status", "", "[ENDPOINT]",
-     "Say who a running node is, whether it is ready, and who the members are: by HOST:PORT, a "
-     "URL, its socket or its data directory"},
+     "Show a running node's identity, its readiness and the cluster's members. ENDPOINT is "
+     "HOST:PORT, a URL, an IPC socket or a data directory"},
     {"permission", "", "[ENDPOINT]",
-     "Say who may do what on a ledger that decides it, and what waits for approval: by HOST:PORT, "
-     "a "
-     "URL, a node's socket or its data directory"},
+     "Show the permissions on a permissioned chain and the change that awaits approval. ENDPOINT "
+     "is HOST:PORT, a URL, an IPC socket or a data directory"},
     {"follow", "--from URL --datadir DIR", "",
-     "Copy a running GoQuorum network, every block checked and executed"},
-    {"cutover", "--from URL --datadir DIR", "", "End following, with a checklist"},
+     "Continuously copy the chain of a running GoQuorum network, verifying and executing every "
+     "block"},
+    {"cutover", "--from URL --datadir DIR", "",
+     "Stop following a GoQuorum network and check that the data directory is ready to replace it"},
     {"recover", "--datadir DIR", "",
-     "Go on with what one survivor has, where most voters are lost for good"},
+     "Restart a cluster from one surviving node's data after a majority of voters is permanently "
+     "lost"},
     {"archive", "--from URL,… --to DIR|s3://BUCKET/PREFIX", "",
-     "Copy blocks out of running nodes as they come, so that the ledger outlives them"},
-    {"archive head", "", "PLACE", "Say up to which block an archive goes; nothing, if it is empty"},
-    {"archive verify", "", "PLACE", "Prove an archive whole, or say what is wrong and where"},
-    {"restore", "--from PLACE --datadir DIR", "",
-     "Make a data directory of an archive, every block executed"},
+     "Continuously copy blocks from running nodes to an archive, from which the chain can be "
+     "restored if all nodes are lost"},
+    {"archive head", "", "LOCATION",
+     "Print the last block in the archive at LOCATION, or nothing if the archive is empty"},
+    {"archive verify", "", "LOCATION",
+     "Verify that the archive at LOCATION is intact, and report where it is damaged"},
+    {"restore", "--from LOCATION --datadir DIR", "",
+     "Create a data directory from an archive by executing every block"},
     {"devnet", "--dir DIR --node HOST:P2PPORT:RAFTPORT…", "",
-     "Write keys, genesis and member list of a cluster for development", false},
-    {"statetest", "", "PATH…", "Judge Ethereum state and block tests", false},
-    {"bench evm", "", "[FILE…]", "Time EVM programs of the evm-bench format, or one in hex", false},
+     "Create the keys, genesis file and member list for a development cluster", false},
+    {"statetest", "", "PATH…", "Run Ethereum state tests and blockchain tests", false},
+    {"bench evm", "", "[FILE…]",
+     "Benchmark EVM programs, given in the evm-bench format or as hex bytecode", false},
     {"bench block", "--blocks FILE.json | --kind native|erc20|mixed", "",
-     "Time whole blocks: decode, recover, execute, root, receipts, persist", false},
-    {"bench calibrate", "", "", "Tell how fast this machine is", false},
-    {"version", "", "", "Print this version, and that of GoQuorum whose flags are understood"},
-    {"help", "", "[SUBCOMMAND]", "Print what --help prints"},
+     "Benchmark each stage of block processing: decoding, sender recovery, execution, state root, "
+     "receipts and storage",
+     false},
+    {"bench calibrate", "", "",
+     "Measure the speed of this machine, to make benchmark results comparable", false},
+    {"version", "", "", "Print Otento's version and the GoQuorum version whose flags it accepts"},
+    {"help", "", "[SUBCOMMAND]", "Print the help for otento or for one subcommand"},
 
     {.name = "account",
      .arguments = "SUBCOMMAND",
-     .refusal = "needs to know what to do: account new, account list, account import or account "
-                "update"},
+     .refusal = "needs a subcommand: account new, account list, account import or account update"},
     {.name = "bench",
      .arguments = "SUBCOMMAND",
      .takes_program_flags = false,
-     .refusal = "needs to know what to time: bench evm, bench block or bench calibrate"},
+     .refusal = "needs a subcommand: bench evm, bench block or bench calibrate"},
     {.name = "console",
-     .refusal = "not supported; start the node, then run 'otento attach' beside it"},
+     .refusal = "not supported; start the node, then run 'otento attach' in another terminal"},
     {.name = "js",
      .refusal = "not supported; run 'otento attach --preload FILE' on a running node"},
     {.name = "wallet",
-     .refusal = "not supported; presale wallets are not read, 'otento account import' takes a key"},
-    {.name = "dumpconfig", .refusal = "not supported; --config reads the file that geth dumps"},
+     .refusal = "not supported; presale wallets cannot be read, but 'otento account import' "
+                "imports a private key"},
+    {.name = "dumpconfig",
+     .refusal = "not supported; --config can read a file written by 'geth dumpconfig'"},
     {.name = "dumpgenesis",
-     .refusal = "not supported; the genesis document is geth/genesis.json in the data directory"},
+     .refusal = "not supported; the genesis file is geth/genesis.json in the data directory"},
     {.name = "dump",
-     .refusal = "not supported; a running node answers eth_getBalance, eth_getCode and "
-                "eth_getProof"},
+     .refusal =
+         "not supported; query a running node with eth_getBalance, eth_getCode or eth_getProof"},
     {.name = "removedb",
-     .refusal = "not supported; take a new data directory, the node joins the cluster anew"},
+     .refusal = "not supported; use a new data directory and let the node join the cluster again"},
     {.name = "copydb", .refusal = "not supported; copy the data directory of the stopped node"},
     {.name = "monitor", .refusal = "not supported; a running node serves /metrics for Prometheus"},
     {.name = "license", .refusal = "not supported; the licence is Apache-2.0"},
@@ -83,9 +98,9 @@ constexpr cli::Program PROGRAM{
     .name = "otento",
     .commands = COMMANDS,
     .remarks =
-        "'otento SUBCOMMAND --help' lists the flags of a subcommand, and these are the node's. "
-        "Flags of GoQuorum and geth that are not among them are accepted with a line that "
-        "says what they mean here, or refused with the reason."};
+        "The flags below configure the node. 'otento SUBCOMMAND --help' lists the flags of a "
+        "subcommand. Other GoQuorum and geth flags are either ignored with a notice or rejected "
+        "with an explanation."};
 
 }  // namespace
 

@@ -35,7 +35,7 @@ Result<std::string, Error> value_of(const toml::node& node, const std::string& p
         }
         return out;
     }
-    return Err(Error{fmt::format("{}: must be a text, a number, true, false or a list", path)});
+    return Err(Error{fmt::format("{}: must be a string, a number, true, false or a list", path)});
 }
 
 /// In a file that geth dumped stands everything it can be told; most of it is nothing to us.
@@ -62,7 +62,7 @@ class Keys {
             const std::string path = prefix.empty() ? name : prefix + "." + name;
             const auto* inner = node.as_table();
             if (inner != nullptr && depth == DEPTH_MAX) {
-                return Err(Error{fmt::format("{}: nested too deep", path)});
+                return Err(Error{fmt::format("{}: tables are nested too deeply", path)});
             }
             if (inner != nullptr) {
                 TRY_VOID(apply(*inner, path, depth + 1));
@@ -87,7 +87,7 @@ class Keys {
     Result<void, Error> apply_leaf(const toml::node& node, const std::string& path) {
         const cli::Flag* flag = find(path);
         if (flag == nullptr && of_dumpconfig(path)) {
-            reader_.notices.push_back(fmt::format("{}: no effect", path));
+            reader_.notices.push_back(fmt::format("{}: this geth setting has no effect", path));
             return {};
         }
         if (flag == nullptr) {
@@ -97,7 +97,8 @@ class Keys {
                                   near.empty() ? "" : fmt::format("; did you mean {}?", near))});
         }
         if (flag->is_file) {
-            return Err(Error{fmt::format("{}: a file cannot name another one", path)});
+            return Err(Error{
+                fmt::format("{}: a settings file cannot include another settings file", path)});
         }
         TRY(const auto value, value_of(node, path));
         if (auto applied = cli::apply_flag(*flag, path, value, reader_.notices); !applied) {

@@ -230,7 +230,7 @@ std::string_view to_string(StoreError::Code code) noexcept {
         case StoreError::io:
             return "input/output error";
         case StoreError::bad_options:
-            return "bad options";
+            return "invalid options";
     }
     return "unknown";
 }

@@ -38,7 +38,8 @@ constexpr size_t AES_BLOCK_BYTES = 16;
 Result<JsonInput, Error> member(const JsonInput& object, std::string_view name) {
     const auto found = object.find(name);
     if (!found || found->is_null()) {
-        return Err(object.error(fmt::format("'{}' is missing: no key file of version 3", name)));
+        return Err(
+            object.error(fmt::format("'{}' is missing: this is not a version 3 key file", name)));
     }
     return *found;
 }
@@ -62,17 +63,17 @@ Result<uint64_t, Error> number(const JsonInput& object, std::string_view name, u
     const auto [end, error] = std::from_chars(text.data(), text.data() + point, out);
     if (error == std::errc::invalid_argument || end != text.data() + point ||
         text.find_first_not_of(".0", point) != std::string_view::npos) {
-        return Err(value.error("want a whole number" + config::spelling_hint(text)));
+        return Err(value.error("expected a whole number" + config::spelling_hint(text)));
     }
     if (least == most && (error != std::errc{} || out != least)) {
         return Err(value.error(fmt::format("must be {}: others are not supported", least)));
     }
     if (error != std::errc{} || out > most) {
-        return Err(value.error(
-            fmt::format("above {}: more memory or time than a key file may ask for", most)));
+        return Err(value.error(fmt::format(
+            "above {}: decrypting this key file would need too much memory or time", most)));
     }
     if (out < least) {
-        return Err(value.error(fmt::format("must be {} at least", least)));
+        return Err(value.error(fmt::format("must be at least {}", least)));
     }
     return out;
 }
@@ -83,7 +84,7 @@ Result<Bytes, Error> bytes(const JsonInput& object, std::string_view name, size_
     TRY(const JsonInput value, member(object, name));
     auto out = value.is_string() ? from_hex(value.text()) : std::nullopt;
     if (!out || out->size() < least || out->size() > most) {
-        return Err(value.error(fmt::format("want {} bytes in hexadecimal digits",
+        return Err(value.error(fmt::format("expected {} bytes in hexadecimal digits",
                                            least == most ? std::to_string(most)
                                                          : fmt::format("{} to {}", least, most)) +
                                config::spelling_hint(value.text())));

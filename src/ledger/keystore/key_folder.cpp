@@ -125,7 +125,9 @@ Result<StoredKey, std::string> store_key(const std::string& folder, const Hash& 
                                          uint64_t unix_ns) {
     const auto public_key = crypto::public_key(secret_key);
     if (!public_key) {
-        return Err(std::string("invalid private key: zero, or not below the group's order"));
+        return Err(
+            std::string("invalid private key: it must be above zero and below the order of the "
+                        "secp256k1 curve"));
     }
     const Address address = crypto::address_of(*public_key);
     for (const StoredKey& key : list_keys(folder)) {
@@ -156,8 +158,9 @@ Result<Hash, std::string> unlock_key(const StoredKey& key, std::string_view pass
     }
     const auto public_key = crypto::public_key(*secret);
     if (!public_key || crypto::address_of(*public_key) != key.address) {
-        return Err(fmt::format("key content mismatch: {} holds another account's key than {}",
-                               key.path, to_hex0x(key.address)));
+        return Err(
+            fmt::format("key content mismatch: the key in {} does not belong to the account {}",
+                        key.path, to_hex0x(key.address)));
     }
     return *secret;
 }

@@ -68,13 +68,14 @@ TEST(KeyFile, bounds_what_a_file_may_ask_for) {
             {{"salt":"00",{}}},"mac":"{:064}"}}}})",
             params, 0));
     };
-    constexpr std::string_view TOO_MUCH = ": more memory or time than a key file may ask for";
+    constexpr std::string_view TOO_MUCH =
+        ": decrypting this key file would need too much memory or time";
     EXPECT_TRUE(error(R"("dklen":32,"n":1099511627776,"r":8,"p":1)").ends_with(TOO_MUCH));
     EXPECT_TRUE(error(R"("dklen":32,"n":2,"r":99999999999999999999,"p":1)").ends_with(TOO_MUCH));
     EXPECT_TRUE(error(R"("dklen":32,"n":2,"r":4000000,"p":60)").ends_with(TOO_MUCH));
     EXPECT_TRUE(error(R"("dklen":4000000000,"n":2,"r":8,"p":1)").ends_with(TOO_MUCH));
     EXPECT_TRUE(error(R"("dklen":32,"n":2,"r":8,"p":1000000)").ends_with(TOO_MUCH));
-    EXPECT_TRUE(error(R"("dklen":16,"n":2,"r":8,"p":1)").ends_with("must be 32 at least"));
+    EXPECT_TRUE(error(R"("dklen":16,"n":2,"r":8,"p":1)").ends_with("must be at least 32"));
     EXPECT_TRUE(error(R"("dklen":32,"n":3,"r":8,"p":1)").ends_with("n must be a power of two"));
     EXPECT_EQ(error(R"("dklen":"32","n":2.0,"r":"8","p":1)"), WRONG_PASSWORD) << "all understood";
 }
@@ -86,7 +87,7 @@ TEST(KeyFile, names_the_field_at_fault) {
         return error_of(json);
     };
     EXPECT_EQ(error_of("{}"),
-              "k: line 1, column 1: 'version' is missing: no key file of version 3");
+              "k: line 1, column 1: 'version' is missing: this is not a version 3 key file");
     EXPECT_EQ(error_of("[1"),
               "k: line 1, column 3: entry 1: the text ends here: expected a comma or ']'");
     EXPECT_EQ(changed("\"version\": 3", "\"version\": 1"),
@@ -95,11 +96,10 @@ TEST(KeyFile, names_the_field_at_fault) {
               "k: line 5, column 12: crypto.kdf: \"argon2\" is not supported, only scrypt");
     EXPECT_EQ(changed("aes-128-ctr", "AES-128-CTR"), "none");
     EXPECT_EQ(changed("262144", "\"２62144\""),
-              "k: line 6, column 25: crypto.kdfparams.c: want a whole number (it has '２', the "
-              "full-width "
-              "form of '2')");
-    EXPECT_TRUE(
-        changed("\"mac\"", "\"mag\"").ends_with("'mac' is missing: no key file of version 3"));
+              "k: line 6, column 25: crypto.kdfparams.c: expected a whole number (it contains "
+              "'２', the full-width form of '2')");
+    EXPECT_TRUE(changed("\"mac\"", "\"mag\"")
+                    .ends_with("'mac' is missing: this is not a version 3 key file"));
 }
 
 TEST(KeyFolder, stores_lists_and_changes_keys) {
@@ -152,7 +152,7 @@ TEST(KeyFolder, a_key_is_found_however_its_file_was_saved_or_the_fault_is_named)
     EXPECT_TRUE(missing.error().starts_with("no key for given address or file: " + stored->path +
                                             ": line 1, "))
         << missing.error();
-    EXPECT_TRUE(missing.error().ends_with("a comma too many before this '}'"));
+    EXPECT_TRUE(missing.error().ends_with("unexpected comma before '}'"));
 }
 
 TEST(KeyFolder, opens_the_keys_of_a_real_network) {

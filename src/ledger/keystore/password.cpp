@@ -40,10 +40,9 @@ std::string password_hint(std::string_view password) {
 Result<std::vector<Password>, std::string> read_passwords(const std::string& path) {
     const auto bytes = text::read_file_bytes(path);
     if (!bytes) {
-        return Err(
-            fmt::format("Failed to read password file: {}; --password names a file with "
-                        "a password in each line",
-                        bytes.error().message));
+        return Err(fmt::format(
+            "Failed to read password file: {}; --password names a file with one password per line",
+            bytes.error().message));
     }
     const std::vector<std::string> saved = lines_of(*bytes);
     const auto text = text::decode_text(*bytes, path);

@@ -77,8 +77,8 @@ TEST_F(PasswordTest, what_cannot_be_seen_in_the_file_is_told) {
 TEST_F(PasswordTest, a_new_key_needs_a_password_that_can_be_typed_again) {
     const Password password = read("p\xe4ss\n").at(0);  // Windows-1252
     EXPECT_FALSE(password.text);
-    EXPECT_TRUE(password.why_no_text.starts_with(path + ": line 1: no UTF-8 text (byte 0xe4)"));
-    EXPECT_NE(read_passwords(folder.path()).error().find("is a folder, not a file"),
+    EXPECT_TRUE(password.why_no_text.starts_with(path + ": line 1: invalid UTF-8 (byte 0xe4)"));
+    EXPECT_NE(read_passwords(folder.path()).error().find("is a directory, not a file"),
               std::string::npos);
 }
 

@@ -48,7 +48,7 @@ class Room {
         const auto done = execution::call(changes, rules, block, request);
         if (!done || done->status != evm::Status::success) {
             return Err(
-                fmt::format("the permission contracts refuse {}: {}", function,
+                fmt::format("the permission contracts rejected the setup call {}: {}", function,
                             done ? execution::revert_reason(done->output)
                                        .value_or(std::string(execution::failure_text(done->status)))
                                  : std::string(to_string(done.error()))));

@@ -111,7 +111,7 @@ Hash BaseState::read_slot(const Hash& area, const Hash& key) {
 void BaseState::check(const database::StoreResult<bool>& found, bool decoded, Column column,
                       BytesView key) {
     if (found && *found && !decoded) {
-        kv_.report_damage(columns_(column), key, "malformed record of the state");
+        kv_.report_damage(columns_(column), key, "malformed state record");
     }
     failed_ = failed_ || !found || (*found && !decoded);
 }

@@ -27,7 +27,7 @@ std::optional<AccountRecord> HistoricView::record(const Address& address) const 
 
 void HistoricView::report(Column column, BytesView key) const {
     source_->kv.report_damage(source_->columns(column), key,
-                              "a record of the state is missing or malformed");
+                              "a state record is missing or malformed");
     failed_ = true;
 }
 

@@ -52,9 +52,8 @@ class StateReader {
         -> Result<std::invoke_result_t<Use&, const StateView&>, ReadFault> {
         auto out = use(*view_);
         if (view_->failed()) {
-            return Err(ReadFault{.text =
-                                     "the state cannot be read from this node's disk: ask again "
-                                     "in a moment, or another node"});
+            return Err(ReadFault{.text = "the state cannot be read from this node's disk: retry "
+                                         "shortly or use another node"});
         }
         return out;
     }

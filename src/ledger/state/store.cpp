@@ -19,7 +19,7 @@ std::string_view to_string(StoreError error) noexcept {
         case StoreError::corrupt:
             return "state store is corrupt";
         case StoreError::wrong_parent:
-            return "not a child of the committed state";
+            return "the block is not a child of the committed state";
         case StoreError::too_deep:
             return "too many uncommitted blocks";
         case StoreError::too_old:
@@ -136,7 +136,8 @@ Result<LayerPtr, StoreError> Store::Impl::compute(LayerPtr parent, uint64_t numb
     auto out = LayerBuilder(base_, tries_, std::move(parent)).build(number, diff);
     base_.clear_failure();
     if (!out && out.error() == StoreError::corrupt) {
-        kv_.report_damage(columns_(Column::trie), {}, "the state trie is not what its root says");
+        kv_.report_damage(columns_(Column::trie), {},
+                          "the state trie does not match its root hash");
     }
     return out;
 }

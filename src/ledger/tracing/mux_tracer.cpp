@@ -72,7 +72,8 @@ MadeFactory mux_tracer(const Options& options) {
             const std::string name(at.key());
             auto factory = find_tracer(name, chosen.is_null() ? Options{} : Options{chosen});
             if (!factory || name.empty()) {
-                return Err(jsonrpc::Cause{factory ? "a tracer without name" : factory.error()});
+                return Err(jsonrpc::Cause{factory ? "muxTracer: a tracer name must not be empty"
+                                                  : factory.error()});
             }
             factories.emplace(name, *std::move(factory));
         }

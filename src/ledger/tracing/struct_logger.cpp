@@ -179,7 +179,7 @@ MadeFactory struct_logger(const Options& options) {
     settings.storage = !no_storage;
     if (const auto limit = options ? options->find("limit") : std::nullopt;
         limit && !limit->is_null()) {
-        TRY(settings.steps_max, jsonrpc::decode_number64(*limit, "limit: want a number"));
+        TRY(settings.steps_max, jsonrpc::decode_number64(*limit, "limit: expected a number"));
     }
     return Factory([settings](const Scene& scene) -> std::unique_ptr<Tracer> {
         return std::make_unique<StructLogger>(scene, settings);

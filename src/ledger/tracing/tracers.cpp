@@ -26,8 +26,9 @@ std::string unknown(std::string_view name) {
         known += known.empty() ? "" : ", ";
         known += entry.name;
     }
-    return fmt::format("tracer \"{}{}\" is not available: there are {}; JavaScript is not run",
-                       name.substr(0, SHOWN_MAX), name.size() > SHOWN_MAX ? "…" : "", known);
+    return fmt::format(
+        "tracer \"{}{}\" is not available: choose one of {}; JavaScript tracers are not supported",
+        name.substr(0, SHOWN_MAX), name.size() > SHOWN_MAX ? "…" : "", known);
 }
 
 }  // namespace

@@ -98,11 +98,10 @@ Result<void, DiskError> Journal::load() {
         }
     }
     if (lost != 0) {
-        logger::warn(
-            "txpool",
-            "{}: {} bytes are damaged and left out, {} transactions are read; of those that "
-            "were acknowledged another member has a copy",
-            path_, lost, loaded_.size());
+        logger::warn("txpool",
+                     "{}: skipped {} damaged bytes and loaded {} transactions; another member has "
+                     "a copy of those that were acknowledged",
+                     path_, lost, loaded_.size());
     }
     tail_ = end_ < size;
     return cut_tail();

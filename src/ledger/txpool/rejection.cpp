@@ -16,9 +16,9 @@ std::string_view words(PoolError error) noexcept {
         case PoolError::replacement_underpriced:
             return "replacement transaction underpriced";
         case PoolError::replacement_early:
-            return "replacement transaction underpriced: where gas is free, a transaction can be "
-                   "replaced once it has waited for 10 seconds; it waits as long as an earlier "
-                   "nonce of its account is missing";
+            return "replacement transaction underpriced: on a chain with free gas, a transaction "
+                   "can be replaced only after it has waited in the pool for 10 seconds, for "
+                   "example because an earlier nonce is missing";
         case PoolError::oversized:
             return "oversized data";
         case PoolError::pool_full:
@@ -26,7 +26,7 @@ std::string_view words(PoolError error) noexcept {
         case PoolError::account_limit:
             return "account limit exceeded";
     }
-    return "transaction refused";
+    return "transaction rejected";
 }
 
 std::string words(const Closed& closed) {
@@ -34,21 +34,23 @@ std::string words(const Closed& closed) {
         case Closed::Why::outside:
             return closed.detail;
         case Closed::Why::alone:
-            return "this node reaches no other member, and a transaction that only one machine has "
-                   "could be lost with it: send it to another node";
+            return "this node reaches no other member, so it cannot store a second copy of the "
+                   "transaction: send it to another node";
         case Closed::Why::crowded:
-            return "too many transactions wait for another member to write them down: try again "
-                   "when the members reach each other";
+            return "too many transactions are waiting for another member to store a copy: retry "
+                   "when the members can reach each other";
         case Closed::Why::unwritable:
             return fmt::format(
-                "this node cannot write transactions down ({}): send it to another one",
+                "this node cannot write transactions to disk ({}): send the transaction to another "
+                "node",
                 closed.detail);
         case Closed::Why::unreadable:
-            return "this node cannot read its state just now: send it to another one";
+            return "this node cannot read its state at the moment: send the transaction to another "
+                   "node";
         case Closed::Why::shutting_down:
             return "the node is shutting down";
     }
-    return "the node takes no transactions";
+    return "the node is not accepting transactions";
 }
 
 }  // namespace

@@ -282,7 +282,7 @@ void TxPool::compact_journal() {
         return;
     }
     if (const auto done = journal_->rewrite(live); !done) {
-        logger::warn("txpool", "journal was not rewritten: {}", done.error().text);
+        logger::warn("txpool", "could not rewrite the transaction journal: {}", done.error().text);
     }
 }
 
@@ -299,7 +299,7 @@ TxPool::Restored TxPool::restore(uint64_t now_ms) {
     unflushed_.clear();  // They are in the file.
     // The file is made anew from what is still wanted.
     if (const auto done = journal_->rewrite(local_transactions()); !done) {
-        logger::warn("txpool", "journal was not rewritten: {}", done.error().text);
+        logger::warn("txpool", "could not rewrite the transaction journal: {}", done.error().text);
     }
     return out;
 }

@@ -505,8 +505,9 @@ TEST_F(PoolTest, an_account_that_cannot_be_read_is_not_called_poor) {
     PoolHead damaged = head();
     damaged.state = std::make_shared<Unreadable>();
     pool->on_committed({}, {}, damaged);
-    EXPECT_EQ(add(make(key(1), 0)),
-              "this node cannot read its state just now: send it to another one");
+    EXPECT_EQ(
+        add(make(key(1), 0)),
+        "this node cannot read its state at the moment: send the transaction to another node");
     pool->on_committed({}, {}, head());
     EXPECT_EQ(add(make(key(1), 0)), "ok");
 }

@@ -143,15 +143,13 @@ Answer admin_remove_peer(Context& context, const Params& params, Writer& out) {
 }  // namespace
 
 void add_admin_methods(std::vector<Method>& out) {
-    constexpr std::string_view ADDED =
-        "enode -> whether it is a member: those are always connected, see raft_addPeer";
-    constexpr std::string_view REMOVED =
-        "enode -> whether it is no member: others are never connected, see raft_removePeer";
+    constexpr std::string_view ADDED = "enode -> whether the node is a member";
+    constexpr std::string_view REMOVED = "enode -> whether the node is not a member";
     const Method methods[] = {
         {.name = "admin_nodeInfo",
          .signature = "-> this node, its addresses and its chain",
          .sync = admin_node_info},
-        {.name = "admin_peers", .signature = "-> members it is connected to", .sync = admin_peers},
+        {.name = "admin_peers", .signature = "-> connected members", .sync = admin_peers},
         {.name = "admin_datadir", .signature = "-> path", .sync = admin_datadir},
         {.name = "admin_addPeer", .signature = ADDED, .sync = admin_add_peer},
         {.name = "admin_addTrustedPeer", .signature = ADDED, .sync = admin_add_peer},

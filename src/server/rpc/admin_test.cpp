@@ -86,10 +86,11 @@ TEST_F(AdminTest, connections_follow_the_membership) {
 
 TEST_F(AdminTest, what_means_nothing_here_says_what_to_do_instead) {
     EXPECT_EQ(call("miner_stop"),
-              "error -32004 not supported: the leader that the cluster elects makes the blocks; "
-              "otento_transferLeadership moves it");
-    EXPECT_EQ(call("debug_setHead", R"(["0x1"])"),
-              "error -32004 not supported: a committed block is final on every member");
+              "error -32004 not supported: the elected leader creates the blocks; use "
+              "otento_transferLeadership to change the leader");
+    EXPECT_EQ(
+        call("debug_setHead", R"(["0x1"])"),
+        "error -32004 not supported: committed blocks are final, so the chain cannot be rewound");
     EXPECT_TRUE(call("admin_exportChain", R"(["/tmp/x"])").starts_with("error -32004 "));
     EXPECT_TRUE(call("personal_openWallet", R"(["ledger://"])").starts_with("error -32004 "));
     EXPECT_EQ(call("miner_getHashrate"), "\"0x0\"");

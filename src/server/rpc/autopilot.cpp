@@ -11,7 +11,7 @@ using autopilot::Settings;
 using jsonrpc::Value;
 
 constexpr std::string_view NO_MEMBER =
-    "nobody pilots here: this node is no member of a cluster, or etcd orders its blocks";
+    "autopilot is not available: this node is not a cluster member, or etcd orders its blocks";
 
 void write_settings(Writer& out, const Settings& settings) {
     out.key("enabled").boolean(settings.enabled);
@@ -106,7 +106,7 @@ Result<Wish, jsonrpc::Cause> decode_wish(Value value) {
         if (number == nullptr) {
             return jsonrpc::cause("unknown setting \"" + std::string(key) + "\": " + wanted);
         }
-        TRY(*number, jsonrpc::decode_number64(*member, std::string(key) + ": want a number"));
+        TRY(*number, jsonrpc::decode_number64(*member, std::string(key) + ": expected a number"));
     }
     return out;
 }
@@ -163,14 +163,14 @@ void otento_report_gone(Context& context, const Params& params, Reply reply) {
 
 void add_autopilot_methods(std::vector<Method>& out) {
     out.push_back({.name = "otento_autopilot",
-                   .signature = "-> what the ledger sees of its members and does about them",
+                   .signature = "-> settings, member health and decisions",
                    .sync = otento_autopilot});
     out.push_back({.name = "otento_setAutopilot",
-                   .signature = "settings -> all settings, once the members have agreed",
+                   .signature = "settings -> all settings after the change",
                    .async = otento_set_autopilot,
                    .changes_cluster = true});
     out.push_back({.name = "otento_reportGone",
-                   .signature = "raft ID -> true; that node and its disk have gone for good",
+                   .signature = "raft ID -> true",
                    .async = otento_report_gone,
                    .changes_cluster = true});
 }

@@ -15,7 +15,8 @@ using Answer = Result<void, Error>;
 using jsonrpc::BlockParam;
 
 Result<uint64_t, jsonrpc::Cause> decode_level(jsonrpc::Value value) {
-    return jsonrpc::decode_number64(value, "want a level from 0 (errors) to 5 (everything)");
+    return jsonrpc::decode_number64(value,
+                                    "expected a log level from 0 (errors) to 5 (everything)");
 }
 
 /// The block of parameter 0. Null for an unknown number; an unknown hash is an error.
@@ -103,17 +104,15 @@ void add_debug_methods(std::vector<Method>& out) {
         {.name = "debug_getRawHeader", .signature = "block -> RLP", .sync = debug_get_raw_header},
         {.name = "debug_getRawBlock", .signature = "block -> RLP", .sync = debug_get_raw_block},
         {.name = "debug_getRawReceipts",
-         .signature = "block -> their bytes",
+         .signature = "block -> encoded receipts",
          .sync = debug_get_raw_receipts},
         {.name = "debug_getRawTransaction",
-         .signature = "transactionHash -> its bytes",
+         .signature = "transactionHash -> encoded transaction",
          .sync = debug_get_raw_transaction},
         {.name = "debug_getBlockRlp",
          .signature = "number -> RLP, without 0x",
          .sync = debug_get_block_rlp},
-        {.name = "debug_verbosity",
-         .signature = "level -> null; from 0 (errors) to 5 (everything)",
-         .sync = debug_verbosity},
+        {.name = "debug_verbosity", .signature = "level -> null", .sync = debug_verbosity},
         {.name = "debug_getBadBlocks", .signature = "-> []", .sync = debug_get_bad_blocks},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));

@@ -33,7 +33,8 @@ Result<state::StateDiff, Error> diff_of(const chain::ChainView& view,
                                 block.ommers);
                         }));
     if (!outcome) {
-        return Err(server_error(fmt::format("block {} does not run again", block.header.number)));
+        return Err(server_error(fmt::format(
+            "block {} could not be executed again to find its changes", block.header.number)));
     }
     return std::move(outcome->diff);
 }

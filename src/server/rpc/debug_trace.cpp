@@ -37,7 +37,7 @@ Error no_trace(const tracing::Failure& failure, const Context& context) {
         case End::too_large:
             return {.code = jsonrpc::LIMIT_EXCEEDED,
                     .message = fmt::format(
-                        "the trace is larger than {} bytes, which is the limit: ask for less, with "
+                        "the trace is larger than the limit of {} bytes: reduce it with "
                         "\"disableStack\", \"limit\", or a tracer such as callTracer",
                         context.options.trace_bytes_max)};
         case End::abandoned:

@@ -84,14 +84,15 @@ TEST_F(DebugTraceTest, what_cannot_be_traced_is_refused_with_the_cause) {
               "error -32000 genesis is not traceable");
     const std::string script =
         call("debug_traceTransaction", "[" + hash(0) + R"(,{"tracer":"{data: [], fault: ..."}])");
-    EXPECT_NE(script.find("JavaScript is not run"), std::string::npos) << script;
+    EXPECT_NE(script.find("JavaScript tracers are not supported"), std::string::npos) << script;
     EXPECT_NE(script.find("callTracer"), std::string::npos) << "what there is instead";
 }
 
 TEST_F(DebugTraceTest, the_size_of_an_answer_is_limited) {
     serve({.trace_bytes_max = 300});
     const std::string answer = call("debug_traceTransaction", "[" + hash(0) + "]");
-    EXPECT_TRUE(answer.starts_with("error -32005 the trace is larger than 300 bytes")) << answer;
+    EXPECT_TRUE(answer.starts_with("error -32005 the trace is larger than the limit of 300 bytes"))
+        << answer;
     EXPECT_EQ(member(call("debug_traceTransaction", "[" + hash(0) + R"(,{"limit":1}])"), "failed"),
               "false");
 }

@@ -19,8 +19,9 @@ using jsonrpc::Request;
 namespace {
 
 // These tell of the dispatcher itself.
-constexpr Method MODULES_METHOD = {.name = "rpc_modules", .signature = "-> modules with methods"};
-constexpr Method DISCOVER_METHOD = {.name = "rpc.discover", .signature = "-> this document"};
+constexpr Method MODULES_METHOD = {.name = "rpc_modules",
+                                   .signature = "-> enabled namespaces and their versions"};
+constexpr Method DISCOVER_METHOD = {.name = "rpc.discover", .signature = "-> OpenRPC document"};
 
 Error method_not_found(std::string_view name) {
     return {.code = jsonrpc::METHOD_NOT_FOUND,

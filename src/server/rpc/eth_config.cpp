@@ -192,10 +192,10 @@ Answer eth_capabilities(Context& context, const Params&, Writer& out) {
 void add_config_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "eth_config",
-         .signature = "-> rules of now, of the next fork and of the last one",
+         .signature = "-> rules of the current, next and last forks",
          .sync = eth_config},
         {.name = "eth_capabilities",
-         .signature = "-> the oldest block of which this node has state, receipts and so on",
+         .signature = "-> oldest available block for each kind of data",
          .sync = eth_capabilities},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));

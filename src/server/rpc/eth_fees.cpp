@@ -231,9 +231,9 @@ Answer eth_fee_history(Context& context, const Params& params, Writer& out) {
 
 void add_fee_methods(std::vector<Method>& out) {
     const Method methods[] = {
-        {.name = "eth_gasPrice", .signature = "-> wei for each unit of gas", .sync = eth_gas_price},
+        {.name = "eth_gasPrice", .signature = "-> wei per unit of gas", .sync = eth_gas_price},
         {.name = "eth_maxPriorityFeePerGas",
-         .signature = "-> tip that is needed",
+         .signature = "-> wei per unit of gas",
          .sync = eth_max_priority_fee_per_gas},
         {.name = "eth_baseFee", .signature = "-> base fee of the next block", .sync = eth_base_fee},
         {.name = "eth_blobBaseFee",

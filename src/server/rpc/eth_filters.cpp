@@ -134,7 +134,7 @@ void add_filter_methods(std::vector<Method>& out) {
          .signature = "[full] -> id",
          .sync = eth_new_pending_transaction_filter},
         {.name = "eth_getFilterChanges",
-         .signature = "id -> what is new since the last time",
+         .signature = "id -> new logs, block hashes or transactions",
          .sync = eth_get_filter_changes,
          .slow = true},
         {.name = "eth_getFilterLogs",
@@ -142,7 +142,7 @@ void add_filter_methods(std::vector<Method>& out) {
          .sync = eth_get_filter_logs,
          .slow = true},
         {.name = "eth_uninstallFilter",
-         .signature = "id -> whether there was one",
+         .signature = "id -> whether the filter existed",
          .sync = eth_uninstall_filter},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));

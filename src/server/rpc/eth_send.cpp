@@ -20,14 +20,14 @@ void eth_send_raw_transaction(Context& context, const Params& params, Reply repl
 }
 
 Result<uint64_t, jsonrpc::Cause> decode_milliseconds(jsonrpc::Value value) {
-    return jsonrpc::decode_number64(value, "want a number of milliseconds");
+    return jsonrpc::decode_number64(value, "expected a number of milliseconds");
 }
 
 Error not_in_time(const Hash& hash) {
     return {.code = jsonrpc::SYNC_TIMEOUT,
             .message =
-                "The transaction was added to the transaction pool but wasn't processed in "
-                "time: ask for its receipt later; otento_whyPending tells what it waits for",
+                "The transaction was added to the transaction pool but wasn't processed in time: "
+                "request its receipt later, or call otento_whyPending to see why it is pending",
             .data = '"' + to_hex0x(hash) + '"'};
 }
 
@@ -83,7 +83,7 @@ void add_send_methods(std::vector<Method>& out) {
          .signature = "data -> transaction hash",
          .async = eth_send_raw_transaction},
         {.name = "eth_sendRawTransactionSync",
-         .signature = "data, [milliseconds] -> receipt; error 4 with the hash if it takes longer",
+         .signature = "data, [milliseconds] -> receipt",
          .async = eth_send_raw_transaction_sync},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));

@@ -61,7 +61,8 @@ TEST_F(SendSyncTest, waits_for_20_seconds_or_as_told_but_never_over_a_minute) {
     send(",600000");
     EXPECT_EQ(patience_ms(), 60'000u);
     send(",true");
-    EXPECT_NE(answer.find("invalid argument 1: want a number of milliseconds"), std::string::npos);
+    EXPECT_NE(answer.find("invalid argument 1: expected a number of milliseconds"),
+              std::string::npos);
 }
 
 TEST_F(SendSyncTest, a_second_call_waits_for_the_same_transaction) {

@@ -85,7 +85,7 @@ Result<types::Transaction, Error> find_described(const Context& context,
         }
     }
     return Err(
-        server_error("transaction not found: none in the pool has this sender, nonce, "
+        server_error("transaction not found: no transaction in the pool has this sender, nonce, "
                      "recipient, value and data"));
 }
 
@@ -130,7 +130,7 @@ void add_sign_methods(std::vector<Method>& out) {
          .sync = eth_sign,
          .slow = true},
         {.name = "eth_signTransaction",
-         .signature = "transaction -> its bytes, signed",
+         .signature = "transaction -> signed transaction",
          .sync = eth_sign_transaction,
          .slow = true},
         {.name = "eth_sendTransaction",
@@ -138,7 +138,7 @@ void add_sign_methods(std::vector<Method>& out) {
          .async = eth_send_transaction,
          .slow = true},
         {.name = "eth_fillTransaction",
-         .signature = "transaction -> its bytes with nonce, gas and price, not signed",
+         .signature = "transaction -> unsigned transaction with nonce, gas and price",
          .sync = eth_fill_transaction,
          .slow = true},
         {.name = "eth_pendingTransactions",
@@ -146,7 +146,7 @@ void add_sign_methods(std::vector<Method>& out) {
          .sync = eth_pending_transactions,
          .slow = true},
         {.name = "eth_resend",
-         .signature = "transaction, [gasPrice], [gas] -> hash of what takes its place",
+         .signature = "transaction, [gasPrice], [gas] -> hash of the replacement",
          .async = eth_resend,
          .slow = true},
     };

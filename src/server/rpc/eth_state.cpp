@@ -247,7 +247,7 @@ void add_state_methods(std::vector<Method>& out) {
          .signature = "address, [block] -> root of its storage trie",
          .sync = eth_storage_root},
         {.name = "eth_getProof",
-         .signature = "address, slots, [block] -> account with the trie nodes that prove it",
+         .signature = "address, slots, [block] -> account with Merkle proofs",
          .sync = eth_get_proof,
          .slow = true},
     };

@@ -213,8 +213,8 @@ TEST_F(EthTest, blocks_that_are_still_fetched_are_told_from_those_that_do_not_ex
     const std::string old = tx_hash(1, 0);
     chain().lack_blocks_below(3);
     const std::string answer =
-        "error 4444 block 1 is not here yet: this node has joined lately and fetches old blocks "
-        "while in service";
+        "error 4444 block 1 is not here yet: this node joined recently and is still downloading "
+        "old blocks; retry later or use another node";
     EXPECT_EQ(call("eth_getBlockByNumber", R"(["0x1",false])"), answer);
     EXPECT_EQ(call("eth_getBlockByHash", "[" + first + ",false]"), answer);
     EXPECT_EQ(call("eth_getHeaderByNumber", R"(["0x1"])"), answer);

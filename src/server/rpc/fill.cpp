@@ -66,9 +66,10 @@ Result<CallObject, Error> transaction_param(const Params& params) {
     for (const auto* field : {"privateFor", "privateFrom"}) {
         const auto value = params.at(0)->find(field);
         if (value && !value->is_null()) {
-            return Err(server_error(fmt::format(
-                "{}: private transactions are not supported; every member executes everything",
-                field)));
+            return Err(
+                server_error(fmt::format("{}: private transactions are not supported; every member "
+                                         "executes every transaction",
+                                         field)));
         }
     }
     return call;

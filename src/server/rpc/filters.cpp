@@ -18,10 +18,11 @@ Result<std::string, jsonrpc::Error> Filters::add(Filter filter) {
                entries.emplace(id, Entry{std::move(filter), clock_.monotonic_ns()}).second;
     });
     if (!fits) {
-        return Err(jsonrpc::Error{
-            .code = jsonrpc::LIMIT_EXCEEDED,
-            .message =
-                fmt::format("{} filters are in use: uninstall some, or subscribe", COUNT_MAX)});
+        return Err(
+            jsonrpc::Error{.code = jsonrpc::LIMIT_EXCEEDED,
+                           .message = fmt::format("the limit of {} filters is reached: uninstall "
+                                                  "unused filters, or use eth_subscribe",
+                                                  COUNT_MAX)});
     }
     return id;
 }

@@ -14,7 +14,7 @@ Result<void, std::string> take(Freshness& out, std::string_view name, std::strin
         const char* const end = value.data() + value.size();
         const auto [rest, problem] = std::from_chars(value.data(), end, out.min_block);
         if (problem != std::errc() || rest != end) {
-            return Err(fmt::format("{}: not the number of a block\n", name));
+            return Err(fmt::format("{}: must be a block number\n", name));
         }
     } else if (name == "fresh") {
         if (value != "true" && value != "false" && value != "1" && value != "0") {
@@ -55,12 +55,12 @@ void await_freshness(Backend& backend, const Freshness& wanted,
         const uint64_t head = backend.view()->head_number();
         if (!fresh) {
             done(
-                fmt::format("this node could not catch up with the cluster within {} s, it has "
-                            "block {}: ask another one",
+                fmt::format("this node could not catch up with the cluster within {} s and is at "
+                            "block {}: send the request to another node",
                             PATIENCE_MS / 1000, head));
         } else if (head < wanted.min_block) {
-            done(fmt::format("there is no block {} yet, the newest one is {}", wanted.min_block,
-                             head));
+            done(fmt::format("block {} does not exist yet; the newest block is {}",
+                             wanted.min_block, head));
         } else {
             done({});
         }

@@ -15,7 +15,7 @@ constexpr size_t PIECE_BYTES = size_t{4} << 20;
 constexpr size_t DOCUMENT_BYTES_MAX = size_t{1} << 30;
 
 Result<uint64_t, jsonrpc::Cause> decode_offset(jsonrpc::Value value) {
-    return jsonrpc::decode_number64(value, "want a number of bytes");
+    return jsonrpc::decode_number64(value, "expected an offset in bytes");
 }
 
 Result<void, Error> otento_genesis(Context& context, const Params& params, Writer& out) {
@@ -23,9 +23,9 @@ Result<void, Error> otento_genesis(Context& context, const Params& params, Write
     const config::Datadir datadir{.root = context.backend.node_info().datadir};
     const auto document = text::read_file_bytes(datadir.genesis(), DOCUMENT_BYTES_MAX);
     if (!document) {
-        return Err(server_error(
-            "this node has no genesis document in its data directory: it was started with "
-            "--genesis, and 'otento init' has never been run"));
+        return Err(
+            server_error("this node has no genesis file in its data directory: it was started with "
+                         "--genesis and was never initialised with 'otento init'"));
     }
     const size_t offset = std::min<uint64_t>(given.value_or(0), document->size());
     out.begin_object();
@@ -39,7 +39,7 @@ Result<void, Error> otento_genesis(Context& context, const Params& params, Write
 
 void add_genesis_methods(std::vector<Method>& out) {
     out.push_back({.name = "otento_genesis",
-                   .signature = "[offset] -> {size, data}: the genesis document, 4 MiB at a time",
+                   .signature = "[offset] -> {size, data}",
                    .sync = otento_genesis,
                    .slow = true});
 }

@@ -68,7 +68,7 @@ TEST_F(HttpGatewayTest, a_request_may_want_a_fresh_state) {
     EXPECT_EQ(ask("/?minBlock=2", "", "").body, R"({"jsonrpc":"2.0","id":1,"result":"0x2"})");
     const auto early = ask("/", "min-block", "9");
     EXPECT_EQ(early.status, 503u);
-    EXPECT_NE(early.body.find("there is no block 9 yet"), std::string::npos) << early.body;
+    EXPECT_NE(early.body.find("block 9 does not exist yet"), std::string::npos) << early.body;
     backend.fresh = false;
     EXPECT_EQ(ask("/?fresh=1", "", "").status, 503u);
     EXPECT_EQ(ask("/?fresh=maybe", "", "").status, 400u);

@@ -65,7 +65,7 @@ Result<std::optional<Mined>, Error> find_mined(const chain::ChainView& view, con
     TRY(auto block, available(view.block(location->number)));
     if (block == nullptr || location->index >= block->tx_hashes.size() ||
         block->tx_hashes[location->index] != hash) {
-        return Err(not_available(chain::unreadable("the index of transactions")));
+        return Err(not_available(chain::unreadable("the transaction index")));
     }
     return std::optional(Mined{std::move(block), location->index});
 }

@@ -15,14 +15,14 @@ struct Wanted {
 Result<Wanted, jsonrpc::Cause> decode_wanted(jsonrpc::Value value) {
     if (!value.is_object()) {
         return Err(
-            jsonrpc::Cause{"want an object such as {\"after\": REVISION, \"waitMs\": 20000}"});
+            jsonrpc::Cause{"expected an object such as {\"after\": REVISION, \"waitMs\": 20000}"});
     }
     Wanted out;
     if (const auto after = value.find("after"); after && !after->is_null()) {
         TRY(out.after, jsonrpc::decode_text(*after));
     }
     if (const auto wait = value.find("waitMs"); wait && !wait->is_null()) {
-        TRY(out.wait_ms, jsonrpc::decode_number64(*wait, "want milliseconds"));
+        TRY(out.wait_ms, jsonrpc::decode_number64(*wait, "expected a number of milliseconds"));
     }
     return out;
 }
@@ -52,8 +52,7 @@ void otento_members(Context& context, const Params& params, Reply reply) {
 
 void add_member_methods(std::vector<Method>& out) {
     out.push_back({.name = "otento_members",
-                   .signature = "[change] -> revision and members; {after: revision, waitMs} waits "
-                                "until they are others",
+                   .signature = "[change] -> revision and members",
                    .async = otento_members});
 }
 

@@ -47,7 +47,8 @@ Result<evm::MovedPrecompiles, Error> moved_precompiles(const jsonrpc::StateOverr
         if (!out.emplace(target, address).second) {
             return Err(
                 Error{.code = MOVED_TO_ONE_PLACE,
-                      .message = fmt::format("two precompiles are moved to {}", to_hex0x(target))});
+                      .message = fmt::format("two precompiles are moved to the same address {}",
+                                             to_hex0x(target))});
         }
     }
     return out;

@@ -74,8 +74,7 @@ constexpr Change CHANGES[] = {
      "assignAccountRole", "att", false, true},
     {"quorumPermission_updateAccountStatus", "organisation, account, action, [sender] -> done",
      "updateAccountStatus", "tau"},
-    {"quorumPermission_withdrawPendingOp", "[sender] -> done; what waits for approval is given up",
-     "withdrawPendingOp", ""},
+    {"quorumPermission_withdrawPendingOp", "[sender] -> done", "withdrawPendingOp", ""},
 };
 
 /// Libraries send these as text, too.
@@ -84,7 +83,7 @@ Result<uint64_t, jsonrpc::Cause> decode_code(jsonrpc::Value value) {
     if (value.is_string() && text.size() == 1 && text[0] >= '0' && text[0] <= '9') {
         return static_cast<uint64_t>(text[0] - '0');
     }
-    return jsonrpc::decode_number64(value, "want a number");
+    return jsonrpc::decode_number64(value, "expected a number");
 }
 
 /// Arguments with their types; a node is four of them since v2.
@@ -209,14 +208,15 @@ Outcome outcome_of(const Backend& backend, const Hash& hash) {
     const auto view = backend.view();
     TRY(const auto mined, find_mined(*view, hash));
     if (!mined) {
-        return Err(server_error(fmt::format(
-            "no block has the transaction {} yet: ask for its receipt later", to_hex0x(hash))));
+        return Err(server_error(
+            fmt::format("the transaction {} is not in a block yet: request its receipt later",
+                        to_hex0x(hash))));
     }
     // Something else came first: what was allowed a moment ago is not any more.
     return mined->block->receipts[mined->index].success
                ? Outcome(DONE)
-               : Err(server_error(fmt::format("failed to execute permissions action: the "
-                                              "contracts refused the transaction {}",
+               : Err(server_error(fmt::format("failed to execute permissions action: the contracts "
+                                              "rejected the transaction {}",
                                               to_hex0x(hash))));
 }
 
@@ -234,9 +234,10 @@ Result<std::vector<Address>, Error> senders_of(const Context& context,
     if (!out.empty()) {
         return out;
     }
-    return Err(server_error(named ? "Invalid account id"
-                                  : "Invalid account id: no account of this node is unlocked, and "
-                                    "none is named as {\"from\": ADDRESS} behind the others"));
+    return Err(server_error(named
+                                ? "Invalid account id"
+                                : "Invalid account id: no account of this node is unlocked; unlock "
+                                  "one and pass {\"from\": ADDRESS} as the last parameter"));
 }
 
 /// The transaction, by the first sender of whom the contracts would take it.

@@ -237,9 +237,10 @@ Answer otento_permissions(Context& context, const Params&, Writer& out) {
 Result<const PermissionRules*, Error> permission_rules(const Context& context) {
     const auto& rules = context.view->config().permissions;
     if (!rules) {
-        return Err(Error{.code = jsonrpc::METHOD_NOT_FOUND,
-                         .message = "quorumPermission is not available: this ledger has no "
-                                    "permission contracts"});
+        return Err(
+            Error{.code = jsonrpc::METHOD_NOT_FOUND,
+                  .message =
+                      "quorumPermission is not available: this chain has no permission contracts"});
     }
     return rules.get();
 }
@@ -274,7 +275,7 @@ void add_permission_list_methods(std::vector<Method>& out) {
          .sync = answer_list<&Registry::nodes>,
          .slow = true},
         {.name = "quorumPermission_getOrgDetails",
-         .signature = "organisation -> its nodes, roles, accounts and parts",
+         .signature = "organisation -> its nodes, roles, accounts and sub-organisations",
          .sync = get_org_details,
          .slow = true},
         {.name = "quorumPermission_transactionAllowed",
@@ -285,8 +286,7 @@ void add_permission_list_methods(std::vector<Method>& out) {
          .sync = connection_allowed,
          .slow = true},
         {.name = "otento_permissions",
-         .signature = "-> organisations, roles, accounts, nodes and what waits for approval; null "
-                      "where the ledger has no permission contracts",
+         .signature = "-> organisations, roles, accounts, nodes and the pending proposal, or null",
          .sync = otento_permissions,
          .slow = true},
     };

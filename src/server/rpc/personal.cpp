@@ -15,7 +15,7 @@ constexpr uint64_t UNLOCK_SECONDS_DEFAULT = 300;
 constexpr size_t SIGNATURE_SIZE = 65;
 
 Result<uint64_t, Cause> decode_seconds(Value value) {
-    return jsonrpc::decode_number64(value, "want a number of seconds");
+    return jsonrpc::decode_number64(value, "expected a number of seconds");
 }
 
 keystore::Accounts& keys(const Context& context) {
@@ -80,9 +80,9 @@ Answer personal_unlock_account(Context& context, const Params& params, Writer& o
     TRY(const auto password, params.required(1, jsonrpc::decode_text));
     TRY(const auto seconds, params.optional(2, decode_seconds));
     if (!context.options.unlocked_accounts) {
-        return Err(server_error(
-            "account unlock with HTTP access is forbidden: start with --allow-insecure-unlock, "
-            "or unlock over the local socket"));
+        return Err(
+            server_error("account unlock with HTTP access is forbidden: start the node with "
+                         "--allow-insecure-unlock, or unlock over the IPC socket"));
     }
     const auto unlocked =
         keys(context).unlock(account, password, seconds.value_or(UNLOCK_SECONDS_DEFAULT));
@@ -176,7 +176,7 @@ void add_personal_methods(std::vector<Method>& out) {
          .signature = "data, signature -> address of the signer",
          .sync = personal_ec_recover},
         {.name = "personal_signTransaction",
-         .signature = "transaction, password -> its bytes, signed",
+         .signature = "transaction, password -> signed transaction",
          .sync = personal_sign_transaction,
          .slow = true},
         {.name = "personal_sendTransaction",

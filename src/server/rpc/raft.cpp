@@ -155,7 +155,7 @@ Answer otento_status(Context& context, const Params&, Writer& out) {
 }
 
 Result<uint64_t, jsonrpc::Cause> decode_wait(jsonrpc::Value value) {
-    return jsonrpc::decode_number64(value, "want milliseconds");
+    return jsonrpc::decode_number64(value, "expected a number of milliseconds");
 }
 
 /// The same as the headers of HTTP ask for (freshness.hpp), for those who have a connection; with a
@@ -193,7 +193,7 @@ void otento_await_block(Context& context, const Params& params, Reply reply) {
 void add_raft_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "raft_role",
-         .signature = "-> minter, verifier, learner, or nothing",
+         .signature = "-> minter, verifier, learner, or an empty string",
          .sync = raft_role},
         {.name = "raft_leader", .signature = "-> node id of the minter", .sync = raft_leader},
         {.name = "raft_cluster", .signature = "-> members", .sync = raft_cluster},
@@ -219,11 +219,10 @@ void add_raft_methods(std::vector<Method>& out) {
          .async = otento_transfer_leadership,
          .changes_cluster = true},
         {.name = "otento_awaitBlock",
-         .signature = "[number], [waitMs] -> newest block, once it is that, or all that is "
-                      "committed by now; with a time the newest one when that is over",
+         .signature = "[number], [waitMs] -> number of the newest block",
          .async = otento_await_block},
         {.name = "otento_status",
-         .signature = "-> what this node is and whether it is ready",
+         .signature = "-> identity, role, head block and readiness",
          .sync = otento_status},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));

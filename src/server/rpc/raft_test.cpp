@@ -75,8 +75,10 @@ TEST_F(RaftRpcTest, refused_changes_are_errors_with_the_reason) {
     backend.membership_answer = {.done = false, .raft_id = 0, .error = "because"};
     EXPECT_EQ(call("raft_removePeer", "[4]"), "error -32000 because");
     EXPECT_EQ(call("raft_removePeer"), "error -32602 missing value for required argument 0");
-    EXPECT_EQ(call("raft_removePeer", "[true]"), "error -32602 invalid argument 0: want a raft ID");
-    EXPECT_EQ(call("raft_removePeer", "[1.5]"), "error -32602 invalid argument 0: want a raft ID");
+    EXPECT_EQ(call("raft_removePeer", "[true]"),
+              "error -32602 invalid argument 0: expected a Raft ID");
+    EXPECT_EQ(call("raft_removePeer", "[1.5]"),
+              "error -32602 invalid argument 0: expected a Raft ID");
 }
 
 }  // namespace

@@ -43,8 +43,8 @@ Result<Hash, Error> unlocked_key(const Context& context, const Params&, const Ad
     }
     if (!context.options.unlocked_accounts) {
         return Err(server_error(
-            "authentication needed: password or unlock; unlocked accounts do not sign over this "
-            "port: start with --allow-insecure-unlock, or use the local socket"));
+            "authentication needed: password or unlock; unlocked accounts cannot sign on this "
+            "port: start the node with --allow-insecure-unlock, or use the IPC socket"));
     }
     return *key;
 }
@@ -128,7 +128,8 @@ void send_transaction(const Context& context, const Params& params, KeyOf key_of
                    });
         });
     if (!taken) {
-        reply(Err(server_error("too many transactions of this account wait to be sent")));
+        reply(Err(server_error(
+            "too many transactions from this account are waiting to be sent: retry later")));
     }
 }
 

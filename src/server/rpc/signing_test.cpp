@@ -74,7 +74,7 @@ TEST_F(SigningTest, says_what_is_wrong_with_a_transaction) {
     EXPECT_EQ(send(""), "error -32000 contract creation without any data provided");
     EXPECT_EQ(send(std::string(TO) + R"(,"privateFor":["a"])"),
               "error -32000 privateFor: private transactions are not supported; every member "
-              "executes everything");
+              "executes every transaction");
     EXPECT_EQ(send(std::string(TO) + R"(,"maxFeePerGas":"0x1","maxPriorityFeePerGas":"0x2")"),
               "error -32000 maxFeePerGas (1) < maxPriorityFeePerGas (2)");
     EXPECT_EQ(send(fmt::format(R"(,"to":"{}","data":"0x00")", to_hex0x(INVALID_CODE))),

@@ -203,8 +203,9 @@ class Simulator final : private execution::BlockHashes {
         auto outcome =
             executor.finish(out.block.withdrawals.value_or(std::vector<types::Withdrawal>{}));
         if (!outcome) {
-            return Err(server_error(fmt::format(
-                "block {}: a contract of the protocol is missing or fails", header.number)));
+            return Err(server_error(
+                fmt::format("cannot simulate block {}: a system contract is missing or failed",
+                            header.number)));
         }
         TRY_VOID(complete(out, *outcome));
         state_.apply(outcome->diff);

@@ -53,7 +53,7 @@ Result<void, Error> check_fee(BytesView encoded, const uint256& cap) {
     if (overflow || fee > cap) {
         return Err(
             server_error(fmt::format("tx fee ({} ether) exceeds the configured cap ({} ether)",
-                                     overflow ? "more than all" : ether(fee), ether(cap))));
+                                     overflow ? "over 1e59" : ether(fee), ether(cap))));
     }
     return {};
 }

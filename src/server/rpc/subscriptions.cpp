@@ -180,7 +180,8 @@ Result<std::string, Error> Subscriptions::add(const std::shared_ptr<net::Message
     });
     if (!fits) {
         return Err(Error{.code = jsonrpc::LIMIT_EXCEEDED,
-                         .message = fmt::format("more than {} subscriptions on one connection",
+                         .message = fmt::format("more than {} subscriptions on one connection: "
+                                                "unsubscribe from some, or open another connection",
                                                 PER_CONNECTION_MAX)});
     }
     return id;

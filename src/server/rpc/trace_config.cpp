@@ -46,7 +46,7 @@ Result<std::optional<T>, Error> member(Value object, size_t index, std::string_v
 Result<std::optional<Value>, Error> config_object(const Params& params, size_t index) {
     const auto config = params.at(index);
     if (config && !config->is_object()) {
-        return Err(Params::invalid(index, Cause{"want an object"}));
+        return Err(Params::invalid(index, Cause{"expected an object"}));
     }
     return config;
 }
@@ -61,8 +61,8 @@ Result<TraceConfig, Error> read(const std::optional<Value>& config, size_t index
         if (timeout) {
             const auto duration = parse_duration_ns(*timeout);
             if (!duration) {
-                return Err(server_error(
-                    fmt::format("time: invalid duration \"{}\": want such as 5s", *timeout)));
+                return Err(server_error(fmt::format(
+                    "time: invalid duration \"{}\": expected a value such as 5s", *timeout)));
             }
             out.timeout_ns = *duration;
         }
@@ -72,7 +72,7 @@ Result<TraceConfig, Error> read(const std::optional<Value>& config, size_t index
         options = config->find("tracerConfig");
         if (options && !options->is_object()) {
             if (!options->is_null()) {
-                return Err(Params::invalid(index, Cause{"tracerConfig: want an object"}));
+                return Err(Params::invalid(index, Cause{"tracerConfig: expected an object"}));
             }
             options.reset();
         }

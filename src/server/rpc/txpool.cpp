@@ -113,7 +113,7 @@ Answer txpool_status(Context& context, const Params&, Writer& out) {
 void add_txpool_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "txpool_status",
-         .signature = "-> how many transactions can go into a block, and how many wait",
+         .signature = "-> numbers of pending and queued transactions",
          .sync = txpool_status},
         {.name = "txpool_content",
          .signature = "-> transactions by sender and nonce",

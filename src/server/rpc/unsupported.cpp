@@ -8,22 +8,27 @@ namespace otento::rpc {
 namespace {
 
 constexpr char LEADER_MINTS[] =
-    "not supported: the leader that the cluster elects makes the blocks; otento_transferLeadership "
-    "moves it";
+    "not supported: the elected leader creates the blocks; use otento_transferLeadership to change "
+    "the leader";
 constexpr char MINER_FLAGS[] =
-    "not supported: set --miner.gaslimit or --miner.gastarget and start the node again";
+    "not supported: set --miner.gaslimit or --miner.gastarget and restart the node";
 constexpr char NO_COINBASE[] =
-    "not supported: the rules of the chain say what blocks carry, and there is no reward";
-constexpr char PRICES[] = "not supported: every transaction that the chain's rules allow is taken";
+    "not supported: the chain's rules fix a block's coinbase and extra data, and there is no block "
+    "reward";
+constexpr char PRICES[] =
+    "not supported: the node has no minimum gas price and accepts every transaction that the "
+    "chain's rules allow";
 constexpr char PORTS[] =
-    "not supported: ports are set by --http, --ws and their like when the node starts";
+    "not supported: set the ports with flags such as --http and --ws and restart the node";
 constexpr char FILES[] =
     "not supported: stop the node and run otento export or otento import with its --datadir";
-constexpr char FINAL[] = "not supported: a committed block is final on every member";
+constexpr char FINAL[] =
+    "not supported: committed blocks are final, so the chain cannot be rewound";
 constexpr char KEY_FILES[] =
-    "not supported: this node signs with key files only, see personal_newAccount";
+    "not supported: this node signs only with key files; see personal_newAccount";
 constexpr char NOBODY_CALLED[] =
-    "not supported: eth_sendTransaction answers as soon as the transaction is safe";
+    "not supported: use eth_sendTransaction, which returns as soon as the transaction is stored "
+    "durably";
 
 template <const char* REASON>
 constexpr Method refused(std::string_view name, std::string_view signature) {

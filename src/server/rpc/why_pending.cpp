@@ -55,30 +55,32 @@ Result<Offer, Error> offer_to(const chain::ChainView& view, const Address& sende
 std::optional<Writer> find_obstacle(const types::Transaction& tx, const Offer& offer,
                                     const std::string& what) {
     if (!permission::may_submit(tx, offer.acts)) {
-        return begin("permission", fmt::format("{} is not allowed any more: its sender lacks the "
-                                               "permission on this ledger.",
-                                               what));
+        return begin(
+            "permission",
+            fmt::format("{} is no longer allowed: its sender lacks the permission on this chain.",
+                        what));
     }
     if (tx.gas_limit > offer.gas_limit) {
-        Writer out = begin("gasLimit", fmt::format("{} asks for {} gas, and a block has {}.", what,
-                                                   tx.gas_limit, offer.gas_limit));
+        Writer out =
+            begin("gasLimit", fmt::format("{} requests {} gas, but the block gas limit is {}.",
+                                          what, tx.gas_limit, offer.gas_limit));
         out.member("gas", tx.gas_limit);
         out.member("blockGasLimit", offer.gas_limit);
         return out;
     }
     const uint256 cost = execution::cost_max(tx, offer.rules).value_or(~uint256{});
     if (cost > offer.balance) {
-        Writer out = begin("funds", fmt::format("{} may cost {} wei, and its sender has {}.", what,
-                                                cost.to_decimal(), offer.balance.to_decimal()));
+        Writer out =
+            begin("funds", fmt::format("{} may cost up to {} wei, but its sender has only {}.",
+                                       what, cost.to_decimal(), offer.balance.to_decimal()));
         out.member("cost", cost);
         out.member("balance", offer.balance);
         return out;
     }
     if (tx.max_fee_per_gas < offer.base_fee) {
-        Writer out =
-            begin("price",
-                  fmt::format("{} offers {} wei for each unit of gas, and the base fee is {}.",
-                              what, tx.max_fee_per_gas.to_decimal(), offer.base_fee.to_decimal()));
+        Writer out = begin(
+            "price", fmt::format("{} offers {} wei per unit of gas, but the base fee is {}.", what,
+                                 tx.max_fee_per_gas.to_decimal(), offer.base_fee.to_decimal()));
         out.member("maxFeePerGas", tx.max_fee_per_gas);
         out.member("baseFee", offer.base_fee);
         return out;
@@ -101,25 +103,24 @@ std::optional<Writer> find_own_cause(const RecoveredTransaction& tx, const Entri
         }
     }
     if (next < tx.tx.nonce) {
-        Writer out =
-            begin("nonceGap", fmt::format("It has nonce {}, and no transaction of its sender with "
-                                          "nonce {} is here: send that one.",
-                                          tx.tx.nonce, next));
+        Writer out = begin("nonceGap",
+                           fmt::format("The transaction has nonce {}, but this node has no "
+                                       "transaction from its sender with nonce {}: send that one.",
+                                       tx.tx.nonce, next));
         out.member("missingNonce", next);
         return out;
     }
     if (first != nullptr && first->hash != tx.hash) {
-        auto obstacle = find_obstacle(
-            first->tx, offer,
-            fmt::format("It waits for its sender's transaction with nonce {}, which cannot go into "
-                        "a block: that",
-                        first->tx.nonce));
+        auto obstacle = find_obstacle(first->tx, offer,
+                                      fmt::format("The transaction is waiting for an earlier one "
+                                                  "from its sender, with nonce {}, which",
+                                                  first->tx.nonce));
         if (obstacle) {
             obstacle->member("waitsFor", first->hash);
             return obstacle;
         }
     }
-    return find_obstacle(tx.tx, offer, "It");
+    return find_obstacle(tx.tx, offer, "The transaction");
 }
 
 /// Where the transaction is as good as any other.
@@ -127,13 +128,13 @@ Writer find_common_cause(const Backend& backend) {
     const Readiness readiness = backend.readiness();
     if (!backend.raft_leader()) {
         return begin("noLeader",
-                     "No leader is elected, so nobody makes blocks: a majority of the members must "
-                     "be up and reach each other.");
+                     "No leader is elected, so no blocks are created: a majority of the members "
+                     "must be running and able to reach each other.");
     }
     if (!readiness.ready) {
         return begin("notReady", fmt::format("This node is not ready: {}.", readiness.reason));
     }
-    return begin("none", "Nothing holds it up: it is on its way into a block.");
+    return begin("none", "Nothing is blocking the transaction: it should be in a block soon.");
 }
 
 Outcome explain_pooled(const Context& context, const RecoveredTransaction& tx, const Entries& own) {
@@ -154,7 +155,7 @@ Result<std::optional<std::string>, Error> explain_mined(const chain::ChainView& 
         return std::optional<std::string>();
     }
     const uint64_t number = mined->block->block->header.number;
-    Writer out = begin("mined", fmt::format("It is in block {}.", number));
+    Writer out = begin("mined", fmt::format("The transaction is in block {}.", number));
     out.member("blockNumber", number);
     out.member("blockHash", mined->block->hash);
     return std::optional(end(std::move(out)));
@@ -163,12 +164,13 @@ Result<std::optional<std::string>, Error> explain_mined(const chain::ChainView& 
 std::string explain_absent(std::optional<uint64_t> keeps_for) {
     if (!keeps_for) {
         return end(begin("unknown",
-                         "This node does not know it: ask the node it was sent to, and send it "
-                         "again if that one does not know it either."));
+                         "This node does not know the transaction: query the node that it was sent "
+                         "to, and send it again if that node does not know it either."));
     }
     Writer out = begin(
         "otherPool",
-        fmt::format("It is in the pool of {}, for which this node keeps a copy: ask there.",
+        fmt::format("The transaction is in the pool of {}, and this node only keeps a copy: query "
+                    "that member.",
                     *keeps_for == 0 ? "another member" : fmt::format("member {}", *keeps_for)));
     out.member("raftId", *keeps_for);
     return end(std::move(out));
@@ -211,7 +213,7 @@ void otento_why_pending(Context& context, const Params& params, Reply reply) {
 
 void add_why_pending_methods(std::vector<Method>& out) {
     out.push_back({.name = "otento_whyPending",
-                   .signature = "transactionHash -> cause and reason, if it is not in a block",
+                   .signature = "transactionHash -> cause and reason",
                    .async = otento_why_pending,
                    .slow = true});
 }

@@ -30,9 +30,10 @@ class WhyPendingTest : public testing::RpcTest {
 TEST_F(WhyPendingTest, it_is_in_a_block) {
     const auto tx = transfer(0, RICH);
     chain().mine({tx});
-    EXPECT_EQ(ask(types::transaction_hash(tx)),
-              R"({"cause":"mined","reason":"It is in block 1.","blockNumber":"0x1","blockHash":")" +
-                  to_hex0x(chain().head()->hash) + "\"}");
+    EXPECT_EQ(
+        ask(types::transaction_hash(tx)),
+        R"({"cause":"mined","reason":"The transaction is in block 1.","blockNumber":"0x1","blockHash":")" +
+            to_hex0x(chain().head()->hash) + "\"}");
 }
 
 TEST_F(WhyPendingTest, a_nonce_is_missing) {
@@ -44,8 +45,8 @@ TEST_F(WhyPendingTest, a_nonce_is_missing) {
     EXPECT_EQ(member(answer, "nextNonce"), "\"0x1\"");
     EXPECT_EQ(member(answer, "nonce"), "\"0x4\"");
     EXPECT_EQ(member(answer, "reason"),
-              "\"It has nonce 4, and no transaction of its sender with nonce 2 is here: send that "
-              "one.\"");
+              "\"The transaction has nonce 4, but this node has no transaction from its sender "
+              "with nonce 2: send that one.\"");
 }
 
 TEST_F(WhyPendingTest, the_sender_cannot_pay) {
