@@ -50,6 +50,30 @@ TEST(Flags, the_nearest_name_is_one_that_the_subcommand_knows) {
     EXPECT_EQ(nearest("xqzwvkyjjj"), "");
 }
 
+TEST(Flags, renamed_flags_work_under_both_names) {
+    for (const auto& [failed, reject] : {std::pair{"--members.failed", "--removed.reject"},
+                                         std::pair{"--members.gone", "--removed.refuse"}}) {
+        const auto line = parse_command_line(std::vector<std::string>{failed, "2,5", reject});
+        ASSERT_TRUE(line) << line.error().message;
+        EXPECT_EQ(line->options.members_gone, (std::vector<uint64_t>{2, 5})) << failed;
+        EXPECT_TRUE(line->options.removed_refuses) << reject;
+        EXPECT_TRUE(line->notices.empty());
+    }
+    const std::string help = help_text(*find_subcommand(""));
+    EXPECT_NE(help.find("  --members.failed, --members.gone "), std::string::npos);
+    EXPECT_NE(help.find("  --removed.reject, --removed.refuse"), std::string::npos);
+}
+
+TEST(Flags, renamed_flags_work_under_both_names_as_toml_keys) {
+    for (const char* const toml : {"[members]\nfailed = [2, 5]\n[removed]\nreject = true\n",
+                                   "[members]\ngone = [2, 5]\n[removed]\nrefuse = true\n"}) {
+        CommandLine line;
+        ASSERT_TRUE(apply_toml(line, toml)) << toml;
+        EXPECT_EQ(line.options.members_gone, (std::vector<uint64_t>{2, 5})) << toml;
+        EXPECT_TRUE(line.options.removed_refuses) << toml;
+    }
+}
+
 TEST(Flags, help_lists_what_does_something) {
     const std::string all = help_text(*find_subcommand(""));
     EXPECT_NE(all.find("  --http, --rpc "), std::string::npos);

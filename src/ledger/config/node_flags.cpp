@@ -181,7 +181,7 @@ void add_network(std::vector<Flag>& out, NodeOptions& o) {
               "Node.P2P.EnableNodePermission"},
              {toggle, o.permissioned},
              "Accept connections only from the nodes listed in permissioned-nodes.json"},
-            {{"removed.refuse"},
+            {{"removed.reject", "removed.refuse"},
              {toggle, o.removed_refuses},
              "Reject all JSON-RPC requests, including reads, after this node is removed from the "
              "cluster"},
@@ -252,7 +252,7 @@ void add_raft(std::vector<Flag>& out, CommandLine& line) {
              {number, o.log_entries_kept, std::identity{}, "must be 1 or more"},
              "Number of applied Raft log entries to keep so that lagging members can catch up from "
              "the log"},
-            {{"members.gone"},
+            {{"members.failed", "members.gone"},
              each(words, o.members_gone),
              "Raft IDs of members that have failed permanently, so that a start that needs every "
              "member does not wait for them; give every node the same list"},
