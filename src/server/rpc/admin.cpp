@@ -148,13 +148,36 @@ void add_admin_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "admin_nodeInfo",
          .signature = "-> this node, its addresses and its chain",
+         .summary = "Returns this node's enode URL, listening addresses and chain configuration.",
          .sync = admin_node_info},
-        {.name = "admin_peers", .signature = "-> connected members", .sync = admin_peers},
-        {.name = "admin_datadir", .signature = "-> path", .sync = admin_datadir},
-        {.name = "admin_addPeer", .signature = ADDED, .sync = admin_add_peer},
-        {.name = "admin_addTrustedPeer", .signature = ADDED, .sync = admin_add_peer},
-        {.name = "admin_removePeer", .signature = REMOVED, .sync = admin_remove_peer},
-        {.name = "admin_removeTrustedPeer", .signature = REMOVED, .sync = admin_remove_peer},
+        {.name = "admin_peers",
+         .signature = "-> connected members",
+         .summary = "Lists the cluster members that this node is connected to.",
+         .sync = admin_peers},
+        {.name = "admin_datadir",
+         .signature = "-> path",
+         .summary = "Returns the path of this node's data directory.",
+         .sync = admin_datadir},
+        {.name = "admin_addPeer",
+         .signature = ADDED,
+         .summary = "Changes nothing and returns whether the given node is a member, because "
+                    "members are always connected; use raft_addPeer to add one.",
+         .sync = admin_add_peer},
+        {.name = "admin_addTrustedPeer",
+         .signature = ADDED,
+         .summary = "Changes nothing and returns whether the given node is a member, because "
+                    "members are always connected; use raft_addPeer to add one.",
+         .sync = admin_add_peer},
+        {.name = "admin_removePeer",
+         .signature = REMOVED,
+         .summary = "Changes nothing and returns whether the given node is not a member, because "
+                    "only members are connected; use raft_removePeer to remove one.",
+         .sync = admin_remove_peer},
+        {.name = "admin_removeTrustedPeer",
+         .signature = REMOVED,
+         .summary = "Changes nothing and returns whether the given node is not a member, because "
+                    "only members are connected; use raft_removePeer to remove one.",
+         .sync = admin_remove_peer},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));
 }

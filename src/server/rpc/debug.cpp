@@ -101,19 +101,35 @@ Answer debug_get_bad_blocks(Context&, const Params&, Writer& out) {
 
 void add_debug_methods(std::vector<Method>& out) {
     const Method methods[] = {
-        {.name = "debug_getRawHeader", .signature = "block -> RLP", .sync = debug_get_raw_header},
-        {.name = "debug_getRawBlock", .signature = "block -> RLP", .sync = debug_get_raw_block},
+        {.name = "debug_getRawHeader",
+         .signature = "block -> RLP",
+         .summary = "Returns the RLP encoding of a block's header.",
+         .sync = debug_get_raw_header},
+        {.name = "debug_getRawBlock",
+         .signature = "block -> RLP",
+         .summary = "Returns the RLP encoding of a block.",
+         .sync = debug_get_raw_block},
         {.name = "debug_getRawReceipts",
          .signature = "block -> encoded receipts",
+         .summary = "Returns the binary encodings of a block's receipts.",
          .sync = debug_get_raw_receipts},
         {.name = "debug_getRawTransaction",
          .signature = "transactionHash -> encoded transaction",
+         .summary = "Returns the binary encoding of a transaction.",
          .sync = debug_get_raw_transaction},
         {.name = "debug_getBlockRlp",
          .signature = "number -> RLP, without 0x",
+         .summary =
+             "Returns the RLP encoding of a block as hex without the 0x prefix, as GoQuorum does.",
          .sync = debug_get_block_rlp},
-        {.name = "debug_verbosity", .signature = "level -> null", .sync = debug_verbosity},
-        {.name = "debug_getBadBlocks", .signature = "-> []", .sync = debug_get_bad_blocks},
+        {.name = "debug_verbosity",
+         .signature = "level -> null",
+         .summary = "Sets this node's log level, from 0 (errors only) to 5 (everything).",
+         .sync = debug_verbosity},
+        {.name = "debug_getBadBlocks",
+         .signature = "-> []",
+         .summary = "Always returns an empty list; it exists for compatibility with geth.",
+         .sync = debug_get_bad_blocks},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));
 }

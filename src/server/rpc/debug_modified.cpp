@@ -109,10 +109,14 @@ void add_modified_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "debug_getModifiedAccountsByNumber",
          .signature = "number, [endNumber] -> addresses",
+         .summary = "Lists the accounts changed by one block, or by the blocks after the first "
+                    "number up to and including the second.",
          .sync = debug_get_modified_accounts_by_number,
          .slow = true},
         {.name = "debug_getModifiedAccountsByHash",
          .signature = "blockHash, [endHash] -> addresses",
+         .summary = "Lists the accounts changed by one block, or by the blocks after the first "
+                    "hash up to and including the second.",
          .sync = debug_get_modified_accounts_by_hash,
          .slow = true},
     };

@@ -200,22 +200,31 @@ void add_trace_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "debug_traceTransaction",
          .signature = "transactionHash, [config] -> trace",
+         .summary = "Executes a past transaction again and returns its trace.",
          .sync = debug_trace_transaction,
          .slow = true},
         {.name = "debug_traceBlockByNumber",
          .signature = "block, [config] -> trace of each transaction",
+         .summary = "Executes the block with the given number again and returns a trace of each "
+                    "transaction.",
          .sync = debug_trace_block_by_number,
          .slow = true},
         {.name = "debug_traceBlockByHash",
          .signature = "blockHash, [config] -> trace of each transaction",
+         .summary = "Executes the block with the given hash again and returns a trace of each "
+                    "transaction.",
          .sync = debug_trace_block_by_hash,
          .slow = true},
         {.name = "debug_traceBlock",
          .signature = "RLP, [config] -> trace of each transaction",
+         .summary = "Executes an RLP-encoded block on its parent's state and returns a trace of "
+                    "each transaction.",
          .sync = debug_trace_block,
          .slow = true},
         {.name = "debug_traceCall",
          .signature = "call, block, [config] -> trace",
+         .summary =
+             "Executes a call on the state of a block, without changing it, and returns its trace.",
          .sync = debug_trace_call,
          .slow = true},
     };

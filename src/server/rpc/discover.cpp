@@ -51,6 +51,7 @@ void write_method(const Method& method, Writer& out) {
         method.signature.substr(std::min(arrow + ARROW.size(), method.signature.size()));
     out.begin_object();
     out.key("name").string(method.name);
+    out.key("summary").string(method.summary);
     out.key("paramStructure").string("by-position");
     out.key("params");
     write_params(method.signature.substr(0, arrow), out);

@@ -34,6 +34,20 @@ TEST_F(DiscoverTest, the_document_lists_what_is_served) {
     EXPECT_EQ(listed, expected);
 }
 
+TEST_F(DiscoverTest, every_method_has_a_summary_of_one_sentence) {
+    const auto document = jsonrpc::parse(call("rpc.discover"));
+    ASSERT_TRUE(document);
+    const auto methods = *document->root().find("methods");
+    for (const auto method : methods) {
+        const std::string name(method.find("name")->text());
+        const std::string summary(method.find("summary")->text());
+        ASSERT_FALSE(summary.empty()) << name;
+        EXPECT_TRUE(summary.front() >= 'A' && summary.front() <= 'Z') << name;
+        EXPECT_TRUE(summary.ends_with('.')) << name;
+        EXPECT_EQ(summary.find(". "), std::string::npos) << name;
+    }
+}
+
 TEST_F(DiscoverTest, modules_that_are_off_are_not_listed) {
     restart({.modules = {"net"}});
     const std::string document = call("rpc.discover");

@@ -19,9 +19,14 @@ using jsonrpc::Request;
 namespace {
 
 // These tell of the dispatcher itself.
-constexpr Method MODULES_METHOD = {.name = "rpc_modules",
-                                   .signature = "-> enabled namespaces and their versions"};
-constexpr Method DISCOVER_METHOD = {.name = "rpc.discover", .signature = "-> OpenRPC document"};
+constexpr Method MODULES_METHOD = {
+    .name = "rpc_modules",
+    .signature = "-> enabled namespaces and their versions",
+    .summary = "Lists the JSON-RPC namespaces that this endpoint serves."};
+constexpr Method DISCOVER_METHOD = {
+    .name = "rpc.discover",
+    .signature = "-> OpenRPC document",
+    .summary = "Returns an OpenRPC document that describes the methods of this endpoint."};
 
 Error method_not_found(std::string_view name) {
     return {.code = jsonrpc::METHOD_NOT_FOUND,

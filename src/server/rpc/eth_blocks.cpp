@@ -186,33 +186,49 @@ void add_block_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "eth_getBlockByNumber",
          .signature = "block, full -> block",
+         .summary = "Returns the block with the given number or tag, with full transactions or "
+                    "only their hashes.",
          .sync = eth_get_block_by_number},
         {.name = "eth_getBlockByHash",
          .signature = "blockHash, full -> block",
+         .summary =
+             "Returns the block with the given hash, with full transactions or only their hashes.",
          .sync = eth_get_block_by_hash},
         {.name = "eth_getHeaderByNumber",
          .signature = "block -> header",
+         .summary = "Returns the header of the block with the given number or tag.",
          .sync = eth_get_header_by_number},
         {.name = "eth_getHeaderByHash",
          .signature = "blockHash -> header",
+         .summary = "Returns the header of the block with the given hash.",
          .sync = eth_get_header_by_hash},
         {.name = "eth_getBlockTransactionCountByNumber",
          .signature = "block -> count",
+         .summary = "Returns the number of transactions in the block with the given number or tag.",
          .sync = eth_get_block_transaction_count_by_number},
         {.name = "eth_getBlockTransactionCountByHash",
          .signature = "blockHash -> count",
+         .summary = "Returns the number of transactions in the block with the given hash.",
          .sync = eth_get_block_transaction_count_by_hash},
         {.name = "eth_getUncleCountByBlockNumber",
          .signature = "block -> count",
+         .summary = "Returns the number of uncles of the block with the given number, which is 0 "
+                    "on Otento and GoQuorum chains.",
          .sync = eth_get_uncle_count_by_block_number},
         {.name = "eth_getUncleCountByBlockHash",
          .signature = "blockHash -> count",
+         .summary = "Returns the number of uncles of the block with the given hash, which is 0 on "
+                    "Otento and GoQuorum chains.",
          .sync = eth_get_uncle_count_by_block_hash},
         {.name = "eth_getUncleByBlockNumberAndIndex",
          .signature = "block, index -> block or null",
+         .summary = "Returns an uncle of the block with the given number, or null; Otento and "
+                    "GoQuorum chains have no uncles.",
          .sync = eth_get_uncle_by_block_number_and_index},
         {.name = "eth_getUncleByBlockHashAndIndex",
          .signature = "blockHash, index -> block or null",
+         .summary = "Returns an uncle of the block with the given hash, or null; Otento and "
+                    "GoQuorum chains have no uncles.",
          .sync = eth_get_uncle_by_block_hash_and_index},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));

@@ -193,9 +193,13 @@ void add_config_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "eth_config",
          .signature = "-> rules of the current, next and last forks",
+         .summary = "Returns the rules of the current fork and of the next and last scheduled "
+                    "forks (EIP-7910).",
          .sync = eth_config},
         {.name = "eth_capabilities",
          .signature = "-> oldest available block for each kind of data",
+         .summary = "Returns the oldest block for which this node has state, transactions, logs, "
+                    "receipts and proofs.",
          .sync = eth_capabilities},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));

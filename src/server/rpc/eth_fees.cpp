@@ -231,16 +231,25 @@ Answer eth_fee_history(Context& context, const Params& params, Writer& out) {
 
 void add_fee_methods(std::vector<Method>& out) {
     const Method methods[] = {
-        {.name = "eth_gasPrice", .signature = "-> wei per unit of gas", .sync = eth_gas_price},
+        {.name = "eth_gasPrice",
+         .signature = "-> wei per unit of gas",
+         .summary = "Returns a gas price in wei at which a transaction is accepted.",
+         .sync = eth_gas_price},
         {.name = "eth_maxPriorityFeePerGas",
          .signature = "-> wei per unit of gas",
+         .summary = "Returns the priority fee per gas in wei that a transaction needs.",
          .sync = eth_max_priority_fee_per_gas},
-        {.name = "eth_baseFee", .signature = "-> base fee of the next block", .sync = eth_base_fee},
+        {.name = "eth_baseFee",
+         .signature = "-> base fee of the next block",
+         .summary = "Returns the base fee per gas of the next block, in wei.",
+         .sync = eth_base_fee},
         {.name = "eth_blobBaseFee",
          .signature = "-> blob base fee of the next block",
+         .summary = "Returns the blob base fee of the next block, in wei.",
          .sync = eth_blob_base_fee},
         {.name = "eth_feeHistory",
          .signature = "blockCount, newestBlock, [rewardPercentiles] -> fees of past blocks",
+         .summary = "Returns the base fees, gas usage and priority fees of a range of blocks.",
          .sync = eth_fee_history,
          .slow = true},
     };

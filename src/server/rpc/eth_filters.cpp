@@ -128,21 +128,35 @@ Answer eth_uninstall_filter(Context& context, const Params& params, Writer& out)
 
 void add_filter_methods(std::vector<Method>& out) {
     const Method methods[] = {
-        {.name = "eth_newFilter", .signature = "filter -> id", .sync = eth_new_filter},
-        {.name = "eth_newBlockFilter", .signature = "-> id", .sync = eth_new_block_filter},
+        {.name = "eth_newFilter",
+         .signature = "filter -> id",
+         .summary = "Creates a filter for new logs, to be polled with eth_getFilterChanges, and "
+                    "returns its ID.",
+         .sync = eth_new_filter},
+        {.name = "eth_newBlockFilter",
+         .signature = "-> id",
+         .summary = "Creates a filter for new blocks, to be polled with eth_getFilterChanges, and "
+                    "returns its ID.",
+         .sync = eth_new_block_filter},
         {.name = "eth_newPendingTransactionFilter",
          .signature = "[full] -> id",
+         .summary = "Creates a filter for transactions that enter this node's pool, to be polled "
+                    "with eth_getFilterChanges, and returns its ID.",
          .sync = eth_new_pending_transaction_filter},
         {.name = "eth_getFilterChanges",
          .signature = "id -> new logs, block hashes or transactions",
+         .summary = "Returns the logs, blocks or transactions that a filter has matched since it "
+                    "was last polled.",
          .sync = eth_get_filter_changes,
          .slow = true},
         {.name = "eth_getFilterLogs",
          .signature = "id -> logs",
+         .summary = "Returns all logs that match a log filter in its block range.",
          .sync = eth_get_filter_logs,
          .slow = true},
         {.name = "eth_uninstallFilter",
          .signature = "id -> whether the filter existed",
+         .summary = "Removes a filter and returns whether it existed.",
          .sync = eth_uninstall_filter},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));

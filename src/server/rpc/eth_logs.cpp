@@ -15,7 +15,12 @@ Result<void, Error> eth_get_logs(Context& context, const Params& params, Writer&
 
 void add_log_methods(std::vector<Method>& out) {
     out.push_back(
-        {.name = "eth_getLogs", .signature = "filter -> logs", .sync = eth_get_logs, .slow = true});
+        {.name = "eth_getLogs",
+         .signature = "filter -> logs",
+         .summary =
+             "Returns the logs that match the given addresses and topics in a range of blocks.",
+         .sync = eth_get_logs,
+         .slow = true});
 }
 
 }  // namespace otento::rpc

@@ -81,9 +81,12 @@ void add_send_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "eth_sendRawTransaction",
          .signature = "data -> transaction hash",
+         .summary = "Submits a signed transaction and returns its hash once it is stored durably.",
          .async = eth_send_raw_transaction},
         {.name = "eth_sendRawTransactionSync",
          .signature = "data, [milliseconds] -> receipt",
+         .summary = "Submits a signed transaction and returns its receipt once it is in a block, "
+                    "or error 4 with its hash after the timeout (EIP-7966).",
          .async = eth_send_raw_transaction_sync},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));

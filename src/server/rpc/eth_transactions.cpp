@@ -167,27 +167,40 @@ void add_transaction_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "eth_getTransactionByHash",
          .signature = "transactionHash -> transaction, mined or in the pool",
+         .summary = "Returns a transaction from a block or from this node's pool, or null if it is "
+                    "unknown.",
          .sync = eth_get_transaction_by_hash},
         {.name = "eth_getRawTransactionByHash",
          .signature = "transactionHash -> encoded transaction",
+         .summary = "Returns the binary encoding of the transaction with the given hash.",
          .sync = eth_get_raw_transaction_by_hash},
         {.name = "eth_getTransactionByBlockNumberAndIndex",
          .signature = "block, index -> transaction",
+         .summary =
+             "Returns the transaction at an index in the block with the given number or tag.",
          .sync = eth_get_transaction_by_block_number_and_index},
         {.name = "eth_getTransactionByBlockHashAndIndex",
          .signature = "blockHash, index -> transaction",
+         .summary = "Returns the transaction at an index in the block with the given hash.",
          .sync = eth_get_transaction_by_block_hash_and_index},
         {.name = "eth_getRawTransactionByBlockNumberAndIndex",
          .signature = "block, index -> encoded transaction",
+         .summary = "Returns the binary encoding of the transaction at an index in the block with "
+                    "the given number or tag.",
          .sync = eth_get_raw_transaction_by_block_number_and_index},
         {.name = "eth_getRawTransactionByBlockHashAndIndex",
          .signature = "blockHash, index -> encoded transaction",
+         .summary = "Returns the binary encoding of the transaction at an index in the block with "
+                    "the given hash.",
          .sync = eth_get_raw_transaction_by_block_hash_and_index},
         {.name = "eth_getTransactionReceipt",
          .signature = "transactionHash -> receipt, or null until it is in a block",
+         .summary =
+             "Returns a transaction's receipt, or null if the transaction is not in a block.",
          .sync = eth_get_transaction_receipt},
         {.name = "eth_getBlockReceipts",
          .signature = "block -> receipts",
+         .summary = "Returns the receipts of all transactions in a block.",
          .sync = eth_get_block_receipts},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));

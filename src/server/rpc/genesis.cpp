@@ -40,6 +40,8 @@ Result<void, Error> otento_genesis(Context& context, const Params& params, Write
 void add_genesis_methods(std::vector<Method>& out) {
     out.push_back({.name = "otento_genesis",
                    .signature = "[offset] -> {size, data}",
+                   .summary = "Returns the size of this node's genesis file and up to 4 MiB of it, "
+                              "starting at the given byte offset.",
                    .sync = otento_genesis,
                    .slow = true});
 }

@@ -51,9 +51,12 @@ void otento_members(Context& context, const Params& params, Reply reply) {
 }  // namespace
 
 void add_member_methods(std::vector<Method>& out) {
-    out.push_back({.name = "otento_members",
-                   .signature = "[change] -> revision and members",
-                   .async = otento_members});
+    out.push_back(
+        {.name = "otento_members",
+         .signature = "[change] -> revision and members",
+         .summary = "Returns the cluster's members and a revision; given {after: revision, "
+                    "waitMs}, it first waits up to 25 seconds for them to change.",
+         .async = otento_members});
 }
 
 }  // namespace otento::rpc

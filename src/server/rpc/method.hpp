@@ -73,6 +73,9 @@ struct Method {
     /// Parameters in their order, in brackets what may be left out, and the result: "address,
     /// [block] -> wei". rpc.discover shows it, and more parameters than it has are refused.
     std::string_view signature = {};
+    /// One sentence that says what the method does. rpc.discover returns it, and the method
+    /// reference is generated from it.
+    std::string_view summary = {};
     SyncMethod sync = nullptr;  ///< Exactly one of the two.
     AsyncMethod async = nullptr;
     bool slow = false;  ///< May run for milliseconds: goes to the executor, if there is one.

@@ -29,6 +29,7 @@ enum class ParameterKind : char {
 struct Change {
     std::string_view method;
     std::string_view signature;
+    std::string_view summary;
     std::string_view function;  ///< Of the contract.
     std::string_view kinds;     ///< Of the parameters, by ParameterKind.
     bool swapped = false;       ///< The contract takes the second one first.
@@ -40,41 +41,58 @@ constexpr uint64_t DEFAULT_GAS = 4'712'384;
 constexpr char DONE[] = "\"Action completed successfully\"";
 
 constexpr Change CHANGES[] = {
-    {"quorumPermission_addOrg", "organisation, enode, account, [sender] -> done", "addOrg", "tna"},
-    {"quorumPermission_approveOrg", "organisation, enode, account, [sender] -> done", "approveOrg",
-     "tna"},
+    {"quorumPermission_addOrg", "organisation, enode, account, [sender] -> done",
+     "Proposes a new organisation with its first node and administrator account.", "addOrg", "tna"},
+    {"quorumPermission_approveOrg", "organisation, enode, account, [sender] -> done",
+     "Votes, as a network administrator, to approve a proposed organisation.", "approveOrg", "tna"},
     {"quorumPermission_updateOrgStatus", "organisation, action, [sender] -> done",
+     "Proposes to suspend an organisation (action 1) or to reactivate it (action 2).",
      "updateOrgStatus", "tu"},
     {"quorumPermission_approveOrgStatus", "organisation, action, [sender] -> done",
+     "Votes, as a network administrator, to approve a proposed suspension or reactivation of an "
+     "organisation.",
      "approveOrgStatus", "tu"},
     {"quorumPermission_assignAdminRole", "organisation, account, role, [sender] -> done",
+     "Proposes to make an account a network administrator or the administrator of an organisation.",
      "assignAdminRole", "tat"},
     {"quorumPermission_approveAdminRole", "organisation, account, [sender] -> done",
-     "approveAdminRole", "ta"},
+     "Votes, as a network administrator, to approve a proposed administrator.", "approveAdminRole",
+     "ta"},
     {"quorumPermission_recoverBlackListedNode", "organisation, enode, [sender] -> done",
-     "startBlacklistedNodeRecovery", "tn"},
+     "Proposes to restore a blacklisted node.", "startBlacklistedNodeRecovery", "tn"},
     {"quorumPermission_approveBlackListedNodeRecovery", "organisation, enode, [sender] -> done",
+     "Votes, as a network administrator, to restore a blacklisted node.",
      "approveBlacklistedNodeRecovery", "tn"},
     {"quorumPermission_recoverBlackListedAccount", "organisation, account, [sender] -> done",
-     "startBlacklistedAccountRecovery", "ta"},
+     "Proposes to restore a blacklisted account.", "startBlacklistedAccountRecovery", "ta"},
     {"quorumPermission_approveBlackListedAccountRecovery",
-     "organisation, account, [sender] -> done", "approveBlacklistedAccountRecovery", "ta"},
-    {"quorumPermission_addSubOrg", "parent, organisation, enode, [sender] -> done", "addSubOrg",
-     "ttn"},
-    {"quorumPermission_addNode", "organisation, enode, [sender] -> done", "addNode", "tn"},
+     "organisation, account, [sender] -> done",
+     "Votes, as a network administrator, to restore a blacklisted account.",
+     "approveBlacklistedAccountRecovery", "ta"},
+    {"quorumPermission_addSubOrg", "parent, organisation, enode, [sender] -> done",
+     "Creates a sub-organisation, optionally with a node.", "addSubOrg", "ttn"},
+    {"quorumPermission_addNode", "organisation, enode, [sender] -> done",
+     "Adds a node to an organisation.", "addNode", "tn"},
     {"quorumPermission_updateNodeStatus", "organisation, enode, action, [sender] -> done",
+     "Deactivates (action 1), reactivates (action 2) or blacklists (action 3) a node of an "
+     "organisation.",
      "updateNodeStatus", "tnu"},
     {"quorumPermission_addNewRole",
-     "organisation, role, access, isVoter, isAdmin, [sender] -> done", "addNewRole", "ttubb", true},
-    {"quorumPermission_removeRole", "organisation, role, [sender] -> done", "removeRole", "tt",
-     true},
+     "organisation, role, access, isVoter, isAdmin, [sender] -> done",
+     "Creates a role with the given access level in an organisation.", "addNewRole", "ttubb", true},
+    {"quorumPermission_removeRole", "organisation, role, [sender] -> done",
+     "Removes a role from an organisation.", "removeRole", "tt", true},
     {"quorumPermission_addAccountToOrg", "account, organisation, role, [sender] -> done",
-     "assignAccountRole", "att"},
+     "Adds an account to an organisation with the given role.", "assignAccountRole", "att"},
     {"quorumPermission_changeAccountRole", "account, organisation, role, [sender] -> done",
-     "assignAccountRole", "att", false, true},
+     "Gives an account of an organisation a different role.", "assignAccountRole", "att", false,
+     true},
     {"quorumPermission_updateAccountStatus", "organisation, account, action, [sender] -> done",
+     "Suspends (action 1), reactivates (action 2) or blacklists (action 3) an account of an "
+     "organisation.",
      "updateAccountStatus", "tau"},
-    {"quorumPermission_withdrawPendingOp", "[sender] -> done", "withdrawPendingOp", ""},
+    {"quorumPermission_withdrawPendingOp", "[sender] -> done",
+     "Withdraws the proposal that is waiting for approval.", "withdrawPendingOp", ""},
 };
 
 /// Libraries send these as text, too.
@@ -300,6 +318,7 @@ template <size_t... I>
 void add_all(std::vector<Method>& out, std::index_sequence<I...>) {
     (out.push_back({.name = CHANGES[I].method,
                     .signature = CHANGES[I].signature,
+                    .summary = CHANGES[I].summary,
                     .async = carry_out<I>,
                     .slow = true,
                     .changes_cluster = true}),

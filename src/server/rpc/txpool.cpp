@@ -114,17 +114,23 @@ void add_txpool_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "txpool_status",
          .signature = "-> numbers of pending and queued transactions",
+         .summary = "Returns the numbers of executable (pending) and non-executable (queued) "
+                    "transactions in this node's pool.",
          .sync = txpool_status},
         {.name = "txpool_content",
          .signature = "-> transactions by sender and nonce",
+         .summary = "Returns all transactions in this node's pool, grouped by sender and nonce.",
          .sync = txpool_content,
          .slow = true},
         {.name = "txpool_contentFrom",
          .signature = "address -> its transactions by nonce",
+         .summary = "Returns one sender's transactions in this node's pool, by nonce.",
          .sync = txpool_content_from,
          .slow = true},
         {.name = "txpool_inspect",
          .signature = "-> transactions by sender and nonce, one line each",
+         .summary = "Returns a one-line summary of each transaction in this node's pool, grouped "
+                    "by sender and nonce.",
          .sync = txpool_inspect,
          .slow = true},
     };

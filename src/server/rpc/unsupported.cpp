@@ -34,6 +34,7 @@ template <const char* REASON>
 constexpr Method refused(std::string_view name, std::string_view signature) {
     return {.name = name,
             .signature = signature,
+            .summary = "Is not supported and always returns error -32004 with the reason.",
             .sync = [](Context&, const Params&, Writer&) -> Result<void, Error> {
                 return Err(Error{.code = jsonrpc::METHOD_NOT_SUPPORTED, .message = REASON});
             }};
