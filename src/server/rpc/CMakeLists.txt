@@ -9,7 +9,7 @@ otento_module(rpc
     admin.cpp debug.cpp debug_modified.cpp debug_trace.cpp eth_blocks.cpp eth_call.cpp eth_config.cpp eth_fees.cpp
     eth_filters.cpp eth_logs.cpp eth_node.cpp eth_send.cpp eth_sign.cpp eth_simulate.cpp eth_state.cpp eth_subscribe.cpp
     eth_transactions.cpp genesis.cpp permission_changes.cpp permission_lists.cpp personal.cpp raft.cpp txpool.cpp unsupported.cpp why_pending.cpp
-  TESTS block_waits_test.cpp genesis_test.cpp confirmations_test.cpp dispatcher_test.cpp discover_test.cpp transcripts_test.cpp http_gateway_test.cpp eth_test.cpp eth_call_test.cpp
+  TESTS error_codes_test.cpp block_waits_test.cpp genesis_test.cpp confirmations_test.cpp dispatcher_test.cpp discover_test.cpp transcripts_test.cpp http_gateway_test.cpp eth_test.cpp eth_call_test.cpp
     eth_simulate_test.cpp eth_logs_test.cpp eth_filters_test.cpp subscriptions_test.cpp members_test.cpp eth_send_test.cpp
     eth_config_test.cpp operator_guard_test.cpp txpool_test.cpp admin_test.cpp why_pending_test.cpp raft_test.cpp local_accounts_test.cpp
     signing_test.cpp round_trip_test.cpp debug_trace_test.cpp tracer_vectors_test.cpp

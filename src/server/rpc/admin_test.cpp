@@ -92,6 +92,7 @@ TEST_F(AdminTest, what_means_nothing_here_says_what_to_do_instead) {
         call("debug_setHead", R"(["0x1"])"),
         "error -32004 not supported: committed blocks are final, so the chain cannot be rewound");
     EXPECT_TRUE(call("admin_exportChain", R"(["/tmp/x"])").starts_with("error -32004 "));
+    EXPECT_EQ(last_error_code, "METHOD_NOT_SUPPORTED");
     EXPECT_TRUE(call("personal_openWallet", R"(["ledger://"])").starts_with("error -32004 "));
     EXPECT_EQ(call("miner_getHashrate"), "\"0x0\"");
 }

@@ -41,7 +41,7 @@ void write_record(Writer& out, const autopilot::Record& record, uint64_t now_ms)
 Result<void, Error> otento_autopilot(Context& context, const Params&, Writer& out) {
     const auto view = context.backend.autopilot();
     if (!view) {
-        return Err(server_error(std::string(NO_MEMBER)));
+        return Err(coded_error(error_codes::AUTOPILOT_UNAVAILABLE, std::string(NO_MEMBER)));
     }
     out.begin_object();
     write_settings(out, view->settings);
@@ -129,7 +129,7 @@ void change(Context& context, MembershipCall call, Reply reply, std::string resu
     context.backend.change_membership(
         std::move(call),
         [reply = std::move(reply), result = std::move(result)](const MembershipAnswer& answer) {
-            reply(answer.done ? Outcome(result) : Outcome(Err(server_error(answer.error))));
+            reply(answer.done ? Outcome(result) : Outcome(Err(membership_error(answer.error))));
         });
 }
 
@@ -137,7 +137,8 @@ void otento_set_autopilot(Context& context, const Params& params, Reply reply) {
     const auto wish = params.required(0, decode_wish);
     const auto view = context.backend.autopilot();
     if (!wish || !view) {
-        reply(Err(!wish ? wish.error() : server_error(std::string(NO_MEMBER))));
+        reply(Err(!wish ? wish.error()
+                        : coded_error(error_codes::AUTOPILOT_UNAVAILABLE, std::string(NO_MEMBER))));
         return;
     }
     const Settings settings = changed(view->settings, *wish);

@@ -35,11 +35,12 @@ Error no_trace(const tracing::Failure& failure, const Context& context) {
         case End::deadline:
             return timed_out();
         case End::too_large:
-            return {.code = jsonrpc::LIMIT_EXCEEDED,
-                    .message = fmt::format(
-                        "the trace is larger than the limit of {} bytes: reduce it with "
-                        "\"disableStack\", \"limit\", or a tracer such as callTracer",
-                        context.options.trace_bytes_max)};
+            return coded_error(
+                error_codes::TRACE_TOO_LARGE,
+                fmt::format("the trace is larger than the limit of {} bytes: reduce it with "
+                            "\"disableStack\", \"limit\", or a tracer such as callTracer",
+                            context.options.trace_bytes_max),
+                jsonrpc::LIMIT_EXCEEDED);
         case End::abandoned:
             return server_error("the client closed the connection");
     }

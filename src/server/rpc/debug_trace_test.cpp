@@ -93,6 +93,7 @@ TEST_F(DebugTraceTest, the_size_of_an_answer_is_limited) {
     const std::string answer = call("debug_traceTransaction", "[" + hash(0) + "]");
     EXPECT_TRUE(answer.starts_with("error -32005 the trace is larger than the limit of 300 bytes"))
         << answer;
+    EXPECT_EQ(last_error_code, "TRACE_TOO_LARGE");
     EXPECT_EQ(member(call("debug_traceTransaction", "[" + hash(0) + R"(,{"limit":1}])"), "failed"),
               "false");
 }

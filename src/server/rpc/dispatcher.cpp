@@ -157,7 +157,7 @@ class Run : public std::enable_shared_from_this<Run> {
         }
         if (dispatcher_.options_.refusal) {
             if (std::string reason = dispatcher_.options_.refusal(); !reason.empty()) {
-                return Error{.code = jsonrpc::SERVER_ERROR, .message = std::move(reason)};
+                return coded_error(error_codes::NODE_NOT_SERVING, std::move(reason));
             }
         }
         if (bytes_.load(std::memory_order_relaxed) > dispatcher_.options_.batch_bytes_max) {

@@ -94,6 +94,7 @@ TEST_F(DispatcherTest, a_door_may_be_closed_for_a_while) {
     std::string reason = "this node was removed";
     restart({.refusal = [&] { return reason; }});
     EXPECT_EQ(call("test_big"), "error -32000 this node was removed");
+    EXPECT_EQ(last_error_code, "NODE_NOT_SERVING");
     EXPECT_EQ(call("test_hold"), "error -32000 this node was removed");
     reason.clear();
     EXPECT_TRUE(call("test_big").starts_with("\"xxx"));

@@ -6,6 +6,8 @@
 #include <ledger/chain/chain_view.hpp>
 #include <ledger/execution/call.hpp>
 #include <ledger/execution/failure.hpp>
+#include <ledger/txpool/rejection.hpp>
+#include <server/rpc/error_codes.hpp>
 
 namespace otento::rpc {
 
@@ -13,6 +15,18 @@ using jsonrpc::Error;
 
 /// Code -32000.
 [[nodiscard]] Error server_error(std::string message);
+/// Returns one of Otento's own errors, with the name of `code` in `error.data.code`. `number` is
+/// the JSON-RPC error code.
+[[nodiscard]] Error coded_error(const ErrorCode& code, std::string message,
+                                int number = jsonrpc::SERVER_ERROR);
+/// Returns the error for a failed change of members, leader or autopilot settings. It has the code
+/// MEMBERSHIP_CHANGE_FAILED unless `message` is one of GoQuorum's.
+[[nodiscard]] Error membership_error(std::string message);
+/// Returns the code for a rejected transaction, or null if the rejection uses a message of geth or
+/// GoQuorum.
+[[nodiscard]] const ErrorCode* rejection_code(const txpool::Rejection& rejection) noexcept;
+/// Returns the error for a rejected transaction. `code` is the result of rejection_code().
+[[nodiscard]] Error submit_error(std::string message, const ErrorCode* code);
 /// Longer than a request may take.
 [[nodiscard]] Error timed_out();
 /// State of a block that this node does not have. `by_hash`: it was asked for by hash.

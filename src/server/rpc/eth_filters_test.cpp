@@ -90,6 +90,7 @@ TEST_F(EthFiltersTest, too_many_filters_are_refused_until_some_are_idle) {
     }
     EXPECT_TRUE(call("eth_newBlockFilter").starts_with("error -32005"))
         << call("eth_newBlockFilter");
+    EXPECT_EQ(last_error_code, "TOO_MANY_FILTERS");
     clock.now_ns += Filters::IDLE_NS + 1;
     EXPECT_TRUE(call("eth_newBlockFilter").starts_with("\"0x"));
 }

@@ -78,7 +78,9 @@ TEST_F(EthLogsTest, bad_ranges_are_invalid) {
 TEST_F(EthLogsTest, limits_say_which) {
     restart({.log_terms_max = 1, .log_blocks_max = 3, .log_results_max = 1});
     EXPECT_EQ(logs(ALL), "error -32005 block range exceeds the limit of 3 blocks");
+    EXPECT_EQ(last_error_code, "LOG_RANGE_TOO_LARGE");
     EXPECT_EQ(logs(R"("fromBlock":"0x1")"), "error -32005 query returns more than 1 logs");
+    EXPECT_EQ(last_error_code, "TOO_MANY_LOGS");
     EXPECT_EQ(logs(R"("fromBlock":"0x1","toBlock":"0x2")"), "1/0");
     EXPECT_EQ(logs("\"topics\":[[" + ONE + "," + TWO + "]]"),
               "error -32000 exceed max addresses or topics per search position");

@@ -1,5 +1,6 @@
 #include <server/rpc/filters.hpp>
 
+#include <server/rpc/errors.hpp>
 #include <server/rpc/random_id.hpp>
 
 #include <fmt/core.h>
@@ -18,11 +19,11 @@ Result<std::string, jsonrpc::Error> Filters::add(Filter filter) {
                entries.emplace(id, Entry{std::move(filter), clock_.monotonic_ns()}).second;
     });
     if (!fits) {
-        return Err(
-            jsonrpc::Error{.code = jsonrpc::LIMIT_EXCEEDED,
-                           .message = fmt::format("the limit of {} filters is reached: uninstall "
-                                                  "unused filters, or use eth_subscribe",
-                                                  COUNT_MAX)});
+        return Err(coded_error(error_codes::TOO_MANY_FILTERS,
+                               fmt::format("the limit of {} filters is reached: uninstall "
+                                           "unused filters, or use eth_subscribe",
+                                           COUNT_MAX),
+                               jsonrpc::LIMIT_EXCEEDED));
     }
     return id;
 }

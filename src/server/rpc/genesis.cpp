@@ -24,8 +24,9 @@ Result<void, Error> otento_genesis(Context& context, const Params& params, Write
     const auto document = text::read_file_bytes(datadir.genesis(), DOCUMENT_BYTES_MAX);
     if (!document) {
         return Err(
-            server_error("this node has no genesis file in its data directory: it was started with "
-                         "--genesis and was never initialised with 'otento init'"));
+            coded_error(error_codes::GENESIS_FILE_MISSING,
+                        "this node has no genesis file in its data directory: it was started with "
+                        "--genesis and was never initialised with 'otento init'"));
     }
     const size_t offset = std::min<uint64_t>(given.value_or(0), document->size());
     out.begin_object();

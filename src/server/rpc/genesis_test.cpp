@@ -39,6 +39,7 @@ TEST_F(GenesisTest, comes_as_it_lies_in_the_data_directory_piece_by_piece) {
 TEST_F(GenesisTest, may_be_absent) {
     EXPECT_NE(call("otento_genesis").find("no genesis file in its data directory"),
               std::string::npos);
+    EXPECT_EQ(last_error_code, "GENESIS_FILE_MISSING");
 }
 
 }  // namespace

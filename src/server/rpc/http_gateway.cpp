@@ -3,6 +3,7 @@
 #include <common/base/ascii.hpp>
 #include <common/jsonrpc/envelope.hpp>
 #include <server/rpc/cluster_form.hpp>
+#include <server/rpc/errors.hpp>
 #include <server/rpc/page.hpp>
 
 namespace otento::rpc {
@@ -96,7 +97,9 @@ void HttpGateway::dispatch_fresh(const Freshness& wanted, HttpRequest request,
         }
         // A balancer asks the next node.
         Writer out;
-        jsonrpc::write_error(out, "null", {.code = jsonrpc::TIMED_OUT, .message = problem});
+        jsonrpc::write_error(
+            out, "null",
+            coded_error(error_codes::FRESHNESS_NOT_REACHED, problem, jsonrpc::TIMED_OUT));
         waiting->respond(labelled({.status = 503, .body = out.take()}));
     });
 }

@@ -93,8 +93,9 @@ Result<uint64_t, Error> write_logs_of(const Context& context, const chain::LogQu
     }
     const uint64_t results_max = context.options.log_results_max;
     if (results_max != 0 && found > results_max) {
-        return Err(Error{.code = jsonrpc::LIMIT_EXCEEDED,
-                         .message = fmt::format("query returns more than {} logs", results_max)});
+        return Err(coded_error(error_codes::TOO_MANY_LOGS,
+                               fmt::format("query returns more than {} logs", results_max),
+                               jsonrpc::LIMIT_EXCEEDED));
     }
     return found;
 }
@@ -105,9 +106,10 @@ Result<void, Error> write_logs(const Context& context, const LogFilter& filter, 
                                Writer& out) {
     const uint64_t blocks_max = context.options.log_blocks_max;
     if (blocks_max != 0 && range.to >= range.from && range.to - range.from >= blocks_max) {
-        return Err(Error{
-            .code = jsonrpc::LIMIT_EXCEEDED,
-            .message = fmt::format("block range exceeds the limit of {} blocks", blocks_max)});
+        return Err(
+            coded_error(error_codes::LOG_RANGE_TOO_LARGE,
+                        fmt::format("block range exceeds the limit of {} blocks", blocks_max),
+                        jsonrpc::LIMIT_EXCEEDED));
     }
     uint64_t found = 0;
     const chain::LogQuery query(filter.addresses, filter.topics);

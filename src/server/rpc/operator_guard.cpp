@@ -1,5 +1,7 @@
 #include <server/rpc/operator_guard.hpp>
 
+#include <server/rpc/errors.hpp>
+
 #include <fmt/core.h>
 
 namespace otento::rpc {
@@ -23,10 +25,11 @@ std::optional<jsonrpc::Error> OperatorGuard::check(std::string_view method,
     if (cause.empty()) {
         return std::nullopt;
     }
-    return jsonrpc::Error{
-        .code = UNAUTHORIZED,
-        .message = fmt::format("{} changes the cluster, so {} need the operator's token: {}",
-                               method, browser ? "web pages" : "clients of this address", cause)};
+    return coded_error(
+        error_codes::OPERATOR_TOKEN_REQUIRED,
+        fmt::format("{} changes the cluster, so {} need the operator's token: {}", method,
+                    browser ? "web pages" : "clients of this address", cause),
+        UNAUTHORIZED);
 }
 
 }  // namespace otento::rpc

@@ -226,7 +226,8 @@ Outcome outcome_of(const Backend& backend, const Hash& hash) {
     const auto view = backend.view();
     TRY(const auto mined, find_mined(*view, hash));
     if (!mined) {
-        return Err(server_error(
+        return Err(coded_error(
+            error_codes::PERMISSION_CHANGE_PENDING,
             fmt::format("the transaction {} is not in a block yet: request its receipt later",
                         to_hex0x(hash))));
     }

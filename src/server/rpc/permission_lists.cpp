@@ -238,9 +238,9 @@ Result<const PermissionRules*, Error> permission_rules(const Context& context) {
     const auto& rules = context.view->config().permissions;
     if (!rules) {
         return Err(
-            Error{.code = jsonrpc::METHOD_NOT_FOUND,
-                  .message =
-                      "quorumPermission is not available: this chain has no permission contracts"});
+            coded_error(error_codes::PERMISSIONS_NOT_CONFIGURED,
+                        "quorumPermission is not available: this chain has no permission contracts",
+                        jsonrpc::METHOD_NOT_FOUND));
     }
     return rules.get();
 }

@@ -2,6 +2,7 @@
 // (docs/reference/goquorum-network.md#raft-methods).
 #include <common/base/hex.hpp>
 #include <common/jsonrpc/decode.hpp>
+#include <ledger/config/enode.hpp>
 #include <server/rpc/cluster_form.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/freshness.hpp>
@@ -54,16 +55,27 @@ Answer raft_get_raft_id(Context& context, const Params& params, Writer& out) {
 
 using Action = MembershipCall::Action;
 
+/// Returns true if the call adds a node with an unusable enode URL. The backend rejects such a URL
+/// with the message of geth or GoQuorum, which must not get an error code.
+bool has_invalid_enode(const MembershipCall& call) {
+    if (call.action != Action::add_peer && call.action != Action::add_learner) {
+        return false;
+    }
+    const auto enode = config::parse_enode(call.enode);
+    return !enode || !enode->raft_port;
+}
+
 /// `print` turns the answer's raft id into the result.
 void change(Context& context, MembershipCall call, Reply reply, std::string (*print)(uint64_t)) {
-    context.backend.change_membership(
-        std::move(call), [reply = std::move(reply), print](const MembershipAnswer& answer) {
-            if (answer.done) {
-                reply(print(answer.raft_id));
-            } else {
-                reply(Err(server_error(answer.error)));
-            }
-        });
+    const bool bad_enode = has_invalid_enode(call);
+    context.backend.change_membership(std::move(call), [reply = std::move(reply), print,
+                                                        bad_enode](const MembershipAnswer& answer) {
+        if (answer.done) {
+            reply(print(answer.raft_id));
+        } else {
+            reply(Err(bad_enode ? server_error(answer.error) : membership_error(answer.error)));
+        }
+    });
 }
 
 std::string print_id(uint64_t id) {
@@ -177,15 +189,15 @@ void otento_await_block(Context& context, const Params& params, Reply reply) {
         return;
     }
     const Freshness wanted{.min_block = number->value_or(0), .linearizable = !*number};
-    await_freshness(
-        context.backend, wanted,
-        [&backend = context.backend, reply = std::move(reply)](std::string problem) {
-            if (problem.empty()) {
-                reply('"' + to_quantity(backend.view()->head_number()) + '"');
-            } else {
-                reply(Err(Error{.code = jsonrpc::TIMED_OUT, .message = std::move(problem)}));
-            }
-        });
+    await_freshness(context.backend, wanted,
+                    [&backend = context.backend, reply = std::move(reply)](std::string problem) {
+                        if (problem.empty()) {
+                            reply('"' + to_quantity(backend.view()->head_number()) + '"');
+                        } else {
+                            reply(Err(coded_error(error_codes::FRESHNESS_NOT_REACHED,
+                                                  std::move(problem), jsonrpc::TIMED_OUT)));
+                        }
+                    });
 }
 
 }  // namespace

@@ -128,7 +128,8 @@ void send_transaction(const Context& context, const Params& params, KeyOf key_of
                    });
         });
     if (!taken) {
-        reply(Err(server_error(
+        reply(Err(coded_error(
+            error_codes::SEND_QUEUE_FULL,
             "too many transactions from this account are waiting to be sent: retry later")));
     }
 }

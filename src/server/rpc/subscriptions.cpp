@@ -2,6 +2,7 @@
 
 #include <common/jsonrpc/forms.hpp>
 #include <server/rpc/cluster_form.hpp>
+#include <server/rpc/errors.hpp>
 #include <server/rpc/log_filter.hpp>
 #include <server/rpc/lookup.hpp>
 #include <server/rpc/random_id.hpp>
@@ -179,10 +180,11 @@ Result<std::string, Error> Subscriptions::add(const std::shared_ptr<net::Message
                registry.all.emplace(Key{peer.get(), id}, added).second;
     });
     if (!fits) {
-        return Err(Error{.code = jsonrpc::LIMIT_EXCEEDED,
-                         .message = fmt::format("more than {} subscriptions on one connection: "
-                                                "unsubscribe from some, or open another connection",
-                                                PER_CONNECTION_MAX)});
+        return Err(coded_error(error_codes::TOO_MANY_SUBSCRIPTIONS,
+                               fmt::format("more than {} subscriptions on one connection: "
+                                           "unsubscribe from some, or open another connection",
+                                           PER_CONNECTION_MAX),
+                               jsonrpc::LIMIT_EXCEEDED));
     }
     return id;
 }

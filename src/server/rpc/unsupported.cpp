@@ -36,7 +36,8 @@ constexpr Method refused(std::string_view name, std::string_view signature) {
             .signature = signature,
             .summary = "Is not supported and always returns error -32004 with the reason.",
             .sync = [](Context&, const Params&, Writer&) -> Result<void, Error> {
-                return Err(Error{.code = jsonrpc::METHOD_NOT_SUPPORTED, .message = REASON});
+                return Err(coded_error(error_codes::METHOD_NOT_SUPPORTED, REASON,
+                                       jsonrpc::METHOD_NOT_SUPPORTED));
             }};
 }
 

@@ -88,6 +88,7 @@ std::string RpcTest::call(std::string_view method, std::string_view params) {
              "\",\"params\":" + std::string(params) + "}");
     const auto document = jsonrpc::parse(answer);
     EXPECT_TRUE(document) << answer;
+    last_error_code.clear();
     if (const auto result = document->root().find("result")) {
         return compact(*result);
     }
@@ -95,7 +96,11 @@ std::string RpcTest::call(std::string_view method, std::string_view params) {
     EXPECT_TRUE(error) << answer;
     std::string out = "error " + std::string(error->find("code")->text()) + " " +
                       std::string(error->find("message")->text());
-    if (const auto data = error->find("data")) {
+    const auto data = error->find("data");
+    if (data && data->is_object()) {
+        last_error_code = member(compact(*data), "code");
+        std::erase(last_error_code, '"');
+    } else if (data) {
         out += " " + std::string(data->text());
     }
     return out;

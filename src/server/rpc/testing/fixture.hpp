@@ -42,9 +42,11 @@ class RpcTest : public ::testing::Test {
 
     /// The answer to a body; fails if it did not come at once.
     std::string post(std::string body);
-    /// `result` of a call as JSON text, or "error CODE MESSAGE [DATA]".
+    /// `result` of a call as JSON text, or "error CODE MESSAGE [DATA]". A stable error code in the
+    /// data is stored in `last_error_code` instead.
     std::string call(std::string_view method, std::string_view params = "[]");
 
+    std::string last_error_code;  ///< `error.data.code` of the last call(); empty if it had none.
     FakeBackend backend;
     FakeClock clock;
     size_t wakes = 0;

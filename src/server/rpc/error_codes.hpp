@@ -1,0 +1,99 @@
+// Stable codes of Otento's own JSON-RPC errors. A response carries the code's name in
+// `error.data.code`, beside the numeric `error.code`. Errors that copy a message of geth or
+// GoQuorum have no such code, so that they stay identical to the original.
+#pragma once
+
+#include <common/base/error_code.hpp>
+
+namespace otento::rpc::error_codes {
+
+inline constexpr ErrorCode OPERATOR_TOKEN_REQUIRED{
+    "OPERATOR_TOKEN_REQUIRED",
+    "The method changes the cluster, and the request has no valid operator token.",
+    "Send the token in the header 'Authorization: Bearer TOKEN', or use the IPC socket."};
+
+inline constexpr ErrorCode MEMBERSHIP_CHANGE_FAILED{
+    "MEMBERSHIP_CHANGE_FAILED",
+    "A change of members, leader or autopilot settings was rejected or was not committed in time.",
+    "Read the message, and check raft_cluster before retrying, because a change that timed out can "
+    "still be committed."};
+
+inline constexpr ErrorCode AUTOPILOT_UNAVAILABLE{
+    "AUTOPILOT_UNAVAILABLE",
+    "This node has no autopilot, because it is not a member or because etcd orders its blocks.",
+    "Send the request to a member of a Raft cluster."};
+
+inline constexpr ErrorCode NODE_NOT_SERVING{"NODE_NOT_SERVING",
+                                            "This node rejects all calls in its current state, for "
+                                            "example after its removal from the cluster.",
+                                            "Send the request to another node."};
+
+inline constexpr ErrorCode TRANSACTIONS_NOT_ACCEPTED{
+    "TRANSACTIONS_NOT_ACCEPTED",
+    "This node cannot store transactions safely at the moment, and has not accepted this one.",
+    "Send the transaction to another node, or retry later."};
+
+inline constexpr ErrorCode SEND_QUEUE_FULL{
+    "SEND_QUEUE_FULL",
+    "Too many transactions from one account are waiting for this node to sign and submit them.",
+    "Wait for earlier calls to return, then retry."};
+
+inline constexpr ErrorCode FRESHNESS_NOT_REACHED{
+    "FRESHNESS_NOT_REACHED",
+    "The node could not catch up with the cluster in time, or the requested block does not exist "
+    "yet.",
+    "Retry later, or send the request to another node."};
+
+inline constexpr ErrorCode HISTORY_NOT_DOWNLOADED{
+    "HISTORY_NOT_DOWNLOADED",
+    "The requested block exists, but this node joined recently and has not downloaded it yet.",
+    "Retry later, or send the request to another node."};
+
+inline constexpr ErrorCode HISTORY_UNREADABLE{
+    "HISTORY_UNREADABLE", "The requested data cannot be read from the disk of this node.",
+    "Retry shortly, or send the request to another node."};
+
+inline constexpr ErrorCode HISTORY_TOO_OLD{
+    "HISTORY_TOO_OLD", "The block is too far back for this node to compute proofs or state roots.",
+    "Request a newer block."};
+
+inline constexpr ErrorCode LOG_RANGE_TOO_LARGE{
+    "LOG_RANGE_TOO_LARGE", "A log query covers more blocks than --rpc.logblocksmax allows.",
+    "Split the query into smaller block ranges."};
+
+inline constexpr ErrorCode TOO_MANY_LOGS{
+    "TOO_MANY_LOGS", "A log query matches more logs than --rpc.logresultsmax allows.",
+    "Use a smaller block range or a more specific filter."};
+
+inline constexpr ErrorCode TOO_MANY_FILTERS{"TOO_MANY_FILTERS",
+                                            "The node has reached its limit of installed filters.",
+                                            "Uninstall unused filters, or use eth_subscribe."};
+
+inline constexpr ErrorCode TOO_MANY_SUBSCRIPTIONS{
+    "TOO_MANY_SUBSCRIPTIONS", "The connection has reached its limit of subscriptions.",
+    "Unsubscribe from some, or open another connection."};
+
+inline constexpr ErrorCode TRACE_TOO_LARGE{
+    "TRACE_TOO_LARGE", "A trace exceeds the size limit for a response.",
+    "Set disableStack or limit, or use a smaller tracer such as callTracer."};
+
+inline constexpr ErrorCode METHOD_NOT_SUPPORTED{
+    "METHOD_NOT_SUPPORTED", "The method exists in geth or GoQuorum but does not apply to Otento.",
+    "Use the alternative that the message names."};
+
+inline constexpr ErrorCode PERMISSIONS_NOT_CONFIGURED{
+    "PERMISSIONS_NOT_CONFIGURED",
+    "A quorumPermission method was called on a chain without permission contracts.",
+    "Call these methods only on a permissioned chain; otento_permissions returns null on any "
+    "other."};
+
+inline constexpr ErrorCode PERMISSION_CHANGE_PENDING{
+    "PERMISSION_CHANGE_PENDING",
+    "The transaction of a permission change was submitted but did not reach a block in time.",
+    "Request the receipt of the transaction named in the message instead of repeating the call."};
+
+inline constexpr ErrorCode GENESIS_FILE_MISSING{
+    "GENESIS_FILE_MISSING", "The data directory of this node has no genesis file.",
+    "Request the file from a node that was initialised with 'otento init'."};
+
+}  // namespace otento::rpc::error_codes
