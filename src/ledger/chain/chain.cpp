@@ -37,6 +37,8 @@ std::string_view to_string(ChainError error) noexcept {
             return "corrupt chain data";
         case ChainError::wrong_parent:
             return "the block is not a child of the head block";
+        case ChainError::in_use:
+            return "the database is in use by another process";
     }
     return "chain error";
 }
@@ -54,6 +56,9 @@ constexpr size_t TX_OVERHEAD_BYTES = 5;          // String header of a typed tra
 }
 
 [[nodiscard]] Err<ChainFailure> failure(const database::StoreError& error) {
+    if (error.code == database::StoreError::locked) {
+        return failure(ChainError::in_use, error.text);
+    }
     const bool corrupt = error.code == database::StoreError::corrupt;
     return failure(corrupt ? ChainError::corrupt : ChainError::storage, error.text);
 }

@@ -34,6 +34,7 @@ enum class ChainError : uint8_t {
     storage,           ///< The disk failed or is full: try again later, nothing has changed.
     corrupt,           ///< Records that do not add up.
     wrong_parent,      ///< Not a child of the head.
+    in_use,            ///< Another process has the database open.
 };
 [[nodiscard]] std::string_view to_string(ChainError error) noexcept;
 

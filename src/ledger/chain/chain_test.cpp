@@ -197,6 +197,15 @@ TEST_F(ChainTest, refuses_the_data_of_another_genesis) {
     EXPECT_EQ(opened.error().error, ChainError::genesis_mismatch);
 }
 
+TEST_F(ChainTest, a_database_that_is_already_open_is_reported_as_in_use) {
+    ChainOptions options;
+    options.path = folder.path("leader");
+    options.genesis = world;
+    const auto opened = Chain::open(options);
+    ASSERT_FALSE(opened);
+    EXPECT_EQ(opened.error().error, ChainError::in_use) << opened.error().detail;
+}
+
 /// The genesis of a large chain takes long to read.
 TEST_F(ChainTest, the_accounts_of_a_genesis_are_read_once_for_each_document) {
     size_t loads = 0;
