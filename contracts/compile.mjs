@@ -1,21 +1,24 @@
-// Compiles contracts for the C++ that brings them to a ledger:
-//   compile.mjs              prints the coin's artifact {abi, bytecode}
-//   compile.mjs FILE         writes the coin's as C++ for src/wallet/coin
-//   compile.mjs --permission prints [{name, abi, code}] of the permission contracts, code as it lies on the chain
-//   compile.mjs --permission FILE writes them as C++ for src/ledger/permission_genesis
+// Compiles the Solidity contracts, and generates the C++ files that embed them.
+//
+//  compile.mjs                    prints the coin's artifact as {abi, bytecode}
+//  compile.mjs FILE               writes the coin's artifact as C++ for src/wallet/coin
+//  compile.mjs --permission       prints [{name, abi, code}] of the permission contracts, with deployed bytecode
+//  compile.mjs --permission FILE  writes their bytecode as C++ for src/ledger/permission_genesis
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
 const require = createRequire(import.meta.url);
-const LITERAL_MAX = 16_000;  // Compilers take no longer ones.
+const LITERAL_MAX = 16_000;  // C++ compilers limit the length of a string literal.
 const CODE_BYTES_MAX = 24_576;  // EIP-170
 
 /**
- * @param {string[]} files  Relative to this folder.
- * @param {number} runs  Of the optimizer: few for small code.
- * @param {boolean} [viaIR]  Smaller, and slower to compile.
- * @returns {Record<string, Record<string, any>>}  By file and contract.
+ * Compiles Solidity files with solc, and throws on any error or warning.
+ *
+ * @param {string[]} files Paths relative to this folder.
+ * @param {number} runs The optimizer's `runs` setting; a low value gives smaller code.
+ * @param {boolean} [viaIR] Gives smaller code but compiles more slowly.
+ * @returns {Record<string, Record<string, any>>} The compiler's output by file name and contract name.
  */
 function compile(files, runs, viaIR = false) {
     const read = (/** @type {string} */ path) => readFileSync(new URL(path, import.meta.url), 'utf8');
@@ -23,7 +26,7 @@ function compile(files, runs, viaIR = false) {
     const output = JSON.parse(require('solc').compile(JSON.stringify({
         language: 'Solidity',
         sources: Object.fromEntries(files.map((file) => [file, { content: read(file) }])),
-        // Chains that came from GoQuorum know no opcode after Byzantium.
+        // Chains migrated from GoQuorum may not support opcodes added after Byzantium.
         settings: { evmVersion: 'byzantium', optimizer: { enabled: true, runs }, viaIR, metadata: { bytecodeHash: 'none' },
             outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object', 'evm.deployedBytecode.object'] } } },
     }), { import: (/** @type {string} */ path) => {
@@ -41,7 +44,7 @@ export function compileCoin() {
     return { abi, bytecode: evm.bytecode.object };
 }
 
-/** @returns {{ name: string, abi: any[], code: string }[]}  By name. */
+/** @returns {{ name: string, abi: any[], code: string }[]} The permission contracts, sorted by name. */
 export function compilePermission() {
     const files = readdirSync(new URL('permission/', import.meta.url)).filter((name) => name.endsWith('.sol')).sort();
     const output = compile(files.map((name) => `permission/${name}`), 1);

@@ -1,4 +1,4 @@
-// Writes a page as one C++ file: its files, as net/page.hpp serves them.
+// Bundles a web page and writes its files into one C++ source file, in the form that net/page.hpp serves.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { bundle } from './bundle.mjs';
 
@@ -10,7 +10,8 @@ if (!out) {
     process.exit(2);
 }
 
-/// Three octal digits end an escape whatever follows, and the question mark might start a trigraph.
+/// Escapes one byte for a C++ string literal. A three-digit octal escape cannot run into the next character, and a
+/// question mark could start a trigraph.
 const escaped = (byte) => byte >= 0x20 && byte < 0x7f && !'"\\?'.includes(String.fromCharCode(byte))
     ? String.fromCharCode(byte) : `\\${byte.toString(8).padStart(3, '0')}`;
 
@@ -46,7 +47,7 @@ ${literal(file.gzip)},
 `;
 
 let old = '';
-try { old = readFileSync(out, 'utf8'); } catch { /* There is none yet. */ }
-if (old !== source) writeFileSync(out, source);  // An unchanged file is not compiled again.
+try { old = readFileSync(out, 'utf8'); } catch { /* The file does not exist yet. */ }
+if (old !== source) writeFileSync(out, source);  // Leaving an unchanged file alone avoids recompiling it.
 const size = files.reduce((sum, file) => sum + file.gzip.length, 0);
 console.log(`${files.length} files of the page, ${(size / 1000).toFixed(0)} kB gzipped`);

@@ -1,4 +1,4 @@
-// Makes the files of the page: bundled, minified, named by what is in them. The same sources give the same bytes.
+// Builds a page's files: bundled, minified and named by content hash. The same sources always give the same bytes.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -17,11 +17,11 @@ const hashOf = (bytes) => createHash('sha256').update(bytes).digest('hex').slice
 
 function compress(bytes) {
     const packed = gzipSync(bytes, { level: 9 });
-    packed[9] = 255;  // The system it was packed on, which Node.js writes, makes no difference.
+    packed[9] = 255;  // Clear gzip's operating system field so that the output is the same everywhere.
     return packed;
 }
 
-/// The licences of what is in the bundle; they ask to be handed on with it.
+/// Returns the licence texts of the bundled packages, which must be distributed with them.
 function licences(inputs) {
     const folders = new Set(inputs.map((path) => /^node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0]).filter(Boolean));
     return [...folders].sort().map((folder) => {
@@ -31,7 +31,7 @@ function licences(inputs) {
     }).join(`\n${'-'.repeat(72)}\n\n`);
 }
 
-/// [{path, type, bytes, gzip}] of the page in that folder, the HTML first.
+/// Builds the page in the folder `page` and returns its files as [{path, type, bytes, gzip}], with the HTML first.
 export async function bundle(page) {
     const source = join(HERE, page, 'src');
     const built = await esbuild.build({

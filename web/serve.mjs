@@ -1,4 +1,5 @@
-// Serves the page on a free port of this machine and passes everything else on to its server: one origin, as in the product.
+// A development server. It serves a page on a free loopback port and proxies all other requests to the backend, so that
+// both share one origin as in production.
 import { createServer, request } from 'node:http';
 import { connect } from 'node:net';
 import { fileURLToPath } from 'node:url';
@@ -12,7 +13,7 @@ const HEADERS = {
     'x-content-type-options': 'nosniff',
 };
 
-/// The node takes a page's WebSocket only if the page is its own.
+/// Rewrites Host and Origin for the backend, which accepts a WebSocket only from its own origin.
 const asFor = (target, headers) => ({ ...headers, host: target.host, ...(headers.origin ? { origin: target.origin } : {}) });
 
 function passOn(target, from, to) {
@@ -37,7 +38,7 @@ function passOnSocket(target, from, socket, head) {
     socket.on('close', () => onward.destroy());
 }
 
-/// The address of the page, and a function that ends it.
+/// Starts serving `page` in front of the backend at `rpc`. Returns the page's URL and a function that stops the server.
 export async function serve(page, rpc) {
     const target = new URL(rpc);
     const files = new Map((await bundle(page)).map((file) => [file.path, file]));

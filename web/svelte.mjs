@@ -1,11 +1,11 @@
-// Lets esbuild read .svelte files and .svelte.ts modules. esbuild-svelte does so too, but hands on source maps with the
-// paths of this machine in them, from which esbuild takes the names of variables: the same sources gave other bytes elsewhere.
+// An esbuild plugin for .svelte files and .svelte.ts modules. esbuild-svelte is not used because its source maps
+// contain local paths, from which esbuild derives variable names, so builds would differ between machines.
 import { readFile } from 'node:fs/promises';
 import { relative } from 'node:path';
 import { transform } from 'esbuild';
 import { compile, compileModule } from 'svelte/compiler';
 
-/// A message of Svelte's as esbuild prints it, with its place.
+/// Converts a Svelte warning or error to an esbuild message with its source location.
 const told = (file, source) => ({ message, start = null }) => ({
     text: message,
     location: start ? { file, line: start.line, column: start.column, lineText: source.split('\n')[start.line - 1] } : null,

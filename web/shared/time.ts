@@ -1,10 +1,11 @@
-// Times of blocks: seconds, with nanoseconds beside them, or nanoseconds alone on a chain that came from GoQuorum.
-const NANOS_FROM = 10n ** 14n;  // As seconds that would be in three million years.
+// Converts and formats block times. A block's timestamp is in seconds, optionally with `timestampNanos`, or in
+// nanoseconds on a chain migrated from GoQuorum.
+const NANOS_FROM = 10n ** 14n;  // Larger timestamps are nanoseconds; as seconds they would be three million years away.
 const LATEST_DATE = 8.64e15;
 
 interface Timed { timestamp: string; timestampNanos?: string }
 
-/** Milliseconds since 1970, or null where a genesis block has no time. */
+/** Returns a block's time in milliseconds since 1970, or null if it has none, as in many genesis blocks. */
 export function timeOf({ timestamp, timestampNanos }: Timed): number | null {
     const value = BigInt(timestampNanos ?? timestamp);
     if (value === 0n) return null;

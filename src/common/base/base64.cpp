@@ -26,7 +26,7 @@ constexpr DigitValues values_of(std::string_view digits) {
 constexpr DigitValues BASE64_VALUES = values_of(BASE64_DIGITS);
 constexpr DigitValues BASE64URL_VALUES = values_of(BASE64URL_DIGITS);
 
-/// Without padding.
+/// Encodes `bytes` with the 64-character alphabet `digits`, without padding.
 std::string encode_digits(BytesView bytes, std::string_view digits) {
     std::string out;
     out.reserve((bytes.size() + 2) / 3 * 4);
@@ -59,7 +59,7 @@ std::optional<Bytes> decode_digits(std::string_view text, const DigitValues& val
         for (size_t i = 0; i + 1 < digits; ++i) {
             out.push_back(static_cast<uint8_t>(bits >> (16 - 8 * i)));
         }
-        // One digit is less than a byte, and what is left over has to be zero.
+        // A single trailing digit cannot hold a byte, and unused trailing bits must be zero.
         const uint32_t rest = bits & ((1U << (8 * (4 - digits))) - 1);
         if (digits == 1 || rest != 0) {
             return std::nullopt;

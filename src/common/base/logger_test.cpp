@@ -1,5 +1,5 @@
-// What a reader of the log file gets to see. The logger is one for the process, so each test adds a
-// file of its own to it.
+// Tests the contents of the log file. The logger is global to the process, so each test adds its
+// own file to it.
 #include <common/base/logger.hpp>
 
 #include <gtest/gtest.h>
@@ -45,7 +45,7 @@ class LogFile {
 };
 
 std::string utc_now() {
-    // Not std::time(), which may lag behind the clock of the log.
+    // std::time() is avoided because it can lag behind the logger's clock.
     const std::time_t now = std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
     std::tm parts{};
     ::gmtime_r(&now, &parts);
@@ -55,7 +55,7 @@ std::string utc_now() {
 }
 
 TEST(Logger, file_has_utc_wherever_the_machine_is) {
-    ::setenv("TZ", "XYZ-9", 1);  // Nine hours ahead.
+    ::setenv("TZ", "XYZ-9", 1);  // A time zone nine hours ahead of UTC.
     ::tzset();
     const LogFile file;
     const std::string before = utc_now();

@@ -1,4 +1,5 @@
-// One function object out of several, for std::visit: a type that nobody handles does not compile.
+// Combines several function objects into one overload set for std::visit, so that an unhandled
+// alternative fails to compile.
 #pragma once
 
 namespace otento {

@@ -13,19 +13,21 @@ constexpr bool is_plain_ascii(char c) noexcept {
     return c >= 0x20 && c < 0x7f;
 }
 
-/// What a terminal obeys, takes for a line end, or turns the rest of the line around by. Marks that
-/// ordinary text needs are not among them: joiners, and the marks of Arabic and Hebrew.
+/// Returns true for characters that control a terminal, break a line or change the text direction.
+/// Characters that ordinary text needs, such as joiners and the Arabic and Hebrew direction marks,
+/// do not count.
 constexpr bool is_command(char32_t code) noexcept {
     struct Range {
         char32_t first;
         char32_t last;
     };
     constexpr Range COMMANDS[] = {
-        {0x00, 0x1f},      // C0
-        {0x7f, 0x9f},      // Delete, and C1: U+009B begins an escape sequence by itself.
-        {0x2028, 0x202e},  // Line and paragraph separators; embeddings and overrides.
-        {0x2066, 0x2069},  // Isolates.
-        {0xfeff, 0xfeff},  // The byte order mark: unseen, and makes two names look the same.
+        {0x00, 0x1f},      // C0 control characters.
+        {0x7f, 0x9f},      // Delete and C1 controls; U+009B alone starts an escape sequence.
+        {0x2028, 0x202e},  // Line and paragraph separators; bidirectional embeddings and overrides.
+        {0x2066, 0x2069},  // Bidirectional isolates.
+        // The byte-order mark, which is invisible and makes different names look alike.
+        {0xfeff, 0xfeff},
     };
     return std::any_of(std::begin(COMMANDS), std::end(COMMANDS), [code](const Range& range) {
         return code >= range.first && code <= range.last;

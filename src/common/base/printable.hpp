@@ -1,5 +1,6 @@
-// Text of others on its way to a terminal or into a log: a revert reason, a host name, a version, a
-// file name. Whoever chose it must not move the cursor, colour a line or begin a new one.
+// Escapes untrusted text, such as a revert reason, host name, version or file name, before it is
+// written to a terminal or log. The text must not be able to move the cursor, change colours or
+// start a new line.
 #pragma once
 
 #include <string>
@@ -7,12 +8,12 @@
 
 namespace otento {
 
-/// `text` as it may stand within a line. Control characters, line ends, marks that turn the
-/// direction of writing and bytes that are no UTF-8 come out as escapes (`\n`, `\x1b`, `\u202e`);
-/// all else, in whatever language, remains itself.
+/// Returns `text` made safe for printing within one line. Control characters, line breaks,
+/// bidirectional overrides and invalid UTF-8 bytes become escapes (`\n`, `\x1b`, `\u202e`). All
+/// other characters are unchanged.
 [[nodiscard]] std::string printable(std::string_view text);
 
-/// The same for text of more than one line: line feeds and tabs remain.
+/// Escapes control characters in `text` like printable(), but keeps line feeds and tabs.
 [[nodiscard]] std::string printable_lines(std::string_view text);
 
 }  // namespace otento

@@ -21,7 +21,7 @@ TEST(Printable, nothing_of_a_text_is_a_command_to_the_terminal) {
     EXPECT_EQ(printable("\x1b]0;owned\x07\x1b[2Jno\x7f"), "\\x1b]0;owned\\x07\\x1b[2Jno\\x7f");
     EXPECT_EQ(printable("a\r\nINFO fine\tb"), "a\\r\\nINFO fine\\tb");
     EXPECT_EQ(printable("a\0b"sv), "a\\x00b");
-    // The same commands in one character or one byte.
+    // C1 controls encode the same terminal commands in a single character or byte.
     EXPECT_EQ(printable("\u009b2J\u0085"), "\\u009b2J\\u0085");
     EXPECT_EQ(printable("\x9b"
                         "2J"),

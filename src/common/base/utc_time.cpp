@@ -13,7 +13,7 @@ namespace chrono = std::chrono;
 
 constexpr int YEAR_MAX = 2500;
 
-/// Takes pieces off the front of a text.
+/// Consumes characters and numbers from the front of a string.
 class Scanner {
   public:
     explicit Scanner(std::string_view text) noexcept : rest_(text) {}
@@ -26,7 +26,7 @@ class Scanner {
         rest_.remove_prefix(1);
         return true;
     }
-    /// Exactly `digits` of them.
+    /// Consumes a number of exactly `digits` decimal digits. Returns nothing if there is none.
     [[nodiscard]] std::optional<unsigned> number(size_t digits) noexcept {
         if (rest_.size() < digits) {
             return std::nullopt;
@@ -41,7 +41,8 @@ class Scanner {
         rest_.remove_prefix(digits);
         return out;
     }
-    /// Digits behind the point; what is finer than nanoseconds is dropped.
+    /// Consumes the digits after the decimal point and returns them as nanoseconds. Finer digits
+    /// are dropped.
     [[nodiscard]] std::optional<uint64_t> fraction_ns() noexcept {
         uint64_t unit = NS_PER_SECOND;
         uint64_t out = 0;
@@ -74,7 +75,7 @@ std::optional<TimeOfDay> time_of_day(Scanner& in) noexcept {
         return out;
     }
     const auto second = in.number(2);
-    if (!second || *second > 60) {  // 60: a leap second.
+    if (!second || *second > 60) {  // 60 is a leap second.
         return std::nullopt;
     }
     out.seconds += *second;
@@ -88,7 +89,7 @@ std::optional<TimeOfDay> time_of_day(Scanner& in) noexcept {
     return out;
 }
 
-/// Seconds east of Greenwich.
+/// Consumes the time zone and returns its offset east of UTC in seconds.
 std::optional<int64_t> zone(Scanner& in) noexcept {
     if (in.at_end() || in.take('Z') || in.take('z')) {
         return 0;

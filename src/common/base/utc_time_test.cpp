@@ -7,7 +7,7 @@ namespace {
 
 constexpr uint64_t S = 1'000'000'000;
 
-// Seconds by `date -u -d … +%s`.
+// The expected values come from `date -u -d … +%s`.
 TEST(UtcTime, reads_what_people_and_programs_write) {
     EXPECT_EQ(parse_utc_time("2026-12-23T16:05:09Z"), 1798041909 * S);
     EXPECT_EQ(parse_utc_time("2026-12-23 16:05:09"), 1798041909 * S);

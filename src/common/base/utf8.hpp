@@ -1,4 +1,4 @@
-// UTF-8, character by character (Unicode 15, table 3-7).
+// Decodes UTF-8 one character at a time (Unicode 15, table 3-7).
 #pragma once
 
 #include <cstddef>
@@ -8,14 +8,15 @@
 
 namespace otento {
 
-/// One character and the bytes it takes; `size` is 0 where the text does not begin with one.
+/// A decoded code point and its encoded size in bytes. `size` is 0 if the input was not valid
+/// UTF-8.
 struct Utf8Character {
     char32_t code = 0;
     size_t size = 0;
 };
 
-/// The character at the beginning of `text`. Overlong forms, surrogates and what is above U+10FFFF
-/// are none.
+/// Decodes the first character of `text`. Overlong forms, surrogates and values above U+10FFFF are
+/// invalid and give a `size` of 0.
 [[nodiscard]] constexpr Utf8Character first_character(std::string_view text) noexcept {
     if (text.empty()) {
         return {};

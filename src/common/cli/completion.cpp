@@ -78,7 +78,8 @@ std::vector<std::string_view> names_of(const Flag& flag) {
     return out;
 }
 
-/// Those that take a word behind them. Flags of all subcommands: a name means the same everywhere.
+/// Returns the names of all flags that take a value. Flags of every subcommand are included,
+/// because a name takes a value either everywhere or nowhere.
 std::vector<std::string_view> valued_names(std::span<const Flag> flags) {
     std::vector<std::string_view> out;
     for (const Flag& flag : flags) {
@@ -89,7 +90,7 @@ std::vector<std::string_view> valued_names(std::span<const Flag> flags) {
     return out;
 }
 
-/// What may stand next: subcommands, or the second words of one. Their summary comes along.
+/// A completion candidate: a subcommand, or the second word of one, with its summary.
 struct Name {
     std::string word;
     std::string_view summary;
@@ -108,7 +109,7 @@ std::vector<Name> next_names(const Program& program, const Command& command) {
     return out;
 }
 
-/// Commands that have further words: "account|bench".
+/// Returns the commands that have subcommands of their own, as a shell pattern: "account|bench".
 std::string groups_of(const Program& program) {
     std::vector<std::string_view> out;
     for (const Command& command : program.commands) {

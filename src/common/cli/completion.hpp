@@ -1,6 +1,6 @@
-// What a shell needs to complete a program's command line, out of the tables that `--help` prints
-// from. The parts of it that are no tables are short: which subcommand is there already, and
-// whether a flag's value is being written.
+// Generates bash and zsh completion scripts from the same tables that `--help` prints. The scripts'
+// own logic only finds the subcommand typed so far and detects when the cursor is on a flag's
+// value.
 #pragma once
 
 #include <common/cli/flag.hpp>
@@ -11,13 +11,14 @@
 
 namespace otento::cli {
 
-/// What stands between single quotes on a shell's command line, whoever has chosen the text;
-/// `special` characters behind a backslash.
+/// Escapes arbitrary `text` for use between single quotes in a shell script. Each character in
+/// `special` also gets a backslash. The surrounding quotes are not added.
 [[nodiscard]] std::string quoted(std::string_view text, std::string_view special = {});
 
-/// A file for bash-completion's folder. Where nothing of ours fits, files are offered.
+/// Returns the script to install in bash-completion's directory. It offers file names when no flag
+/// or subcommand matches.
 [[nodiscard]] std::string bash_completion(const Program& program, std::span<const Flag> flags);
-/// A file for zsh's $fpath, to be named _PROGRAM.
+/// Returns the zsh completion script, to be installed in $fpath as _PROGRAM.
 [[nodiscard]] std::string zsh_completion(const Program& program, std::span<const Flag> flags);
 
 }  // namespace otento::cli

@@ -9,7 +9,8 @@
 namespace otento::cli {
 namespace {
 
-/// Levenshtein distance, given up above `limit`.
+/// Returns the Levenshtein distance of two strings. Stops early and returns `limit + 1` once the
+/// distance must exceed `limit`.
 size_t edits(std::string_view a, std::string_view b, size_t limit) {
     std::vector<size_t> row(b.size() + 1);
     for (size_t j = 0; j <= b.size(); ++j) {
@@ -66,7 +67,7 @@ const Flag* find_flag(std::span<const Flag> flags, std::string_view name, const 
 }
 
 std::string_view nearest(std::string_view name, std::span<const std::string_view> candidates) {
-    constexpr size_t NAME_MAX_BYTES = 64;  // Nothing longer is near anything; bounds the work.
+    constexpr size_t NAME_MAX_BYTES = 64;  // Longer names get no suggestion, which bounds the work.
     if (name.size() > NAME_MAX_BYTES) {
         return {};
     }

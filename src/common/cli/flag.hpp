@@ -1,8 +1,8 @@
-// What a program can be told: a table of flags, and one of subcommands. The command line, files of
-// settings and `--help` read these tables and nothing else.
+// Table types that describe a program's flags and subcommands. The parser, settings files and
+// `--help` all read these tables.
 //
-// A flag is one row. It names the variable it sets, whose value until then is the default in help:
-//
+// Each flag is one row that names the variable it sets. The variable's initial value is shown in
+// the help as the default:
 //     {{"raftport"}, {port, options.raft_port}, "Raft port"},
 #pragma once
 
@@ -19,25 +19,26 @@
 
 namespace otento::cli {
 
-/// Stores a cleaned value of that kind; times and sizes in the unit of the kind, however they were
-/// written.
+/// Parses the normalised `text` into `variable`, converting durations and sizes to the unit of
+/// `kind`. Returns the error if the text is invalid.
 template <typename T>
 Wrong store(ValueKind kind, T& variable, std::string_view text) {
     const auto plain = in_unit(kind, text);
     return plain ? assign(variable, *plain) : Wrong(plain.error());
 }
 
-/// Of what kind a flag's value is, and where it goes.
+/// Describes a flag's value: its kind, and the function that stores it.
 struct Value {
     ValueKind kind = ValueKind::text;
-    /// Gets the cleaned value. Empty: there is nothing to set.
+    /// Stores the normalised value and returns an error if it is invalid. Empty if the flag sets
+    /// nothing.
     std::function<Wrong(std::string_view)> store = {};
-    std::string initial = {};  ///< The default as help shows it.
-    bool adds = false;         ///< Every further one adds to those before.
+    std::string initial = {};  ///< The default value as shown in the help; empty for none.
+    bool adds = false;         ///< If true, repeating the flag appends instead of replacing.
 
     Value(ValueKind of) : kind(of) {}
 
-    /// Into `variable`, which outlives the table.
+    /// Stores the flag's value in `variable`, which must outlive the flag table.
     template <typename T>
         requires(!std::invocable<T, std::string_view>)
     Value(ValueKind of, T& variable)
@@ -45,7 +46,8 @@ struct Value {
           store([of, &variable](std::string_view text) { return cli::store(of, variable, text); }),
           initial(shown(variable)) {}
 
-    /// Likewise, where not every value of that type is `allowed`; `otherwise` says which are.
+    /// Stores the flag's value in `variable` and rejects it with the message `otherwise` unless
+    /// `allowed` returns true.
     template <typename T, std::predicate<const T&> Allowed>
     Value(ValueKind of, T& variable, Allowed allowed, std::string_view otherwise)
         : kind(of),
@@ -60,7 +62,8 @@ struct Value {
         : kind(of), store(std::move(by)), initial(default_text) {}
 };
 
-/// Into a list that every further flag adds to: all items of a kind that is a list, else the value.
+/// Returns a Value for a repeatable flag. Each occurrence appends to `list`: all its items if
+/// `kind` is a list kind, otherwise the single value.
 template <typename T>
 Value each(ValueKind kind, std::vector<T>& list) {
     Value out(kind, [kind, &list](std::string_view text) {
@@ -74,56 +77,66 @@ Value each(ValueKind kind, std::vector<T>& list) {
 }
 
 struct Flag {
-    /// Without dashes; the first is its own, others are older spellings. Those that begin with a
-    /// capital letter are no flags (is_flag): they are keys in files of settings, or arguments in a
-    /// usage line, which then go where this row says.
+    /// The flag's names, without dashes. The first is the documented name and the others are
+    /// aliases. A name that starts with a capital letter is not a flag (see is_flag): it is a
+    /// settings-file key, or a positional argument from the usage line, whose value this row
+    /// stores.
     std::vector<std::string_view> names;
     Value value;
-    std::string_view help = {};    ///< Empty: not listed.
-    std::string_view notice = {};  ///< Told in one line where the flag is used.
-    /// Not empty: why the program must not go on without what the flag asks for.
+    std::string_view help = {};  ///< Description in `--help`. An empty one hides the flag.
+    /// One-line notice to print whenever the flag is used; empty for none.
+    std::string_view notice = {};
+    /// If not empty, the flag is unsupported and unsafe to ignore: using it fails with this reason.
     std::string_view refusal = {};
-    /// Subcommands that know it. Empty: the program itself, and all that take its flags.
+    /// The subcommands that accept this flag. If empty, it is a flag of the program itself and of
+    /// every subcommand with `takes_program_flags`.
     std::vector<std::string_view> commands = {};
-    std::string_view group = {};  ///< Its title in help.
-    bool secret = false;          ///< No message repeats the value.
-    bool is_file = false;  ///< A file of settings: read first, so that other flags win over it.
+    std::string_view group = {};  ///< Title of the help section that lists the flag.
+    bool secret = false;          ///< If true, messages never include the flag's value.
+    /// If true, the flag names a settings file. It is applied first, so other flags override the
+    /// file.
+    bool is_file = false;
 };
 
-/// What can be run: the program itself, or one of its subcommands.
+/// Describes the program itself or one of its subcommands.
 struct Command {
-    /// "import"; "bench evm" takes two words. Empty: the program itself.
+    /// The subcommand's name, of one or two words: "import", "bench evm". Empty for the program
+    /// itself.
     std::string_view name = {};
-    std::string_view flags = {};  ///< Those to begin with, for the usage line.
-    /// "FILE [FIRST LAST]": what stands in brackets may be left out, "…" takes any number.
+    std::string_view flags = {};  ///< The main flags, as shown in the usage line.
+    /// Synopsis of the positional arguments, such as "FILE [FIRST LAST]". Brackets mark optional
+    /// arguments, and "…" allows any number.
     std::string_view arguments = {};
     std::string_view summary = {};
     bool takes_program_flags = true;
-    /// Not empty: it cannot be run, and what to do instead.
+    /// If not empty, running the command fails with this message, which should name an alternative.
     std::string_view refusal = {};
 };
 
 struct Program {
     std::string_view name;
-    std::span<const Command> commands;  ///< The first one is the program itself.
-    std::string_view remarks = {};      ///< Stand in its help before the flags.
+    std::span<const Command> commands;  ///< The first entry describes the program itself.
+    std::string_view remarks = {};      ///< Paragraph printed in the help before the flags.
 };
 
-/// False for the names of keys and arguments.
+/// Returns false if `name` starts with a capital letter, which marks a settings-file key or a
+/// positional argument instead of a flag.
 [[nodiscard]] bool is_flag(std::string_view name) noexcept;
 
-/// True if `command` knows the flag.
+/// Returns true if `command` accepts `flag`.
 [[nodiscard]] bool belongs_to(const Flag& flag, const Command& command) noexcept;
 
-/// The row of that name (without dashes; case means nothing behind the first letter): the
-/// command's, else anybody's. Null if there is none.
+/// Finds the flag called `name` (without dashes, ignoring case after the first letter). Prefers a
+/// flag that `command` accepts, then one of any other command. Returns null if there is none.
 [[nodiscard]] const Flag* find_flag(std::span<const Flag> flags, std::string_view name,
                                     const Command& command);
 
-/// The candidate with the fewest edits from `name`, or empty when none is near.
+/// Returns the candidate with the smallest edit distance from `name`, or an empty string if none is
+/// similar.
 [[nodiscard]] std::string_view nearest(std::string_view name,
                                        std::span<const std::string_view> candidates);
-/// The same among the flags that the command knows.
+/// Returns the name most similar to `name` among the flags that `command` accepts, or an empty
+/// string if none is similar.
 [[nodiscard]] std::string_view nearest_flag(std::span<const Flag> flags, std::string_view name,
                                             const Command& command);
 

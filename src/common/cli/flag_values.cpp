@@ -129,7 +129,7 @@ std::optional<uint64_t> parse_duration_ms(std::string_view text) {
     bool any = false;
     while (!text.empty()) {
         double value = 0;
-        double place = 0;  // 0: before the point; else the value of the next fraction digit.
+        double place = 0;  // Weight of the next fraction digit; 0 before the decimal point.
         size_t digits = 0;
         while (!text.empty() &&
                ((text[0] >= '0' && text[0] <= '9') || (text[0] == '.' && place == 0))) {
@@ -175,7 +175,7 @@ std::optional<uint64_t> parse_size(std::string_view text) {
             break;
         }
     }
-    constexpr std::string_view UNITS = "bkmgt";  // Each is 1024 of the one before.
+    constexpr std::string_view UNITS = "bkmgt";  // Each unit is 1024 times the previous one.
     const size_t power = unit.size() == 1 ? UNITS.find(unit) : std::string_view::npos;
     if (!number || !number->fits_u64() || power == std::string_view::npos) {
         return std::nullopt;

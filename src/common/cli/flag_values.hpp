@@ -1,4 +1,4 @@
-// Values of flags as Go's flag package and geth read them.
+// Parses flag values with the same syntax as Go's flag package and geth.
 #pragma once
 
 #include <common/base/uint256.hpp>
@@ -11,24 +11,25 @@
 
 namespace otento::cli {
 
-/// What is wrong with a value: "must be …"; or nothing.
+/// The reason why a value is invalid, phrased as "must be …". Empty if the value is valid.
 using Wrong = std::optional<std::string>;
 
-/// Each stores `text` into `out`.
+/// Parses `text` into `out`. Like every overload of assign(), returns the error if `text` is
+/// invalid.
 [[nodiscard]] Wrong assign(std::string& out, std::string_view text);
-/// 1, t, true, 0, f, false in Go's spellings.
+/// Parses a boolean as Go spells it: 1, t, true, 0, f or false.
 [[nodiscard]] Wrong assign(bool& out, std::string_view text);
-/// Decimal or 0x hexadecimal.
+/// Parses a decimal or 0x-prefixed hexadecimal number that fits in `out`.
 [[nodiscard]] Wrong assign(uint16_t& out, std::string_view text);
 [[nodiscard]] Wrong assign(uint32_t& out, std::string_view text);
 [[nodiscard]] Wrong assign(uint64_t& out, std::string_view text);
 [[nodiscard]] Wrong assign(int& out, std::string_view text);
-/// Decimal, with or without a fraction.
+/// Parses a non-negative decimal number, with or without a fraction.
 [[nodiscard]] Wrong assign(double& out, std::string_view text);
-/// Items between commas, spaces around them dropped; replaces the list.
+/// Replaces `out` with the comma-separated items of `text`, each trimmed of spaces.
 [[nodiscard]] Wrong assign(std::vector<std::string>& out, std::string_view text);
 
-/// Likewise, of numbers.
+/// Replaces `out` with the comma-separated numbers in `text`.
 [[nodiscard]] Wrong assign(std::vector<uint64_t>& out, std::string_view text);
 
 template <typename T>
@@ -41,7 +42,7 @@ template <typename T>
     return wrong;
 }
 
-/// A value as help shows it for a default; empty where there is none to speak of.
+/// Formats a default value for the help. Returns an empty string if no default should be shown.
 [[nodiscard]] inline std::string shown(const std::string& value) {
     return value;
 }
@@ -66,15 +67,16 @@ template <typename T>
     return out;
 }
 
-/// Ether with up to 18 decimals ("1", "0.25") in wei; empty if malformed or above 2^64 ether.
+/// Converts an amount of ether with up to 18 decimals ("1", "0.25") to wei. Returns nothing if it
+/// is malformed or above 2^64 ether.
 [[nodiscard]] std::optional<uint256> parse_ether(std::string_view text);
 
-/// A Go duration ("3h0m0s", "500ms") in milliseconds; empty if malformed, negative or above 2^62
-/// ms.
+/// Converts a Go duration ("3h0m0s", "500ms") to milliseconds. Returns nothing if it is malformed,
+/// negative or above 2^62 ms.
 [[nodiscard]] std::optional<uint64_t> parse_duration_ms(std::string_view text);
 
-/// "2gb", "512k", "64mib" in bytes. Units are powers of 1024, as the megabytes of --cache have
-/// always been. Empty if malformed, without unit, or above 2^64 bytes.
+/// Converts a size ("2gb", "512k", "64mib") to bytes. Units are powers of 1024, like the megabytes
+/// of geth's --cache. Returns nothing if the size is malformed, has no unit or is above 2^64 bytes.
 [[nodiscard]] std::optional<uint64_t> parse_size(std::string_view text);
 
 }  // namespace otento::cli

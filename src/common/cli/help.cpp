@@ -10,13 +10,15 @@ namespace {
 constexpr size_t WIDTH = 80;
 constexpr size_t TEXT_COLUMN = 32;
 
-/// Each character takes a column; all but the first byte of one are 10xxxxxx.
+/// Returns the display width of UTF-8 text, counting one column per character. Continuation bytes
+/// (10xxxxxx) do not count.
 size_t columns(std::string_view text) {
     return static_cast<size_t>(std::ranges::count_if(
         text, [](char c) { return (static_cast<uint8_t>(c) & 0xc0) != 0x80; }));
 }
 
-/// `head`, and beside it `text` from column `indent` on; below it if there is no room.
+/// Formats `head` followed by `text`, which is wrapped and indented to column `indent`. The text
+/// starts on a new line if `head` is too wide.
 std::string row(std::string head, std::string_view text, size_t indent) {
     size_t at = columns(head);
     if (at != 0 && at >= indent) {

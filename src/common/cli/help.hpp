@@ -1,4 +1,4 @@
-// What a program says of itself, out of its tables of flags and subcommands.
+// Generates a program's `--help` text from its tables of flags and subcommands.
 #pragma once
 
 #include <common/cli/flag.hpp>
@@ -9,30 +9,29 @@
 
 namespace otento::cli {
 
-/// One entry of help, whoever prints it: here, a page for `man` or a shell's completion.
+/// The description of one flag or subcommand, shared by `--help`, man pages and shell completion.
 struct HelpEntry {
-    std::string head;  ///< "--port, --p PORT", "import FILE…"
+    std::string head;  ///< The synopsis, such as "--port, --p PORT" or "import FILE…".
     std::string text;
 };
 
-/// The flags that the help of `command` lists, in its order.
+/// Returns the flags that the help of `command` lists, in the order listed.
 [[nodiscard]] std::vector<const Flag*> listed_flags(std::span<const Flag> flags,
                                                     const Command& command);
 [[nodiscard]] HelpEntry entry_of(const Flag& flag);
-/// The title that a flag stands under.
+/// Returns the title of the help section that lists `flag`.
 [[nodiscard]] std::string_view title_of(const Flag& flag) noexcept;
 
-/// The subcommands that `command` leads to: "account" to "account new" and its like, the program to
-/// all.
+/// Returns the subcommands below `command`: "account new" and its siblings for "account", or all
+/// subcommands for the program itself.
 [[nodiscard]] std::vector<const Command*> subcommands_of(const Program& program,
                                                          const Command& command);
 [[nodiscard]] HelpEntry entry_of(const Command& command);
 
-/// "otento init --datadir DIR GENESIS.json"
+/// Returns the usage line of `command`, such as "otento init --datadir DIR GENESIS.json".
 [[nodiscard]] std::string usage(const Program& program, const Command& command);
 
-/// What `--help` prints, in lines of up to 80 characters: of the whole program, or of one
-/// subcommand.
+/// Returns the `--help` text of the program or of one subcommand, wrapped at 80 columns.
 [[nodiscard]] std::string help_text(const Program& program, std::span<const Flag> flags,
                                     const Command& command);
 

@@ -7,7 +7,8 @@
 namespace otento::cli {
 namespace {
 
-/// Text that roff takes as it is: no escapes, no requests, and dashes that can be copied.
+/// Escapes `text` so that roff prints it literally, with ASCII hyphens that can be copied into a
+/// shell.
 std::string plain(std::string_view text) {
     std::string out = text.starts_with('.') || text.starts_with('\'') ? "\\&" : "";
     for (const char c : text) {

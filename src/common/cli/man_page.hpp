@@ -1,4 +1,4 @@
-// What `man` prints of a program, out of the tables that `--help` prints from.
+// Generates man pages from the same tables that `--help` prints.
 #pragma once
 
 #include <common/cli/flag.hpp>
@@ -10,12 +10,13 @@
 namespace otento::cli {
 
 struct ManPage {
-    std::string_view name;      ///< "otento"; the page is of section 1.
-    std::string_view version;   ///< Stands at its foot.
-    std::string_view see_also;  ///< "otento-console(1)"
+    std::string_view name;      ///< Name of the page in section 1, such as "otento".
+    std::string_view version;   ///< The version shown in the page's footer.
+    std::string_view see_also;  ///< Related pages, such as "otento-console(1)".
 };
 
-/// The page of `command`; of the program itself with all its subcommands and their flags.
+/// Returns the roff source of the man page for `command`. The page of the program itself includes
+/// all subcommands and their flags.
 [[nodiscard]] std::string man_page(const ManPage& page, const Program& program,
                                    std::span<const Flag> flags, const Command& command);
 

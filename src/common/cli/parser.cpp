@@ -12,9 +12,9 @@
 namespace otento::cli {
 namespace {
 
-/// One flag as written.
+/// One flag and its value as the user wrote them.
 struct Written {
-    std::string source;  ///< "--rpcport"
+    std::string source;  ///< The flag with its dashes, such as "--rpcport".
     std::string name;
     std::string value;
     bool has_value = false;
@@ -26,10 +26,12 @@ struct Scanned {
     std::vector<std::string> positional;
     bool help = false;
     bool version = false;
-    std::string problem = {};  ///< The first one; nobody who asks for help hears of it.
+    /// The first error found. It is not reported if the user asks for help.
+    std::string problem = {};
 };
 
-/// A word that begins with a dash, of whatever kind an editor made of it, and a name behind it.
+/// Returns true if `word` is a dash followed by a name. Typographic dashes that editors substitute
+/// count as dashes.
 bool begins_flag(std::string_view word) {
     const std::string plain = narrowed(trimmed(word));
     const size_t name = plain.find_first_not_of('-');
@@ -37,8 +39,8 @@ bool begins_flag(std::string_view word) {
            std::string_view("= \t").find(plain[name]) == std::string_view::npos;
 }
 
-/// Takes a word apart: `--name`, `--name=value`, and `--name value` in one word, as lists of
-/// arguments in YAML often have it.
+/// Splits one argument into a flag name and a value. Accepts `--name`, `--name=value`, and `--name
+/// value` in a single argument, which is common in YAML argument lists.
 Written take_apart(std::string_view word) {
     word = trimmed(word);
     constexpr std::string_view WIDE_EQUALS = "＝";
@@ -47,7 +49,8 @@ Written take_apart(std::string_view word) {
     Written out;
     const std::string name = narrowed(word.substr(0, end));
     out.name = name.substr(name.find_first_not_of('-'));
-    out.name.front() = lower(out.name.front());  // Or it would be that of a key (is_flag).
+    // A capital first letter would mark a settings-file key; see is_flag().
+    out.name.front() = lower(out.name.front());
     out.source = printable(word.substr(0, end));
     if (end != word.size()) {
         out.value = word.substr(end + (end == wide ? WIDE_EQUALS.size() : 1));
@@ -69,8 +72,8 @@ class Parser {
     Parser(const Program& program, std::span<const Flag> flags)
         : program_(program), flags_(flags) {}
 
-    /// Separates flags from other words. Which words are values depends on the kind of a flag
-    /// alone, so that the subcommand may stand anywhere.
+    /// Separates flags from positional arguments. Only a flag's kind decides whether the next word
+    /// is its value, so the subcommand may appear anywhere.
     Scanned scan(std::span<const std::string> words) const {
         Scanned out;
         for (size_t i = 0; i < words.size(); ++i) {
@@ -81,7 +84,7 @@ class Parser {
                 break;
             }
             if (word.empty()) {
-                continue;  // An unset variable in quotes.
+                continue;  // Typically an unset shell variable in quotes.
             }
             if (trimmed(word).empty()) {
                 complain(
@@ -99,7 +102,8 @@ class Parser {
         return out;
     }
 
-    /// The subcommand that the first words name, which are taken away. Null: they name none.
+    /// Removes the subcommand's name from the start of `words` and returns the subcommand. Returns
+    /// null if `words` does not start with one.
     const Command* take_command(std::vector<std::string>& words) const {
         for (size_t count = std::min<size_t>(2, words.size()); count != 0; --count) {
             std::string name;
@@ -134,9 +138,9 @@ class Parser {
         return Err(near.empty() ? message : fmt::format("{}; did you mean --{}?", message, near));
     }
 
-    /// As many words as the command has arguments. Where the table has a row of that name it says
-    /// what becomes of the word; all others are files, addresses and endpoints, and cleaned as
-    /// paths are.
+    /// Checks the number of positional arguments and stores them. An argument with a row of the
+    /// same name in the flag table is stored by that row. All others are files, addresses or
+    /// endpoints, and are normalised like paths.
     Result<void, std::string> take_arguments(Arguments& out) const {
         const std::string_view synopsis = out.command->arguments;
         std::vector<std::string_view> names;
@@ -210,7 +214,7 @@ class Parser {
         out.flags.push_back(std::move(written));
     }
 
-    /// The value that stands in the words behind `at`, which moves on.
+    /// Reads the flag's value from the words after index `at`, and advances `at` past it.
     void take_value(std::span<const std::string> words, size_t& at, ValueKind kind,
                     Written& written, Scanned& out) const {
         if (at + 1 < words.size() && words[at + 1] == "=") {
@@ -267,7 +271,8 @@ class Parser {
     std::span<const Flag> flags_;
 };
 
-/// What a switch without a word, or with a quoted word too many, comes to.
+/// Returns the flag's value, or "true" for a boolean flag without one. Fails if several flags were
+/// quoted together as one argument.
 Result<std::string, std::string> value_of(const Written& written) {
     if (!written.has_value) {
         return std::string("true");
@@ -280,7 +285,7 @@ Result<std::string, std::string> value_of(const Written& written) {
     return written.value;
 }
 
-/// Of a flag given twice the last one counts; two different values are worth a word.
+/// Adds a warning if a flag is given twice with different values. The last value is used.
 void note_repetition(const Written& written, const std::string& value, const std::string& before,
                      std::vector<std::string>& notices) {
     const Flag& flag = *written.flag;
@@ -324,7 +329,7 @@ Result<void, std::string> parse(const Program& program, std::span<const Flag> fl
     const Command* named = parser.take_command(out.positional);
     if (named != nullptr && named->name == "help") {
         out.help = true;
-        named = parser.take_command(out.positional);  // What help is wanted about.
+        named = parser.take_command(out.positional);  // The subcommand to show help for.
     }
     if (named != nullptr) {
         out.command = named;
@@ -336,7 +341,7 @@ Result<void, std::string> parse(const Program& program, std::span<const Flag> fl
         TRY(written.flag, parser.find(written, *out.command));
     }
     if (out.help || out.version) {
-        return {};  // Whoever asks for help is not told off for a value.
+        return {};  // Invalid values are not reported when the user asks for help or the version.
     }
     if (!scanned.problem.empty()) {
         return Err(std::move(scanned.problem));
@@ -344,7 +349,7 @@ Result<void, std::string> parse(const Program& program, std::span<const Flag> fl
     if (!out.command->refusal.empty()) {
         return Err(fmt::format("{} {}: {}", program.name, out.command->name, out.command->refusal));
     }
-    // The files first, whatever the order, so that flags win over them.
+    // Apply settings files first, wherever they appear, so that flags override them.
     const auto is_file = [](const Written& written) { return written.flag->is_file; };
     std::vector<Written> files_first;
     std::ranges::copy_if(scanned.flags, std::back_inserter(files_first), is_file);
@@ -372,7 +377,7 @@ Result<void, std::string> apply_flag(const Flag& flag, std::string_view source,
                           : Result<void, std::string>();
         }
         if (Wrong wrong = flag.value.store(clean->text)) {
-            // What is wrong with a file names the file.
+            // An error from a settings file already names the file.
             return flag.is_file ? Err(*std::move(wrong)) : invalid(*wrong);
         }
         if (!clean->notice.empty()) {

@@ -1,4 +1,4 @@
-// Reads what stands behind a program's name, by its tables of flags and subcommands.
+// Parses a command line according to the program's tables of flags and subcommands.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -11,28 +11,32 @@
 
 namespace otento::cli {
 
-/// What a command line came to, beside the variables that its flags have set.
+/// The result of parsing a command line, apart from the variables that its flags set.
 struct Arguments {
     const Command* command = nullptr;
-    std::vector<std::string> positional;  ///< Without the subcommand's name.
-    /// One line for each flag that was accepted and means something else or nothing now, and for
-    /// each value that was taken though it looks odd.
+    /// Positional arguments, excluding the subcommand's name.
+    std::vector<std::string> positional;
+    /// Warnings to show the user: one for each accepted flag that is ignored or has a different
+    /// meaning here, and one for each suspicious value.
     std::vector<std::string> notices;
     bool help = false;
     bool version = false;
 };
 
-/// Reads flags in geth's manner: one or two dashes, `--flag value` or `--flag=value`, switches
-/// alone or with `=true`/`=false`, `--` ends flags, the subcommand's name before, between or behind
-/// them. Later flags win. Files of settings are read first, so flags win over them.
-/// @param words  Without the program's name.
-/// @param out    Its command is taken if the words do not name one; null: the program itself.
-/// @return       Or what is wrong, in a sentence.
+/// Parses a command line with geth's syntax: one or two dashes, `--flag value` or `--flag=value`,
+/// and boolean flags alone or with `=true` or `=false`. `--` ends the flags. The subcommand may
+/// come before, between or after flags. A later flag overrides an earlier one, and flags override
+/// settings files.
+///
+/// @param words The arguments, without the program's name.
+/// @param out Receives the result. Its `command` on entry is the default subcommand; null means the
+/// program itself.
+/// @return An error message for the user if the command line is invalid.
 [[nodiscard]] Result<void, std::string> parse(const Program& program, std::span<const Flag> flags,
                                               std::span<const std::string> words, Arguments& out);
 
-/// Cleans the value, stores it and collects notices. `source` is how the flag was written
-/// ("--rpcport").
+/// Normalises and stores one flag's value, and appends any warnings to `notices`. `source` is the
+/// flag as the user wrote it ("--rpcport"), for messages.
 [[nodiscard]] Result<void, std::string> apply_flag(const Flag& flag, std::string_view source,
                                                    std::string_view value,
                                                    std::vector<std::string>& notices);

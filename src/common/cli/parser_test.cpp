@@ -1,4 +1,4 @@
-// The parser on a table of its own; the flags of otento are tested in config.
+// Tests the parser with its own small table. The config module tests otento's real flags.
 #include <common/cli/parser.hpp>
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// All that a program without subcommands has to do with its command line.
+// Complete command-line handling for a program without subcommands.
 #pragma once
 
 #include <common/cli/flag.hpp>
@@ -9,15 +9,18 @@
 
 namespace otento::cli {
 
-/// Reads the arguments into the variables of the table, and answers --help, --version and mistakes.
-/// @param program  Its name.
-/// @param words    Those of main, the first of which names the program, too.
-/// @return         The exit code if that is all there is to do: 0, or 2 for a mistake.
+/// Parses the arguments into the variables of `flags`, and prints the help, the version or an error
+/// where appropriate.
+///
+/// @param program The program's name.
+/// @param words The arguments of main(), including argv[0].
+/// @return Nothing if the program should run. Otherwise the code to exit with: 0 after printing the
+/// help or version, or 2 after a usage error.
 [[nodiscard]] std::optional<int> read_arguments(std::string_view program, const Command& command,
                                                 std::span<const Flag> flags,
                                                 std::span<char* const> words);
 
-/// Tells what is wrong with the arguments. Returns 2, the exit code for that.
+/// Prints a usage error to standard error and returns 2, the exit code for usage errors.
 int misused(std::string_view message);
 
 }  // namespace otento::cli

@@ -80,7 +80,8 @@ std::string lowered(std::string text) {
     return text;
 }
 
-/// Without the spaces and quotes around it: those of env files, YAML and doubled quoting.
+/// Returns `text` without surrounding spaces and quotes, which env files, YAML and double quoting
+/// often leave behind.
 std::string_view bare(std::string_view text) noexcept {
     for (;;) {
         text = trimmed(text);
@@ -96,8 +97,8 @@ std::string_view bare(std::string_view text) noexcept {
     }
 }
 
-/// The ASCII character that stands for another one; the character itself if none does, 0 for one
-/// that is not seen at all.
+/// Returns the ASCII equivalent of a character, the character itself if it has none, or 0 if it is
+/// invisible.
 constexpr char32_t ascii_twin(char32_t code) noexcept {
     if (code >= 0xff01 && code <= 0xff5e) {
         return code - 0xfee0;  // Full-width forms.
@@ -110,7 +111,7 @@ constexpr char32_t ascii_twin(char32_t code) noexcept {
         case 0x202f:
         case 0x3000:
             return ' ';
-        case 0x2212:  // Minus.
+        case 0x2212:  // The Unicode minus sign.
             return '-';
         case 0x2018:
         case 0x2019:
@@ -147,8 +148,8 @@ bool exists(const std::string& path) {
     return !path.empty() && std::filesystem::exists(path, error);
 }
 
-/// `~/` and `$NAME`, as geth reads them in every path: a shell leaves them alone behind an equals
-/// sign or within quotes.
+/// Expands `~/` and `$NAME` in a path, as geth does. Shells do not expand them after an equals sign
+/// or inside quotes.
 Result<std::string, std::string> expanded(std::string_view path) {
     std::string out;
     if (path == "~" || path.starts_with("~/")) {
@@ -194,11 +195,12 @@ Result<CleanValue, std::string> clean_path(std::string_view typed) {
     if (text.starts_with(FILE_SCHEME)) {
         text.remove_prefix(FILE_SCHEME.size());
     }
-    const bool is_url = text.find("://") != std::string_view::npos;  // Of a node, as an argument.
+    // A positional argument may be a node's URL.
+    const bool is_url = text.find("://") != std::string_view::npos;
     auto meant = is_url ? Result<std::string, std::string>(std::string(text)) : expanded(text);
     const bool changed = !meant || *meant != typed;
     if ((changed || has_control(typed)) && exists(as_typed)) {
-        // Whoever has run on it for years goes on to do so.
+        // Keep the odd path, because an existing installation may already store its data there.
         return CleanValue{
             .text = as_typed,
             .notice =
@@ -242,7 +244,7 @@ Result<CleanValue, std::string> clean_host(std::string_view typed) {
     if (host == "*") {
         return Err(std::string("must be 0.0.0.0 to listen on all addresses"));
     }
-    constexpr size_t HOST_BYTES_MAX = 253;  // RFC 1035
+    constexpr size_t HOST_BYTES_MAX = 253;  // The maximum length of a domain name (RFC 1035).
     const auto fits = [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') ||
                static_cast<uint8_t>(c) >= 0x80 ||
@@ -269,10 +271,11 @@ Result<CleanValue, std::string> clean_host(std::string_view typed) {
     return CleanValue{text};
 }
 
-/// Digits without the marks that people put between thousands; empty if that is not what it is.
+/// Returns the digits of a number written with thousands separators, or an empty string if `text`
+/// is not such a number.
 std::string without_separators(std::string_view text) {
     std::string digits;
-    size_t behind = 0;  // Digits since the last mark.
+    size_t behind = 0;  // Number of digits since the last separator.
     bool marked = false;
     for (const char c : text) {
         if (c >= '0' && c <= '9') {
@@ -308,7 +311,7 @@ Result<CleanValue, std::string> clean_number(std::string_view typed, ValueKind k
     return CleanValue{std::move(text)};
 }
 
-/// Times, sizes and amounts: "1 h 30 m" and "2 GB" are written with spaces, too.
+/// Normalises a duration, size or amount. These may contain spaces, as in "1 h 30 m" or "2 GB".
 Result<CleanValue, std::string> clean_amount(std::string_view typed, ValueKind kind) {
     std::string text = narrowed(typed);
     std::erase(text, ' ');
@@ -317,8 +320,8 @@ Result<CleanValue, std::string> clean_amount(std::string_view typed, ValueKind k
 
 // --- Lists
 
-/// Between commas and semicolons, and spaces if these cannot be part of an item; brackets and
-/// quotes of a list in YAML or JSON dropped.
+/// Splits a list at commas and, if `spaces_separate` is set, at semicolons and white space. Removes
+/// the brackets and quotes of a YAML or JSON list.
 std::vector<std::string> items_of(std::string_view text, bool spaces_separate) {
     text = bare(text);
     if (text.starts_with('[') && text.ends_with(']')) {

@@ -1,5 +1,5 @@
-// What people type, scripts hand over and documents are copied from, made into what was meant: one
-// rule for each kind of value, for every flag, key and argument of that kind.
+// Normalises values that users type, paste or pass from scripts. Each kind of value has one rule,
+// which applies to flags, settings-file keys and positional arguments alike.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -11,51 +11,53 @@
 namespace otento::cli {
 
 enum class ValueKind : uint8_t {
-    toggle,        ///< true or false; a switch on the command line needs no word for it.
-    text,          ///< Anything on one line.
-    script,        ///< A program text; taken as it is.
-    word,          ///< One name of ours; case means nothing.
-    words,         ///< A list of them.
-    path,          ///< A file or a folder.
-    paths,         ///< A list of them.
-    host,          ///< Name or address, without a port.
-    port,          ///< 0 to 65535.
-    number,        ///< Decimal, or hexadecimal with 0x.
-    decimal,       ///< Decimal, with or without a fraction.
-    milliseconds,  ///< A number of them, or a time as Go writes it: 1h30m, 500ms.
-    seconds,       ///< Likewise.
-    megabytes,     ///< A number of them, or one with a unit: 2GB.
-    bytes,         ///< Likewise.
-    ether,         ///< With up to 18 decimals.
-    accounts,      ///< A list of addresses, or of places in the keystore.
+    toggle,        ///< A boolean. On the command line, the flag alone means true.
+    text,          ///< Any single line of text.
+    script,        ///< Source code, which is used unchanged.
+    word,          ///< A case-insensitive keyword.
+    words,         ///< A list of paths.
+    path,          ///< The path of a file or directory.
+    paths,         ///< A list of paths.
+    host,          ///< A host name or IP address, without a port.
+    port,          ///< A port number from 0 to 65535.
+    number,        ///< An integer, in decimal or 0x-prefixed hexadecimal.
+    decimal,       ///< A decimal number, with or without a fraction.
+    milliseconds,  ///< A number of milliseconds, or a Go duration such as 1h30m or 500ms.
+    seconds,       ///< A number of bytes, or a size with a unit such as 64MB.
+    megabytes,     ///< A number of megabytes, or a size with a unit such as 2GB.
+    bytes,         ///< A number of bytes, or a size with a unit such as 64MB.
+    ether,         ///< An amount of ether with up to 18 decimals.
+    accounts,      ///< A list of account addresses or keystore indexes.
 };
 
-/// True for kinds of several items between commas.
+/// Returns true if values of this kind are comma-separated lists.
 [[nodiscard]] constexpr bool is_list(ValueKind kind) noexcept {
     return kind == ValueKind::words || kind == ValueKind::paths || kind == ValueKind::accounts;
 }
 
-/// The word for it in a synopsis: "PATH". Empty for a toggle.
+/// Returns the placeholder that the help shows for a value of this kind, such as "PATH". It is
+/// empty for a boolean flag.
 [[nodiscard]] std::string_view placeholder(ValueKind kind) noexcept;
 
 struct CleanValue {
     std::string text;
-    std::string notice = {};  ///< A sentence on something odd that was taken all the same.
+    std::string notice = {};  ///< A warning about a suspicious but accepted value; empty for none.
 };
 
-/// Drops what came along by accident: line ends of Windows, spaces and quotes around the value;
-/// full-width characters where only ASCII means something, upper case where case means nothing.
-/// What is of another kind is refused; the error says what it must be.
-/// A path that exists as it was typed is taken so.
+/// Normalises a value by removing accidental characters: Windows line endings, and surrounding
+/// spaces and quotes. Depending on the kind, also converts full-width characters to ASCII and
+/// letters to lower case. A path that exists exactly as typed is kept unchanged. If the value is
+/// not of this kind, returns an error that says what it must be.
 [[nodiscard]] Result<CleanValue, std::string> clean_value(ValueKind kind, std::string_view typed);
 
-/// A clean time or size ("2gb") as a plain number of the kind's unit; all else as it is.
+/// Converts a normalised duration or size ("2gb") to a plain number in the unit of `kind`. Returns
+/// values of other kinds unchanged.
 [[nodiscard]] Result<std::string, std::string> in_unit(ValueKind kind, std::string_view text);
 
-/// Without white space at both ends, whatever the script it was written in.
+/// Returns `text` without leading and trailing white space, including Unicode spaces.
 [[nodiscard]] std::string_view trimmed(std::string_view text) noexcept;
-/// Full-width characters, dashes and quotes of other keyboards as the ASCII characters they stand
-/// for.
+/// Returns `text` with full-width characters and typographic dashes and quotes replaced by their
+/// ASCII equivalents.
 [[nodiscard]] std::string narrowed(std::string_view text);
 
 }  // namespace otento::cli

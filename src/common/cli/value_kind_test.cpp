@@ -8,7 +8,7 @@
 namespace otento::cli {
 namespace {
 
-/// The cleaned value, or "error: " and the reason.
+/// Returns the normalised value, or "error: " followed by the reason.
 std::string clean(ValueKind kind, std::string_view typed) {
     const auto cleaned = clean_value(kind, typed);
     return cleaned ? cleaned->text : "error: " + cleaned.error();

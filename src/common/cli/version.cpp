@@ -9,7 +9,7 @@ std::string_view version() noexcept {
 }
 
 std::string version_text() {
-    // Scripts of GoQuorum look for this line, and take from it which flags they may use.
+    // GoQuorum's scripts parse the "Quorum Version" line to decide which flags they can use.
     constexpr std::string_view QUORUM_VERSION = "24.4.0";
     return fmt::format("{}\nQuorum Version: {}\n", version(), QUORUM_VERSION);
 }

@@ -1,4 +1,4 @@
-// What this release is called.
+// The version of this release.
 #pragma once
 
 #include <string>
@@ -6,10 +6,10 @@
 
 namespace otento::cli {
 
-/// "Otento/v0.1.0", also the first part of web3_clientVersion.
+/// Returns the version, such as "Otento/v0.1.0". It is also the first part of web3_clientVersion.
 [[nodiscard]] std::string_view version() noexcept;
 
-/// What `--version` prints.
+/// Returns the text that `--version` prints.
 [[nodiscard]] std::string version_text();
 
 }  // namespace otento::cli

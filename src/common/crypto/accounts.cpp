@@ -12,7 +12,7 @@ constexpr uint8_t DELEGATION_PREFIX[] = {0xef, 0x01, 0x00};
 }  // namespace
 
 Address creation_address(const Address& sender, uint64_t nonce) noexcept {
-    // 23 to 31 bytes: a list of a 20-byte string and a short integer.
+    // The RLP list of a 20-byte address and a 64-bit nonce takes 23 to 31 bytes.
     uint8_t rlp[32];
     size_t size = 1;
     rlp[size++] = 0x94;

@@ -1,5 +1,5 @@
-// What the bytes of an account say by themselves, the same for everybody who runs, stores or checks
-// it: addresses of new contracts, code that stands for another account's, one historical exception.
+// Account rules that the EVM, the state and block validation share: the addresses of new contracts,
+// EIP-7702 delegation code, and one historical exception for touched accounts.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -8,30 +8,31 @@
 
 namespace otento::crypto {
 
-/// keccak256 of nothing: the code hash of accounts without code.
+/// The keccak256 hash of empty input, which is the code hash of an account without code.
 inline constexpr Hash EMPTY_CODE_HASH{{0xc5, 0xd2, 0x46, 0x01, 0x86, 0xf7, 0x23, 0x3c,
                                        0x92, 0x7e, 0x7d, 0xb2, 0xdc, 0xc7, 0x03, 0xc0,
                                        0xe5, 0x00, 0xb6, 0x53, 0xca, 0x82, 0x27, 0x3b,
                                        0x7b, 0xfa, 0xd8, 0x04, 0x5d, 0x85, 0xa4, 0x70}};
 
-/// No account's nonce moves on from here (EIP-2681): what would need that is invalid.
+/// The largest account nonce (EIP-2681). An operation that would increment it further is invalid.
 inline constexpr uint64_t NONCE_MAX = UINT64_MAX;
 
-/// Address of a contract that `sender` makes by a transaction or CREATE while its nonce is `nonce`:
-/// keccak256(rlp([sender, nonce])), Yellow Paper 7.
+/// Returns the address of the contract that `sender` creates with a transaction or CREATE when its
+/// nonce is `nonce`: the last 20 bytes of keccak256(rlp([sender, nonce])) (Yellow Paper 7).
 [[nodiscard]] Address creation_address(const Address& sender, uint64_t nonce) noexcept;
-/// The same for CREATE2 (EIP-1014).
+/// Returns the address of the contract that `sender` creates with CREATE2 (EIP-1014).
 [[nodiscard]] Address creation_address(const Address& sender, const Hash& salt,
                                        BytesView init_code) noexcept;
 
-/// Code of an account that runs the code of `target` instead (EIP-7702).
+/// Returns the EIP-7702 delegation code that makes an account run the code of `target`.
 [[nodiscard]] Bytes delegation_to(const Address& target);
-/// The account whose code runs instead; empty if `code` is no such designator.
+/// Returns the account that the EIP-7702 delegation `code` points to, or nothing if `code` is not a
+/// delegation.
 [[nodiscard]] std::optional<Address> delegation_target(BytesView code) noexcept;
 
-/// A touch is taken back with all else that a failed frame did, but for that of the RIPEMD-160
-/// precompile: the main network cleared its empty account in block 2675119 by a transaction that
-/// ran out of gas (Yellow Paper appendix K.1).
+/// Returns true if a touch of `address` survives when its call frame is reverted. This holds only
+/// for the RIPEMD-160 precompile, because Ethereum mainnet deleted its empty account in block
+/// 2675119, in a transaction that ran out of gas (Yellow Paper appendix K.1).
 [[nodiscard]] constexpr bool touch_outlives_rollback(const Address& address) noexcept {
     constexpr Address RIPEMD160{{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 3}};
     return address == RIPEMD160;

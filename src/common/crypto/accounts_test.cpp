@@ -12,7 +12,7 @@ namespace {
 using namespace literals;
 
 TEST(Accounts, creation_addresses_follow_sender_and_nonce) {
-    // Known from the main network's first contracts.
+    // The expected addresses are those of early contracts on Ethereum mainnet.
     constexpr Address SENDER{{0x6a, 0xc7, 0xea, 0x33, 0xf8, 0x83, 0x1e, 0xa9, 0xdc, 0xc5,
                               0x33, 0x93, 0xaa, 0xa8, 0x8b, 0x25, 0xa7, 0x85, 0xdb, 0xf0}};
     EXPECT_EQ(creation_address(SENDER, 0), "0xcd234a471b72ba2f1ccf0a70fcaba648a5eecd8d"_address);

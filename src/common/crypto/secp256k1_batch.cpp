@@ -13,8 +13,8 @@ namespace {
 
 constexpr size_t WEIGHT_BYTES = 16;
 
-/// Empty for what is not on the curve, and for coordinates of p or more: they would be the same
-/// point with another address, or another parity.
+/// Returns the curve point (x, y), or nothing if it is not on the curve. Coordinates of p or more
+/// are rejected too, because they would give the same point a different address or parity.
 std::optional<Affine> point_at(const uint256& x, const uint256& y) noexcept {
     const Affine out{to_field(x), to_field(y)};
     const bool is_point = to_number(out.x) == x && to_number(out.y) == y &&
@@ -22,10 +22,12 @@ std::optional<Affine> point_at(const uint256& x, const uint256& y) noexcept {
     return is_point ? std::optional(out) : std::nullopt;
 }
 
-/// The sum over all signatures of weight (hash/s G + r/s Q - R).
+/// The batch verification equation: the sum of weight * (hash/s * G + r/s * Q - R) over all
+/// signatures must be the point at infinity.
 class Equation {
   public:
-    /// False if the hint does not name the signature's R.
+    /// Adds one signature's terms to the equation. Returns false if the hint is not a valid point R
+    /// for this signature.
     [[nodiscard]] bool add_signature(const SignedHash& in, const RecoveryHint& hint,
                                      const uint256& inverse_s, const uint256& weight) {
         const auto point = point_at(in.signature.r, uint256::from(hint.r_y));
@@ -41,7 +43,7 @@ class Equation {
     }
 
     [[nodiscard]] bool holds() && {
-        // A key that has signed several is multiplied once.
+        // Sum the factors of each public key first, so that each key is multiplied only once.
         std::ranges::sort(keys_, [](const Key& a, const Key& b) { return *a.key < *b.key; });
         for (size_t i = 0; i < keys_.size();) {
             const PublicKey& key = *keys_[i].key;

@@ -1,4 +1,5 @@
-// True hints pass, and no others; whatever they say, the keys are those of libsecp256k1.
+// Tests that only correct recovery hints are accepted, and that the recovered keys match
+// libsecp256k1 whatever the hints claim.
 #include <common/crypto/secp256k1_batch.hpp>
 
 #include <common/base/random.hpp>
@@ -26,7 +27,8 @@ class Hints : public ::testing::Test {
             GTEST_SKIP() << "no BMI2 and ADX here";
         }
     }
-    /// By the keys 1, 2, …, whose points meet each other and the base point in sums.
+    /// Creates `count` signatures with the private keys 1, 2, and so on. Their points coincide with
+    /// each other and with the base point in sums, which exercises edge cases.
     void make(size_t count, size_t signers) {
         in.resize(count);
         for (size_t i = 0; i < count; ++i) {
@@ -107,7 +109,7 @@ TEST_F(Hints, one_false_thing_among_many_is_noticed) {
     }
 }
 
-/// Without weights of their own the two errors would add up to nothing.
+/// The two errors would cancel if each signature did not get its own random weight.
 TEST_F(Hints, two_false_ones_do_not_cancel) {
     make(5, 5);
     in.assign(2, SignedHash(in[4]));
@@ -118,7 +120,8 @@ TEST_F(Hints, two_false_ones_do_not_cancel) {
     EXPECT_FALSE(verify_batch(in, hints));
 }
 
-/// With a hash of zero and s = r the key is R itself, and there is a point whose x is 1.
+/// With a zero hash and s = r, the public key equals R. The test also uses the curve point with x =
+/// 1.
 TEST_F(Hints, numbers_beyond_their_modulus_are_refused_although_the_equation_holds) {
     in = {{.hash = {}, .signature = {.r = 1, .s = 1}}};
     const PublicKey key = *recover_by_library(in[0].hash, in[0].signature);
@@ -132,7 +135,8 @@ TEST_F(Hints, numbers_beyond_their_modulus_are_refused_although_the_equation_hol
     EXPECT_FALSE(verify_batch(in, hints));
 }
 
-/// Likewise: the formulas would cancel any pair of numbers against itself.
+/// When the key equals R, the formulas would cancel any pair of coordinates, so the curve check
+/// must reject it.
 TEST_F(Hints, points_off_the_curve_are_refused) {
     in = {{.hash = {}, .signature = {.r = 1, .s = 1}}};
     hints = {RecoveryHint{}};
@@ -146,7 +150,7 @@ TEST_F(Hints, points_off_the_curve_are_refused) {
 TEST_F(Hints, sums_of_products_are_those_of_the_library) {
     size_t infinite = 0;
     for (size_t round = 0; round < 1500; ++round) {
-        // Few small points and factors, so that they double and cancel; or many of any width.
+        // Use either a few small points and factors, which double and cancel, or many of any size.
         const bool small = round >= 12;
         std::vector<Term> terms(small ? random.below(6) : round * 200);
         uint256 total;

@@ -1,5 +1,5 @@
-// Points of secp256k1 over the field in assembly, and the digits that they are multiplied by.
-// Nothing here is secret: the time depends on the input. Internal to crypto.
+// Point arithmetic on secp256k1 over the assembly field implementation, and the digit expansion of
+// scalars. It is not constant-time, so it must not be used with secrets. Internal to crypto.
 #pragma once
 
 #include <common/base/uint256.hpp>
@@ -12,7 +12,8 @@ namespace otento::crypto::points {
 
 inline constexpr Field ONE{{1, 0, 0, 0}};
 inline constexpr Field SEVEN{{7, 0, 0, 0}};
-/// A primitive cube root of 1: lambda (x, y) = (beta x, y).
+/// A primitive cube root of 1 in the field. It gives the endomorphism lambda * (x, y) = (beta * x,
+/// y).
 inline constexpr Field BETA{
     {0xc1396c28719501ee, 0x9cf0497512f58995, 0x6e64479eac3434e9, 0x7ae96a2b657c0710}};
 inline constexpr Field BASE_X{
@@ -29,7 +30,7 @@ inline constexpr Field BASE_Y{
     return {{a.limbs[0], a.limbs[1], a.limbs[2], a.limbs[3]}};
 }
 
-/// Zero of zero.
+/// Returns the multiplicative inverse of `a`, or zero if `a` is zero.
 [[nodiscard]] inline Field inverse(const Field& a) noexcept {
     constexpr uint256 MODULUS{PRIME.limbs[0], PRIME.limbs[1], PRIME.limbs[2], PRIME.limbs[3]};
     return to_field(scalar::inverse(to_number(a), MODULUS));
@@ -42,8 +43,8 @@ struct Affine {
     Field y;
 };
 
-/// In Jacobian coordinates: x/z^2, y/z^3. Nothing was added yet, or met what the formulas leave
-/// out, if z is zero; then it stays zero.
+/// A curve point in Jacobian coordinates, representing (x/z^2, y/z^3). If z is zero, the point is
+/// an empty sum or an addition hit a case that the formulas exclude; z then stays zero.
 struct Point {
     Field x;
     Field y;
@@ -54,9 +55,11 @@ struct Point {
     return subtract(Field{}, a);
 }
 
-// In both formulas hardly a product waits for the one just before it: the processor overlaps them.
+// Both formulas are ordered so that consecutive multiplications are mostly independent and the CPU
+// can overlap them.
 
-/// Any point of this curve doubled is another one: there is no y of zero. a = 0.
+/// Doubles `point` in place, using the formula for curves with a = 0. There is no special case,
+/// because no point on secp256k1 has y = 0.
 [[gnu::noinline]] inline void double_point(Point& point) noexcept {
     const Field square_x = square(point.x);
     const Field square_y = square(point.y);
@@ -70,7 +73,8 @@ struct Point {
     point.y = subtract(multiply(slope, distance), fourth_y);
 }
 
-/// Adds a point with z of 1. Returns the new z over the old one: zero if both have the same x.
+/// Adds the affine point `other` to `point` in place. Returns the ratio of the new z to the old z,
+/// which is zero if both points have the same x.
 [[gnu::noinline]] inline Field add_point(Point& point, const Affine& other) noexcept {
     const Field square_z = square(point.z);
     const Field y_z = multiply(other.y, point.z);
@@ -90,18 +94,18 @@ struct Point {
     return width;
 }
 
-/// The square of y for this x.
+/// Returns x^3 + 7, the value of y^2 on the curve at `x`.
 [[nodiscard]] inline Field curve_at(const Field& x) noexcept {
     return add(multiply(square(x), x), SEVEN);
 }
 
-// ---- Numbers in non-adjacent form: odd digits, mostly zeros between them
+// ---- Scalars in non-adjacent form: odd digits separated by runs of zeros
 
 inline constexpr size_t DIGITS = 130;
 
-/// Calls visit(place, digit) for the digits that are not zero, least significant first; they are
-/// below 2^(width - 1).
-/// @param number  Of two's complement and at most 128 bits.
+/// Calls visit(position, digit) for each non-zero digit in the non-adjacent form of `number`, least
+/// significant first. Each digit's magnitude is below 2^(width - 1). `number` is in two's
+/// complement with a magnitude of at most 128 bits.
 template <typename Visit>
 void visit_digits(uint256 number, unsigned width, Visit visit) noexcept {
     const int sign = number.negative() ? -1 : 1;

@@ -1,7 +1,8 @@
-// Each digit of a factor puts its point into the bucket of that digit and place. The sums of these
-// buckets go, by the bits of their digits, into one bucket for each place, and those are added up
-// from the highest, doubling in between. Buckets are summed in affine coordinates, where additions
-// that share an inversion take six products each instead of eleven.
+// Each non-zero digit of a factor puts its point into the bucket for that digit value and bit
+// position. Each bucket's sum is then distributed, by the bits of its digit, to one bucket per bit
+// position. Those are added from the highest position down, doubling at each step. Buckets are
+// summed in affine coordinates, where additions that share one inversion cost six multiplications
+// each instead of eleven.
 #include <common/crypto/secp256k1_msm.hpp>
 
 #include <numeric>
@@ -13,7 +14,8 @@
 namespace otento::crypto::points {
 namespace {
 
-/// Adds up runs of points that lie one behind the other, each to one point or to none.
+/// Sums each of several consecutive runs of points. A run is reduced to one point, or to none if
+/// its points cancel.
 class RunAdder {
   public:
     void reduce(std::vector<Affine>& points, std::span<uint32_t> lengths) {
@@ -24,11 +26,12 @@ class RunAdder {
 
   private:
     struct Slope {
-        Field height;  ///< The slope itself in the end.
-        Field width;   ///< Zero: the points cancel.
+        Field height;  ///< The slope's numerator; after find_slopes(), the slope itself.
+        Field width;   ///< The slope's denominator; zero if the points cancel.
     };
 
-    /// Of the lines through neighbours; false if no run has any.
+    /// Computes the slope through each pair of neighbouring points, using one inversion for all.
+    /// Returns false if no run has a pair left.
     bool find_slopes(const std::vector<Affine>& points, std::span<const uint32_t> lengths) {
         slopes_.clear();
         slopes_.reserve(points.capacity() / 2);
@@ -61,7 +64,7 @@ class RunAdder {
     static void set_slope(const Affine& a, const Affine& b, Slope& out) noexcept {
         out.height = subtract(b.y, a.y);
         out.width = subtract(b.x, a.x);
-        if (is_zero(out.width) && is_zero(out.height)) {  // The tangent.
+        if (is_zero(out.width) && is_zero(out.height)) {  // Equal points: use the tangent.
             const Field square_x = square(a.x);
             out = {add(add(square_x, square_x), square_x), add(a.y, a.y)};
         }
@@ -94,13 +97,14 @@ class RunAdder {
 
 class Buckets {
   public:
-    /// @param puts  For each of the `points`, roughly.
+    /// Creates `count` buckets and reserves memory for `points` points, each added to about `puts`
+    /// buckets.
     Buckets(size_t count, size_t points, size_t puts) : sizes_(count) {
         points_.reserve(2 * points);
         entries_.reserve(points * puts);
     }
 
-    /// What put() means from here on.
+    /// Selects the point that subsequent calls to put() add to buckets.
     void next_point(const Affine& point) {
         points_.push_back(point);
         points_.push_back({point.x, negated(point.y)});
@@ -111,9 +115,9 @@ class Buckets {
         ++sizes_[bucket];
     }
 
-    /// Empty for the point at infinity.
+    /// Returns the sum of each bucket, or nothing for a bucket that sums to the point at infinity.
     [[nodiscard]] std::vector<std::optional<Affine>> sums() && {
-        constexpr size_t AT_ONCE = 2048;  // Points that stay in the processor's cache.
+        constexpr size_t AT_ONCE = 2048;  // Number of points that fit in the CPU cache.
         const std::vector<uint32_t> order = by_bucket();
         std::vector<std::optional<Affine>> out(sizes_.size());
         std::vector<Affine> runs;
@@ -157,7 +161,7 @@ class Buckets {
     std::vector<uint32_t> sizes_;
 };
 
-/// As add_point(), for any two.
+/// Adds `point` to `sum`. Unlike add_point(), it also handles an empty sum and two equal points.
 void add_any(Point& sum, const Affine& point) noexcept {
     const Point alone{point.x, point.y, ONE};
     const Point before = sum;
@@ -171,7 +175,8 @@ void add_any(Point& sum, const Affine& point) noexcept {
     }
 }
 
-/// Wider digits are fewer, and have more buckets to be summed.
+/// Chooses the digit width for this number of terms. Wider digits mean fewer additions per term but
+/// more buckets to sum.
 unsigned digit_width(size_t terms) noexcept {
     return terms < 200 ? 4 : terms < 600 ? 5 : terms < 2000 ? 6 : 7;
 }

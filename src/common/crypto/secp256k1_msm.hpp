@@ -1,5 +1,6 @@
-// Multi-scalar multiplication on secp256k1 by Pippenger's buckets. No case is left out: points may
-// repeat and cancel. Not for secrets. Internal to crypto.
+// Multi-scalar multiplication on secp256k1 with Pippenger's bucket method. It handles all cases,
+// including points that repeat or cancel. It is not constant-time, so it must not be used with
+// secrets. Internal to crypto.
 #pragma once
 
 #include <common/crypto/secp256k1_curve.hpp>
@@ -11,11 +12,12 @@
 namespace otento::crypto::points {
 
 struct Term {
-    Affine point;    ///< On the curve.
-    uint256 factor;  ///< Of two's complement and at most 128 bits.
+    Affine point;    ///< Must be on the curve.
+    uint256 factor;  ///< In two's complement, with a magnitude of at most 128 bits.
 };
 
-/// The sum of the products; its z is zero if that is the point at infinity.
+/// Returns the sum of factor * point over all terms. The result's z is zero if the sum is the point
+/// at infinity.
 [[nodiscard]] Point multiply_and_add(std::span<const Term> terms);
 
 }  // namespace otento::crypto::points

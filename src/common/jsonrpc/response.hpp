@@ -1,5 +1,5 @@
-// JSON-RPC from the side of whoever asked: fields of an answer, and the answer to one call of a
-// batch. What is not there, or null, reads as empty.
+// Helpers for JSON-RPC clients to read the fields of a response and to find one call's result in a
+// batch. A missing or null field reads as empty.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -12,12 +12,13 @@
 
 namespace otento::jsonrpc {
 
+/// Returns the text of the member `key` of `object`, or an empty string if it is missing or null.
 inline std::string_view text_of(Value object, std::string_view key) {
     const auto member = object.find(key);
     return member && !member->is_null() ? member->text() : std::string_view{};
 }
 
-/// 0 if it is no number of that type.
+/// Returns the member `key` of `object` as a number, or 0 if it is missing or not a valid T.
 template <typename T>
 T number_of(Value object, std::string_view key) {
     const std::string_view text = text_of(object, key);
@@ -26,7 +27,8 @@ T number_of(Value object, std::string_view key) {
     return std::from_chars(text.data(), end, out).ptr == end ? out : T{};
 }
 
-/// Elements of an array, or values of an object.
+/// Returns the elements of the array, or the values of the object, in the member `key` of `object`.
+/// The result is empty if the member is missing.
 inline std::vector<Value> elements_of(Value object, std::string_view key) {
     std::vector<Value> out;
     if (const auto member = object.find(key)) {
@@ -37,7 +39,8 @@ inline std::vector<Value> elements_of(Value object, std::string_view key) {
     return out;
 }
 
-/// Result of the call with that id in a batch's answer, or why there is none.
+/// Returns the result of the call with this `id` in a batch response. Fails with the server's error
+/// message, or if the response lacks the call.
 inline Result<Value, std::string> result_of(Value answers, std::string_view id) {
     for (const Value answer : answers) {
         if (text_of(answer, "id") != id) {

@@ -9,11 +9,13 @@
 namespace otento::jwt {
 namespace {
 
-/// What clocks may differ by, and how long a token without an end is fresh, as geth has it.
+/// The allowed clock skew, and the lifetime of a token without an expiry time. geth uses the same
+/// value.
 constexpr int64_t LEEWAY_S = 60;
-/// Whoever sends unknown key names must not send us to the provider each time.
+/// Minimum interval between key reloads, so that tokens with unknown key IDs cannot trigger a
+/// request to the provider each time.
 constexpr uint64_t READ_AGAIN_AFTER_NS = 60 * NS_PER_SECOND;
-/// Keys that a provider has withdrawn are forgotten after that time.
+/// Keys are reloaded at this age, so that keys that the provider has revoked stop working.
 constexpr uint64_t KEYS_AGE_MAX_NS = 3'600 * NS_PER_SECOND;
 constexpr std::string_view SCHEME = "bearer ";
 
@@ -28,7 +30,8 @@ std::string Authorizer::trouble() const {
     return known_.with([](const Known& known) { return known.trouble; });
 }
 
-/// The old ones go on to count while there are no new ones: a provider may be away.
+/// Loads the keys from the source. If that fails, the previous keys stay in use, because the
+/// provider may be down temporarily.
 void Authorizer::read_keys() {
     known_.with([now_ns = clock_.monotonic_ns()](Known& known) { known.read_at_ns = now_ns; });
     auto keys = source_();

@@ -1,4 +1,5 @@
-// Which tokens open a door: signed by a known key, for this ledger, not out of date.
+// Decides whether a bearer token grants access: it must be signed with a known key, be meant for
+// this service and not have expired.
 #pragma once
 
 #include <common/base/clock.hpp>
@@ -13,27 +14,28 @@
 namespace otento::jwt {
 
 struct Rules {
-    /// The provider's name for itself; empty: any.
+    /// The issuer (iss claim) that a token must have; empty accepts any issuer.
     std::string issuer = {};
-    /// What a provider's token has to be made for. Without it a token for any other application of
-    /// the same provider would do, so only a secret of our own goes without.
+    /// The audience (aud claim) that a token must have. Without this check, a provider's token for
+    /// any other application would be accepted, so leave it empty only with a shared secret.
     std::string audience = {};
 };
 
-/// Thread-safe.
+/// Verifies the bearer tokens of HTTP requests. It is thread-safe.
 class Authorizer {
   public:
-    /// Reads the keys, again when a token names one that is not known, at most once a minute. An
-    /// error says why there are none.
+    /// Callback that loads the verification keys, or returns why it cannot. It is called again, at
+    /// most once a minute, when a token names an unknown key.
     using KeySource = std::function<Result<Keys, std::string>()>;
 
     Authorizer(KeySource source, Rules rules, const Clock& clock);
 
-    /// What is wrong with the keys at present; empty: nothing.
+    /// Returns the error from the last attempt to load the keys, or an empty string if that attempt
+    /// succeeded.
     [[nodiscard]] std::string trouble() const;
 
-    /// @param authorization  The header's value: `Bearer TOKEN`.
-    /// @return  Why it opens nothing; empty: it does.
+    /// Checks the value of an Authorization header, `Bearer TOKEN`. Returns why the token is
+    /// rejected, or an empty string if it is valid.
     [[nodiscard]] std::string refusal(std::string_view authorization);
 
   private:
@@ -44,7 +46,7 @@ class Authorizer {
     };
 
     void read_keys();
-    /// True if they may be others now.
+    /// Reloads the keys unless they were loaded within the last minute. Returns true if it tried.
     bool read_keys_again();
     [[nodiscard]] Keys::Answer check(const Token& token) const;
     [[nodiscard]] std::string refusal_of(const Claims& claims) const;

@@ -18,7 +18,7 @@ namespace otento::jwt {
 struct Keys::Key {
     std::string algorithm;
     std::string id;
-    Bytes secret;  ///< HS256 only.
+    Bytes secret;  ///< The shared secret of an HS256 key; otherwise empty.
     std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)> verifier{nullptr, EVP_PKEY_free};
 };
 
@@ -30,7 +30,7 @@ using KeyPtr = std::shared_ptr<const Keys::Key>;
 
 constexpr size_t SECRET_BYTES_MIN = 32;
 constexpr int RSA_BITS_MIN = 2048;  // RFC 7518 section 3.3.
-constexpr int RSA_BITS_MAX = 8192;  // Verifying costs the square of it.
+constexpr int RSA_BITS_MAX = 8192;  // Verification time grows with the square of the key size.
 constexpr size_t P256_BYTES = 32;
 constexpr jsonrpc::ParseLimits JWKS_LIMITS{
     .depth_max = 16, .values_max = 1u << 14, .bytes_max = 1u << 20};
@@ -49,7 +49,8 @@ std::string_view string_member(Value key, std::string_view name) {
     return value && value->is_string() ? value->text() : std::string_view();
 }
 
-/// A public key of `type` from what `fill` gives; null where OpenSSL takes it for none.
+/// Builds an OpenSSL public key of `type` from the parameters that `fill` adds. Returns null if
+/// OpenSSL rejects them.
 template <typename Fill>
 EVP_PKEY* make_public_key(const char* type, const Fill& fill) {
     const std::unique_ptr<OSSL_PARAM_BLD, decltype(&OSSL_PARAM_BLD_free)> builder(
@@ -92,7 +93,7 @@ EVP_PKEY* p256_key(Value key) {
         y->size() != P256_BYTES) {
         return nullptr;
     }
-    Bytes point{0x04};  // Uncompressed.
+    Bytes point{0x04};  // The prefix of an uncompressed point.
     point.insert(point.end(), x->begin(), x->end());
     point.insert(point.end(), y->begin(), y->end());
     return make_public_key("EC", [&](OSSL_PARAM_BLD* builder) {
@@ -103,7 +104,8 @@ EVP_PKEY* p256_key(Value key) {
     });
 }
 
-/// Null for a key that is none of ours: another use, another algorithm, damaged.
+/// Parses one JSON Web Key. Returns null if it is malformed, is not a signing key or uses an
+/// unsupported algorithm.
 KeyPtr read_key(Value key) {
     const std::string_view type = string_member(key, "kty");
     const std::string_view use = string_member(key, "use");
@@ -126,7 +128,8 @@ bool hmac_matches(const Token& token, const Bytes& secret) {
            CRYPTO_memcmp(token.signature.data(), wanted.data(), wanted.size()) == 0;
 }
 
-/// OpenSSL wants DER, a token has r and s one behind the other (RFC 7518 section 3.4).
+/// Converts a token's ECDSA signature, which is r followed by s (RFC 7518 section 3.4), to the DER
+/// form that OpenSSL needs.
 Bytes to_der(const Bytes& signature) {
     if (signature.size() != 2 * P256_BYTES) {
         return {};
@@ -195,7 +198,7 @@ Result<Keys, std::string> Keys::published(std::string_view jwks) {
 Keys::Answer Keys::check(const Token& token) const {
     Answer answer = Answer::unknown_key;
     for (const KeyPtr& key : keys_) {
-        // A key without a name may be any, and a token that names none may be of any.
+        // Key IDs are compared only if both the key and the token have one.
         if (key->algorithm != token.algorithm ||
             (!key->id.empty() && !token.key_id.empty() && key->id != token.key_id)) {
             continue;

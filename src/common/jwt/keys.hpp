@@ -1,4 +1,4 @@
-// Keys that tokens are signed with. Hides OpenSSL.
+// The keys that verify token signatures. This header hides OpenSSL from its users.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -12,23 +12,24 @@
 
 namespace otento::jwt {
 
-/// One or more keys of one origin. Immutable; copies share them.
+/// An immutable set of verification keys from one source. Copies share the same keys.
 class Keys {
   public:
-    /// HS256. @param secret  At least 32 bytes (RFC 7518 section 3.2).
+    /// Returns a key set that verifies HS256 tokens with `secret`, which must have at least 32
+    /// bytes (RFC 7518 section 3.2).
     [[nodiscard]] static Keys shared_secret(Bytes secret);
-    /// The RS256 and ES256 keys of a JWKS document (RFC 7517); others are passed over. An error
-    /// says what is wrong with it; having none of these is one.
+    /// Reads the RS256 and ES256 keys of a JWKS document (RFC 7517) and skips all others. Fails if
+    /// the document is malformed or has no usable key.
     [[nodiscard]] static Result<Keys, std::string> published(std::string_view jwks);
 
     enum class Answer {
         good,
-        forged,       ///< The signature is of none of them.
-        unknown_key,  ///< The token names a key that is not here, or an algorithm without keys.
+        forged,       ///< A matching key exists, but the signature does not verify.
+        unknown_key,  ///< No key has the token's key ID and algorithm.
     };
     [[nodiscard]] Answer check(const Token& token) const;
 
-    struct Key;  ///< Known to keys.cpp only.
+    struct Key;  ///< One verification key; defined in keys.cpp.
 
   private:
     explicit Keys(std::vector<std::shared_ptr<const Key>> keys);

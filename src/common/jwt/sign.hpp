@@ -1,4 +1,4 @@
-// Tokens by a shared secret (HS256, RFC 7518 section 3.2), for whoever asks a node.
+// Creates tokens signed with a shared secret (HS256, RFC 7518 section 3.2), for clients of a node.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -10,8 +10,9 @@ namespace otento::jwt {
 
 [[nodiscard]] Bytes hmac_sha256(BytesView secret, BytesView text);
 
-/// As geth's port for operators takes it: "iat" is its only claim.
-/// @param issued_at  Unix time in seconds; the token is good for the minute around it.
+/// Returns an HS256 token in the form that geth's authenticated port accepts, with "iat" as its
+/// only claim. `issued_at` is Unix time in seconds; the token is valid within a minute of that
+/// time.
 [[nodiscard]] std::string make_token(BytesView secret, int64_t issued_at);
 
 }  // namespace otento::jwt

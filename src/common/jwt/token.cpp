@@ -29,8 +29,8 @@ std::string string_of(Value object, std::string_view key) {
     return value && value->is_string() ? std::string(value->text()) : std::string();
 }
 
-/// A NumericDate may have a fraction (RFC 7519 section 2), which is cut. Absent is one thing, and
-/// something else than a time another.
+/// Reads the NumericDate claim `key` (RFC 7519 section 2) and drops any fraction. Returns nothing
+/// if the claim is absent, and an error if it is not a number.
 Result<std::optional<int64_t>, std::string> time_of(Value object, std::string_view key) {
     const auto value = object.find(key);
     if (!value) {
@@ -50,7 +50,8 @@ std::vector<std::string> audience_of(Value claims) {
     std::vector<std::string> out;
     auto value = claims.find("aud");
     if (!value) {
-        value = claims.find("client_id");  // Amazon Cognito's tokens for access name it so.
+        // Amazon Cognito's access tokens put the audience in this claim.
+        value = claims.find("client_id");
     }
     if (value && value->is_string()) {
         out.emplace_back(value->text());
@@ -85,7 +86,8 @@ Result<Token, std::string> read_token(std::string_view text) {
     }
     TRY(const auto header, read_part(text.substr(0, first), "header"));
     TRY(const auto claims, read_part(text.substr(first + 1, second - first - 1), "payload"));
-    // RFC 7515 4.1.11: what the sender wants understood and we do not understand is refused.
+    // RFC 7515 4.1.11 requires rejecting critical extensions that are not understood, and none is
+    // supported.
     if (header.root().find("crit")) {
         return Err("the token has critical extensions ('crit' header), which are not supported");
     }

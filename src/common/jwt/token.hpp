@@ -1,4 +1,4 @@
-// A JSON Web Token in its compact form (RFC 7515, 7519), taken apart and not yet believed.
+// Parses a JSON Web Token in compact form (RFC 7515, 7519), without verifying it.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -12,14 +12,15 @@
 
 namespace otento::jwt {
 
-/// Of providers' tokens with many groups; an HTTP header is no longer anyway.
+/// Maximum size of a token. It fits provider tokens that list many groups, and HTTP headers are not
+/// longer anyway.
 inline constexpr size_t TOKEN_BYTES_MAX = 16u << 10;
 
 struct Claims {
     std::string issuer;
     std::string subject;
     std::vector<std::string> audience;
-    // Seconds of Unix time.
+    // The iat, exp and nbf claims, as Unix time in seconds.
     std::optional<int64_t> issued_at = {};
     std::optional<int64_t> expires_at = {};
     std::optional<int64_t> not_before = {};
@@ -27,14 +28,15 @@ struct Claims {
 
 struct Token {
     std::string algorithm;
-    std::string key_id;  ///< Empty: not named.
+    std::string key_id;  ///< The header's key ID (kid); empty if it has none.
     Claims claims;
     std::string payload;  ///< All claims, as JSON.
     std::string signed_part;
     Bytes signature;
 };
 
-/// An error is a phrase for whoever sent it.
+/// Parses a token without checking its signature. An error message is suitable for the client that
+/// sent the token.
 [[nodiscard]] Result<Token, std::string> read_token(std::string_view text);
 
 }  // namespace otento::jwt

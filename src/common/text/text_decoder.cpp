@@ -14,7 +14,7 @@ constexpr size_t CHARACTER_BYTES_MAX = 4;
 constexpr std::string_view ZERO_BYTES =
     "found a zero byte: the file is damaged or is not a text file";
 
-/// Eight characters of ASCII, none of them zero.
+/// Returns true if the eight bytes at `bytes` are all ASCII and none is zero.
 bool is_plain(const char* bytes) noexcept {
     constexpr uint64_t ONES = 0x0101010101010101;
     constexpr uint64_t HIGH = 0x8080808080808080;
@@ -69,7 +69,8 @@ bool TextDecoder::feed(std::string_view bytes, bool last, std::string& out) {
         } else if (starts_with("\xfe\xff")) {
             encoding_ = Encoding::utf16_big;
         } else if (bytes.size() >= 2 && (bytes[0] == 0) != (bytes[1] == 0)) {
-            // No text in UTF-8 has a zero byte, and files of UTF-16 begin with ASCII.
+            // UTF-8 text has no zero bytes, and UTF-16 files normally start with an ASCII
+            // character, which has one.
             encoding_ = bytes[0] == 0 ? Encoding::utf16_big : Encoding::utf16_little;
         } else {
             encoding_ = Encoding::utf8;

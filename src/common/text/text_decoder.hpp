@@ -1,4 +1,4 @@
-// Bytes of a text file to UTF-8, piece by piece.
+// Incrementally decodes the bytes of a text file to UTF-8.
 #pragma once
 
 #include <string>
@@ -6,29 +6,32 @@
 
 namespace otento::text {
 
-/// Finds out the encoding by itself: UTF-8 or UTF-16, with a byte-order mark or without. All others
-/// cannot be told from each other and are refused.
+/// Decodes UTF-8 or UTF-16 text, with or without a byte-order mark, and detects the encoding
+/// automatically. Other encodings cannot be told apart reliably and are rejected.
 class TextDecoder {
   public:
-    /// Appends the text of the next bytes to `out`, without a mark, lines ended by \n.
-    /// @param last  No more bytes follow.
-    /// @return      False if the bytes are no such text: see trouble().
+    /// Decodes the next bytes and appends them to `out` as UTF-8, without a byte-order mark and
+    /// with \n line endings.
+    ///
+    /// @param last True if no more bytes follow.
+    /// @return False if the bytes are not valid text; error() then gives the reason.
     [[nodiscard]] bool feed(std::string_view bytes, bool last, std::string& out);
 
-    /// What is wrong and how to repair it, and the line it stands in.
+    /// Returns why decoding failed and how to fix the file. line() returns the line number of the
+    /// error.
     [[nodiscard]] const std::string& trouble() const noexcept { return trouble_; }
     [[nodiscard]] size_t line() const noexcept { return line_; }
 
   private:
     enum class Encoding { unknown, utf8, utf16_little, utf16_big };
 
-    /// Both return how many bytes they have taken.
+    /// Decodes `bytes` into `out` and returns the number of bytes consumed, as does take_utf16().
     size_t take_utf8(std::string_view bytes, bool last, std::string& out);
     size_t take_utf16(std::string_view bytes, bool last, std::string& out);
     void append_lines(std::string_view text, std::string& out);
 
     Encoding encoding_ = Encoding::unknown;
-    std::string rest_;  ///< Of the last bytes: a character that was cut.
+    std::string rest_;  ///< Incomplete character left over from the previous call to feed().
     bool after_return_ = false;
     size_t line_ = 1;
     std::string trouble_;

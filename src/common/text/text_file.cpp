@@ -17,7 +17,7 @@ namespace {
 
 constexpr size_t READ_BYTES = size_t{1} << 17;
 
-/// Closes on every way out.
+/// Owns a file descriptor and closes it on destruction.
 struct Descriptor {
     int fd;
     explicit Descriptor(int handle) : fd(handle) {}
@@ -38,8 +38,8 @@ std::string too_large(const std::string& path, size_t bytes_max) {
     return fmt::format("{}: the file is larger than the limit of {} MiB", path, bytes_max >> 20);
 }
 
-/// Why a file of this kind is not read; empty for files, for pipes (`<(command)` of a shell), for
-/// what somebody types, and for /dev/null, the usual way to say "nothing".
+/// Returns why this type of file cannot be read, or an empty string if it can. Regular files, pipes
+/// (a shell's `<(command)`), terminals and /dev/null can be read.
 std::string_view why_no_file(int fd, const struct stat& status) noexcept {
     if (S_ISREG(status.st_mode) || S_ISFIFO(status.st_mode)) {
         return {};
@@ -51,7 +51,7 @@ std::string_view why_no_file(int fd, const struct stat& status) noexcept {
     return nothing || ::isatty(fd) == 1 ? std::string_view{} : "is a device, not a file";
 }
 
-/// Hands over the content piece by piece until `take` says false.
+/// Passes the file's bytes to `take` in chunks until the file ends or `take` returns false.
 template <typename Take>
 Result<void, Error> read_bytes(const std::string& path, size_t bytes_max, const Take& take) {
     const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
@@ -145,7 +145,8 @@ bool file_exists(const std::string& path) {
 
 Result<void, Error> write_text_file(const std::string& path, const std::string& text,
                                     bool only_owner) {
-    // Beside the target and then renamed, so that a crash leaves the old file or the new one.
+    // Write a temporary file and rename it, so that a crash leaves either the old file or the new
+    // one.
     const std::string temporary = path + ".new";
     {
         const mode_t mode = only_owner ? 0600 : 0644;

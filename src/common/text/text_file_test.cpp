@@ -12,7 +12,8 @@ namespace {
 
 using namespace std::string_literals;
 
-/// As PowerShell writes it with `>`: little-endian, with a mark.
+/// Encodes `text` as UTF-16. The defaults match PowerShell's `>`: little-endian, with a byte-order
+/// mark.
 std::string utf16(std::u16string_view text, bool big = false, bool mark = true) {
     std::string out;
     const auto add = [&](char16_t unit) {
@@ -92,7 +93,8 @@ TEST(TextFile, refuses_at_once_what_is_no_file_of_the_kind) {
     {
         std::ofstream file(path);
     }
-    std::filesystem::resize_file(path, uintmax_t{1} << 40);  // A hole: takes no room.
+    // A sparse file, which uses no disk space.
+    std::filesystem::resize_file(path, uintmax_t{1} << 40);
     EXPECT_EQ(read_text_file(path).error().message,
               path + ": the file is larger than the limit of 16 MiB");
 }

@@ -21,7 +21,7 @@ ReadFault unreadable(std::string_view what) {
 Result<uint64_t, ReadFault> next_nonce(const ChainView& view, const Address& address) {
     TRY(const auto state, view.state_at(view.head_number()));
     if (!state) {
-        return Err(unreadable("the newest state"));  // It is never pruned.
+        return Err(unreadable("the newest state"));  // The head state is never pruned.
     }
     TRY(const auto account, state->account(address));
     return account ? account->nonce : 0;

@@ -5,7 +5,7 @@
 namespace otento::chain {
 namespace {
 
-constexpr std::string_view INDEX_END_KEY = "end";  // Above all buckets.
+constexpr std::string_view INDEX_END_KEY = "end";  // Sorts after the keys of all buckets.
 constexpr unsigned BUCKET_BITS = 9;
 constexpr unsigned FINGERPRINT_BITS = 32;
 constexpr unsigned OFFSET_BITS = 16;
@@ -13,15 +13,16 @@ constexpr size_t POSTING_SIZE = (FINGERPRINT_BITS + OFFSET_BITS) / 8;
 constexpr uint64_t STEP_BLOCKS_MAX = 1 << 18;  // Bounds the memory and the time of one find().
 static_assert(LogSegment::BLOCKS_MAX <= 1 << OFFSET_BITS);
 
-// Positions of terms. Every log has the empty value at the first.
+// The position codes of terms. Every log has a term with a zero value at ANY_LOG.
 constexpr uint64_t ANY_LOG = 1;
 constexpr uint64_t LOG_ADDRESS = 2;
 constexpr uint64_t FIRST_TOPIC = 3;
 
 using PostingsKey = std::array<uint8_t, 2 + 8>;
 
-/// Bucket and fingerprint, never 0. Part of the data format. Whoever makes terms collide has blocks
-/// looked at in vain, as by emitting the term itself.
+/// Hashes a term to its bucket and fingerprint; the result is never 0. This function is part of the
+/// data format. A deliberate collision only causes extra blocks to be searched, which emitting the
+/// term itself would also do.
 [[nodiscard]] uint64_t term_of(uint64_t position, const Hash& value) noexcept {
     constexpr uint64_t GOLDEN_RATIO = 0x9e3779b97f4a7c15;
     uint64_t hash = position * GOLDEN_RATIO;
@@ -44,8 +45,9 @@ void sort_unique(std::vector<uint64_t>& values) {
     values.erase(std::unique(values.begin(), values.end()), values.end());
 }
 
-/// A block needs one term of each list. Those that few blocks have come first: as a rule an event's
-/// arguments are rarer than its contract, and that is rarer than its signature.
+/// Returns one list of alternative terms for each condition of `query`; a block must have one term
+/// from every list. The most selective lists come first: event arguments are usually rarer than the
+/// contract, which is rarer than the event signature.
 [[nodiscard]] std::vector<std::vector<uint64_t>> terms_of(const LogQuery& query) {
     std::vector<std::vector<uint64_t>> out;
     const auto add = [&out](uint64_t position, const auto& alternatives) {
@@ -167,7 +169,7 @@ std::optional<LogCandidates> LogIndex::find(uint64_t from, uint64_t to,
     return out;
 }
 
-/// The blocks that have one of the terms, in the segments that reach into the range.
+/// Returns the blocks that have any of the terms, from all segments that overlap the range.
 std::optional<LogIndex::Hits> LogIndex::scan(uint64_t from, uint64_t to, const Terms& any) const {
     Hits out;
     std::vector<uint64_t> blocks;
@@ -196,7 +198,8 @@ std::optional<LogIndex::Hits> LogIndex::scan(uint64_t from, uint64_t to, const T
     return out;
 }
 
-/// Leaves the blocks that have one of these terms, too; false if that cannot be read.
+/// Removes the blocks that have none of the terms from `hits`. Returns false if the index cannot be
+/// read.
 bool LogIndex::narrow(Hits& hits, const Terms& any) const {
     std::vector<uint64_t> having;
     for (auto& [segment, blocks] : hits) {

@@ -1,10 +1,11 @@
-// An inverted index from addresses and topics to the blocks whose logs have them (docs/adr/0018).
+// An inverted index from log addresses and topics to the blocks that contain them (docs/adr/0018).
+// Blocks are indexed one segment at a time. A term is an address or topic together with its
+// position in a log; it hashes to a bucket and a fingerprint.
 //
-// Blocks are indexed a segment at a time. A term, which is a value at its position in a log, hashes
-// to a bucket and a fingerprint. Column `log_index`, all numbers big-endian:
-//   bucket (2) || last block of the segment (8) -> postings, sorted: fingerprint (4) || how far the
-//                                                  block is below the last one (2)
-//   "end"                                       -> first block that is not indexed (8)
+// Layout of the column `log_index`, with sizes in bytes and all numbers big-endian:
+// - The key bucket (2) || last block of the segment (8) holds sorted postings, each fingerprint (4)
+// || distance below that last block (2).
+// - The key "end" holds the first block that is not indexed (8).
 #pragma once
 
 #include <ledger/chain/log_query.hpp>
@@ -14,20 +15,20 @@
 
 namespace otento::chain {
 
-/// The postings of blocks that follow each other, until they are written together.
+/// Collects the index entries (postings) of consecutive blocks until they are written together.
 class LogSegment {
   public:
-    /// What is not in the index is searched by blooms and receipts: these bound that to
-    /// milliseconds.
+    /// Size limits of a segment. Blocks that are not indexed yet are searched by bloom filter and
+    /// receipts, and these limits keep that search to milliseconds.
     static constexpr uint64_t BLOCKS_MAX = 2048;
     static constexpr size_t LOGS_MAX = 16'384;
 
     explicit LogSegment(uint64_t first) noexcept : first_(first) {}
 
-    /// @param number  Of the log's block, below limit().
+    /// Adds a log of block `number`, which must be below limit().
     void add(uint64_t number, const types::Log& log);
 
-    /// First block that has no room in it.
+    /// Returns the first block that does not fit in this segment.
     [[nodiscard]] uint64_t limit() const noexcept { return first_ + BLOCKS_MAX; }
     [[nodiscard]] bool has_enough_logs() const noexcept { return logs_ >= LOGS_MAX; }
 
@@ -35,28 +36,33 @@ class LogSegment {
     friend class LogIndex;
     uint64_t first_;
     size_t logs_ = 0;
-    std::vector<uint64_t> postings_;      ///< Term, and in the low 16 bits the block less `first_`.
-    std::array<uint64_t, 256> recent_{};  ///< Postings by a byte of theirs: most of them repeat.
+    /// Each entry is a term, with the block's offset from `first_` in the low 16 bits.
+    std::vector<uint64_t> postings_;
+    /// A small cache of recent postings that filters out most duplicates.
+    std::array<uint64_t, 256> recent_{};
 };
 
-/// Thread-safe; one writer. What cannot be read is reported as damage of the store.
+/// The stored log index. Any thread may read it, but only one may append. Unreadable records are
+/// reported to the store as damage.
 class LogIndex {
   public:
-    /// @param kv  Outlives the index.
+    /// Opens the index in `column` of `kv`, which must outlive it.
     LogIndex(database::KeyValueStore& kv, database::ColumnId column) noexcept
         : kv_(kv), column_(column) {}
 
-    /// First block that is not indexed; empty if that cannot be read.
+    /// Returns the first block that is not indexed, or nothing if that record cannot be read.
     [[nodiscard]] std::optional<uint64_t> end() const;
-    /// A step from `from` towards `to`; empty where the index cannot tell.
+    /// Returns the blocks that may match `query` in the first part of the range `from` to `to`.
+    /// Returns nothing if `from` is not indexed or the index cannot be read.
     [[nodiscard]] std::optional<LogCandidates> find(uint64_t from, uint64_t to,
                                                     const LogQuery& query) const;
-    /// @param segment  Begins at end(), and has all logs of the blocks up to `last`.
+    /// Writes `segment`, which must start at end() and hold all logs up to and including block
+    /// `last`.
     [[nodiscard]] database::StoreResult<void> append(const LogSegment& segment, uint64_t last);
 
   private:
     using Terms = std::vector<uint64_t>;
-    /// Blocks by the last one of their segment.
+    /// Candidate blocks, grouped by the last block of their segment.
     using Hits = std::map<uint64_t, std::vector<uint64_t>>;
 
     [[nodiscard]] std::optional<Hits> scan(uint64_t from, uint64_t to, const Terms& any) const;
@@ -68,8 +74,8 @@ class LogIndex {
     database::ColumnId column_;
 };
 
-/// Appends the blocks that a record of the segment ending at `last` names for a fingerprint; false
-/// if it is malformed.
+/// Appends to `out` the blocks that `record` lists for `fingerprint`. `last` is the last block of
+/// the record's segment. Returns false if the record is malformed.
 [[nodiscard]] bool decode_postings(BytesView record, uint64_t last, uint32_t fingerprint,
                                    std::vector<uint64_t>& out);
 

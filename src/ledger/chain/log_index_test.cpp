@@ -1,4 +1,4 @@
-// Searches for logs in a real chain, with and without the index, against a plain walk through all
+// Compares log searches on a real chain, with and without the index, with a plain scan of all
 // receipts.
 #include <ledger/chain/log_indexer.hpp>
 
@@ -20,12 +20,12 @@ Hash topic(uint64_t value) {
 
 class LogSearch : public ::testing::Test {
   protected:
-    /// Block, transaction's index and hash, log's index, topics.
+    /// One found log: its block, transaction index, transaction hash, log index and topics.
     using Match = std::tuple<uint64_t, size_t, Hash, uint64_t, std::vector<Hash>>;
 
     LogSearch() {
         open();
-        // LOG2 of the two words of the call data.
+        // The contract emits LOG2 with the two words of the call data as topics.
         const Bytes code = testing::deployer(*from_hex("60203560003560006000a2"));
         add({testing::creation(sender, 0, code), testing::creation(sender, 1, code)});
     }
@@ -56,7 +56,7 @@ class LogSearch : public ::testing::Test {
         ASSERT_TRUE(chain->commit(*built, number));
         blocks.push_back((*built)->executed());
     }
-    /// A block whose logs, without topics, end a segment.
+    /// Adds a block with enough logs, all without topics, to fill a segment.
     void add_crowded() {
         static_assert(LogSegment::LOGS_MAX == 0x4000);
         const Bytes loop = *from_hex("6140005b60006000a06001900380600357");
@@ -149,13 +149,13 @@ TEST_F(LogSearch, finds_what_a_walk_finds_however_far_the_index_is) {
 
 TEST_F(LogSearch, the_index_names_only_blocks_with_every_term_at_its_position) {
     add({emit(0, 1, 2)});
-    add({emit(0, 2, 1)});  // The same bloom.
+    add({emit(0, 2, 1)});  // Swapped topics give the same bloom filter.
     add({emit(1, 1, 2)});
     while (chain->head_number() < LogSegment::BLOCKS_MAX - 2) {
         add({});
     }
-    add({emit(0, 1, 2)});  // The last one of the segment,
-    add({emit(0, 1, 2)});  // and the first one after it.
+    add({emit(0, 1, 2)});  // The last block of the segment.
+    add({emit(0, 1, 2)});  // The first block after the segment.
     index_all();
     const LogQuery query({contract(0)}, {{topic(1)}, {topic(2)}});
     const LogCandidates step = chain->view()->log_candidates(0, chain->head_number(), query);
@@ -202,7 +202,8 @@ TEST_F(LogSearch, damaged_receipts_are_an_error_and_hold_the_index_up_until_they
     EXPECT_EQ(index().find(0, 4, query)->blocks, std::vector<uint64_t>{2});
 }
 
-/// The bytes were worked out apart from this code, by the formula in term_of().
+/// Pins the stored format. The expected bytes were computed independently from the formula in
+/// term_of().
 TEST_F(LogSearch, the_format_of_the_index_stays) {
     LogSegment segment(0);
     segment.add(3, {.address = {}, .topics = {topic(1)}, .data = {}});

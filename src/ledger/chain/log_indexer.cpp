@@ -17,7 +17,7 @@ Result<bool, std::string> LogIndexer::step(uint64_t head) {
         segment_.emplace(next_);
     }
     if (auto read = read_up_to(head); !read) {
-        segment_.reset();  // It may hold a part of a block.
+        segment_.reset();  // The segment may hold only part of a block.
         return Err(std::move(read).error());
     }
     if (next_ < segment_->limit() && !segment_->has_enough_logs()) {
@@ -31,9 +31,10 @@ Result<bool, std::string> LogIndexer::step(uint64_t head) {
     return next_ <= head;
 }
 
-/// Or until the segment is full.
+/// Adds logs to the current segment up to block `head`, or until the segment is full.
 Result<void, std::string> LogIndexer::read_up_to(uint64_t head) {
-    constexpr uint64_t HEADERS_AT_ONCE = 128;  // A few large blocks may fill it.
+    // Small, because a few large blocks can fill the segment.
+    constexpr uint64_t HEADERS_AT_ONCE = 128;
     const LogQuery all({}, {});
     const uint64_t end = std::min(head + 1, segment_->limit());
     while (next_ < end) {

@@ -1,6 +1,6 @@
-// Fills the index of logs from the stored receipts, behind the head and on a thread of its own. So
-// commits do not wait for it, and chains that were imported, fetched or written by an earlier
-// release get theirs in the same way.
+// Builds the log index from stored receipts on a background thread, behind the head. Commits
+// therefore do not wait for it, and chains that were imported, downloaded or written without an
+// index are indexed in the same way.
 #pragma once
 
 #include <ledger/chain/log_index.hpp>
@@ -12,23 +12,25 @@ namespace otento::chain {
 
 struct ViewSource;
 
-/// From Chain::log_indexer(); one for a chain. Keeps the chain's store open.
+/// Builds a chain's log index step by step. Create one per chain with Chain::log_indexer(). It
+/// keeps the chain's store open.
 class LogIndexer {
   public:
     explicit LogIndexer(std::shared_ptr<ViewSource> source) noexcept : source_(std::move(source)) {}
 
-    /// Works towards block `head`, for one segment at most. Waits while old blocks are missing.
-    /// After an error the next step tries the same again.
-    /// @return  Whether there is more to do at once.
+    /// Indexes at most one segment on the way to block `head`. Does nothing while old blocks are
+    /// still missing. After an error, the next call retries the same segment. Returns true if more
+    /// work is ready now.
     [[nodiscard]] Result<bool, std::string> step(uint64_t head);
-    /// First block that it has not looked at.
+    /// Returns the first block that the indexer has not read yet.
     [[nodiscard]] uint64_t next() const noexcept { return next_; }
 
   private:
     [[nodiscard]] Result<void, std::string> read_up_to(uint64_t head);
 
     std::shared_ptr<ViewSource> source_;
-    std::optional<LogSegment> segment_;  ///< Empty: it begins where the index ends.
+    /// The segment being filled. If empty, the next one starts where the index ends.
+    std::optional<LogSegment> segment_;
     uint64_t next_ = 0;
 };
 

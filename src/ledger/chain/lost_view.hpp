@@ -1,5 +1,6 @@
-// The view of a node whose chain is lost and on its way again: it knows which chain it is, and that
-// it can say nothing about it. An empty chain would deny every transaction there ever was.
+// The chain view of a node that has lost its chain database and is downloading it again. It knows
+// the chain's configuration but fails every query. An empty chain would wrongly report that past
+// transactions do not exist.
 #pragma once
 
 #include <ledger/chain/chain_view.hpp>
@@ -8,8 +9,8 @@ namespace otento::chain {
 
 class LostView final : public ChainView {
   public:
-    /// @param genesis  A view of the chain from which all is missing.
-    /// @param why      One sentence for whoever asks.
+    /// `genesis` is a view of the same chain with only its genesis block. `why` is the error
+    /// message that queries return.
     LostView(std::shared_ptr<const ChainView> genesis, std::string why)
         : genesis_(std::move(genesis)), why_(std::move(why)) {}
 

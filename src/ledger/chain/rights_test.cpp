@@ -1,4 +1,5 @@
-// Who may do what holds for blocks: the builder leaves out what the verifier would refuse.
+// Tests that permissions apply to blocks: the builder leaves out the transactions that a verifier
+// would reject.
 #include <ledger/chain/testing/fixture.hpp>
 #include <ledger/permission_genesis/testing/test_chain.hpp>
 
@@ -19,7 +20,7 @@ class ChainRights : public ::testing::Test {
         genesis_.config.permissions = test_chain_.rules;
         chain_ = testing::open_chain(folder_.path("chain"), genesis_);
     }
-    /// The administrator gives somebody a role.
+    /// Returns a transaction in which the administrator assigns a role to `to`.
     types::RecoveredPtr grant(uint64_t nonce, const Address& to) const {
         return testing::message(
             key(1), nonce, test_chain_.rules->facade,
@@ -98,7 +99,7 @@ TEST_F(ChainRights, the_state_of_the_block_before_decides) {
         testing::build(*chain_, nullptr, {make_role(0), grant(1, key(2).address), pays(0)}, 10);
     ASSERT_EQ(first->executed()->tx_hashes.size(), 2u) << "not in the block that grants it";
     EXPECT_TRUE(first->executed()->receipts[1].success);
-    // On a block that is not committed yet, and by those who check.
+    // The new role applies on top of an uncommitted parent, for both the builder and the verifier.
     const PendingPtr second = testing::build(*chain_, first, {pays(0)}, 11);
     ASSERT_TRUE(second);
     const std::unique_ptr<Chain> other = testing::open_chain(folder_.path("other"), genesis_);

@@ -1,4 +1,4 @@
-// Reads what stands behind `otento`, for the node and for every subcommand alike.
+// Parses the command line of `otento`, for the node and for every subcommand.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -14,44 +14,49 @@
 
 namespace otento::config {
 
-/// As given; what was left out follows from the rest (settle_raft_times).
+/// The Raft timeouts that the user set. settle_raft_times() derives the missing ones from them.
 struct RaftTimes {
     std::optional<uint32_t> election_min_ms;
     std::optional<uint32_t> election_max_ms;
     std::optional<uint32_t> heartbeat_ms;
 };
 
-/// What a command line came to.
+/// The parsed command line of `otento`.
 struct CommandLine : cli::Arguments {
     NodeOptions options;
     ToolOptions tool;
     RaftTimes raft_times;
 };
 
-/// `otento` and its subcommands.
+/// Returns the description of `otento` and its subcommands.
 [[nodiscard]] const cli::Program& program() noexcept;
-/// Null if there is none of that name; the program itself has the empty one.
+/// Returns the subcommand called `name`, or null if there is none. The empty name selects the
+/// program itself.
 [[nodiscard]] const cli::Command* find_subcommand(std::string_view name) noexcept;
 
-/// @param args       Without the program's name; `--config FILE` is read first.
-/// @param subcommand  Which one it is if the words do not name one; empty: the node.
+/// Parses the command line. A `--config` file is applied first, so flags override it.
+///
+/// @param args The arguments, without the program's name.
+/// @param subcommand The subcommand to assume if `args` names none; empty means running the node.
 [[nodiscard]] Result<CommandLine, Error> parse_command_line(std::span<const std::string> args,
                                                             std::string_view subcommand = {});
 
-/// Applies a TOML file. A key is a flag's name (`networkid = 10`, `[http] port = 8545`) or the
-/// place geth's `dumpconfig` gives it (`[Node] HTTPPort`, `[Eth] NetworkId`).
+/// Applies TOML settings to `out`. A key is either a flag's name (`networkid = 10`, `[http] port =
+/// 8545`) or the key that geth's `dumpconfig` writes (`[Node] HTTPPort`, `[Eth] NetworkId`).
 [[nodiscard]] Result<void, Error> apply_toml(CommandLine& out, std::string_view toml);
-/// The error names the file.
+/// Reads the TOML file at `path` and applies its settings to `out`. An error includes the file
+/// name.
 [[nodiscard]] Result<void, Error> apply_toml_file(CommandLine& out, const std::string& path);
 
-/// Gives election timeouts and heartbeat values that fit those that were given, and refuses what no
-/// cluster can run with.
+/// Derives the election timeouts and the heartbeat interval that the user left out from those that
+/// were set. Rejects combinations with which a cluster cannot work.
 [[nodiscard]] Result<void, Error> settle_raft_times(CommandLine& line);
 
-/// What `--help` prints: of the whole program, or of one subcommand.
+/// Returns the `--help` text of `otento` or of one of its subcommands.
 [[nodiscard]] std::string help_text(const cli::Command& command);
 
-/// geth's --verbosity for our logger: 0 and 1 error, 2 warn, 3 info, 4 debug, above trace.
+/// The logger's levels. log_level() maps geth's --verbosity to them: 0 and 1 to error, 2 to warn, 3
+/// to info, 4 to debug and higher values to trace.
 enum class LogLevel { error, warn, info, debug, trace };
 [[nodiscard]] LogLevel log_level(int verbosity) noexcept;
 

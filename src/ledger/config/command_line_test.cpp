@@ -10,7 +10,7 @@
 namespace otento::config {
 namespace {
 
-/// The line split at spaces, as a shell would.
+/// Splits `line` at spaces, as a shell would, and parses it.
 Result<CommandLine, Error> parse_line(const std::string& line) {
     std::vector<std::string> args;
     std::istringstream in(line);
@@ -51,7 +51,7 @@ TEST(CommandLine, start_line_of_a_quorum_node) {
     EXPECT_EQ(options.unlock, (std::vector<std::string>{"0", "1"}));
     EXPECT_TRUE(options.permissioned);
     EXPECT_TRUE(line->positional.empty());
-    // One line for each flag that means something else now: nodiscover, syncmode, nousb.
+    // There is one notice for each ignored flag: nodiscover, syncmode and nousb.
     EXPECT_EQ(line->notices.size(), 3u);
 }
 
@@ -163,7 +163,7 @@ TEST(CommandLine, file_is_read_first_wherever_its_flag_stands) {
     EXPECT_FALSE(parse_line("--config " + folder.path() + "/absent"));
 }
 
-/// Words as they are handed over, whatever is in them.
+/// Parses `words` exactly as given, without splitting them at spaces.
 Result<CommandLine, Error> parse_words(const std::vector<std::string>& words) {
     return parse_command_line(words);
 }

@@ -1,4 +1,5 @@
-// Where things lie in a data directory; GoQuorum's places, so that an operator recognises them.
+// The paths inside a node's data directory. They follow GoQuorum's layout, so that operators
+// recognise them.
 #pragma once
 
 #include <string>
@@ -10,24 +11,31 @@ struct Datadir {
     [[nodiscard]] std::string geth() const { return root + "/geth"; }
     [[nodiscard]] std::string chain() const { return geth() + "/chaindata"; }
     [[nodiscard]] std::string genesis() const { return geth() + "/genesis.json"; }
-    /// Of tokens for the operators' port.
+    /// Returns the path of the secret that signs tokens for the operator port (--authrpc).
     [[nodiscard]] std::string jwt_secret() const { return geth() + "/jwtsecret"; }
     [[nodiscard]] std::string joined() const { return geth() + "/joined"; }
-    /// The state of another member, on its way in or out.
+    /// Returns the directory for a state that is being downloaded from another member. outgoing()
+    /// holds a state that is being sent.
     [[nodiscard]] std::string incoming() const { return geth() + "/chaindata.incoming"; }
     [[nodiscard]] std::string outgoing() const { return geth() + "/chaindata.outgoing"; }
-    /// The chain whose place a fetched state has taken, while its blocks are of use.
+    /// Returns the directory of the chain database that a downloaded state replaced. It is kept
+    /// while its blocks are still useful.
     [[nodiscard]] std::string former_chain() const { return geth() + "/chaindata.former"; }
-    /// Marks that our state is too old for the others' logs.
+    /// Returns the path of a marker file. It exists if this node is too far behind for the other
+    /// members' logs and must download their state.
     [[nodiscard]] std::string fetch_wanted() const { return geth() + "/fetch-wanted"; }
     [[nodiscard]] std::string journal() const { return geth() + "/transactions.journal"; }
-    /// Exists while an etcd has the ledger's log: what Raft needs to go on.
+    /// Returns the path of a file that exists while etcd orders the blocks. It holds what Raft
+    /// needs to take over again.
     [[nodiscard]] std::string ordered_elsewhere() const { return geth() + "/ordered-by-etcd"; }
-    /// Where the raft log of a ledger begins that etcd has ordered before.
+    /// Returns the path of the file that records where the Raft log starts after a migration from
+    /// etcd.
     [[nodiscard]] std::string raft_base() const { return geth() + "/raft-base"; }
-    /// Written by `otento restore`: the generation of the cluster that this node will bootstrap.
+    /// Returns the path of the file in which `otento restore` records the generation of the cluster
+    /// that this node will bootstrap.
     [[nodiscard]] std::string generation() const { return geth() + "/generation"; }
-    /// What other members have accepted and this one has written down, too.
+    /// Returns the path of the journal with this node's copies of transactions that other members
+    /// accepted.
     [[nodiscard]] std::string copies() const { return geth() + "/copies.journal"; }
 };
 

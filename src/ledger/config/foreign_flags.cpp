@@ -1,5 +1,5 @@
-// Flags of GoQuorum (up to 24.4) and geth that have nothing to do here, with the line that says so,
-// and those without which a start would be dangerous.
+// Flags of GoQuorum (up to 24.4) and geth that Otento does not implement. Each is either ignored
+// with a notice or, if ignoring it would be unsafe, rejected.
 #include <ledger/config/flags.hpp>
 
 #include <utility>
@@ -11,7 +11,7 @@ using cli::Flag;
 using cli::ValueKind;
 using Names = std::vector<std::string_view>;
 
-/// Accepted with a word on what they mean here.
+/// Adds flags that are accepted but ignored. Using one prints `notice`.
 void add_ignored(std::vector<Flag>& out, ValueKind kind, std::string_view notice, Names names) {
     out.push_back({.names = std::move(names), .value = kind, .notice = notice});
 }
@@ -209,7 +209,7 @@ void add_interfaces(std::vector<Flag>& out) {
                 {"iterative", "nostorage", "nocode", "incompletes", "preload.disable"});
 }
 
-/// Better to stop than to go on without them.
+/// Adds the flags that are rejected because ignoring them would be unsafe.
 void add_dangerous(std::vector<Flag>& out) {
     add_refused(out, ValueKind::toggle,
                 "Otento runs private networks only; initialise it with your own genesis file",

@@ -1,5 +1,5 @@
-// Every flag that GoQuorum 24.4 takes (its --help, geth 1.10.3 below it), with a value out of a
-// start script.
+// A flag from the --help of GoQuorum 24.4 (based on geth 1.10.3), with a typical value from a start
+// script.
 #include <ledger/config/flags.hpp>
 
 #include <fmt/core.h>
@@ -10,7 +10,7 @@ namespace {
 
 struct Example {
     std::string_view name;
-    std::string_view value = {};  ///< Empty: a switch.
+    std::string_view value = {};  ///< Empty for a boolean flag.
 };
 
 constexpr Example GOQUORUM[] = {
@@ -239,7 +239,7 @@ constexpr Example GOQUORUM[] = {
     {"istanbul.blockperiod", "1"},
 };
 
-/// Starting without what these ask for would do harm.
+/// Flags that must be rejected because ignoring them would be unsafe.
 constexpr Example REFUSED[] = {
     {"mainnet"},
     {"ropsten"},
@@ -270,12 +270,12 @@ TEST(ForeignFlags, every_flag_of_goquorum_is_served_or_says_what_it_means_here) 
         const cli::Flag* const flag = cli::find_flag(flags, example.name, *find_subcommand(""));
         ASSERT_NE(flag, nullptr) << example.name;
         if (example.name == "config") {
-            continue;  // Wants a file that is there.
+            continue;  // This flag needs an existing file.
         }
         const auto line = parse_example(example);
         ASSERT_TRUE(line) << example.name << ": " << line.error().message;
         EXPECT_TRUE(line->positional.empty()) << example.name << " takes no value";
-        // It is in the help, or has said a word.
+        // Each flag is either listed in the help or prints a notice.
         EXPECT_EQ(line->notices.size(), flag->help.empty() ? 1u : 0u) << example.name;
     }
 }

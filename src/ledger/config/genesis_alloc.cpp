@@ -45,7 +45,8 @@ Result<void, Error> GenesisAllocReader::read(const JsonInput& accounts) {
         TRY(auto account, read_account(entry));
         entries.push_back({*address, entries.size(), std::move(account), entry});
     }
-    // In order, neighbours go the same way through the tree: half the time for a million accounts.
+    // Inserting in sorted order halves the time for a million accounts, because consecutive
+    // insertions touch the same map nodes.
     std::ranges::sort(entries, [](const Entry& a, const Entry& b) {
         return std::tie(a.address, a.position) < std::tie(b.address, b.position);
     });

@@ -1,4 +1,4 @@
-// `alloc` of a genesis document: the accounts that a chain begins with.
+// Reads the `alloc` section of a genesis file, which lists the chain's initial accounts.
 #pragma once
 
 #include <ledger/config/genesis_values.hpp>
@@ -10,8 +10,8 @@ class GenesisAllocReader {
   public:
     explicit GenesisAllocReader(GenesisNotices& notices) : notices_(notices) {}
 
-    /// Takes an object of accounts by address, some or all of them. Of an address that stands in
-    /// the file twice the last entry counts, as in geth.
+    /// Reads a JSON object that maps addresses to accounts. It may be called repeatedly with parts
+    /// of `alloc`. If an address appears twice, the last entry is used, as in geth.
     [[nodiscard]] Result<void, Error> read(const JsonInput& accounts);
 
     [[nodiscard]] std::map<Address, types::GenesisAccount> take() { return std::move(accounts_); }

@@ -1,4 +1,4 @@
-// What a genesis document says that no node of ours can run.
+// Rejects genesis configurations that Otento cannot run.
 #include <ledger/config/genesis.hpp>
 #include <ledger/config/genesis_forks.hpp>
 
@@ -26,9 +26,9 @@ Result<void, Error> validate_genesis(const types::Genesis& genesis, bool public_
     const ForkField* before = nullptr;
     for (const auto& fork : fork_fields()) {
         const auto at = config.forks.*fork.field;
-        // GoQuorum of 1.8.18 has Constantinople without Petersburg, and Petersburg may be left out
-        // before it. Up to 21.1 nobody checked the order: old files have no Homestead, and EIP-155
-        // where they like.
+        // GoQuorum based on geth 1.8.18 has Constantinople without Petersburg, so Petersburg is
+        // optional. GoQuorum did not check the fork order up to 21.1, so old files may lack
+        // Homestead and schedule EIP-155 at any block.
         const bool free_place = classic && (fork.field == &types::ForkSchedule::homestead_block ||
                                             fork.field == &types::ForkSchedule::eip155_block);
         const bool optional = fork.field == &types::ForkSchedule::petersburg_block;

@@ -20,7 +20,7 @@ constexpr uint64_t KIB = 1024;
 constexpr uint64_t DEFAULT_CODE_SIZE = 24 * KIB;
 constexpr std::string_view CODE_SIZE_BOUNDS = "Genesis max code size must be between 24 and 128";
 
-/// Keys of `config` that other nodes know and that change nothing here.
+/// Keys of `config` that other clients use and that Otento accepts without a warning.
 constexpr std::string_view KEYS_WITHOUT_MEANING[] = {
     "eip150Hash",
     "muirGlacierBlock",
@@ -46,14 +46,15 @@ std::string lowered(std::string_view text) {
     return out;
 }
 
-/// `bpo1Time` and its successors: forks that change nothing but blob limits (EIP-7892).
+/// Returns true for `bpo1Time` and its successors, the forks that change only blob limits
+/// (EIP-7892).
 bool is_blob_fork_time(std::string_view key) {
     const std::string name = lowered(key);
     return name.size() == 8 && name.starts_with("bpo") && name[3] >= '1' && name[3] <= '9' &&
            name.ends_with("time");
 }
 
-/// GoQuorum ends at Berlin, whatever its version.
+/// Returns true if `fork` comes after Berlin, the last fork that any GoQuorum version supports.
 bool is_behind_berlin(const ForkField& fork) noexcept {
     return fork.by_time || fork.name == "london" || fork.name == "paris";
 }
@@ -62,7 +63,8 @@ bool is(const JsonInput& member, std::string_view key) noexcept {
     return equal_ignoring_case(member.key(), key);
 }
 
-/// Nothing between quotes is no height: a fork would be active from block 0 on.
+/// Parses a block number or time. Rejects an empty string, which would otherwise mean 0 and
+/// activate a fork at genesis.
 Result<uint64_t, Error> height_of(const JsonInput& field) {
     if (field.is_string() && field.text().empty()) {
         return Err(field.error("expected a number, got \"\""));
@@ -73,7 +75,8 @@ Result<uint64_t, Error> height_of(const JsonInput& field) {
 Result<uint64_t, Error> kib_of(const JsonInput& field, std::string_view bounds, uint64_t low) {
     TRY(const auto kib, number64_of(field));
     if (kib == 0) {
-        return low == 32 ? 64 * KIB : low * KIB;  // GoQuorum's defaults for "not given".
+        // GoQuorum treats 0 as unset and uses these defaults.
+        return low == 32 ? 64 * KIB : low * KIB;
     }
     if (kib < low || kib > 128) {
         return Err(field.error(bounds));
@@ -117,7 +120,7 @@ Result<void, Error> GenesisConfigReader::read_field(const JsonInput& field) {
     return {};
 }
 
-/// Forks by number or time; false for a key of another kind.
+/// Reads `field` if it belongs to the fork schedule. Returns false for any other key.
 Result<bool, Error> GenesisConfigReader::read_schedule(const JsonInput& field) {
     for (const ForkField& fork : fork_fields()) {
         if (is(field, fork.key)) {
@@ -149,7 +152,7 @@ Result<bool, Error> GenesisConfigReader::read_schedule(const JsonInput& field) {
     return true;
 }
 
-/// Of KEYS_WITHOUT_MEANING those that mean something on Ethereum's own chains.
+/// Reads `field` if it is one of the KEYS_WITHOUT_MEANING that matter on public Ethereum chains.
 void GenesisConfigReader::read_ethereum_field(const JsonInput& field) {
     types::EthereumOptions& ethereum = config_.ethereum;
     if (std::ranges::any_of(BOMB_FORK_KEYS, [&](std::string_view key) { return is(field, key); })) {
@@ -163,7 +166,7 @@ void GenesisConfigReader::read_ethereum_field(const JsonInput& field) {
     }
 }
 
-/// False for a key of another kind.
+/// Reads `field` if it is one of GoQuorum's own keys. Returns false for any other key.
 Result<bool, Error> GenesisConfigReader::read_quorum_field(const JsonInput& field) {
     if (is(field, "isQuorum")) {
         TRY(const bool is_quorum, boolean_of(field));
@@ -195,7 +198,8 @@ Result<bool, Error> GenesisConfigReader::read_quorum_field(const JsonInput& fiel
     return true;
 }
 
-/// GoQuorum 2.6 and later: ascending list of {block, size}; wins over maxCodeSize.
+/// Reads maxCodeSizeConfig (GoQuorum 2.6 and later), an ascending list of {block, size} that
+/// overrides maxCodeSize.
 Result<void, Error> GenesisConfigReader::read_code_sizes(const JsonInput& list) {
     TRY_VOID(list.want(JsonKind::array));
     for (const JsonInput entry : list) {
@@ -216,7 +220,8 @@ Result<void, Error> GenesisConfigReader::read_code_sizes(const JsonInput& list) 
     return {};
 }
 
-/// GoQuorum 22.4 and later: what changes at a height. Only two things concern blocks.
+/// Reads `transitions` (GoQuorum 22.4 and later), a list of rule changes by block number. Only
+/// contractsizelimit and gasPriceEnabled affect blocks.
 Result<void, Error> GenesisConfigReader::read_transitions(const JsonInput& list) {
     TRY_VOID(list.want(JsonKind::array));
     for (const JsonInput entry : list) {
@@ -243,7 +248,8 @@ Result<void, Error> GenesisConfigReader::read_transitions(const JsonInput& list)
     return {};
 }
 
-/// EIP-7840: limits by name of the fork that brings them; its time stands in `<name>Time`.
+/// Reads blobSchedule (EIP-7840), the blob limits by fork name. The `<name>Time` key gives each
+/// fork's activation time.
 Result<void, Error> GenesisConfigReader::read_blob_schedule(const JsonInput& schedule) {
     TRY_VOID(schedule.want(JsonKind::object));
     for (const JsonInput entry : schedule) {
@@ -322,7 +328,8 @@ Result<void, Error> GenesisConfigReader::read_otento(const JsonInput& otento) {
     return {};
 }
 
-/// Ethereum's own chains have what no GoQuorum chain has: London or a merge.
+/// Determines the rule set. A public Ethereum chain is recognised by the London fork or the merge,
+/// which no GoQuorum chain has.
 RuleSet GenesisConfigReader::rule_set() const {
     if (have_otento_) {
         return have_classic_ ? RuleSet::classic : RuleSet::otento;
@@ -331,7 +338,7 @@ RuleSet GenesisConfigReader::rule_set() const {
     return ethereum && !have_is_quorum_ ? RuleSet::ethereum : RuleSet::classic;
 }
 
-/// Names whose time is scheduled, by ascending time.
+/// Returns the blob limits of the forks that have an activation time, earliest first.
 std::vector<types::BlobParams> GenesisConfigReader::blob_schedule() const {
     std::vector<types::BlobParams> out;
     for (auto [name, params] : blobs_) {
@@ -346,7 +353,7 @@ std::vector<types::BlobParams> GenesisConfigReader::blob_schedule() const {
     return out;
 }
 
-/// One schedule of code sizes from the keys of all versions
+/// Merges the code size keys of all GoQuorum versions into one schedule
 /// (docs/reference/goquorum-blocks.md#code-size-limit).
 void GenesisConfigReader::settle_code_sizes() {
     if (code_sizes_.empty() && code_size_change_.value_or(0) != 0) {
@@ -356,7 +363,8 @@ void GenesisConfigReader::settle_code_sizes() {
         config_.code_size_max = DEFAULT_CODE_SIZE;
     }
     code_sizes_.insert(code_sizes_.end(), transition_sizes_.begin(), transition_sizes_.end());
-    std::multimap<uint64_t, types::CodeSizeStep> by_block;  // Equal ones stay in order.
+    // Steps with the same block number keep their order.
+    std::multimap<uint64_t, types::CodeSizeStep> by_block;
     for (const types::CodeSizeStep& step : code_sizes_) {
         by_block.emplace(step.block, step);
     }
@@ -369,7 +377,8 @@ void GenesisConfigReader::settle_code_sizes() {
     }
 }
 
-/// Chains with keys that only GoQuorum 2.6 and later read ran under it from there on at the latest.
+/// Infers the block from which GoQuorum 2.6 or later ran the chain, unless the file states it. That
+/// is no later than the first fork that only those versions support.
 void GenesisConfigReader::settle_upgrade() {
     types::ClassicOptions& classic = config_.classic;
     if (classic.upgrade_known) {
@@ -383,8 +392,9 @@ void GenesisConfigReader::settle_upgrade() {
     }
 }
 
-/// GoQuorum's own tools write londonBlock and its successors into Raft genesis files; no version of
-/// it reads them (docs/reference/goquorum-blocks.md#fork-schedule).
+/// Drops London and later forks from a GoQuorum chain. GoQuorum's tools write them into Raft
+/// genesis files, but no GoQuorum version reads them
+/// (docs/reference/goquorum-blocks.md#fork-schedule).
 void GenesisConfigReader::forget_later_forks(const JsonInput& config) {
     for (const ForkField& fork : fork_fields()) {
         if (is_behind_berlin(fork) && config_.forks.*fork.field) {

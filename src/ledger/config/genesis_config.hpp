@@ -1,5 +1,5 @@
-// `config` of a genesis document: the rules of the chain, from the keys of geth, of all versions of
-// GoQuorum and of ours.
+// Reads the `config` section of a genesis file, which defines the chain's rules. It accepts the
+// keys of geth, of every GoQuorum version and of Otento.
 #pragma once
 
 #include <ledger/config/genesis_values.hpp>
@@ -16,14 +16,15 @@ class GenesisConfigReader {
   public:
     explicit GenesisConfigReader(GenesisNotices& notices) : notices_(notices) {}
 
-    /// Takes the members of `config`; a second object of that name adds to the first, as in Go.
+    /// Reads the members of one `config` object. If the file has a second one, its members are
+    /// merged into the first, as in Go's JSON decoder.
     [[nodiscard]] Result<void, Error> read(const JsonInput& config);
 
-    /// What the keys mean together.
-    /// @param config  Once more, for messages.
+    /// Checks the keys read so far against each other and returns the chain configuration. `config`
+    /// is used only to locate errors.
     [[nodiscard]] Result<types::ChainConfig, Error> finish(const JsonInput& config);
 
-    /// `config.otento` is there.
+    /// Returns true if the file has a `config.otento` section.
     [[nodiscard]] bool has_otento() const noexcept { return have_otento_; }
 
   private:
@@ -48,7 +49,8 @@ class GenesisConfigReader {
     std::string newest_fork_;
     bool have_chain_id_ = false;
     bool have_otento_ = false;
-    bool have_classic_ = false;  ///< config.otento speaks of a GoQuorum chain.
+    /// True if config.otento describes a chain migrated from GoQuorum.
+    bool have_classic_ = false;
     bool have_is_quorum_ = false;
     bool have_tx_size_ = false;
     bool have_total_difficulty_ = false;
@@ -58,7 +60,8 @@ class GenesisConfigReader {
     std::optional<uint64_t> code_size_change_;
     std::vector<types::CodeSizeStep> code_sizes_;
     std::vector<types::CodeSizeStep> transition_sizes_;
-    std::map<std::string, uint64_t> times_;  ///< Of `<name>Time`, names in lower case.
+    /// Activation times from the `<name>Time` keys, by lower-case fork name.
+    std::map<std::string, uint64_t> times_;
     std::map<std::string, types::BlobParams> blobs_;
 };
 

@@ -14,8 +14,8 @@ namespace {
 constexpr size_t PIECE_BYTES = 64 << 10;
 constexpr size_t BLOCK_BYTES = 16 * PIECE_BYTES;
 
-/// Takes a text as it comes. Its pieces are hashed side by side, so that a large document costs
-/// little at every start.
+/// Computes a text's fingerprint incrementally. It hashes several chunks in parallel, so that a
+/// large genesis file does not slow down every start.
 class DocumentDigest {
   public:
     void feed(std::string_view text) {

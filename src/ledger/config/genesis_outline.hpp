@@ -1,5 +1,5 @@
-// A genesis document without its accounts: what every start needs of it. The accounts, which may be
-// a thousand times the rest, are in the chain's state once the chain is made.
+// The parts of a genesis file that a node needs at every start. It omits the accounts, which can be
+// very large and are already in the state once the chain is initialised.
 #pragma once
 
 #include <ledger/config/error.hpp>
@@ -12,14 +12,16 @@ namespace otento::config {
 
 struct GenesisOutline {
     types::ChainConfig config;
-    Hash digest;  ///< See digest_document().
+    Hash digest;  ///< Fingerprint of the file's text; see digest_document().
 };
 
-/// Reads the document's configuration; its accounts are passed over and not checked.
+/// Reads and validates the chain configuration in a genesis file. The accounts are skipped and not
+/// checked.
 [[nodiscard]] Result<GenesisOutline, Error> load_genesis_outline(const std::string& path,
                                                                  bool public_rules = false);
 
-/// Tells documents apart. Not a hash of anything that others know.
+/// Returns a fingerprint of a genesis file's text, used to detect that the file has changed. It is
+/// specific to Otento and is not the genesis block hash.
 [[nodiscard]] Hash digest_document(std::string_view text);
 
 }  // namespace otento::config

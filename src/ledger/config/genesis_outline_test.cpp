@@ -1,4 +1,4 @@
-// What a start reads of a genesis document.
+// Tests the part of a genesis file that a node reads at every start.
 #include <common/text/testing/temporary_folder.hpp>
 #include <ledger/config/genesis.hpp>
 #include <ledger/config/genesis_outline.hpp>

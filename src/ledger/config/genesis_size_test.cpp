@@ -1,4 +1,4 @@
-// Many accounts: whole, without them, and wrong in the middle.
+// Tests genesis files with many accounts: reading them, skipping them and locating an invalid one.
 #include <common/text/testing/temporary_folder.hpp>
 #include <common/text/text_file.hpp>
 #include <ledger/config/genesis.hpp>
@@ -9,7 +9,7 @@
 namespace otento::config {
 namespace {
 
-constexpr size_t ACCOUNTS = 5'000;  // Several times what is handed over at once.
+constexpr size_t ACCOUNTS = 5'000;  // Enough for several batches of accounts.
 
 std::string document(size_t wrong = ACCOUNTS) {
     std::string out =
@@ -58,7 +58,7 @@ TEST(GenesisSize, one_wrong_account_among_many_is_named) {
 }
 
 TEST(GenesisSize, a_comma_between_accounts_is_neither_missing_nor_too_many) {
-    // Each account is long enough to be handed over alone: every comma is one between two parts.
+    // Each account fills a batch, so every comma falls on a batch boundary.
     std::string good =
         "{\"config\": {\"chainId\": 5, \"otento\": {}}, \"gasLimit\": 1, \"alloc\": {";
     for (int i = 1; i <= 4; ++i) {

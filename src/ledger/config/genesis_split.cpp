@@ -7,12 +7,12 @@
 namespace otento::config {
 namespace {
 
-/// Handed over at once; one account may be longer.
+/// Target size of one batch of accounts. A single account may exceed it.
 constexpr size_t ACCOUNTS_BYTES = size_t{1} << 20;
 constexpr size_t ACCOUNTS_DEPTH = 2;
 
-/// The next quote or backslash, or the end of `text`: nearly all of a genesis stands between
-/// quotes.
+/// Returns the offset of the next quote or backslash, or the size of `text` if there is none. This
+/// is the fast path, because most of a genesis file is inside strings.
 size_t end_of_string(std::string_view text, size_t from) noexcept {
     const size_t quote = std::min(text.find('"', from), text.size());
     return std::min(text.substr(0, quote).find('\\', from), quote);
@@ -116,7 +116,7 @@ void GenesisSplitter::hand_over() {
         JsonOrigin::Seam begin = accounts_begin_;
         begin.offset = 0;
         JsonOrigin origin{.name = name_, .path = "alloc", .seams = {begin, begin}};
-        origin.seams.back().offset = 1;  // Behind the bracket that the text did not have.
+        origin.seams.back().offset = 1;  // Skip the opening brace, which is not in the file.
         std::string object = blank ? "{," : "{";
         object += accounts_;
         object += '}';

@@ -1,5 +1,5 @@
-// Takes the accounts out of a genesis document while it is being read, so that neither a million of
-// them nor their text must lie in memory at once.
+// Splits the accounts off a genesis file while it is being read, so that the text of a million
+// accounts need not be in memory at once.
 #pragma once
 
 #include <ledger/config/json_input.hpp>
@@ -10,22 +10,24 @@
 
 namespace otento::config {
 
-/// Knows strings and brackets only; what it hands out is parsed by others. A document with a fault
-/// comes out as parts of which at least one has a fault.
+/// Splits a genesis file into batches of accounts and the remaining text. It tracks only strings
+/// and brackets and does not validate JSON. If the file has a syntax error, at least one of the
+/// parts has one too.
 class GenesisSplitter {
   public:
-    /// Receives members of `alloc`, some hundreds at a time, as an object of their own.
+    /// Callback that receives a batch of `alloc` entries as a JSON object, with the batch's
+    /// position in the file.
     using TakeAccounts = std::function<void(std::string object, JsonOrigin origin)>;
 
-    /// @param name  Of the file, for messages.
-    /// @param take  Null: accounts are passed over.
+    /// Creates a splitter that passes batches of accounts to `take`, or skips the accounts if
+    /// `take` is null. `name` is the file name for error messages.
     GenesisSplitter(std::string name, TakeAccounts take)
         : name_(std::move(name)), take_(std::move(take)) {}
 
     void feed(std::string_view text);
 
-    /// The document without the members of `alloc`, and where its parts stood. After the last
-    /// piece.
+    /// Returns the file's text without the entries of `alloc`. Call it after the last feed().
+    /// rest_origin() maps this text back to positions in the file.
     [[nodiscard]] std::string take_rest() { return std::move(rest_); }
     [[nodiscard]] JsonOrigin rest_origin() const { return {.name = name_, .seams = seams_}; }
 
@@ -38,13 +40,13 @@ class GenesisSplitter {
     const TakeAccounts take_;
     std::string rest_;
     std::vector<JsonOrigin::Seam> seams_{JsonOrigin::Seam{}};
-    JsonOrigin::Seam here_;  ///< Behind what was kept last.
+    JsonOrigin::Seam here_;  ///< The position in the file just after the text processed so far.
 
-    size_t depth_ = 0;  ///< Open brackets; members of the document have 1.
+    size_t depth_ = 0;  ///< Number of open brackets; 1 among the top-level keys.
     bool in_string_ = false;
     bool escaped_ = false;
-    std::string last_string_;   ///< Of the document's own members: the name, where a colon follows.
-    bool alloc_named_ = false;  ///< The value of `alloc` begins here.
+    std::string last_string_;   ///< The last top-level string, which is a key if a colon follows.
+    bool alloc_named_ = false;  ///< True if the next value belongs to the key `alloc`.
 
     bool in_accounts_ = false;
     bool behind_comma_ = false;

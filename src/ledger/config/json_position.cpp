@@ -11,7 +11,8 @@
 namespace otento::config {
 namespace {
 
-constexpr size_t NAME_BYTES_MAX = 80;  ///< Of a name in a path: a storage key fits.
+/// Maximum length of a key shown in a path. A storage key fits.
+constexpr size_t NAME_BYTES_MAX = 80;
 
 bool is_digit(char c) noexcept {
     return c >= '0' && c <= '9';
@@ -21,14 +22,14 @@ bool is_word(char c) noexcept {
     return is_digit(c) || (lower(c) >= 'a' && lower(c) <= 'z') || c == '_' || c == '$';
 }
 
-/// What a number or a word ends before; all that is no ASCII among it.
+/// Returns true if `c` ends a number or a keyword. Every non-ASCII byte does.
 bool ends_token(char c) noexcept {
     return static_cast<uint8_t>(c) >= 0x80 ||
            std::string_view(" \t\r\n,:[]{}\"").find(c) != std::string_view::npos;
 }
 
-/// Reads by the grammar of RFC 8259. Functions return false where the walk ends: at the target or a
-/// fault.
+/// Scans JSON text by the grammar of RFC 8259. Its methods return false when the scan stops at the
+/// target offset or at a syntax error.
 class Walk {
   public:
     Walk(std::string_view text, size_t target) : text_(text), target_(target) {}
@@ -71,7 +72,8 @@ class Walk {
                      : std::nullopt;
     }
 
-    /// Something else stands where `wanted` must.
+    /// Records a syntax error that says `wanted` was expected at the current position. Always
+    /// returns false.
     [[nodiscard]] bool want(const std::string& wanted) {
         if (at_end()) {
             return wrong(at_, fmt::format("the text ends here: expected {}", wanted));
@@ -111,7 +113,7 @@ class Walk {
         }
     }
 
-    /// A number, true, false or null.
+    /// Scans a number, true, false or null.
     bool scalar() {
         const size_t end = static_cast<size_t>(
             std::find_if(text_.begin() + static_cast<ptrdiff_t>(at_), text_.end(), ends_token) -
@@ -176,7 +178,8 @@ class Walk {
         return true;
     }
 
-    /// Leaves `at_` at the last character of a good escape.
+    /// Scans an escape sequence. If it is valid, returns true and leaves `at_` on its last
+    /// character.
     bool escape() noexcept {
         const char kind = at_ + 1 < text_.size() ? text_[at_ + 1] : '\0';
         if (kind != 'u') {
@@ -196,7 +199,7 @@ class Walk {
         return true;
     }
 
-    /// Of `\uXXXX` at an offset; -1 if there is none.
+    /// Returns the value of the `\uXXXX` escape at offset `at`, or -1 if there is none.
     [[nodiscard]] int code_unit(size_t at) const noexcept {
         if (at + 6 > text_.size() || text_.substr(at, 2) != "\\u") {
             return -1;
@@ -212,8 +215,8 @@ class Walk {
         return out;
     }
 
-    /// Behind a value of an object or list: true if another one follows, else `at_` is behind the
-    /// end or the walk has ended.
+    /// What follows a value in an object or list: another value, the closing bracket, or a syntax
+    /// error that stops the scan.
     enum class Next { another, closed, stop };
     Next next(char close) {
         const size_t end = at_;
@@ -224,7 +227,8 @@ class Walk {
         }
         if (peek() != ',') {
             const std::string wanted = fmt::format("a comma or '{}'", close);
-            // A missing comma is missing at the end of its line, not where the next one begins.
+            // Report a missing comma right after the previous value, not at the start of the next
+            // one.
             const bool plain = peek() == '"' || peek() == '{' || peek() == '[' || is_digit(peek());
             (void)(plain ? wrong(end, "expected " + wanted) : want(wanted));
             return Next::stop;

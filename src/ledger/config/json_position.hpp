@@ -1,5 +1,5 @@
-// Where something stands in a JSON text, and why a text is none: for messages. What a text means is
-// told by jsonrpc's parser, which knows neither.
+// Locates values and syntax errors in JSON text for error messages. The parser in jsonrpc, which
+// reads the values, reports neither positions nor causes.
 #pragma once
 
 #include <string>
@@ -7,18 +7,19 @@
 
 namespace otento::config {
 
-/// Deepest nesting that is read.
+/// Maximum nesting depth of the JSON files that are accepted.
 inline constexpr size_t JSON_DEPTH_MAX = 32;
 
 struct JsonPosition {
     size_t offset = 0;
-    /// Names down to there: `config.chainId`, `transitions[0].block`; `entry 2` in a document that
-    /// is a list; empty for the document itself.
+    /// The path to the value, such as `config.chainId` or `transitions[0].block`. It is `entry 2`
+    /// in a top-level list, and empty for the root.
     std::string path;
-    std::string fault;  ///< Why this is no JSON from here on; empty if it is.
+    std::string fault;  ///< The syntax error at this position; empty if there is none.
 };
 
-/// Goes through `text` up to the value that begins at `offset`, or to the first fault before it.
+/// Returns the position of the value that starts at `offset` in `text`, or of the first syntax
+/// error before it.
 [[nodiscard]] JsonPosition find_position(std::string_view text,
                                          size_t offset = std::string_view::npos);
 

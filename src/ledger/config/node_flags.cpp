@@ -1,4 +1,5 @@
-// What the node itself can be told.
+// The flags of the node itself. Their descriptions appear in --help, the man page and the flag
+// reference.
 #include <common/text/text_file.hpp>
 #include <ledger/config/flags.hpp>
 
@@ -19,9 +20,10 @@ void add_group(std::vector<Flag>& out, std::string_view title, std::vector<Flag>
     std::ranges::move(rows, std::back_inserter(out));
 }
 
-// --- Rules of single flags
+// --- Parsers for individual flags
 
-/// A secret, or the file that has it in its first line.
+/// Stores a secret in `out`. A value of the form file:PATH is replaced by the first line of that
+/// file.
 Wrong set_secret(std::string& out, std::string_view value) {
     constexpr std::string_view FILE_PREFIX = "file:";
     if (!value.starts_with(FILE_PREFIX)) {
@@ -36,7 +38,7 @@ Wrong set_secret(std::string& out, std::string_view value) {
     return {};
 }
 
-/// `[Node.P2P] ListenAddr`, the only place for a host and its port together.
+/// Parses geth's `[Node.P2P] ListenAddr`, the only setting that combines a host and a port.
 Wrong set_listen_address(NodeOptions& options, std::string_view value) {
     const size_t colon = value.rfind(':');
     if (colon == std::string_view::npos) {
@@ -48,7 +50,8 @@ Wrong set_listen_address(NodeOptions& options, std::string_view value) {
     return cli::assign(options.p2p_port, value.substr(colon + 1));
 }
 
-/// geth's file has no switch for a listener: naming a host opens it.
+/// Returns a Value that sets the listener's host and enables the listener. geth's TOML file has no
+/// separate key to enable one.
 cli::Value opens(ListenerOptions& listener) {
     return {host, [&listener](std::string_view value) {
                 listener.enabled = !value.empty();
@@ -56,7 +59,7 @@ cli::Value opens(ListenerOptions& listener) {
             }};
 }
 
-/// geth's file counts nanoseconds.
+/// Stores a duration from geth's TOML file, which is in nanoseconds, as seconds.
 Wrong set_lifetime_ns(uint64_t& seconds, std::string_view value) {
     Wrong wrong = cli::assign(seconds, value);
     seconds /= 1'000'000'000;
@@ -137,7 +140,7 @@ void add_network(std::vector<Flag>& out, NodeOptions& o) {
              {host, o.advertise_host},
              "Host name or IP address at which other nodes reach this node"},
             {{"join"},
-             each(text, o.join),  // Paths may be among them: the case of letters counts.
+             each(text, o.join),  // Not normalised to lower case, because a value may be a path.
              "Node to contact in order to join or bootstrap a cluster: HOST:PORT (its peer port), "
              "an enode URL, dns:NAME, srv:NAME or file:PATH; may be repeated"},
             {{"bootstrap-expect"},

@@ -18,7 +18,7 @@ struct ContractField {
     Address PermissionRules::* address;
 };
 constexpr ContractField CONTRACTS[] = {
-    {"upgrdableAddress", &PermissionRules::upgradable},  // As GoQuorum spells it.
+    {"upgrdableAddress", &PermissionRules::upgradable},  // The misspelling is GoQuorum's.
     {"interfaceAddress", &PermissionRules::facade},
     {"implAddress", &PermissionRules::implementation},
     {"nodeMgrAddress", &PermissionRules::nodes},
@@ -45,7 +45,8 @@ constexpr LimitField LIMITS[] = {
     {"subOrgDepth", &PermissionRules::depth},
 };
 
-/// Of our own contracts, from here on in the order above.
+/// The address of Otento's first permission contract. The others follow consecutively, in the order
+/// of CONTRACTS.
 constexpr uint64_t OWN_ADDRESSES = 0x07e7'7000;
 
 Result<void, Error> read_nodes(const JsonInput& list, PermissionRules& out) {
@@ -64,7 +65,8 @@ Result<void, Error> read_nodes(const JsonInput& list, PermissionRules& out) {
     return {};
 }
 
-/// What both documents can have; what is not there stays as it is.
+/// Reads the keys that the genesis file and permission-config.json share. A missing key leaves its
+/// field in `out` unchanged.
 Result<void, Error> read_fields(const JsonInput& value, PermissionRules& out) {
     TRY_VOID(value.want(JsonKind::object));
     for (const ContractField& field : CONTRACTS) {
@@ -171,9 +173,9 @@ Result<PermissionRules, Error> load_permission_config(const std::string& path) {
     TRY(const JsonDocument document, read_json_file(path));
     const JsonInput root = document.root();
     PermissionRules out;
-    out.breadth = out.depth = 0;  // They have to be there.
+    out.breadth = out.depth = 0;  // This file must set both limits, so there are no defaults.
     TRY_VOID(read_fields(root, out));
-    // In GoQuorum's words, which its users search for.
+    // These messages are GoQuorum's, so that its users can search for them.
     const auto refuse = [&](std::string_view what) {
         return Err(
             root.error(fmt::format("{} in permission-config.json. Network cannot boot up", what)));
@@ -184,7 +186,7 @@ Result<PermissionRules, Error> load_permission_config(const std::string& path) {
         }
         out.model = model->text() == "v1" ? PermissionRules::Model::v1 : PermissionRules::Model::v2;
     } else {
-        out.model = PermissionRules::Model::v1;  // There was no other before 21.1.
+        out.model = PermissionRules::Model::v1;  // GoQuorum had only this model before 21.1.
     }
     if (out.first_administrators.empty()) {
         return refuse("no accounts given");

@@ -1,5 +1,5 @@
-// Where the contracts are that say who may do what: `config.otento.permissions` of a genesis
-// document, and GoQuorum's permission-config.json, with the same keys
+// Reads the configuration of the permission contracts, from `config.otento.permissions` in a
+// genesis file or from GoQuorum's permission-config.json. Both use the same keys
 // (docs/reference/permission-contracts.md#configuration).
 #pragma once
 
@@ -8,17 +8,18 @@
 
 namespace otento::config {
 
-/// What the contracts take: letters, digits, - and _.
+/// Returns true if `text` is a valid organisation name: one or more letters, digits, - or _.
 [[nodiscard]] bool names_an_organisation(std::string_view text);
 
-/// Of a new ledger: its own contracts are in block 0, and only their administrators must be named.
-/// `nodes` lists enode URLs of the administrators' organisation; without it the ledger does not say
-/// which nodes may connect.
+/// Reads `config.otento.permissions` of a new chain. Otento deploys the contracts in block 0, so
+/// only the administrators are required. The optional `nodes` lists the enode URLs of the
+/// administrators' organisation; without it, the contracts do not restrict which nodes may connect.
 [[nodiscard]] Result<types::PermissionRules, Error> read_permissions(const JsonInput& value);
-/// The object again; read_permissions gives back the same value.
+/// Formats `rules` as a JSON object that read_permissions() parses back to the same value.
 [[nodiscard]] std::string print_permissions(const types::PermissionRules& rules);
 
-/// permission-config.json: contracts that a chain from GoQuorum has.
+/// Reads GoQuorum's permission-config.json, which lists the permission contracts of a migrated
+/// chain.
 [[nodiscard]] Result<types::PermissionRules, Error> load_permission_config(const std::string& path);
 
 }  // namespace otento::config

@@ -1,4 +1,5 @@
-// Election timeouts and heartbeat: whoever sets one of them for a slow line gets others that fit.
+// Derives the Raft election timeouts and heartbeat interval, so that a user who sets one of them
+// for a slow network gets matching values for the others.
 #include <ledger/config/command_line.hpp>
 
 #include <fmt/core.h>
@@ -8,8 +9,8 @@
 namespace otento::config {
 namespace {
 
-constexpr uint32_t ELECTION_MIN_MS = 10;     // Less than a busy machine may sleep.
-constexpr uint32_t TIME_MAX_MS = 3'600'000;  // An hour without a leader is no cluster.
+constexpr uint32_t ELECTION_MIN_MS = 10;  // A busy machine can pause a thread for longer than this.
+constexpr uint32_t TIME_MAX_MS = 3'600'000;  // One hour; longer failovers are not useful.
 
 Err<Error> refuse(std::string text) {
     return Err(Error{std::move(text)});
@@ -32,15 +33,16 @@ Result<void, Error> settle_raft_times(CommandLine& line) {
     for (std::optional<uint32_t>* ms :
          {&given.election_min_ms, &given.election_max_ms, &given.heartbeat_ms}) {
         if (*ms == 0) {
-            ms->reset();  // As with other flags, 0 leaves the choice to the program.
+            ms->reset();  // As with other flags, 0 selects the default.
         }
     }
     NodeOptions& out = line.options;
     TRY_VOID(check("raftelectionmin", given.election_min_ms, ELECTION_MIN_MS));
     TRY_VOID(check("raftelectionmax", given.election_max_ms, ELECTION_MIN_MS));
     TRY_VOID(check("raftheartbeat", given.heartbeat_ms, 1));
-    // Raft wants several heartbeats within the shortest timeout, and room between the timeouts so
-    // that two candidates seldom meet (Raft 5.6, 9.3). Three and twice are the defaults' relations.
+    // Raft needs several heartbeats within the minimum timeout, and a wide timeout range so that
+    // split votes are rare (Raft 5.6, 9.3). The factors 3 and 2 are the ratios between the
+    // defaults.
     const uint32_t beats_ms = 3 * given.heartbeat_ms.value_or(0);
     if (given.election_min_ms) {
         out.election_timeout_min_ms = *given.election_min_ms;

@@ -8,7 +8,7 @@
 namespace otento::config {
 namespace {
 
-/// "MIN MAX HEARTBEAT", or the error.
+/// Parses `flags` and returns the resulting timeouts as "MIN MAX HEARTBEAT", or the error message.
 std::string times_of(const std::string& flags) {
     std::vector<std::string> args;
     std::istringstream in(flags);

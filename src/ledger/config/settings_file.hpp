@@ -1,4 +1,4 @@
-// A TOML file instead of flags, for any program with a table of them.
+// Reads flags from a TOML settings file, for any program that has a flag table.
 #pragma once
 
 #include <common/cli/flag.hpp>
@@ -11,18 +11,21 @@
 
 namespace otento::config {
 
-/// Who reads a file of settings.
+/// The flag table and command to which a settings file applies, and the list that receives
+/// warnings.
 struct SettingsReader {
     std::span<const cli::Flag> flags;
     const cli::Command& command;
     std::vector<std::string>& notices;
-    bool shared = false;  ///< What other subcommands are told may stand there, too.
+    bool shared = false;  ///< If true, the file may also set flags of other subcommands.
 };
 
-/// A key is a flag's name: `networkid = 10`, `[http] port = 8545`.
+/// Applies TOML settings to the reader's flags. Each key is a flag's name: `networkid = 10`,
+/// `[http] port = 8545`.
 [[nodiscard]] Result<void, Error> apply_settings(const SettingsReader& reader,
                                                  std::string_view toml);
-/// The error names the file.
+/// Reads the TOML file at `path` and applies it to the reader's flags. An error includes the file
+/// name.
 [[nodiscard]] Result<void, Error> apply_settings_file(const SettingsReader& reader,
                                                       const std::string& path);
 

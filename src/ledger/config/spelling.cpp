@@ -9,7 +9,8 @@ namespace {
 
 constexpr std::string_view SPACE = " \t\r\n";
 
-/// A name for what cannot be seen; empty for all else.
+/// Returns the name of a white-space, control or invisible character, or an empty string for any
+/// other character.
 std::string_view name_of_space(char32_t code) noexcept {
     switch (code) {
         case ' ':
@@ -41,7 +42,8 @@ std::string_view name_of_space(char32_t code) noexcept {
     return invisible ? "an invisible character" : std::string_view{};
 }
 
-/// Quotes, dashes and commas that programs put in the place of the typed ones.
+/// Returns the ASCII character that a typographic quote, dash, comma or full stop replaces, or 0
+/// for any other character.
 char typed_for(char32_t code) noexcept {
     switch (code) {
         case 0x201c:

@@ -1,6 +1,5 @@
-// Characters that look right and are not: full-width ones of a Japanese keyboard, typographic
-// quotes of a word processor, spaces that cannot be seen. Messages name them, for nobody finds them
-// by eye.
+// Describes look-alike characters for error messages: full-width characters from Japanese
+// keyboards, typographic quotes and invisible spaces. Users can rarely spot these by eye.
 #pragma once
 
 #include <string>
@@ -8,12 +7,13 @@
 
 namespace otento::config {
 
-/// What `text` begins with: "'，', the full-width form of ','", "a no-break space (U+00A0)", "'x'".
+/// Describes the first character of `text` for an error message, such as "'，', the full-width form
+/// of ','", "a no-break space (U+00A0)" or "'x'".
 [[nodiscard]] std::string describe_character(std::string_view text);
 
-/// To stand behind a message about a value: " (it has '１', the full-width form of '1')" for the
-/// first character that is no ASCII, " (a space stands at its end)"; empty if there is nothing of
-/// the kind.
+/// Returns a hint to append to an error about the value `text`. The hint names the first non-ASCII
+/// character, as in " (it contains '１', the full-width form of '1')", or leading or trailing white
+/// space. It is empty if the value has neither.
 [[nodiscard]] std::string spelling_hint(std::string_view text);
 
 }  // namespace otento::config

@@ -1,4 +1,4 @@
-// The program itself, its subcommands, and what does the work of those of geth that are not here.
+// The subcommands of `otento`, and geth's unsupported subcommands with the alternative for each.
 #include <ledger/config/command_line.hpp>
 
 namespace otento::config {

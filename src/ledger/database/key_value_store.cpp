@@ -25,26 +25,30 @@ namespace otento::database {
 namespace {
 
 constexpr int BLOOM_BITS_PER_KEY = 10;
-/// When the sorted runs of a column are merged.
+/// The thresholds at which tiered compaction merges a column's sorted runs.
 struct Tiers {
-    int runs;                  ///< Before any are.
-    unsigned larger_percent;   ///< A run is taken along if it is at most so much larger than the
-                               ///< newer ones together.
-    unsigned waiting_percent;  ///< Of the oldest run, on top of it, before all is merged.
+    int runs;  ///< Number of runs at which merging starts.
+    /// A run joins a merge if it is at most this much larger than the newer runs together.
+    unsigned larger_percent;
+    /// All runs are merged when the newer ones reach this percentage of the oldest run's size.
+    unsigned waiting_percent;
 };
 constexpr Tiers TIERED{.runs = 8, .larger_percent = 30, .waiting_percent = 100};
 constexpr Tiers LAZY{.runs = 16, .larger_percent = 1, .waiting_percent = 200};
-/// Flushes differ in size: with fewer, two or three of them would be merged again and again.
+/// Minimum number of runs per merge. Flushes vary in size, and with a lower value two or three of
+/// them would be merged repeatedly.
 constexpr unsigned MERGED_RUNS_MIN = 4;
-/// A write buffer takes memory in such pieces. With RocksDB's megabyte a dozen columns that hold
-/// next to nothing use up the budget of all, and are flushed over and over.
+/// The allocation unit of a write buffer. With RocksDB's default of one megabyte, a dozen nearly
+/// empty columns would use up the shared budget and be flushed constantly.
 constexpr size_t ARENA_BLOCK_BYTES = 64 << 10;
 constexpr uint64_t OPEN_FILES_MAX = 512;
-constexpr uint64_t OPEN_FILES_SHARE = 4;  // Of what the process may open, one in so many.
+// The store may use 1/N of the process's file descriptor limit.
+constexpr uint64_t OPEN_FILES_SHARE = 4;
 constexpr uint64_t OPEN_FILES_MIN = 32;
 constexpr uint64_t BYTES_PER_SYNC =
-    1 << 20;  // Spreads write-back, so that no sync waits for a burst.
-/// A process that was killed keeps its lock until the system has taken it apart.
+    1 << 20;  // Spreads out write-back, so that a sync does not wait for a large burst.
+/// Number of attempts to take the lock. A killed process holds it until the kernel has finished
+/// cleaning up.
 constexpr int LOCK_TRIES = 50;
 constexpr std::chrono::milliseconds LOCK_PAUSE{20};
 
@@ -56,8 +60,8 @@ BytesView view_of(const rocksdb::Slice& value) noexcept {
     return {reinterpret_cast<const uint8_t*>(value.data()), value.size()};
 }
 
-/// What was written cannot be read any more: a checksum that does not fit, a file that is gone, a
-/// sector that the disk gives up.
+/// Returns true if `status` means that stored data is lost: a wrong checksum, a missing file or an
+/// unreadable sector.
 bool is_damage(const rocksdb::Status& status) {
     return status.IsCorruption() || status.IsPathNotFound() ||
            (status.IsIOError() &&
@@ -101,8 +105,8 @@ rocksdb::ColumnFamilyOptions family_options(const ColumnFamily& family,
     table.pin_l0_filter_and_index_blocks_in_cache = true;
     table.data_block_index_type = rocksdb::BlockBasedTableOptions::kDataBlockBinaryAndHash;
     table.format_version = 5;
-    // Whole, the filter of a large table takes most of a cache shard, and two in one shard push
-    // each other out on every read.
+    // Partition indexes and filters. A large table's unpartitioned filter fills most of a cache
+    // shard, so two in one shard would evict each other on every read.
     table.index_type = rocksdb::BlockBasedTableOptions::kTwoLevelIndexSearch;
     table.partition_filters = true;
     if (family.bloom_filter) {
@@ -119,8 +123,8 @@ rocksdb::ColumnFamilyOptions family_options(const ColumnFamily& family,
         options.sst_partitioner_factory = rocksdb::NewSstPartitionerFixedPrefixFactory(1);
     }
     if (family.merging != Merging::leveled) {
-        // Levels also rewrite every file of the last one, once whatever snapshot was open when it
-        // was written is gone, only to clear the sequence numbers in it.
+        // Leveled compaction would also rewrite every bottom-level file just to clear its sequence
+        // numbers, once the snapshots that were open during its creation are released.
         options.compaction_style = rocksdb::kCompactionStyleUniversal;
         const Tiers& tiers = family.merging == Merging::lazy ? LAZY : TIERED;
         options.compaction_options_universal.max_size_amplification_percent = tiers.waiting_percent;
@@ -133,8 +137,8 @@ rocksdb::ColumnFamilyOptions family_options(const ColumnFamily& family,
     return options;
 }
 
-/// RocksDB's own log goes to ours: a file beside the tables would lie on the very disk that is full
-/// or broken, and a write to it that fails once ends the process at the next line.
+/// Redirects RocksDB's log to Otento's. RocksDB's own log file would be on the disk that is full or
+/// broken, and after one failed write to it the next line aborts the process.
 class InfoLog final : public rocksdb::Logger {
   public:
     using rocksdb::Logger::Logv;
@@ -147,9 +151,10 @@ class InfoLog final : public rocksdb::Logger {
     }
 };
 
-/// Keeps the first error after which nothing may be written. RocksDB would go on by itself when a
-/// full disk has room again, with the write-ahead log that has failed, and end the process on it;
-/// errors that are not about room it never gets over. Merges alone may wait for room and go on.
+/// Records the first error after which the store must not be written, and disables RocksDB's
+/// automatic recovery from it. RocksDB would resume with the failed write-ahead log once a full
+/// disk has space again, and then abort the process; it never recovers from other errors. Only
+/// compactions may wait for space and resume.
 class ErrorWatch final : public rocksdb::EventListener {
   public:
     explicit ErrorWatch(std::string path) : path_(std::move(path)) {}
@@ -203,11 +208,12 @@ rocksdb::DBOptions database_options(const StoreOptions& options) {
     out.max_total_wal_size = options.wal_bytes_max;
     out.bytes_per_sync = BYTES_PER_SYNC;
     out.wal_bytes_per_sync = BYTES_PER_SYNC;
-    // What was logged before a crash is kept up to the first damaged record, never with holes.
+    // After a crash, replay the write-ahead log up to the first damaged record, so that there are
+    // no gaps.
     out.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;
     out.write_buffer_manager =
         std::make_shared<rocksdb::WriteBufferManager>(options.write_buffers_bytes, nullptr);
-    // An idle node writes nothing.
+    // Disable periodic statistics, so that an idle node writes nothing.
     out.stats_dump_period_sec = 0;
     out.stats_persist_period_sec = 0;
     out.max_bgerror_resume_count = 0;  // See ErrorWatch.
@@ -264,7 +270,8 @@ class StoreImpl {
         }
         return out;
     }
-    /// Of a read; `key` is empty where a range was read.
+    /// Converts a failed read to a StoreError and reports any damage. `key` is empty for a range
+    /// read.
     [[nodiscard]] StoreError error(const rocksdb::Status& status, ColumnId column,
                                    BytesView key) const {
         StoreError out = error_of(status, options.path);
@@ -274,7 +281,8 @@ class StoreImpl {
         }
         return out;
     }
-    /// Says that an earlier error, which may have come up between two writes, refuses this one.
+    /// Fails with the earlier error that made the store read-only, if any. That error may have come
+    /// from a background write.
     [[nodiscard]] StoreResult<void> check_writable() const {
         const auto failed = errors->first();
         if (failed == nullptr) {
@@ -294,8 +302,9 @@ class StoreImpl {
     StoreOptions options;
     std::shared_ptr<rocksdb::Cache> cache;
     std::unique_ptr<rocksdb::DB> db;
-    std::vector<rocksdb::ColumnFamilyHandle*> handles;  // All, in the order opened.
-    std::vector<rocksdb::ColumnFamilyHandle*> columns;  // By ColumnId.
+    std::vector<rocksdb::ColumnFamilyHandle*> handles;  // All column families, in the order opened.
+    // The configured column families, indexed by ColumnId.
+    std::vector<rocksdb::ColumnFamilyHandle*> columns;
     std::shared_ptr<ErrorWatch> errors;
 };
 
@@ -417,7 +426,7 @@ StoreResult<std::shared_ptr<StoreImpl>> open_store(const StoreOptions& options) 
     }
     std::vector<std::string> present;
     if (!rocksdb::DB::ListColumnFamilies(database, options.path, &present).ok()) {
-        present.clear();  // Nothing there yet, or open() finds the reason.
+        present.clear();  // Either the store does not exist yet, or Open() below reports the error.
     }
     present.push_back(rocksdb::kDefaultColumnFamilyName);
     for (const std::string& name : present) {
@@ -612,7 +621,8 @@ StoreResult<void> KeyValueStore::checkpoint(const std::string& directory,
     if (left_out.empty()) {
         return {};
     }
-    // Files belong to one column each: without the column they go when the copy is closed.
+    // Each file belongs to one column, so dropping a column deletes its files when the copy is
+    // closed.
     StoreOptions options = impl_->options;
     options.path = directory;
     options.create_if_missing = false;

@@ -1,6 +1,6 @@
-// Ordered key-value store with column families, atomic batches and immutable snapshots: RocksDB
-// behind a door, so that no other module sees it. Derived data lives here; the durable truth is the
-// Raft log.
+// An ordered key-value store with column families, atomic batches and immutable snapshots. It wraps
+// RocksDB so that no other module depends on it. It holds derived data; the Raft log is the durable
+// source of truth.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -18,11 +18,11 @@
 
 namespace otento::database {
 
-/// Why the store refused.
+/// The reason why a store operation failed.
 struct StoreError {
     enum Code { locked, corrupt, no_space, io, bad_options };
     Code code = io;
-    std::string text;  ///< For people; names the path.
+    std::string text;  ///< A message for the operator that includes the store's path.
 };
 [[nodiscard]] std::string_view to_string(StoreError::Code code) noexcept;
 
@@ -31,63 +31,74 @@ using StoreResult = Result<T, StoreError>;
 
 enum class Compression : uint8_t { none, lz4, zstd };
 
-/// How table files are merged in the background.
+/// The compaction strategy: how table files are merged in the background.
 enum class Merging : uint8_t {
-    leveled,  ///< Files that do not overlap are not rewritten: for keys that only grow.
-    tiered,   ///< Few merges of files of like size: for keys in random order. While its oldest and
-              ///< largest files are merged a column needs twice its space.
-    lazy,     ///< Tiered with wide tiers, for keys in random order that are written once: each is
-              ///< rewritten a few times in its life, and a read asks more files.
+    leveled,  ///< Does not rewrite files that do not overlap. Suits keys that only increase.
+    /// Occasionally merges files of similar size. Suits keys in random order. A column needs twice
+    /// its disk space while its oldest and largest files are merged.
+    tiered,
+    /// Like `tiered`, with wider tiers. Suits random keys that are written once: each is rewritten
+    /// only a few times, but a read checks more files.
+    lazy,
 };
 
-/// A column family: an own key space with own settings, in one atomic store with the others.
+/// The settings of a column family, which is a separate key space. One batch can update several
+/// column families atomically.
 struct ColumnFamily {
     std::string name;
     Compression compression = Compression::none;
-    bool bloom_filter = true;  ///< 10 bits a key: misses cost no disk read.
+    /// Adds a 10-bit-per-key filter, so that most misses need no disk read.
+    bool bloom_filter = true;
     Merging merging = Merging::leveled;
-    /// Merged files end where the first byte of the keys changes, so that a key which is written
-    /// again and again does not have its neighbours rewritten with it.
+    /// If true, compaction starts a new file whenever the first key byte changes. A frequently
+    /// rewritten key then does not cause other key ranges to be rewritten with it.
     bool split_by_first_byte = false;
     uint64_t write_buffer_bytes = 16 << 20;
 };
 
-/// A column family's place in StoreOptions::column_families.
+/// The index of a column family in StoreOptions::column_families.
 using ColumnId = uint32_t;
 
-/// Something in the store that cannot be read any more.
+/// Describes data in the store that can no longer be read.
 struct Damage {
-    std::string text;                ///< For people.
-    std::optional<ColumnId> column;  ///< Empty: found while files were merged or written.
-    Bytes key;  ///< Of the record that was asked for; empty: any of the column.
+    std::string text;  ///< A message for the operator.
+    /// Empty if the damage was found while files were being merged or written.
+    std::optional<ColumnId> column;
+    Bytes key;  ///< The key that was being read; empty if any key in the column may be affected.
 };
 
 struct StoreOptions {
     std::string path;
-    /// Those found on disk but not named here are kept and cannot be reached.
+    /// The column families to open. Others that exist on disk are kept but cannot be accessed.
     std::vector<ColumnFamily> column_families;
     bool create_if_missing = true;
-    uint64_t block_cache_bytes = 32 << 20;    ///< Shared by all; indexes and filters are in it.
-    uint64_t write_buffers_bytes = 32 << 20;  ///< Sum over all column families.
+    /// Size of the cache that all column families share. It also holds indexes and filters.
+    uint64_t block_cache_bytes = 32 << 20;
+    /// Total size of the write buffers of all column families.
+    uint64_t write_buffers_bytes = 32 << 20;
     uint64_t wal_bytes_max = 64 << 20;
     int background_jobs = 2;
     bool merges =
-        true;  ///< False: no table file is rewritten, for a store that is open for a moment.
-    /// Changes no file, and opens what is left of a damaged store; commits are refused.
+        true;  ///< Set it to false to disable compaction in a store that is opened only briefly.
+    /// If true, no file is changed and commits are rejected. This can open the readable part of a
+    /// damaged store.
     bool read_only = false;
-    /// Told of all damage, from the thread that met it, each time it is met. Empty: nobody listens.
+    /// Optional callback for damaged data. It is called each time damage is encountered, on the
+    /// thread that encountered it.
     std::function<void(const Damage&)> on_damage{};
 };
 
 enum class Durability : uint8_t {
-    logged,  ///< In the write-ahead log: survives the process, and all but the last moments survive
-             ///< power loss.
-    synced,  ///< On disk before commit returns.
+    /// Written to the write-ahead log without syncing. It survives a process crash, but a power
+    /// loss can drop the latest commits.
+    logged,
+    synced,  ///< Synced to disk before commit() returns.
 };
 
 struct StoreStatistics {
-    uint64_t memory_bytes = 0;  ///< Write buffers, block cache and table readers.
-    uint64_t disk_bytes = 0;    ///< Table files.
+    /// Memory used by write buffers, the block cache and table readers.
+    uint64_t memory_bytes = 0;
+    uint64_t disk_bytes = 0;  ///< Total size of the table files.
     uint64_t keys_estimated = 0;
     uint64_t compaction_pending_bytes = 0;
     uint64_t background_errors = 0;
@@ -95,7 +106,8 @@ struct StoreStatistics {
 
 class StoreImpl;
 
-/// Changes applied all or none, in the order given. From KeyValueStore::batch(); one owner.
+/// A list of changes that are applied atomically and in order. Create one with
+/// KeyValueStore::batch(). It is not thread-safe.
 class WriteBatch {
   public:
     WriteBatch(WriteBatch&&) noexcept;
@@ -117,8 +129,8 @@ class WriteBatch {
     std::unique_ptr<Impl> impl_;
 };
 
-/// The content at one moment, unchanged by later commits. Free to share between threads; keeps the
-/// store open, and disk space of replaced values in use, for as long as it lives.
+/// A view of the store at one moment that later commits do not change. Threads may share it. While
+/// it exists, it keeps the store open and prevents replaced values from being freed on disk.
 class StoreSnapshot {
   public:
     ~StoreSnapshot();
@@ -132,8 +144,8 @@ class StoreSnapshot {
     const void* handle_;
 };
 
-/// Walks keys in byte order inside the bounds it was made with, seeing the content at its creation.
-/// One owner.
+/// Iterates over keys in byte order within fixed bounds. It sees the store as it was when the
+/// iterator was created. It is not thread-safe.
 class StoreIterator {
   public:
     StoreIterator(StoreIterator&&) noexcept;
@@ -142,15 +154,15 @@ class StoreIterator {
 
     void seek_to_first();
     void seek_to_last();
-    /// To the first key at or after `key`.
+    /// Moves to the first key at or after `key`.
     void seek(BytesView key);
-    /// To the last key at or before `key`.
+    /// Moves to the last key at or before `key`.
     void seek_for_prev(BytesView key);
     void next();
     void prev();
-    /// False past either end and after an error; status() tells which.
+    /// Returns false if the iterator has moved past either end or has failed; status() tells which.
     [[nodiscard]] bool valid() const;
-    /// Views until the iterator moves.
+    /// Returns the current key. This view, like that of value(), is valid until the iterator moves.
     [[nodiscard]] BytesView key() const;
     [[nodiscard]] BytesView value() const;
     [[nodiscard]] StoreResult<void> status() const;
@@ -163,40 +175,44 @@ class StoreIterator {
 };
 
 struct IterateOptions {
-    BytesView lower{};  ///< First key seen; empty: no bound.
-    BytesView upper{};  ///< First key not seen; empty: no bound.
+    BytesView lower{};  ///< Inclusive lower bound; empty for none.
+    BytesView upper{};  ///< Exclusive upper bound; empty for none.
     const StoreSnapshot* snapshot = nullptr;
-    bool fill_cache = true;  ///< False for scans that would push everything else out of the cache.
+    /// Set it to false for large scans, which would otherwise evict everything else from the cache.
+    bool fill_cache = true;
 };
 
-/// An open store. All methods may be called from any thread. Reads and commits may block on the
-/// disk. After a write that failed, also one in the background, it serves reads and takes no more
-/// commits until it is closed and opened anew; what was committed before is kept.
+/// An open store. Any thread may call any method, and reads and commits may block on the disk.
+/// After any write fails, including a background write, the store still serves reads but rejects
+/// commits until it is reopened. Earlier commits are kept.
 class KeyValueStore {
   public:
-    /// @return  `locked` if another process (or this one) has it open, `corrupt` if files do not
-    /// add up.
+    /// Opens the store. Fails with `locked` if this or another process already has it open, and
+    /// with `corrupt` if its files are inconsistent.
     [[nodiscard]] static StoreResult<std::unique_ptr<KeyValueStore>> open(
         const StoreOptions& options);
     ~KeyValueStore();
     KeyValueStore(const KeyValueStore&) = delete;
     KeyValueStore& operator=(const KeyValueStore&) = delete;
 
-    /// Why it takes no more commits; null: it does.
+    /// Returns the write error that made the store reject commits, or null if it accepts them.
     [[nodiscard]] std::shared_ptr<const StoreError> failure() const;
 
     [[nodiscard]] WriteBatch batch() const;
-    /// Applies a batch and leaves it empty; after an error nothing of it is applied and it is kept.
+    /// Applies `batch` atomically and clears it. On an error, nothing is applied and the batch is
+    /// unchanged.
     [[nodiscard]] StoreResult<void> commit(WriteBatch& batch,
                                            Durability durability = Durability::logged);
 
-    /// The value, or empty if there is none.
+    /// Returns the value of `key`, or nothing if the key does not exist.
     [[nodiscard]] StoreResult<std::optional<Bytes>> get(
         ColumnId column, BytesView key, const StoreSnapshot* snapshot = nullptr) const;
-    /// As get(), for whoever reads many and each once: they do not fill the cache.
+    /// Returns the value of `key` like get(), but does not add it to the cache. Use it to read many
+    /// keys once each.
     [[nodiscard]] StoreResult<std::optional<Bytes>> get_uncached(ColumnId column,
                                                                  BytesView key) const;
-    /// Calls visit(BytesView) with the value in place, not copied; false if there is none.
+    /// Calls visit(BytesView) with the value of `key`, without copying it. Returns false if the key
+    /// does not exist.
     template <typename Visit>
     [[nodiscard]] StoreResult<bool> visit(ColumnId column, BytesView key, Visit&& visit,
                                           const StoreSnapshot* snapshot = nullptr) const {
@@ -206,30 +222,32 @@ class KeyValueStore {
     }
     [[nodiscard]] StoreResult<bool> contains(ColumnId column, BytesView key,
                                              const StoreSnapshot* snapshot = nullptr) const;
-    /// Answers in the order of `keys`.
+    /// Returns the values of `keys` in the same order, with an empty optional for each missing key.
     [[nodiscard]] StoreResult<std::vector<std::optional<Bytes>>> multi_get(
         ColumnId column, std::span<const BytesView> keys,
         const StoreSnapshot* snapshot = nullptr) const;
     [[nodiscard]] StoreIterator iterate(ColumnId column, const IterateOptions& options = {}) const;
     [[nodiscard]] std::shared_ptr<const StoreSnapshot> snapshot() const;
 
-    /// For a record that is there and makes no sense to whoever wrote it; see
+    /// Reports a record that was read but that the caller cannot decode, by calling
     /// StoreOptions::on_damage.
     void report_damage(ColumnId column, BytesView key, std::string text) const;
 
-    /// Reads every table file and compares its checksums.
+    /// Reads every table file and verifies its checksums.
     [[nodiscard]] StoreResult<void> verify() const;
 
-    /// Writes memory to table files, so that the next open replays no log.
+    /// Flushes the write buffers to table files, so that the next open has no write-ahead log to
+    /// replay.
     [[nodiscard]] StoreResult<void> flush();
-    /// A consistent copy of the store at the absent path `directory`, by hard links where possible.
-    /// @param left_out  Columns that are empty in the copy, and whose files are not part of it.
+    /// Creates a consistent copy of the store in `directory`, which must not exist, using hard
+    /// links where possible. The columns in `left_out` are empty in the copy, and their files are
+    /// omitted.
     [[nodiscard]] StoreResult<void> checkpoint(const std::string& directory,
                                                std::span<const ColumnId> left_out = {}) const;
     [[nodiscard]] StoreStatistics statistics() const;
-    /// True while table files are being merged in the background.
+    /// Returns true while a background compaction is running.
     [[nodiscard]] bool merging() const;
-    /// A RocksDB property by its name, for diagnosis; empty if unknown.
+    /// Returns the RocksDB property `name` for diagnostics, or an empty string if it is unknown.
     [[nodiscard]] std::string property(ColumnId column, std::string_view name) const;
 
   private:

@@ -126,7 +126,8 @@ TEST_F(KeyValueStoreTest, iterates_inside_bounds_in_byte_order) {
     EXPECT_EQ(as_text(it.value()), "d");
 }
 
-/// In memory the order is ours, in files that of RocksDB.
+/// Otento's comparator orders keys in memory and RocksDB's orders them in files, so the two must
+/// agree.
 TEST_F(KeyValueStoreTest, keys_of_any_length_have_one_order_in_memory_and_in_files) {
     using Content = std::vector<std::pair<std::string, std::string>>;
     Random random(8);
@@ -361,7 +362,7 @@ TEST_F(KeyValueStoreTest, checkpoint_leaves_out_columns_with_their_files) {
     EXPECT_EQ(get(**opened, STATE, "a"), "new");
 }
 
-/// Commits numbered values until one is refused. Returns how many were taken.
+/// Commits numbered values until a commit fails, and returns how many succeeded.
 int commit_until_refused(KeyValueStore& store, StoreError& refusal) {
     const std::string large(500'000, 'x');
     for (int i = 0; i < 1000; ++i) {
@@ -394,7 +395,7 @@ class BrokenDiskTest : public KeyValueStoreTest {
             EXPECT_EQ(refusal.code, code) << refusal.text;
             ASSERT_NE(store->failure(), nullptr);
             EXPECT_EQ(store->failure()->code, code);
-            for (int i = 0; i < 20; ++i) {  // The log that has failed is not used again.
+            for (int i = 0; i < 20; ++i) {  // The failed write-ahead log must never be used again.
                 WriteBatch batch = store->batch();
                 batch.put(STATE, bytes_of("late"), bytes_of("1"));
                 EXPECT_FALSE(store->commit(batch));
@@ -423,7 +424,8 @@ TEST_F(BrokenDiskTest, after_a_failed_write_serves_reads_and_keeps_all_until_ope
                                         StoreError::io);
 }
 
-/// In a process and mount namespace of its own, with a small disk in the test's directory.
+/// Runs each test in its own process and mount namespace, with a small file system mounted on the
+/// test's directory.
 class FullDiskDeathTest : public BrokenDiskTest {
   protected:
     static constexpr int NOT_PERMITTED = 77;

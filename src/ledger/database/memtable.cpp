@@ -5,9 +5,9 @@
 namespace otento::database {
 namespace {
 
-/// An entry begins with the length of its key as a varint. The key is the user's, then the kind of
-/// the entry in one byte and its sequence number in seven, little-endian. memtablerep.h calls that
-/// format frozen.
+/// Compares RocksDB memtable entries. An entry starts with its key length as a varint. The key is
+/// the user key, one byte for the entry type, and a seven-byte little-endian sequence number.
+/// RocksDB's memtablerep.h declares this format stable.
 class EntryOrder final : public rocksdb::MemTableRep::KeyComparator {
   public:
     rocksdb::Slice decode_key(const char* entry) const override {
@@ -28,13 +28,13 @@ class EntryOrder final : public rocksdb::MemTableRep::KeyComparator {
         return static_cast<int>(a > b) - static_cast<int>(a < b);
     }
 
-    /// By the user's key, then the newer one first.
+    /// Orders entries by user key, and entries with the same key newest first.
     [[nodiscard]] static int compare(rocksdb::Slice first, rocksdb::Slice second) noexcept {
         const auto* const a = reinterpret_cast<const uint8_t*>(first.data());
         const auto* const b = reinterpret_cast<const uint8_t*>(second.data());
         const size_t common = std::min(first.size(), second.size()) - WORD;
         for (size_t at = 0; at < common; at += WORD) {
-            // The last word may reach into the sequence number.
+            // The last word can extend past the user key, so shift those bytes out.
             const size_t beyond = 8 * (WORD - std::min(WORD, common - at));
             const uint64_t of_a = load_be<uint64_t>(a + at) >> beyond;
             const uint64_t of_b = load_be<uint64_t>(b + at) >> beyond;
@@ -48,14 +48,14 @@ class EntryOrder final : public rocksdb::MemTableRep::KeyComparator {
     }
 };
 
-/// Seeks the place of a key from that of the one before. RocksDB's option for this shares its hints
-/// with the table of range deletions, which 7.8 does not survive.
+/// A skip list that starts each insert's search at the previous insert. RocksDB's own option for
+/// this shares its hints with the range-deletion table, which crashes version 7.8.
 class HintedList final : public rocksdb::MemTableRep {
   public:
     HintedList(MemTableRep* list, rocksdb::Allocator* allocator)
         : MemTableRep(allocator), list_(list) {}
 
-    // One writer at a time.
+    // These two methods are called by only one writer at a time.
     void Insert(rocksdb::KeyHandle key) override { list_->InsertWithHint(key, &hint_); }
     bool InsertKey(rocksdb::KeyHandle key) override {
         return list_->InsertKeyWithHint(key, &hint_);
@@ -78,7 +78,7 @@ class HintedList final : public rocksdb::MemTableRep {
 
   private:
     const std::unique_ptr<MemTableRep> list_;
-    void* hint_ = nullptr;  ///< In the allocator's memory.
+    void* hint_ = nullptr;  ///< The last insert position; the allocator owns its memory.
 };
 
 class MemtableFactory final : public rocksdb::SkipListFactory {
@@ -93,7 +93,8 @@ class MemtableFactory final : public rocksdb::SkipListFactory {
     }
 
   private:
-    EntryOrder order_;  ///< A column holds its factory longer than any of its tables.
+    /// Memtables may refer to it, because a column's factory outlives all its memtables.
+    EntryOrder order_;
 };
 
 }  // namespace

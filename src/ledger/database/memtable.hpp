@@ -1,6 +1,6 @@
-// RocksDB's skip list for batches that come sorted, with keys compared in place. Its own comparison
-// goes through two virtual calls and counts itself in a thread-local variable, which is most of
-// what an insert costs. Internal to database.
+// A faster variant of RocksDB's skip-list memtable for sorted batches, with inline key comparison.
+// RocksDB's own comparison makes two virtual calls and updates a thread-local counter, which is
+// most of the cost of an insert. Internal to database.
 #pragma once
 
 #include <rocksdb/memtablerep.h>
@@ -9,7 +9,8 @@
 
 namespace otento::database {
 
-/// For columns in byte order without timestamps, as all of ours are.
+/// Returns the factory for the faster memtable. It requires bytewise key order and no timestamps,
+/// which holds for all of Otento's columns.
 [[nodiscard]] std::shared_ptr<rocksdb::MemTableRepFactory> make_memtable_factory();
 
 }  // namespace otento::database

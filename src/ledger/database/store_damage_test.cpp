@@ -1,4 +1,4 @@
-// Bytes of the key-value store that change on the disk.
+// Tests how the store reports files that are corrupted on disk.
 #include <ledger/database/key_value_store.hpp>
 
 #include <cluster/storage/testing/temporary_directory.hpp>
@@ -40,7 +40,7 @@ class StoreDamageTest : public ::testing::Test {
         EXPECT_TRUE(opened) << opened.error().text;
         return *std::move(opened);
     }
-    /// The table with most bytes, which is that of FIRST.
+    /// Returns the path of the largest table file, which belongs to the column FIRST.
     [[nodiscard]] std::string largest_table() const {
         std::string out;
         uint64_t most = 0;
@@ -88,7 +88,7 @@ TEST_F(StoreDamageTest, what_is_met_while_files_are_merged_is_told_by_a_commit) 
         WriteBatch batch = store->batch();
         batch.put(FIRST, key(0), Bytes(500, 1));
         written = store->commit(batch);
-        written = written ? store->flush() : written;  // Enough files are merged.
+        written = written ? store->flush() : written;  // Enough flushes trigger a compaction.
     }
     ASSERT_FALSE(written);
     EXPECT_EQ(written.error().code, StoreError::corrupt) << written.error().text;

@@ -1,5 +1,5 @@
-// The last hashes of one or two words. Solidity finds the slot of a mapping or an array by one,
-// anew for each read and each write of the same element.
+// Caches recent Keccak-256 hashes of 32-byte and 64-byte inputs. Solidity computes such a hash to
+// locate a mapping or array element, and repeats it on every read and write of that element.
 #pragma once
 
 #include <common/base/uint256.hpp>
@@ -7,12 +7,12 @@
 
 namespace otento::evm {
 
-/// Direct-mapped. One owner.
+/// A small direct-mapped cache of Keccak-256 hashes. It is not thread-safe.
 class KeccakMemo {
   public:
     void clear() noexcept { filled_ = 0; }
 
-    /// Keccak-256 of any bytes.
+    /// Returns the Keccak-256 hash of `data`. Only inputs of 32 or 64 bytes are cached.
     [[nodiscard]] uint256 hash(BytesView data) noexcept {
         if (data.size() != WORD && data.size() != 2 * WORD) {
             return uint256::from(crypto::keccak256(data));
@@ -46,7 +46,7 @@ class KeccakMemo {
         uint256 hash;
     };
 
-    uint64_t filled_ = 0;  ///< A bit for each entry.
+    uint64_t filled_ = 0;  ///< Bit i is set if entry i is valid.
     std::array<Entry, size_t{1} << PLACE_BITS> entries_;
 };
 

@@ -1,22 +1,24 @@
-// Every opcode and what it means, once. The plain interpreter, the register interpreter and the
-// translator are made of these rows: who wants some kinds defines their macros and includes this
-// file; a kind left undefined counts as OPCODE, which by itself is nothing. Prices and the fork
-// that brought an opcode are in fork_rules.hpp.
+// The definition of every opcode, from which the plain interpreter, the register interpreter and
+// the translator are generated. A user of this file defines the macros for the kinds it needs and
+// then includes it. An undefined kind falls back to OPCODE, which expands to nothing by default.
+// fork_rules.hpp has the gas costs and the fork that introduced each opcode.
 //
-// In what follows the name, `a` is the top word, `b` the one below it and `c` the third; `m` is the
-// machine, `f` the frame and TRACED says whether steps are reported. Functions are in ops_*.hpp.
+// In the expressions after the name, `a` is the top stack word, `b` the second and `c` the third.
+// `m` is the machine, `f` is the frame, and TRACED is true if steps are reported to a tracer. The
+// functions are in ops_*.hpp.
 //
-//   OPCODE(number, name, in, out)            Takes `in` words and leaves `out`; moves words, jumps
-//                                            or reads memory, which each interpreter does its way.
+//   OPCODE(number, name, in, out)
+//       Pops `in` words and pushes `out`. It moves words, jumps or reads memory, and each
+//       interpreter has its own implementation.
 //   PUSH, DUP, SWAP(number, name, n)
-//   UNARY, BINARY, TERNARY(number, name, word)  Only computes.
-//   INDEXED(number, name, word)              As BINARY; `a` is mostly a small constant.
-//   COMPARISON(number, name, condition)      Of `a` and `b`.
-//   PUSHED(number, name, word)               Tells something about machine or frame.
-//   METERED(number, name, function)          Makes a word of `a` and `b`, for more gas or less.
-//   COPYING(number, name, function)          Writes `c` bytes from `b` on to memory at `a`.
-//   CALLED(number, name, in, out, function)  Sees the gas, or asks or changes the world.
-//   MESSAGE(number, name, in, out, function) Leaves a message for the machine to run.
+//   UNARY, BINARY, TERNARY(number, name, word)  Computes `word` from its operands.
+//   INDEXED(number, name, word)                 Like BINARY, but `a` is usually a small constant.
+//   COMPARISON(number, name, condition)         Compares `a` and `b`.
+//   PUSHED(number, name, word)                  Pushes a property of the machine or the frame.
+//   METERED(number, name, function)             Computes a word from `a` and `b` for variable gas.
+//   COPYING(number, name, function)             Copies `c` bytes from offset `b` to memory at `a`.
+//   CALLED(number, name, in, out, function)     Reads the remaining gas, or accesses the state.
+//   MESSAGE(number, name, in, out, function)    Prepares a call or creation for the machine.
 //   ENDING(number, name, in, status, function)  Ends the frame.
 
 #ifndef OPCODE

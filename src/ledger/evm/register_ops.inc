@@ -1,19 +1,20 @@
-// Every instruction of register form: REGISTER_OP(name). Those that opcodes have are named after
-// them and say where operands are: r in a slot, k among the constants, s in the instruction itself.
+// Lists every instruction of the register interpreter as REGISTER_OP(name). An instruction that
+// implements an opcode is named after it, with a suffix for its operands: r for a stack slot, k for
+// a constant, s for a value in the instruction itself.
 
 // clang-format off
-// Entry of a block; leave to the plain interpreter.
+// Enter a basic block, or fall back to the plain interpreter.
 REGISTER_OP(begin)
 REGISTER_OP(bail)
 
-// Putting the stack in order.
+// Rearrange the stack.
 REGISTER_OP(move)
 REGISTER_OP(move_k)
 REGISTER_OP(move_s)
 REGISTER_OP(exchange)
 REGISTER_OP(advance)
 
-// Jumps to known blocks.
+// Jump to a block that is known at translation time.
 REGISTER_OP(jump_to)
 REGISTER_OP(jump_unless_zero)
 REGISTER_OP(jump_if_zero)

@@ -1,5 +1,5 @@
-// Random programs, the same in every run: all ways of running them agree. fuzz_evm_ways goes on
-// from here.
+// Tests that all EVM execution modes agree on a fixed set of random programs. The fuzz target
+// fuzz_evm_ways extends this test.
 #include <ledger/evm/testing/ways.hpp>
 
 #include <ledger/evm/opcodes.hpp>
@@ -22,7 +22,7 @@ TEST(Ways, agree_on_random_programs) {
         }
         ASSERT_EQ(ways.difference(scenario_of(choices)), "") << "seed " << seed;
     }
-    // Otherwise the programs show little.
+    // Enough programs must succeed, or the comparison proves little.
     EXPECT_GT(ways.successes(), SEEDS / 8);
     for (unsigned op = 0; op < 256; ++op) {
         const std::string_view name = opcode_name(static_cast<uint8_t>(op));

@@ -15,7 +15,8 @@ constexpr size_t WORD_SIZE = 32;
 constexpr uint8_t ERROR_SELECTOR[] = {0x08, 0xc3, 0x79, 0xa0};  // Error(string)
 constexpr uint8_t PANIC_SELECTOR[] = {0x4e, 0x48, 0x7b, 0x71};  // Panic(uint256)
 
-/// Solidity documentation, "Panic via assert and Error via require".
+/// Describes a Solidity panic code. Source: Solidity documentation, "Panic via assert and Error via
+/// require".
 std::string panic_text(uint64_t code) {
     switch (code) {
         case 0x00:
@@ -43,7 +44,8 @@ std::string panic_text(uint64_t code) {
     }
 }
 
-/// The number in word `index` behind the selector, if it is there and below 2^64.
+/// Returns ABI word `index` after the selector, or nothing if it is missing or does not fit in 64
+/// bits.
 std::optional<uint64_t> word_at(BytesView output, size_t index) {
     const size_t at = SELECTOR_SIZE + index * WORD_SIZE;
     if (output.size() < at + WORD_SIZE) {

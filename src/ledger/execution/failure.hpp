@@ -1,4 +1,5 @@
-// What failed executions are called: geth's words, which libraries search for.
+// Error messages for failed executions. They match geth's, because client libraries search for
+// those strings.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -12,7 +13,8 @@ namespace otento::execution {
 
 [[nodiscard]] std::string_view failure_text(evm::Status status) noexcept;
 
-/// Reason of Error(string) and Panic(uint256) as Solidity encodes them; empty for other data.
+/// Decodes the reason from revert data in Solidity's Error(string) or Panic(uint256) format.
+/// Returns nothing for any other data.
 [[nodiscard]] std::optional<std::string> revert_reason(BytesView output);
 
 }  // namespace otento::execution

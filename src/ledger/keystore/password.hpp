@@ -1,4 +1,5 @@
-// Passwords from a file, which is rarely saved the way it was typed.
+// Reads password files, allowing for byte-order marks, UTF-16 and other encodings that editors
+// introduce.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -12,24 +13,27 @@ namespace otento::keystore {
 
 /// One line of a password file.
 struct Password {
-    /// As it was typed, for a new key. Empty where the file is in an encoding that nobody can tell.
+    /// The password as the user typed it, which is used for new keys. Empty if the file's encoding
+    /// is not recognised.
     std::optional<std::string> text{};
-    std::string why_no_text{};  ///< Names the file and the way out.
-    /// The line's bytes, where they are others: with a byte-order mark, in UTF-16, in a code page.
-    /// geth takes those, and a key that it made with such a file opens with them only.
+    /// If `text` is empty, an error message that names the file and the remedy.
+    std::string why_no_text{};
+    /// The line's raw bytes, if they differ from `text` because of a byte-order mark, UTF-16 or a
+    /// legacy code page. geth uses the raw bytes, so a key that it encrypted with such a file opens
+    /// only with them.
     std::optional<std::string> as_saved{};
 };
 
-/// The lines of a password file, at least one; what stands behind the last line break does not
-/// count if it is empty. Who needs more passwords takes the last one again, as with geth.
+/// Returns the passwords in a file, one per line and at least one. A final line break does not add
+/// an empty password. As in geth, a caller that needs more passwords reuses the last one.
 [[nodiscard]] Result<std::vector<Password>, std::string> read_passwords(const std::string& path);
 
-/// What may be wrong with a password that does not open a key, or will be with one for a new key: "
-/// (it ends with a space)", " (it is empty)"; empty if nothing is odd.
+/// Returns a hint about a likely mistake in a password, such as " (it ends with a space)" or " (it
+/// is empty)", to append to a message. Returns an empty string if the password looks normal.
 [[nodiscard]] std::string password_hint(std::string_view password);
 
-/// Asks `open` for both forms until one succeeds.
-/// @param open  From a string_view to a Result with a text as its error.
+/// Calls `open` with the decoded password and, if that fails, with the raw bytes. `open` takes a
+/// string_view and returns a Result whose error is a message.
 template <typename Open>
 [[nodiscard]] auto open_with(const Password& password, const Open& open) {
     auto opened = open(password.text.value_or(password.as_saved.value_or(std::string())));

@@ -47,7 +47,7 @@ TEST_F(PasswordTest, is_what_was_typed_however_the_file_was_saved) {
 }
 
 TEST_F(PasswordTest, opens_keys_that_others_made_with_the_bytes_of_the_file) {
-    // geth takes a mark, UTF-16 and any code page for part of the password.
+    // geth treats a byte-order mark and the bytes of any encoding as part of the password.
     const std::pair<std::string, std::string> FILES[] = {
         {"\xef\xbb\xbfsecret\r\n", "\xef\xbb\xbfsecret"},
         {"p\xe4ss\r\n", "p\xe4ss"},

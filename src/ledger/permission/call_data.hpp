@@ -1,4 +1,4 @@
-// Arguments of a contract's function as they lie in a call.
+// ABI-encodes the arguments of a contract call.
 // https://docs.soliditylang.org/en/latest/abi-spec.html
 #pragma once
 
@@ -11,13 +11,15 @@
 
 namespace otento::permission {
 
-/// A number, a truth or an address as a word; or a text.
+/// A call argument: either one word (a number, boolean or address) or a string.
 using Argument = std::variant<uint256, std::string>;
 
-/// @param signature  "name(types)"; empty: arguments alone, as constructors take them.
+/// Returns the call data for the function with this `signature`, written as "name(types)". If
+/// `signature` is empty, the selector is omitted, as for constructor arguments.
 [[nodiscard]] Bytes encode_call(std::string_view signature, const std::vector<Argument>& arguments);
 
-/// The arguments alone: keys of mappings are made of them.
+/// ABI-encodes `arguments` without a function selector. The contracts hash this encoding to form
+/// mapping keys.
 [[nodiscard]] inline Bytes encode_arguments(const std::vector<Argument>& arguments) {
     return encode_call({}, arguments);
 }

@@ -15,7 +15,7 @@ void append_to(Hash& word, std::string_view text) {
     std::copy(text.begin(), text.end(), word.data());
 }
 
-/// Variables as Solidity lays them out, written here by its documentation.
+/// A fake contract whose storage follows the layout in the Solidity documentation.
 class Contract {
   public:
     void number(const uint256& slot, const uint256& value) {
@@ -43,7 +43,7 @@ class Contract {
 const std::string KEY(128, 'a');
 
 TEST(CallData, is_laid_out_as_contracts_read_it) {
-    // The example of the ABI's specification.
+    // This is the example from the ABI specification.
     const Bytes call = encode_call("sam(bytes,bool,uint256[])", {});
     EXPECT_EQ(to_hex(call), "a5643bf2");
     const Bytes data = encode_arguments({uint256{7}, std::string("dave")});
@@ -51,7 +51,7 @@ TEST(CallData, is_laid_out_as_contracts_read_it) {
                                 std::string(63, '0') + "4" + "64617665" + std::string(56, '0'));
 }
 
-/// GoQuorum's first model names nodes by their URLs and has other levels of access.
+/// GoQuorum's v1 model identifies nodes by URL and has different access levels.
 TEST(Registry, reads_the_first_model) {
     PermissionRules rules;
     rules.model = PermissionRules::Model::v1;
@@ -111,7 +111,8 @@ TEST(Registry, reads_the_first_model) {
     EXPECT_EQ(acts_of(clerk, rules, state), TRANSFER_AND_CALL);
 }
 
-/// A configuration may name any contract, and whoever writes there writes what they like.
+/// A configuration may point to any contract, so the registry must cope with arbitrary storage
+/// contents.
 TEST(Registry, answers_whatever_lies_in_the_slots) {
     PermissionRules rules;
     const Address everything = uint256{1}.to_address();

@@ -8,7 +8,8 @@
 namespace otento::permission {
 namespace {
 
-// Where variables are, and how many slots an element takes.
+// The storage slots of the contracts' lists and index mappings, and the number of slots per list
+// element.
 constexpr uint64_t ORG_LIST = 4;
 constexpr uint64_t ORG_PLACES = 5;
 constexpr uint64_t ORG_SIZE = 8;
@@ -19,14 +20,14 @@ constexpr uint64_t ACCOUNT_LIST = 1;
 constexpr uint64_t ACCOUNT_PLACES = 2;
 constexpr uint64_t ACCOUNT_SIZE = 5;
 constexpr uint64_t NODE_LIST = 1;
-constexpr uint64_t NODE_PLACES = 3;  // Of v2; v1 has them by URL.
+constexpr uint64_t NODE_PLACES = 3;  // Only v2 indexes nodes by key; v1 indexes them by URL.
 constexpr uint64_t NODE_SIZE_V1 = 3;
 constexpr uint64_t NODE_SIZE_V2 = 5;
 constexpr uint64_t VOTER_LIST = 1;
 
 constexpr uint64_t PARTS_MAX = 10'000;
 
-/// Boolean `index` of those that share a word.
+/// Returns boolean number `index` from a storage word that packs several.
 bool flag(const uint256& word, unsigned index) {
     return ((word >> (8 * index)).low64() & 0xff) != 0;
 }
@@ -35,7 +36,7 @@ uint16_t port_in(const uint256& word, unsigned index) {
     return static_cast<uint16_t>((word >> (16 * index)).low64());
 }
 
-/// All that count, in the order in which they came.
+/// Returns the records of the list at slot `at` in insertion order, skipping withdrawn ones.
 template <typename At>
 auto list(const Slots& slots, uint64_t at, At&& record) {
     std::vector<std::invoke_result_t<At&, const uint256&>> out;
@@ -44,7 +45,7 @@ auto list(const Slots& slots, uint64_t at, At&& record) {
         auto made = record(place);
         if constexpr (requires { made.status; }) {
             if (made.status == 0) {
-                continue;  // Was proposed and withdrawn.
+                continue;  // The record was proposed and then withdrawn.
             }
         }
         out.push_back(std::move(made));
@@ -52,7 +53,7 @@ auto list(const Slots& slots, uint64_t at, At&& record) {
     return out;
 }
 
-/// What stands between the scheme and the host.
+/// Returns the public key in an enode URL, or `url` itself if it is not one.
 std::string key_in(const std::string& url) {
     constexpr std::string_view SCHEME = "enode://";
     const size_t end = url.find('@');
@@ -71,7 +72,7 @@ Registry::Registry(const PermissionRules& rules, const state::StateView& state)
       nodes_(state, rules.nodes),
       voters_(state, rules.voters) {}
 
-// --- Records at their places
+// --- Records by position
 
 Organisation Registry::organisation_at(const uint256& place) const {
     const uint256 at = Slots::element(ORG_LIST, place, ORG_SIZE);
@@ -160,7 +161,7 @@ Proposal Registry::proposal() const {
             .voters = voters_.number(at + 2)};
 }
 
-// --- Questions
+// --- Lookups
 
 bool Registry::is_empty() const {
     return accounts_.word(ACCOUNT_LIST).is_zero();

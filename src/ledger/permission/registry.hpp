@@ -1,5 +1,5 @@
-// What the permission contracts of a ledger hold, read out of their storage: GoQuorum's of both
-// models and ours lie alike (contracts/permission,
+// Reads the records of a chain's permission contracts directly from their storage. Otento's
+// contracts and both GoQuorum models use the same layout (contracts/permission,
 // docs/reference/permission-contracts.md#stored-records).
 #pragma once
 
@@ -13,12 +13,13 @@ namespace otento::permission {
 
 using types::PermissionRules;
 
-/// Numbers of a status are those of docs/reference/permission-contracts.md#status-codes.
+/// An organisation or sub-organisation. docs/reference/permission-contracts.md#status-codes lists
+/// the `status` values of all records.
 struct Organisation {
-    std::string full_id;  ///< "ACME.SALES" of a part.
+    std::string full_id;  ///< The dotted path, such as "ACME.SALES" for a sub-organisation.
     std::string id;
     std::string parent;
-    std::string whole;  ///< That it is part of; itself if it is nobody's.
+    std::string whole;  ///< The top-level organisation that contains this one, or this one itself.
     uint64_t level = 0;
     uint64_t status = 0;
     std::vector<std::string> parts{};
@@ -42,15 +43,15 @@ struct Holder {
 };
 
 struct Node {
-    std::string key;  ///< 128 hexadecimal digits.
+    std::string key;  ///< The node's public key as 128 hexadecimal digits.
     std::string url;
     std::string organisation;
     uint64_t status = 0;
 };
 
-/// What waits for the network's administrators.
+/// The change that is waiting for the votes of the network administrators.
 struct Proposal {
-    uint64_t kind = 0;  ///< 0: nothing.
+    uint64_t kind = 0;  ///< The type of change; 0 if none is pending.
     std::string organisation;
     std::string node;
     Address account;
@@ -58,12 +59,14 @@ struct Proposal {
     uint64_t voters = 0;
 };
 
-constexpr uint64_t APPROVED = 2;  ///< Of organisations, nodes and accounts alike.
+constexpr uint64_t APPROVED = 2;  ///< The status of an approved organisation, node or account.
 
-/// One owner; rules and state outlive it.
+/// Reads the permission records at one state. It is not thread-safe, and the rules and the state
+/// must outlive it.
 class Registry {
   public:
-    static constexpr uint64_t RECORDS_MAX = 1'000'000;  ///< Of a kind, in one answer.
+    /// Maximum number of records that one list returns.
+    static constexpr uint64_t RECORDS_MAX = 1'000'000;
 
     Registry(const PermissionRules& rules, const state::StateView& state);
 
@@ -73,16 +76,19 @@ class Registry {
     [[nodiscard]] std::vector<Node> nodes() const;
     [[nodiscard]] Proposal proposal() const;
 
-    /// Nobody is entered yet: the contracts wait for their first administrators.
+    /// Returns true if the contracts have no accounts yet, because the first administrators have
+    /// not been added.
     [[nodiscard]] bool is_empty() const;
-    /// Empty if nobody knows it.
+    /// Returns the record of the account at `address`, or nothing if it has none.
     [[nodiscard]] std::optional<Holder> account(const Address& address) const;
-    /// Whether it and the whole that it is part of may go on; `whole` is told then.
+    /// Returns true if `organisation` and its top-level organisation are both approved and not
+    /// suspended. In that case, stores the top-level organisation's name in `ultimate_parent`.
     [[nodiscard]] bool is_active(const std::string& organisation, std::string& whole) const;
-    /// The active one of that name in the organisation, else in the whole.
+    /// Returns the active role `name` of `organisation`, or else that of its top-level organisation
+    /// `ultimate_parent`. Returns nothing if neither has it.
     [[nodiscard]] std::optional<Role> role(const std::string& name, const std::string& organisation,
                                            const std::string& whole) const;
-    /// By the node's key: approved, and nothing since.
+    /// Returns true if the node with this public key currently has the status "approved".
     [[nodiscard]] bool is_approved_node(std::string_view key) const;
 
   private:
@@ -90,7 +96,8 @@ class Registry {
     [[nodiscard]] Role role_at(const uint256& place) const;
     [[nodiscard]] Holder account_at(const uint256& place) const;
     [[nodiscard]] Node node_at(const uint256& place) const;
-    /// From 1 on; 0: there is none.
+    /// Returns the organisation's position in the contract's list, counting from 1, or 0 if it does
+    /// not exist.
     [[nodiscard]] uint256 place_of(const std::string& organisation) const;
 
     const PermissionRules& rules_;

@@ -11,7 +11,8 @@ constexpr uint8_t DEPLOY = static_cast<uint8_t>(Act::deploy);
 constexpr uint8_t CALL = static_cast<uint8_t>(Act::call);
 constexpr uint8_t ALL = ALL_ACTS;
 
-/// By the access of a role: 0 reads, 1 transacts, 2 deploys, 3 does all, and so on.
+/// The permitted actions for each access level: 0 is read-only, 1 transacts, 2 deploys, 3 permits
+/// everything, and so on.
 constexpr uint8_t ACTS_V1[] = {0, TRANSFER | CALL, ALL, ALL};
 constexpr uint8_t ACTS_V2[] = {
     0, TRANSFER, DEPLOY, ALL, CALL, TRANSFER | CALL, TRANSFER | DEPLOY, CALL | DEPLOY};
@@ -22,7 +23,7 @@ Act act_of(const types::Transaction& tx) noexcept {
     if (tx.is_creation()) {
         return Act::deploy;
     }
-    // Who gives an account the code of a contract does more than pay.
+    // An EIP-7702 authorization gives an account contract code, so it counts as a call.
     return tx.data.empty() && tx.authorization_list.empty() ? Act::transfer : Act::call;
 }
 
@@ -34,7 +35,7 @@ std::optional<uint8_t> acts_by(PermissionRules::Model model, uint64_t access) no
 
 namespace {
 
-/// What a role of an organisation allows.
+/// Returns the actions that the role `name` permits in `organisation`, as a bit mask of Act.
 uint8_t acts_in(const Registry& registry, const PermissionRules& rules,
                 const std::string& organisation, const std::string& name) {
     std::string whole;
@@ -85,7 +86,7 @@ bool Rights::may(const types::Transaction& tx, const Address& sender,
     }
     const uint8_t acts = acts_of(sender, *rules_, before, rights_by_role_);
     if (before.failed()) {
-        rights_by_role_.clear();  // It may be wrong, and is asked for again.
+        rights_by_role_.clear();  // A failed read may have cached a wrong value.
         return false;
     }
     if (acts_.size() >= REMEMBERED_MAX) {

@@ -1,5 +1,5 @@
-// Whether an account may send a transaction, by the state of the block before. This rule decides
-// whether a block is valid; admission.hpp has the stricter rule for new transactions.
+// Decides whether an account may send a transaction, based on the state of the parent block. This
+// rule determines block validity; admission.hpp has the stricter rule for new transactions.
 #pragma once
 
 #include <ledger/permission/registry.hpp>
@@ -11,44 +11,48 @@
 
 namespace otento::permission {
 
-/// What a transaction does, as one bit: its sender needs that.
+/// The kind of action that a transaction performs. Each is one bit in the mask of an account's
+/// permitted actions.
 enum class Act : uint8_t { transfer = 1, deploy = 2, call = 4 };
 
 inline constexpr uint8_t ALL_ACTS = 7;
 
 [[nodiscard]] Act act_of(const types::Transaction& tx) noexcept;
 
-/// What a role's access allows, as bits of Act; empty: there is no such access.
+/// Returns the actions that a role's access level permits, as a bit mask of Act. Returns nothing
+/// for an unknown level.
 [[nodiscard]] std::optional<uint8_t> acts_by(PermissionRules::Model model,
                                              uint64_t access) noexcept;
 
-/// Everything that an account may do, as bits of Act. Source:
+/// Returns the actions that `account` is permitted at `state`, as a bit mask of Act. Source:
 /// docs/reference/permission-contracts.md#access-levels.
 [[nodiscard]] uint8_t acts_of(const Address& account, const PermissionRules& rules,
                               const state::StateView& state);
 
-/// What roles of organisations allow, by both names: many accounts share them.
+/// A cache of permitted actions by organisation and role name, which many accounts share.
 using RightsByRole = std::map<std::pair<std::string, std::string>, uint8_t>;
 [[nodiscard]] uint8_t acts_of(const Address& account, const PermissionRules& rules,
                               const state::StateView& state, RightsByRole& known);
 
-/// Remembers what accounts may do, for as long as the contracts hold the same: of a run of blocks
-/// that change nothing there. One owner.
+/// Checks and caches the permissions of accounts. One instance serves a run of blocks that do not
+/// change the permission contracts. It is not thread-safe.
 class Rights {
   public:
     static constexpr size_t REMEMBERED_MAX = 1 << 18;
 
-    /// @param rules  Not null.
+    /// `rules` must not be null.
     explicit Rights(std::shared_ptr<const PermissionRules> rules) : rules_(std::move(rules)) {}
 
-    /// @param before  The state of the block before the one that is to have the transaction.
+    /// Returns true if `sender` may send `tx`. `before` is the state of the parent of the block
+    /// that would contain the transaction.
     [[nodiscard]] bool may(const types::Transaction& tx, const Address& sender,
                            const state::StateView& before);
-    /// Whether they hold for a block at all.
+    /// Returns true if permissions are enforced in block `number`.
     [[nodiscard]] bool hold_at(uint64_t number) const noexcept {
         return number >= rules_->from_block;
     }
-    /// What holds after a block: `before`, or others where it has changed what the contracts hold.
+    /// Returns the Rights that apply after a block with the changes `diff`: `before` itself, or a
+    /// new instance with an empty cache if the block changed the permission contracts.
     [[nodiscard]] static std::shared_ptr<Rights> after(const std::shared_ptr<Rights>& before,
                                                        const state::StateDiff& diff);
 

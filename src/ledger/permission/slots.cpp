@@ -9,7 +9,7 @@ namespace otento::permission {
 std::string Slots::text(const uint256& slot) const {
     constexpr uint64_t WORD = 32;
     const Hash head = state_.storage(contract_, slot.to_be());
-    if ((head[31] & 1) == 0) {  // Short: text and twice its length in one word.
+    if ((head[31] & 1) == 0) {  // A short string shares one word with twice its length.
         return std::string(as_text(BytesView(head).first(std::min<size_t>(head[31] / 2, 31))));
     }
     const uint64_t length = std::min((uint256::from(head) >> 1).saturate_u64(), TEXT_BYTES_MAX);
@@ -23,7 +23,8 @@ std::string Slots::text(const uint256& slot) const {
 }
 
 uint256 Slots::element(const uint256& slot, const uint256& index, uint64_t size) {
-    constexpr uint64_t COMMON = 8;  // Where the contracts have their lists.
+    // The contracts' lists are in the first slots, so precompute those hashes.
+    constexpr uint64_t COMMON = 8;
     static const auto BEGINS = [] {
         std::array<uint256, COMMON> out;
         for (uint64_t i = 0; i < COMMON; ++i) {

@@ -1,4 +1,4 @@
-// Variables of a contract where Solidity puts them, read without running it.
+// Reads a contract's variables directly from storage, using Solidity's layout.
 // https://docs.soliditylang.org/en/latest/internals/layout_in_storage.html
 #pragma once
 
@@ -8,10 +8,11 @@
 
 namespace otento::permission {
 
-/// One owner; the state outlives it. Answers whatever lies there, in bounded time and memory.
+/// Reads one contract's storage, in bounded time and memory whatever it contains. It is not
+/// thread-safe, and the state must outlive it.
 class Slots {
   public:
-    static constexpr uint64_t TEXT_BYTES_MAX = 4096;  ///< Longer ones are cut.
+    static constexpr uint64_t TEXT_BYTES_MAX = 4096;  ///< Longer strings are truncated.
 
     Slots(const state::StateView& state, const Address& contract) noexcept
         : state_(state), contract_(contract) {}
@@ -19,15 +20,16 @@ class Slots {
     [[nodiscard]] uint256 word(const uint256& slot) const {
         return uint256::from(state_.storage(contract_, slot.to_be()));
     }
-    /// A number that is no larger than `most`.
+    /// Returns the number in `slot`, capped at `most`.
     [[nodiscard]] uint64_t number(const uint256& slot, uint64_t most = UINT64_MAX) const {
         return std::min(word(slot).saturate_u64(), most);
     }
     [[nodiscard]] std::string text(const uint256& slot) const;
 
-    /// First slot of an element of the array at `slot`, whose elements take `size` slots each.
+    /// Returns the first slot of element `index` in the dynamic array at `slot`, whose elements
+    /// take `size` slots each.
     [[nodiscard]] static uint256 element(const uint256& slot, const uint256& index, uint64_t size);
-    /// Slot of a mapping's value.
+    /// Returns the slot of the value for `key` in the mapping at `slot`.
     [[nodiscard]] static uint256 entry(const uint256& slot, const Hash& key);
 
   private:

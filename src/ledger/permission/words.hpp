@@ -1,5 +1,6 @@
-// States and accesses in words, for people. Numbers of states are those of the contracts
-// (docs/reference/permission-contracts.md#status-codes).
+// Display names for the contracts' status codes
+// (docs/reference/permission-contracts.md#status-codes) and access levels. otento_permissions
+// returns these strings, so they must not change.
 #pragma once
 
 #include <ledger/permission/rights.hpp>
@@ -29,7 +30,7 @@ inline constexpr std::array<std::string_view, 9> ACCOUNT_STATES = {
     "replaced by another administrator",
     "to be recovered",
     "recovered"};
-/// By bits of Act.
+/// The description of each combination of permitted actions, indexed by its Act bit mask.
 inline constexpr std::array<std::string_view, ALL_ACTS + 1> ACTS = {
     "reads", "transfers",        "deploys",        "transfers, deploys",
     "calls", "transfers, calls", "calls, deploys", "everything"};

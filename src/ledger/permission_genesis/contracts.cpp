@@ -16,9 +16,10 @@ namespace {
 using permission::Argument;
 using types::PermissionRules;
 
-constexpr uint64_t GAS = 100'000'000;  // Of one call; nobody pays for it.
+constexpr uint64_t GAS = 100'000'000;  // Gas limit of each setup call. No account pays for it.
 
-/// A ledger that has the contracts alone, as their constructors would leave them.
+/// An in-memory state that holds only the permission contracts, as their constructors would leave
+/// them, on which the setup calls run.
 class Room {
   public:
     explicit Room(const PermissionRules& rules) : rules_(rules) {
@@ -42,7 +43,7 @@ class Room {
         request.tx.gas_limit = GAS;
         request.tx.data = permission::encode_call(function, arguments);
         execution::Rules rules;
-        rules.evm.fork = evm::Fork::byzantium;  // What the contracts are compiled for.
+        rules.evm.fork = evm::Fork::byzantium;  // The contracts are compiled for this fork.
         execution::BlockContext block;
         block.gas_limit = GAS;
         const auto done = execution::call(changes, rules, block, request);
@@ -60,7 +61,7 @@ class Room {
     [[nodiscard]] const state::MemoryState& world() const noexcept { return world_; }
 
   private:
-    /// @param variables  By slot.
+    /// Deploys `contract` at `address`, with `variables` in its first storage slots.
     void put(std::string_view contract, const Address& address,
              const std::vector<Address>& variables) {
         std::map<Hash, Hash> storage;
@@ -101,7 +102,7 @@ Result<void, std::string> write_contracts(types::Genesis& genesis) {
     TRY_VOID(room.call("updateNetworkBootStatus()", {}));
     for (const auto& [address, account] : room.world().accounts()) {
         if (account.code->empty()) {
-            continue;  // Whoever made the calls.
+            continue;  // Skip the account that made the setup calls.
         }
         types::GenesisAccount& written = genesis.alloc[address];
         written.nonce = account.nonce;

@@ -1,5 +1,5 @@
-// The permission contracts of a new ledger: they are in block 0, with the network's administrators
-// entered, so that there is no procedure that could end half-way.
+// Deploys the permission contracts of a new chain into block 0, with the network administrators
+// already registered. There is thus no setup procedure that could be left half done.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -9,7 +9,8 @@
 
 namespace otento::permission_genesis {
 
-/// Adds them to the accounts of a genesis whose rules name administrators, unless they are there.
+/// Adds the initialised permission contracts to the accounts of `genesis`. Does nothing if its
+/// configuration names no administrators or the contracts are already there.
 [[nodiscard]] Result<void, std::string> write_contracts(types::Genesis& genesis);
 
 }  // namespace otento::permission_genesis

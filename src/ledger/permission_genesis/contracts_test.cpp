@@ -78,7 +78,7 @@ TEST_F(PermissionGenesis, gives_each_access_what_it_allows) {
                        {uint256::from(account(30 + access)), "ACME", role}),
                   "");
         EXPECT_EQ(this->acts(account(30 + access)), acts) << "access " << access;
-        // The contract says the same: tools that ask it are not told otherwise.
+        // The contract's own check must agree, because tools query it.
         const struct {
             permission::Act act;
             Address to;

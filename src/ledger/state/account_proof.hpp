@@ -1,5 +1,5 @@
-// What readers can have of the tries: proofs (EIP-1186), and roots of states that exist in a
-// simulation only.
+// What the state tries offer to readers: Merkle proofs (EIP-1186), and the roots of simulated
+// states.
 #pragma once
 
 #include <ledger/state/state_reader.hpp>
@@ -11,19 +11,21 @@ namespace otento::state {
 struct SlotProof {
     Hash key;
     Hash value;
-    std::vector<Bytes>
-        nodes;  ///< RLP, from the storage root down; empty for an account without slots.
+    /// RLP-encoded trie nodes from the storage root down; empty if the account has no storage.
+    std::vector<Bytes> nodes;
 };
 
-/// EIP-1186.
+/// The Merkle proof of an account and some of its storage slots (EIP-1186).
 struct AccountProof {
     std::optional<Account> account;
-    Hash state_root;           ///< Equals that of the block's header.
-    std::vector<Bytes> nodes;  ///< RLP, from the state root down.
+    /// The root that the proof starts from; equal to the one in the block's header.
+    Hash state_root;
+    std::vector<Bytes> nodes;  ///< RLP-encoded trie nodes from the state root down.
     std::vector<SlotProof> slots;
 };
 
-/// State roots of simulated blocks, one after the other on top of a kept state. One owner.
+/// Computes the state roots of a sequence of simulated blocks on top of a stored state. It is not
+/// thread-safe.
 class SimulatedRoots {
   public:
     SimulatedRoots() = default;
@@ -31,9 +33,9 @@ class SimulatedRoots {
     SimulatedRoots& operator=(const SimulatedRoots&) = delete;
     virtual ~SimulatedRoots() = default;
 
-    /// The root with `diff` on top; what follows does not know of it.
+    /// Returns the state root with `diff` applied, without keeping the changes.
     [[nodiscard]] virtual Result<Hash, ReadFault> peek(const StateDiff& diff) const = 0;
-    /// The same, and what follows goes on from there.
+    /// Applies `diff` and returns the new state root. Later calls build on the result.
     [[nodiscard]] virtual Result<Hash, ReadFault> advance(const StateDiff& diff) = 0;
 };
 

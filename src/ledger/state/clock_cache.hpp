@@ -1,5 +1,5 @@
-// Bounded cache with second-chance (CLOCK) eviction: a hit is one lookup and sets a bit, and all of
-// the budget holds entries that differ.
+// A size-bounded cache with second-chance (CLOCK) eviction. A hit costs one lookup and sets one
+// bit, and no entry is stored twice.
 #pragma once
 
 #include <ledger/state/hash_index.hpp>
@@ -9,17 +9,19 @@
 
 namespace otento::state {
 
-/// Holds the newest entry also where that alone is above the bound.
+/// A cache of at most `bytes_max` bytes. It always keeps the newest entry, even if that entry alone
+/// exceeds the limit.
 template <typename Key, typename Value, typename Hasher>
 class ClockCache {
   public:
     explicit ClockCache(size_t bytes_max) : bytes_max_(bytes_max) {}
 
-    /// Null if unknown. Valid until the next put().
+    /// Returns the value for `key`, or null if it is not cached. The pointer is valid until the
+    /// next put().
     [[nodiscard]] Value* find(const Key& key) { return find(hasher_(key), key); }
 
-    /// For whoever goes through the keys key_at(0) … key_at(count - 1) and is at `i`: asks memory
-    /// for the place in the index of one far ahead, and for the entry of a nearer one.
+    /// Prefetches memory for a caller that looks up key_at(0) … key_at(count - 1) in order and is
+    /// now at `i`. It prefetches the index slot of a distant key and the entry of a nearer one.
     template <typename KeyAt>
     [[gnu::always_inline]] void look_ahead(size_t i, size_t count, KeyAt key_at) {
         constexpr size_t STEPS = 6;
@@ -34,8 +36,8 @@ class ClockCache {
         }
     }
 
-    /// Adds or replaces.
-    /// @param extra_bytes  What the value holds beyond its own size; the same for a key each time.
+    /// Adds or replaces the value for `key`. `extra_bytes` is the heap memory that the value owns;
+    /// it must be the same each time for a given key.
     void put(const Key& key, Value value, size_t extra_bytes = 0) {
         const uint64_t hash = hasher_(key);
         if (Value* const known = find(hash, key)) {
@@ -60,7 +62,7 @@ class ClockCache {
     struct Entry {
         Key key;
         uint32_t extra_bytes : 31;
-        uint32_t used : 1;  ///< Since the hand came by.
+        uint32_t used : 1;  ///< Set if the entry was read since the clock hand last passed it.
         Value value;
     };
     static constexpr uint32_t EXTRA_BYTES_MAX = INT32_MAX;
@@ -77,7 +79,8 @@ class ClockCache {
         return &entry.value;
     }
 
-    /// The last entry, which is the newest, takes the place, and has a whole round before it.
+    /// Evicts one entry. The newest entry moves into the freed position, so it survives a full turn
+    /// of the clock hand.
     void evict() {
         const auto last = static_cast<uint32_t>(entries_.size() - 1);
         const auto advance = [&] { hand_ = hand_ < last ? hand_ + 1 : 0; };

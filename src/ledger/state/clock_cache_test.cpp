@@ -8,7 +8,7 @@
 namespace otento::state {
 namespace {
 
-/// Long runs of collisions, around the end of the table.
+/// A hasher that causes long collision runs that wrap around the end of the table.
 struct CollidingHasher {
     uint64_t operator()(uint64_t key) const noexcept { return (key % 13) - 6; }
 };

@@ -13,9 +13,10 @@ namespace {
 using types::GenesisAccount;
 
 constexpr size_t LEAVES_PER_COMMIT = 16'384;
-constexpr uint32_t STAMP = 0;  // Of block 0.
+constexpr uint32_t STAMP = 0;  // The age stamp of trie nodes created in block 0.
 
-/// An item of the document by the hash of its key, which is the order of the trie.
+/// A genesis account or storage slot with the hash of its key, which determines its order in the
+/// trie.
 template <typename Key, typename Value>
 struct Hashed {
     Hash hash;
@@ -24,7 +25,7 @@ struct Hashed {
 };
 using HashedAccount = Hashed<Address, GenesisAccount>;
 
-/// Those items of a map that `counts`.
+/// Returns the items whose value satisfies `counts`, sorted by the hash of their key.
 template <typename Key, typename Value, typename Counts>
 std::vector<Hashed<Key, Value>> by_hash(const std::map<Key, Value>& items, Counts&& counts) {
     std::vector<BytesView> keys;
@@ -52,7 +53,7 @@ std::vector<Hashed<Hash, Hash>> slots_of(const GenesisAccount& account) {
     return by_hash(account.storage, [](const Hash& value) { return !value.is_zero(); });
 }
 
-/// Without its storage.
+/// Converts a genesis account to a state account, leaving out its storage root.
 Account account_of(const GenesisAccount& account) {
     Account out;
     out.nonce = account.nonce;
@@ -132,9 +133,10 @@ class Writer {
             });
     }
 
-    /// Makes a trie of leaves in ascending order, and writes its nodes with whatever `leaf(i,
-    /// batch, rlp)` adds to the batch. Of a trie that is larger than the cache one piece is in
-    /// memory; one of a single piece goes into `shared`, which the caller commits.
+    /// Builds a trie from `count` leaves in ascending key order and writes its nodes. `leaf(i,
+    /// batch, rlp)` supplies leaf i and may add its own writes to the batch. A large trie is
+    /// committed in chunks, and only one chunk stays in memory if it exceeds the cache. A trie that
+    /// fits in one chunk is written to `shared`, which the caller commits.
     template <typename Leaf>
     [[nodiscard]] Result<Hash, StoreError> build(const std::optional<Hash>& area, size_t count,
                                                  database::WriteBatch& shared, Leaf&& leaf) {

@@ -1,5 +1,5 @@
-// The accounts of a genesis document as a state. Empty ones are kept, as geth and GoQuorum keep
-// them. There may be millions, so that they go into the store some at a time.
+// Builds the state from the accounts of a genesis file. Empty accounts are kept, as in geth and
+// GoQuorum. There can be millions of accounts, so they are written in batches.
 #pragma once
 
 #include <ledger/state/base_state.hpp>
@@ -8,19 +8,18 @@
 
 namespace otento::state {
 
-/// Root of the accounts' state.
+/// Returns the state root of the accounts in `genesis`.
 [[nodiscard]] Hash genesis_root(const types::Genesis& genesis);
 
-/// What is written stays in memory as far as these hold it.
+/// The caches that keep the written genesis state in memory, as far as it fits.
 struct GenesisCaches {
     BaseState& base;
     TrieStore& tries;
     size_t trie_bytes = 0;
 };
 
-/// Writes the accounts into the columns of a store without a head, in commits of its own; what an
-/// interrupted attempt has left there goes first.
-/// @return  The state root.
+/// Writes the genesis accounts to a store that has no head block yet, in several commits, and
+/// returns the state root. It first deletes anything left by an interrupted attempt.
 [[nodiscard]] Result<Hash, StoreError> write_genesis_state(database::KeyValueStore& kv,
                                                            Columns columns, GenesisCaches caches,
                                                            const types::Genesis& genesis);

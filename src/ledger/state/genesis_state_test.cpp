@@ -1,5 +1,5 @@
-// The state of a genesis document, written some accounts at a time, is that of a block with all of
-// them.
+// Tests that writing a genesis state in batches gives the same state as one block that creates all
+// the accounts.
 #include <cluster/storage/testing/temporary_directory.hpp>
 #include <common/crypto/keccak.hpp>
 #include <ledger/state/genesis_state.hpp>
@@ -29,7 +29,7 @@ class GenesisStateTest : public ::testing::Test {
         store->stage_head(batch);
         ASSERT_TRUE(kv.commit(batch));
     }
-    /// As the outcome of a block.
+    /// Commits the genesis accounts as if they were the changes of one block.
     static void commit(database::KeyValueStore& kv, const types::Genesis& genesis) {
         StateDiff diff;
         for (const auto& [address, account] : genesis.alloc) {

@@ -1,33 +1,35 @@
-// A state with changes on top, in memory: what overrides and simulated blocks make of it.
+// An in-memory layer of changes on top of a state, used for state overrides and simulated blocks.
 #pragma once
 
 #include <ledger/state/state_view.hpp>
 
 namespace otento::state {
 
-/// One owner. The base outlives it.
+/// A state view that applies in-memory changes on top of `base`, which must outlive it. It is not
+/// thread-safe.
 class OverlayView final : public StateView {
   public:
     explicit OverlayView(const StateView& base) : base_(base) {}
 
-    /// Puts the changes of a block on top of those that are here.
+    /// Applies a block's changes on top of those already in the overlay.
     void apply(const StateDiff& diff);
 
     [[nodiscard]] std::optional<Account> account(const Address& address) const override;
     [[nodiscard]] Hash storage(const Address& address, const Hash& key) const override;
     [[nodiscard]] std::shared_ptr<const Bytes> code(const Hash& code_hash) const override;
-    /// May be true although every slot of the base was set to zero.
+    /// Returns true if the account may have storage. It can return true even if the overlay has set
+    /// all of the base's slots to zero.
     [[nodiscard]] bool has_storage(const Address& address) const override;
     [[nodiscard]] bool failed() const noexcept override { return base_.failed(); }
 
   private:
     struct Changed {
-        std::optional<Account> account;  ///< Empty: deleted.
-        bool hides_slots = false;        ///< Those of the base are gone.
+        std::optional<Account> account;  ///< Empty if the account was deleted.
+        bool hides_slots = false;        ///< True if the account's storage in the base was cleared.
         std::map<Hash, Hash> slots;
     };
 
-    /// Null if the account is as in the base.
+    /// Returns the overlay's changes to an account, or null if it has none.
     [[nodiscard]] const Changed* find(const Address& address) const;
 
     const StateView& base_;

@@ -1,6 +1,5 @@
-// What readers are told: a value, that there is none, or why this node cannot say. A wallet that
-// hears "there is none" of a transfer that cannot be read pays again, so the three are different
-// values.
+// The result types of state reads. A read gives a value, reports that none exists, or fails. These
+// must stay distinct: a wallet that is told an unreadable transfer does not exist would pay again.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -11,42 +10,42 @@
 
 namespace otento::state {
 
-/// Why this node cannot say what there is.
+/// The reason why this node cannot serve a read.
 struct ReadFault {
     enum Kind : uint8_t {
-        not_here,    ///< It exists, and this node has not fetched it yet.
-        unreadable,  ///< It was on this node's disk and cannot be read.
-        too_old,     ///< It would take too long to make it again.
+        not_here,    ///< The data exists, but this node has not downloaded it yet.
+        unreadable,  ///< The data was on this node's disk but cannot be read.
+        too_old,     ///< Reconstructing the data would take too long.
     };
     Kind kind = unreadable;
-    std::string text{};  ///< One sentence for whoever asked.
+    std::string text{};  ///< A one-sentence error message for the client.
 };
 
-/// Empty: there is no such thing.
+/// The result of a lookup: the value, an empty optional if it does not exist, or a ReadFault.
 template <typename T>
 using Found = Result<std::optional<T>, ReadFault>;
 
-/// The state after one block, for readers. Immutable, as thread-safe as its view.
+/// Read access to the state after one block. It is immutable, and thread-safe if its view is.
 class StateReader {
   public:
-    /// @param view  Not null.
+    /// `view` must not be null.
     explicit StateReader(std::shared_ptr<const StateView> view) : view_(std::move(view)) {}
 
     [[nodiscard]] Found<Account> account(const Address& address) const {
         return read([&](const StateView& view) { return view.account(address); });
     }
-    /// Zero for absent slots.
+    /// Returns the value of a storage slot, or zero if the slot is not set.
     [[nodiscard]] Result<Hash, ReadFault> storage(const Address& address, const Hash& key) const {
         return read([&](const StateView& view) { return view.storage(address, key); });
     }
-    /// Never null.
+    /// Returns the contract code with this hash. The pointer is never null.
     [[nodiscard]] Result<std::shared_ptr<const Bytes>, ReadFault> code(
         const Hash& code_hash) const {
         return read([&](const StateView& view) { return view.code(code_hash); });
     }
 
-    /// For what reads much, as a call does: what `use(view)` returns counts only if all that it
-    /// read was readable.
+    /// Calls `use` with the state view and returns its result, or fails if any read through the
+    /// view failed. Use it for operations with many reads, such as eth_call.
     template <typename Use>
     [[nodiscard]] auto read(Use&& use) const
         -> Result<std::invoke_result_t<Use&, const StateView&>, ReadFault> {

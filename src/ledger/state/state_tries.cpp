@@ -9,10 +9,10 @@ namespace otento::state {
 
 namespace {
 
-/// Change records read for one state.
+/// Maximum number of per-block change records to read when reconstructing one state.
 constexpr uint64_t UNDONE_BLOCKS_MAX = 20'000;
 
-/// New leaves by key; an empty one takes the key away.
+/// New trie leaves by key. An empty value deletes the key.
 using ChangedLeaves = std::map<Hash, Bytes>;
 
 Result<void, StoreError> update(trie::Root& root, const ChangedLeaves& leaves,
@@ -161,7 +161,8 @@ Result<StateTries::StorageTrie, StoreError> StateTries::open_storage(
                : Err(StoreError::corrupt);
 }
 
-/// All slots that an area had when it was dropped: its trie is no longer stored.
+/// Adds to `leaves` all slots of a storage area that has been deleted since, and whose trie is
+/// therefore no longer stored.
 Result<void, StoreError> StateTries::add_area(const Hash& area, ChangedLeaves& leaves) const {
     const KeyBuffer end = after_prefix(area);
     database::StoreIterator at = source_->kv.iterate(
@@ -198,7 +199,8 @@ Result<AccountProof, StoreError> StateTries::prove(const Address& address,
     out.account = view_->account(address);
     TRY(out.nodes, proof_in(accounts_, crypto::keccak256(address), nodes_of({})));
     for (const Hash& slot : slots) {
-        TRY(const StorageTrie* const storage, storage_trie(address));  // Opened once.
+        // Cached after the first slot.
+        TRY(const StorageTrie* const storage, storage_trie(address));
         SlotProof& entry = out.slots.emplace_back();
         entry.key = slot;
         entry.value = view_->storage(address, slot);

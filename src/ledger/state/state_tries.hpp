@@ -1,7 +1,7 @@
-// The account trie and the storage tries of a kept state, as far as somebody needs them: for proofs
-// (EIP-1186), and for the roots of blocks that are simulated on top. The store has trie nodes of
-// one height only, that of the last flush; for others the keys that changed in between are applied
-// to it, in memory.
+// Reconstructs the parts of a past state's account and storage tries that are needed for proofs
+// (EIP-1186) and for the roots of simulated blocks. The store holds trie nodes only for the last
+// flushed block. For any other block, the keys that changed in between are applied to those nodes
+// in memory.
 #pragma once
 
 #include <ledger/state/account_proof.hpp>
@@ -14,19 +14,21 @@
 
 namespace otento::state {
 
-/// A value: a copy goes its own way. One owner; may be made in any thread.
+/// The tries of one state. Copies are independent of each other. Any thread may create an instance,
+/// but an instance is not thread-safe.
 class StateTries {
   public:
-    /// too_old if that would mean to undo more than PROOF_CHANGES_MAX changes.
-    /// @param only  The one account whose slots matter; null: any.
+    /// Opens the tries of the state after block `number`. Fails with too_old if that requires
+    /// undoing more than PROOF_CHANGES_MAX changes. If `only` is not null, only that account's
+    /// storage is needed.
     [[nodiscard]] static Result<StateTries, StoreError> open(
         const std::shared_ptr<const SnapshotSource>& source, uint64_t number, const Address* only);
 
-    /// Of the state as it was opened.
+    /// Returns the proof of an account and the given `slots` in the state as it was opened.
     [[nodiscard]] Result<AccountProof, StoreError> prove(const Address& address,
                                                          std::span<const Hash> slots);
 
-    /// Puts the changes of a block on top; the new state root.
+    /// Applies a block's changes and returns the new state root.
     [[nodiscard]] Result<Hash, StoreError> apply(const StateDiff& diff);
 
   private:
@@ -38,7 +40,7 @@ class StateTries {
     };
     struct StorageTrie {
         trie::Root root{};
-        Hash area{};  ///< Where the store has nodes of it; zero: nowhere.
+        Hash area{};  ///< Key prefix of this trie's nodes in the store; zero if it has none there.
     };
 
     StateTries(std::shared_ptr<const SnapshotSource> source, uint64_t number);
@@ -62,7 +64,8 @@ class StateTries {
     std::shared_ptr<const HistoricView> view_;
     std::shared_ptr<const Undone> undone_;
     trie::Root accounts_;
-    std::map<Address, StorageTrie> storage_;  ///< Those that were needed, and those that are new.
+    /// The storage tries that have been opened or created so far.
+    std::map<Address, StorageTrie> storage_;
 };
 
 }  // namespace otento::state

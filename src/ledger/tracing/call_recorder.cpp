@@ -11,7 +11,7 @@ using evm::Status;
 
 namespace {
 
-/// What a frame takes in an answer, beside its data.
+/// Approximate size of one frame in the JSON response, excluding its input and output.
 constexpr size_t FRAME_BYTES = 400;
 
 uint8_t op_of(CallKind kind) noexcept {
@@ -36,7 +36,7 @@ bool is_creation(uint8_t op) noexcept {
     return op == evm::OP_CREATE || op == evm::OP_CREATE2;
 }
 
-/// Of a frame that failed no log stands, nor any of the frames below it.
+/// Removes the logs of every failed frame and of all frames below it.
 void drop_failed_logs(CallFrame& frame, bool parent_failed) {
     const bool failed = parent_failed || !frame.error.empty();
     if (failed) {
@@ -50,7 +50,8 @@ void drop_failed_logs(CallFrame& frame, bool parent_failed) {
 }  // namespace
 
 void CallRecorder::begin() {
-    // Here and not in on_enter(): a transaction may run nothing, as GoQuorum's private ones do.
+    // Create the root frame here and not in on_enter(), because a transaction may execute nothing,
+    // as GoQuorum's private transactions do.
     const types::Transaction& tx = scene_.tx;
     Open& root = open_.emplace_back();
     root.frame.op = tx.to ? evm::OP_CALL : evm::OP_CREATE;
@@ -148,7 +149,8 @@ std::string CallRecorder::failure_of(const Open& open, Status status) {
         return precompile_fault_text(*open.frame.to, open.frame.input);
     }
     if (status == Status::out_of_gas && is_creation(open.frame.op)) {
-        return "contract creation code storage out of gas";  // No opcode failed.
+        // No opcode failed, so storing the code ran out of gas.
+        return "contract creation code storage out of gas";
     }
     return std::string(execution::failure_text(status));
 }

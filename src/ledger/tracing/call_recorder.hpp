@@ -1,4 +1,4 @@
-// The tree of calls that a transaction makes, for the tracers that show it.
+// Records the tree of calls that a transaction makes, for callTracer and flatCallTracer.
 #pragma once
 
 #include <ledger/tracing/tracer.hpp>
@@ -11,13 +11,13 @@ struct CallLog {
     Address address;
     std::vector<Hash> topics;
     Bytes data;
-    uint64_t index = 0;     ///< Within the block.
-    uint64_t position = 0;  ///< Calls of the same frame that came before it.
+    uint64_t index = 0;     ///< The log's index within its block.
+    uint64_t position = 0;  ///< Number of calls that the same frame made before this log.
 };
 
 /// A message call, a creation or a SELFDESTRUCT.
 struct CallFrame {
-    uint8_t op = 0;  ///< The opcode that makes such a frame.
+    uint8_t op = 0;  ///< The opcode that creates this kind of frame.
     Address from;
     std::optional<Address> to;     ///< Absent for a creation that failed.
     std::optional<uint256> value;  ///< Absent for STATICCALL.
@@ -25,7 +25,7 @@ struct CallFrame {
     uint64_t gas_used = 0;
     Bytes input;
     Bytes output;
-    std::string error;  ///< Empty: it succeeded.
+    std::string error;  ///< The error message; empty if the frame succeeded.
     std::string revert_reason;
     std::vector<CallFrame> calls;
     std::vector<CallLog> logs;
@@ -34,7 +34,8 @@ struct CallFrame {
 struct CallRecorderOptions {
     bool top_only = false;
     bool logs = false;
-    bool precompiles = true;  ///< CALL and STATICCALL to them; the others are always there.
+    /// If false, CALL and STATICCALL frames into precompiles are omitted.
+    bool precompiles = true;
 };
 
 class CallRecorder : public Tracer {
@@ -54,14 +55,14 @@ class CallRecorder : public Tracer {
 
   protected:
     [[nodiscard]] const Scene& scene() const noexcept { return scene_; }
-    /// The transaction's own frame, whole after end().
+    /// Returns the transaction's top-level frame, which is complete after end().
     [[nodiscard]] const CallFrame& root() const noexcept { return open_.front().frame; }
 
   private:
     /// A frame that has not returned yet.
     struct Open {
         CallFrame frame;
-        Address account;  ///< Whose storage it uses.
+        Address account;  ///< The account whose storage the frame uses.
         bool is_precompile = false;
     };
 
@@ -70,8 +71,8 @@ class CallRecorder : public Tracer {
 
     const Scene& scene_;
     const CallRecorderOptions options_;
-    std::vector<Open> open_;  ///< The outermost first.
-    std::string fault_;       ///< Of the opcode that has just failed, if one has.
+    std::vector<Open> open_;  ///< The call stack, outermost frame first.
+    std::string fault_;  ///< Error message of the opcode that has just failed; empty if none has.
 };
 
 }  // namespace otento::tracing

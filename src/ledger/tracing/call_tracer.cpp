@@ -20,7 +20,7 @@ void write_log(Writer& out, const CallLog& log) {
     out.end_object();
 }
 
-/// In geth's order of members.
+/// Writes a frame and its sub-calls as JSON, with the members in geth's order.
 void write_frame(Writer& out, const CallFrame& frame) {
     out.begin_object();
     out.member("from", frame.from);

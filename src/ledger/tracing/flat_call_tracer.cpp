@@ -1,4 +1,4 @@
-// geth's flatCallTracer: each call by itself, with its place in the tree, as Parity wrote them.
+// geth's flatCallTracer, which lists each call with its path in the call tree, in Parity's format.
 #include <common/base/ascii.hpp>
 #include <ledger/evm/opcodes.hpp>
 #include <ledger/execution/failure.hpp>
@@ -12,7 +12,7 @@ namespace otento::tracing {
 namespace {
 
 struct ParityText {
-    std::string_view ours;  ///< How the error begins.
+    std::string_view ours;  ///< The prefix of geth's error message.
     std::string_view parity;
 };
 
@@ -85,7 +85,7 @@ void write_result(Writer& out, const CallFrame& frame, bool creates) {
     out.end_object();
 }
 
-/// Null for a call, which stands in no block.
+/// Writes the selected hash of `position`, or null for a traced call, which is not in a block.
 void write_hash(Writer& out, const TxPlace* place, Hash TxPlace::* hash) {
     if (place != nullptr) {
         out.data(place->*hash);

@@ -1,4 +1,4 @@
-// geth's 4byteTracer: function selectors and the size of what follows them, counted.
+// geth's 4byteTracer, which counts calls by function selector and argument size.
 #include <common/base/hex.hpp>
 #include <ledger/tracing/tracers.hpp>
 

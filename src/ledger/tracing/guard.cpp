@@ -5,8 +5,8 @@
 namespace otento::tracing {
 namespace {
 
-/// Between questions whether somebody waits, which cost a system call. Short traces ask nothing: a
-/// client may have closed its half of the connection and wait all the same.
+/// Interval between checks whether the client has disconnected, each of which costs a system call.
+/// Short traces are never checked, because a client may half-close its connection and still wait.
 constexpr uint64_t NS_PER_QUESTION = 250'000'000;
 
 }  // namespace

@@ -1,4 +1,4 @@
-// What ends a trace before its transactions have ended: time, size, and that nobody waits for it.
+// Stops a trace early if it takes too long, grows too large or its client disconnects.
 #pragma once
 
 #include <common/base/clock.hpp>
@@ -9,41 +9,44 @@
 namespace otento::tracing {
 
 struct Limits {
-    uint64_t timeout_ns = 5'000'000'000;  ///< For each transaction.
-    uint64_t deadline_ns = UINT64_MAX;    ///< For all of them, monotonic.
-    size_t bytes_max = SIZE_MAX;          ///< Of the whole answer, roughly.
-    /// Nobody waits for the answer any more. Asked a few times a second; may be empty.
+    uint64_t timeout_ns = 5'000'000'000;  ///< Time limit for each transaction.
+    uint64_t deadline_ns = UINT64_MAX;  ///< Deadline for the entire trace, on the monotonic clock.
+    size_t bytes_max = SIZE_MAX;        ///< Approximate size limit of the entire response.
+    /// Optional callback that returns true if the client has disconnected. It is called a few times
+    /// per second.
     std::function<bool()> abandoned{};
 };
 
 enum class End : uint8_t {
     none,
-    timeout,   ///< One transaction took too long.
-    deadline,  ///< All together did.
+    timeout,   ///< One transaction exceeded its time limit.
+    deadline,  ///< The entire trace passed its deadline.
     too_large,
     abandoned,
 };
 
-/// One for each answer. One owner.
+/// Enforces the limits of one trace request. It is not thread-safe.
 class Guard {
   public:
-    /// @param clock  Outlives it.
+    /// `clock` must outlive the guard.
     Guard(const Clock& clock, Limits limits);
 
-    /// From here on the next transaction's time counts.
+    /// Starts the time limit of the next transaction.
     void begin_transaction();
 
-    /// Counts bytes that a tracer is about to keep. False: it must not, the trace is over.
+    /// Accounts for `bytes` that a tracer is about to store. Returns false if the trace has ended
+    /// or would exceed its size limit; the tracer must then not store them.
     [[nodiscard]] bool take(size_t bytes) noexcept;
 
-    /// For every step: looks at the clock now and then.
+    /// Returns true if the trace must stop. Call it at every step; it reads the clock only
+    /// occasionally.
     [[nodiscard]] bool ended() {
         if (++steps_ % STEPS_PER_LOOK == 0) {
             look();
         }
         return end_ != End::none;
     }
-    /// Looks at the clock.
+    /// Checks the time limits now, and whether the client has disconnected if that check is due.
     void look();
 
     [[nodiscard]] End end() const noexcept { return end_; }
@@ -55,7 +58,7 @@ class Guard {
     const Clock& clock_;
     const Limits limits_;
     uint64_t timeout_at_ns_ = UINT64_MAX;
-    uint64_t ask_at_ns_ = 0;  ///< When to ask next whether somebody waits.
+    uint64_t ask_at_ns_ = 0;  ///< When to check next whether the client has disconnected.
     size_t bytes_ = 0;
     uint32_t steps_ = 0;
     End end_ = End::none;

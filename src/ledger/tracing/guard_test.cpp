@@ -14,7 +14,7 @@ class FakeClock final : public Clock {
     uint64_t now_ns = SECOND;
 };
 
-/// More steps than lie between two looks at the clock.
+/// Runs enough steps for the guard to read the clock, and returns true if it ended the trace.
 bool ends_within_steps(Guard& guard) {
     for (int step = 0; step < 1000; ++step) {
         if (guard.ended()) {

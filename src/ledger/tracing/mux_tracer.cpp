@@ -1,4 +1,4 @@
-// geth's muxTracer: several tracers in one run.
+// geth's muxTracer, which runs several tracers in one execution.
 #include <ledger/tracing/tracers.hpp>
 
 #include <map>

@@ -1,4 +1,4 @@
-// geth's noopTracer: runs the transaction and says nothing.
+// geth's noopTracer, which executes the transaction and returns an empty object.
 #include <ledger/tracing/tracers.hpp>
 
 namespace otento::tracing {

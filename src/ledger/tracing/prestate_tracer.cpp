@@ -1,5 +1,5 @@
-// geth's prestateTracer: the accounts that a transaction needs, as they were before it; in diff
-// mode what it changes in them, before and after.
+// geth's prestateTracer, which returns the accounts that a transaction uses, as they were before
+// it. In diff mode it returns the changed values, before and after.
 #include <ledger/evm/opcodes.hpp>
 #include <ledger/tracing/tracers.hpp>
 
@@ -10,7 +10,8 @@
 namespace otento::tracing {
 namespace {
 
-/// What an account takes in an answer, beside code and storage, and a slot.
+/// Approximate size of an account in the JSON response, excluding its code and storage. SLOT_BYTES
+/// is the size of one storage slot.
 constexpr size_t ACCOUNT_BYTES = 250;
 constexpr size_t SLOT_BYTES = 140;
 
@@ -21,7 +22,7 @@ struct Account {
     std::optional<Hash> code_hash;
     uint64_t nonce = 0;
     std::map<Hash, Hash> storage;
-    bool empty = false;  ///< There was none, or nothing in it.
+    bool empty = false;  ///< True if the account did not exist or was empty.
 };
 using Accounts = std::map<Address, Account>;
 
@@ -78,8 +79,8 @@ class PrestateTracer final : public Tracer {
         }
     }
 
-    /// The outermost recipient is known; what this very transaction delegates it to was no part of
-    /// the state before.
+    /// Records the callee. At the top level, it does not follow a delegation, because one set by
+    /// this transaction is not part of the prestate.
     void on_enter(const evm::TraceEnter& frame) override {
         if (frame.depth != 0) {
             look_up_callee(frame.to);
@@ -162,7 +163,7 @@ class PrestateTracer final : public Tracer {
         }
     }
 
-    /// As well the account whose code runs in its place (EIP-7702).
+    /// Records the account at `address`, and the account that it delegates to under EIP-7702.
     void look_up_callee(const Address& address) {
         look_up(address);
         if (scene_.rules.at_least(evm::Fork::prague)) {
@@ -182,7 +183,8 @@ class PrestateTracer final : public Tracer {
         }
     }
 
-    /// Leaves what has changed. An account that is gone stays as it was, and is in `before_` only.
+    /// Computes the diff, keeping only the accounts that changed. A deleted account appears only in
+    /// `before_`, with all its recorded fields.
     void compare() {
         for (auto at = before_.begin(); at != before_.end();) {
             auto& [address, before] = *at;
@@ -200,7 +202,8 @@ class PrestateTracer final : public Tracer {
         }
     }
 
-    /// Drops slots from `before` that are as they were, or were zero.
+    /// Returns the account's changed fields, and removes the slots that are unchanged or were zero
+    /// from `before`.
     [[nodiscard]] Account changes_of(const Address& address, Account& before) const {
         const Account now = read(address);
         Account out;

@@ -6,11 +6,12 @@ using execution::TxError;
 
 namespace {
 
-/// Transactions that may take more gas than this can run for seconds: they are watched even where
-/// nobody wants their trace. Watching costs a multiple of the time that an opcode takes.
+/// A transaction with a higher gas limit can run for seconds, so the guard is checked even while it
+/// is being skipped. Smaller ones run unchecked, because checking makes each opcode several times
+/// slower.
 constexpr uint64_t UNWATCHED_GAS_MAX = 100'000'000;
 
-/// Ends an execution when the guard says so.
+/// A tracer that stops the execution when the guard ends the trace.
 class Watch : public evm::Tracer {
   public:
     explicit Watch(Guard& guard) : guard_(guard) {}
@@ -24,7 +25,8 @@ class Watch : public evm::Tracer {
         }
         return !stopped();
     }
-    /// One step can be a precompile that runs for long.
+    /// Returns true if execution may enter `frame`. It checks the clock before a precompile,
+    /// because that single step can take long.
     [[nodiscard]] bool goes_on(const evm::TraceEnter& frame) {
         if (frame.is_precompile) {
             guard_.look();
@@ -36,7 +38,7 @@ class Watch : public evm::Tracer {
     Guard& guard_;
 };
 
-/// The same with a tracer behind it, which hears nothing more once that has happened.
+/// Forwards execution events to a tracer until the guard ends the trace.
 class Observer final : public Watch {
   public:
     Observer(Tracer& tracer, Guard& guard) : Watch(guard), tracer_(tracer) {}
@@ -78,7 +80,8 @@ class Observer final : public Watch {
     Tracer& tracer_;
 };
 
-/// @param run  Runs the scene's transaction with the tracer it is given.
+/// Traces one transaction and writes the result to `out`. `run` executes the transaction with the
+/// tracer that it is passed.
 template <typename Run>
 Result<void, Failure> observe(const Scene& scene, const Factory& make, Writer& out, Run&& run) {
     const std::unique_ptr<Tracer> tracer = make(scene);
@@ -106,7 +109,8 @@ Replay::Replay(const state::StateView& parent, const execution::Rules& rules,
       block_(block),
       context_(execution::context_of(block.block.header, rules, hashes)),
       guard_(guard),
-      // Receipts before Byzantium have a state root, and nobody reads these receipts.
+      // Receipts before Byzantium need a state root. A dummy one is enough, because these receipts
+      // are discarded.
       executor_(parent, rules_, context_, [](const state::StateDiff&) { return Hash{}; }) {
     executor_.begin();
 }

@@ -1,5 +1,5 @@
-// Running transactions once more with somebody watching: those of an old block one after another,
-// or a message that never was in one.
+// Executes transactions under a tracer: either those of a past block, in order, or a single call
+// that is not in any block.
 #pragma once
 
 #include <ledger/execution/call.hpp>
@@ -7,13 +7,16 @@
 
 namespace otento::tracing {
 
-/// Why there is no trace.
+/// The reason why a trace failed.
 struct Failure {
-    End end = End::none;  ///< The guard ended it. Else the transaction cannot run on this state:
+    /// The limit that stopped the trace. If it is `none`, the transaction is invalid on this state,
+    /// and `rejection` says why.
+    End end = End::none;
     execution::TxError refusal{};
 };
 
-/// A block as it stands in the chain; views outlive their use.
+/// A block to replay, with its senders and transaction hashes. It only refers to them, so they must
+/// outlive it.
 struct PastBlock {
     const types::Block& block;
     Hash hash;
@@ -21,20 +24,20 @@ struct PastBlock {
     std::span<const Hash> tx_hashes;
 };
 
-/// One owner. All that it is given outlives it.
+/// Executes a block's transactions again, one at a time. It is not thread-safe, and all constructor
+/// arguments must outlive it.
 class Replay {
   public:
-    /// @param parent  The state before the block.
-    /// @param rules   Of the block.
+    /// `parent` is the state before the block, and `rules` are the rules in force for the block.
     Replay(const state::StateView& parent, const execution::Rules& rules, const PastBlock& block,
            const execution::BlockHashes* hashes, Guard& guard);
 
-    /// Runs the next `count` transactions unobserved.
+    /// Executes the next `count` transactions without tracing them.
     [[nodiscard]] Result<void, Failure> skip(size_t count);
-    /// Runs the next one and writes what its tracer says.
+    /// Executes the next transaction under a tracer from `make`, and writes the trace to `out`.
     [[nodiscard]] Result<void, Failure> trace(const Factory& make, Writer& out);
 
-    /// After the transactions that have run.
+    /// Returns the state after the transactions executed so far.
     [[nodiscard]] state::State& state() noexcept { return executor_.state(); }
 
   private:
@@ -45,11 +48,12 @@ class Replay {
     const execution::BlockContext context_;
     Guard& guard_;
     execution::BlockExecutor executor_;
-    size_t next_ = 0;    ///< Transaction.
-    uint64_t logs_ = 0;  ///< Emitted so far.
+    size_t next_ = 0;    ///< Index of the next transaction.
+    uint64_t logs_ = 0;  ///< Number of logs emitted so far.
 };
 
-/// Runs a message on a state, which it changes.
+/// Executes a call under a tracer from `make`, and writes the trace to `out`. The call modifies
+/// `state`.
 [[nodiscard]] Result<void, Failure> trace_call(state::State& state, const execution::Rules& rules,
                                                const execution::BlockContext& block,
                                                const execution::CallRequest& request,

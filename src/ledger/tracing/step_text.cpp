@@ -12,7 +12,8 @@ using evm::Status;
 
 namespace {
 
-/// EIP-152, 4844 and 2537: what each of them takes.
+/// Returns true if `size` is a valid input length for the precompile (EIP-152, EIP-4844 and
+/// EIP-2537).
 bool has_valid_size(uint8_t precompile, size_t size) noexcept {
     switch (precompile) {
         case 0x09:
@@ -42,7 +43,7 @@ bool has_valid_size(uint8_t precompile, size_t size) noexcept {
 
 std::string opcode_text(uint8_t op) {
     if (op == evm::OP_PREVRANDAO) {
-        return "DIFFICULTY";  // Also after the merge.
+        return "DIFFICULTY";  // geth keeps this name even after the merge.
     }
     const std::string_view name = evm::opcode_name(op);
     return name.empty() ? fmt::format("opcode {:#x} not defined", op) : std::string(name);

@@ -1,4 +1,4 @@
-// Opcodes and their failures in geth's words.
+// Opcode names and execution errors, worded as in geth's traces.
 #pragma once
 
 #include <ledger/evm/tracer.hpp>
@@ -9,11 +9,12 @@ namespace otento::tracing {
 
 [[nodiscard]] std::string opcode_text(uint8_t op);
 
-/// Why the opcode at `step` failed; says more than the status does.
+/// Returns geth's error message for the opcode that failed at `step`. It has more detail than
+/// `status` alone.
 [[nodiscard]] std::string fault_text(const evm::TraceStep& step, evm::Status status,
                                      evm::Fork fork);
 
-/// Why a precompile refused its input.
+/// Returns the error message for a precompile that rejected `input`.
 [[nodiscard]] std::string precompile_fault_text(const Address& address, BytesView input);
 
 }  // namespace otento::tracing

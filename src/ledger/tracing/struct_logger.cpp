@@ -1,4 +1,4 @@
-// geth's struct logger, which traces where no tracer is named: one entry for every opcode.
+// geth's struct logger, the default tracer, which writes one entry for every executed opcode.
 #include <common/base/hex.hpp>
 #include <ledger/evm/opcodes.hpp>
 #include <ledger/tracing/step_text.hpp>
@@ -10,7 +10,7 @@ namespace otento::tracing {
 namespace {
 
 constexpr size_t WORD_SIZE = 32;
-/// A word or a slot, as the answer has it.
+/// Approximate size of a word in the JSON response. SLOT_TEXT_SIZE is that of a storage slot.
 constexpr size_t WORD_TEXT_SIZE = 70;
 constexpr size_t SLOT_TEXT_SIZE = 140;
 
@@ -19,7 +19,7 @@ struct StructSettings {
     bool stack = true;
     bool storage = true;
     bool return_data = false;
-    uint64_t steps_max = 0;  ///< 0: no limit.
+    uint64_t steps_max = 0;  ///< Maximum number of entries; 0 for no limit.
 };
 
 class StructLogger final : public Tracer {
@@ -42,7 +42,8 @@ class StructLogger final : public Tracer {
         write_head(step);
         write_bulk(step, slots);
         is_open_ = true;
-        // These two give gas back before geth's logger looks, and here only once they take effect.
+        // geth's entries for SSTORE and SELFDESTRUCT already include their refund. Otento adds it
+        // only when they execute, so their entries stay open until then.
         if (step.fault != evm::Status::success ||
             (step.op != evm::OP_SSTORE && step.op != evm::OP_SELFDESTRUCT)) {
             close_entry();
@@ -76,7 +77,8 @@ class StructLogger final : public Tracer {
   private:
     using Slots = std::map<Hash, Hash>;
 
-    /// The slots that the step's account has met so far, if the step is about one.
+    /// Records the slot of an SLOAD or SSTORE, and returns all slots seen so far for that account.
+    /// Returns null for any other step.
     const Slots* note_storage(const evm::TraceStep& step) {
         const bool reads = step.op == evm::OP_SLOAD;
         if (!settings_.storage || step.fault != evm::Status::success ||
@@ -91,7 +93,8 @@ class StructLogger final : public Tracer {
         return &slots;
     }
 
-    /// What may be large of an entry, in bytes of text.
+    /// Estimates the JSON size in bytes of an entry's large fields: storage, memory and return
+    /// data.
     [[nodiscard]] size_t bulk_of(const evm::TraceStep& step, const Slots* slots) const {
         size_t out = slots != nullptr ? slots->size() * SLOT_TEXT_SIZE : 0;
         if (settings_.memory) {
@@ -156,9 +159,9 @@ class StructLogger final : public Tracer {
     const Scene& scene_;
     const StructSettings settings_;
     std::map<Address, Slots> storage_;
-    Writer entries_;  ///< One object after another.
+    Writer entries_;  ///< The JSON objects of the entries written so far.
     uint64_t steps_ = 0;
-    bool is_open_ = false;  ///< The last entry lacks its end.
+    bool is_open_ = false;  ///< True if the last entry's object is not closed yet.
     uint64_t gas_used_ = 0;
     evm::Status status_ = evm::Status::success;
     Bytes output_;
@@ -173,7 +176,8 @@ MadeFactory struct_logger(const Options& options) {
     TRY(const bool no_storage, read_switch(options, "disableStorage"));
     TRY(settings.return_data, read_switch(options, "enableReturnData"));
     TRY(const bool no_memory, read_switch(options, "disableMemory"));
-    // GoQuorum and geth up to 1.10 record memory unless this is true: who names it wants that.
+    // GoQuorum and geth up to 1.10 record memory by default, so a client that sends disableMemory:
+    // false expects memory.
     settings.memory |= options && options->find("disableMemory") && !no_memory;
     settings.stack = !no_stack;
     settings.storage = !no_storage;

@@ -1,5 +1,5 @@
-// What observes one transaction and makes a JSON value of it. A tracer is one file: a class, and a
-// function that reads its options; tracers.hpp lists them.
+// The interface of tracers, which observe one transaction and produce a JSON value. Each tracer has
+// one file with its class and a function that parses its options. tracers.hpp lists them.
 #pragma once
 
 #include <common/jsonrpc/decode.hpp>
@@ -13,42 +13,43 @@ namespace otento::tracing {
 using execution::TxResult;
 using jsonrpc::Writer;
 
-/// Where a transaction stands.
+/// The position of a transaction in the chain.
 struct TxPlace {
     Hash block_hash = {};
     Hash tx_hash = {};
     uint64_t index = 0;
-    uint64_t first_log_index = 0;  ///< Of the logs it emits, within the block.
+    uint64_t first_log_index = 0;  ///< Index within the block of the transaction's first log.
 };
 
-/// What a tracer can look at. All of it outlives the tracer.
+/// The transaction being traced and its environment. Everything it refers to outlives the tracer.
 struct Scene {
-    state::State& state;  ///< At this moment; between transactions in begin() and end().
+    /// The current state. In begin() and end(), it is the state before and after the transaction.
+    state::State& state;
     const execution::Rules& rules;
     const execution::BlockContext& block;
     const types::Transaction& tx;
     const Address& from;
-    const TxPlace* place;  ///< Null for a call, which stands nowhere.
-    Guard& guard;          ///< To be asked before anything is kept.
+    const TxPlace* place;  ///< Null for a traced call, which is not in a block.
+    Guard& guard;          ///< A tracer must call guard.take() before it stores data.
 };
 
-/// Hears all opcodes. After the guard has ended the trace it hears nothing more.
+/// Base class of the tracers. It receives every execution event until the guard ends the trace.
 class Tracer : public evm::Tracer {
   public:
-    /// Before the transaction has paid for its gas.
+    /// Called before the sender is charged for gas.
     virtual void begin() {}
-    /// After fees, refunds and deletions.
+    /// Called after fees, refunds and account deletions have been applied.
     virtual void end(const TxResult& result) { (void)result; }
-    /// Once, last: exactly one value.
+    /// Writes the trace as exactly one JSON value. It is called once, after end().
     virtual void write(Writer& out) = 0;
 };
 
 using Factory = std::function<std::unique_ptr<Tracer>(const Scene&)>;
 
-/// A JSON object, or nothing.
+/// A tracer's options: a JSON object, or nothing if the client gave none.
 using Options = std::optional<jsonrpc::Value>;
 
-/// A switch among the options; off where it is missing or null.
+/// Reads the boolean option `name`. A missing or null option is false.
 [[nodiscard]] Result<bool, jsonrpc::Cause> read_switch(const Options& options,
                                                        std::string_view name);
 

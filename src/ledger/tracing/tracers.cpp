@@ -18,7 +18,8 @@ constexpr Entry TRACERS[] = {
     {"muxTracer", mux_tracer},         {"noopTracer", noop_tracer},
 };
 
-/// Tracers in JavaScript come as their whole text.
+/// Returns the error message for an unknown tracer. It truncates the name, because a JavaScript
+/// tracer passes its entire source as the name.
 std::string unknown(std::string_view name) {
     constexpr size_t SHOWN_MAX = 40;
     std::string known;

@@ -1,31 +1,35 @@
-// All tracers by name, as geth calls them. To add one: its file, a line here and one in the table
-// of tracers.cpp.
+// The available tracers, under geth's names. To add one, write its file, declare it here and add it
+// to the table in tracers.cpp.
 #pragma once
 
 #include <ledger/tracing/tracer.hpp>
 
 namespace otento::tracing {
 
-/// @param name     Empty: the struct logger, whose options stand beside the name.
-/// @param options  Point into their document, which may go after this call.
-/// @return  Why there is no such tracer, or what is wrong with its options.
+/// Returns the factory for the tracer called `name`; an empty name selects the struct logger.
+/// `options` need to stay valid only during this call. Fails with a message if the tracer is
+/// unknown or its options are invalid.
 [[nodiscard]] Result<Factory, std::string> find_tracer(std::string_view name,
                                                        const Options& options);
 
 using MadeFactory = Result<Factory, jsonrpc::Cause>;
 
-/// Every opcode with stack, storage and, on request, memory and return data.
+/// Creates the default tracer, which logs every opcode with the stack, the storage and optionally
+/// memory and return data.
 [[nodiscard]] MadeFactory struct_logger(const Options& options);
-/// The tree of calls.
+/// Creates callTracer, which returns the tree of calls.
 [[nodiscard]] MadeFactory call_tracer(const Options& options);
-/// The same as a list, in the format of Parity and OpenEthereum.
+/// Creates flatCallTracer, which returns the calls as a list in the format of Parity and
+/// OpenEthereum.
 [[nodiscard]] MadeFactory flat_call_tracer(const Options& options);
-/// The accounts that the transaction needs, as they were; or what it changes in them.
+/// Creates prestateTracer, which returns the prior state of the accounts that a transaction uses,
+/// or its changes to them.
 [[nodiscard]] MadeFactory prestate_tracer(const Options& options);
-/// How often which function selector was called.
+/// Creates 4byteTracer, which counts the calls to each function selector.
 [[nodiscard]] MadeFactory four_byte_tracer(const Options& options);
 [[nodiscard]] MadeFactory noop_tracer(const Options& options);
-/// Several at once: its options are their names with their options.
+/// Creates muxTracer, which runs several tracers at once. Its options map each tracer's name to
+/// that tracer's options.
 [[nodiscard]] MadeFactory mux_tracer(const Options& options);
 
 }  // namespace otento::tracing

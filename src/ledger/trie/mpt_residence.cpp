@@ -1,11 +1,12 @@
-// Of mpt.hpp: which nodes go to the store, and which leave memory.
+// Implements the functions of mpt.hpp that decide which trie nodes are written to the store and
+// which are evicted from memory.
 #include <ledger/trie/mpt.hpp>
 
 namespace otento::trie {
 namespace {
 
-/// Calls `visit(link)` for the links of a large node that have a large one in memory, with `path`
-/// leading there.
+/// Calls `visit(link)` for each child of the large `node` that is itself large and loaded in
+/// memory. During each call, `path` is that child's path.
 template <typename Visit>
 void for_each_large(Node& node, Path& path, Visit&& visit) {
     if (node.kind == NodeKind::extension) {
@@ -85,7 +86,8 @@ size_t drop(Node& node, uint32_t stamp) {
         auto& branch = static_cast<Branch&>(node);
         for_each_nibble(branch.mask, [&](unsigned nibble) {
             if (is_old(branch.links()[branch.place_of(nibble)].node)) {
-                static_cast<void>(branch.unload(nibble));  // What stays is counted below.
+                // Nodes that stay loaded are counted below.
+                static_cast<void>(branch.unload(nibble));
             }
         });
     }

@@ -1,5 +1,5 @@
-// Goal: a child lives as long as a branch links to it and no longer, whichever of a branch and its
-// successors goes first. Method: the test holds every leaf itself and watches its count.
+// Tests that a trie node lives exactly as long as some branch links to it, in whichever order a
+// branch and its successors are freed. The test holds every leaf and checks its reference count.
 #include <ledger/trie/node.hpp>
 
 #include <common/base/random.hpp>
@@ -17,7 +17,7 @@ class Successors : public ::testing::Test {
         leaves.push_back(Leaf::make({}, bytes_of("value"), 0));
         return {{{}, leaves.back()}, 1};
     }
-    /// With leaves at the nibbles 0 to 2.
+    /// Returns a new branch with leaves at nibbles 0 to 2.
     [[nodiscard]] NodePtr new_branch() {
         Child children[16] = {new_leaf(), new_leaf(), new_leaf()};
         return Branch::make(children, 0);
@@ -26,7 +26,7 @@ class Successors : public ::testing::Test {
         ChildChange change{static_cast<uint8_t>(nibble), std::move(child)};
         return branch(node).successor({&change, 1}, 0);
     }
-    /// Leaves that a branch holds.
+    /// Returns the number of leaves that some branch still references.
     [[nodiscard]] ptrdiff_t held() const {
         return std::ranges::count_if(leaves,
                                      [](const NodePtr& leaf) { return leaf->references > 1; });
@@ -53,7 +53,8 @@ TEST_F(Successors, an_old_branch_holds_no_chain_of_newer_ones) {
     for (int i = 0; i < 100; ++i) {
         newest = changed(newest, 0, new_leaf());
     }
-    EXPECT_EQ(held(), 5);  // Its own, its heir's, and the newest.
+    // The old branch's leaves, its direct successor's and the newest branch's.
+    EXPECT_EQ(held(), 5);
 }
 
 TEST_F(Successors, go_in_any_order) {

@@ -1,4 +1,5 @@
-// The pool on a ledger with permission contracts: what it admits, and what it drops later.
+// Tests which transactions the pool admits, and which it drops later, on a chain with permission
+// contracts.
 #include <ledger/permission/admission.hpp>
 #include <ledger/permission_genesis/testing/test_chain.hpp>
 #include <ledger/txpool/tx_pool.hpp>

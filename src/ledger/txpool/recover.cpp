@@ -10,7 +10,7 @@ using types::RecoveredTransaction;
 
 namespace {
 
-/// All but the sender.
+/// Decodes a transaction and applies the stateless checks. The sender is left unset.
 Result<std::shared_ptr<RecoveredTransaction>, Rejection> decode(EncodedTransaction encoded,
                                                                 const execution::Rules& rules,
                                                                 size_t bytes_max) {

@@ -1,5 +1,5 @@
-// From a client's or a member's bytes to a transaction with a known sender: everything that needs
-// no state, so that it runs on any thread before the ledger thread sees it.
+// Decodes transactions from clients or members and recovers their senders. These steps need no
+// state, so they can run on any thread before the ledger thread sees the transaction.
 #pragma once
 
 #include <ledger/execution/rules.hpp>
@@ -10,13 +10,14 @@
 
 namespace otento::txpool {
 
-/// Decodes, applies the stateless rules and recovers the senders: of many faster than one by one.
-/// Answers in their order.
-/// @param encoded  Without a hash where that is not known yet.
+/// Decodes the transactions, applies the stateless checks and recovers the senders as a batch,
+/// which is faster than one at a time. Returns one result per input, in order. An input whose hash
+/// is zero gets its hash computed.
 [[nodiscard]] std::vector<Result<types::RecoveredPtr, Rejection>> recover_each(
     std::span<const types::EncodedTransaction> encoded, const execution::Rules& rules,
     size_t bytes_max);
-/// Those of them that are not refused.
+/// Decodes the transactions and recovers their senders like recover_each(), but returns only the
+/// valid ones.
 [[nodiscard]] std::vector<types::RecoveredPtr> recover_many(
     std::span<const types::EncodedTransaction> encoded, const execution::Rules& rules,
     size_t bytes_max);

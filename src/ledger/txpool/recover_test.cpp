@@ -37,7 +37,7 @@ TEST(Recover, answers_each_in_its_place) {
         given.push_back(signed_by(i + 1, i, i == 3 ? BYTES_MAX : 0, i == 11));
     }
     given[7].encoded = std::make_shared<const Bytes>(Bytes{0xc0});
-    given[12].hash = secret_of(99);  // Whoever gives it a hash knows it.
+    given[12].hash = secret_of(99);  // A hash supplied by the caller is trusted and not recomputed.
 
     const auto answers = recover_each(given, rules, BYTES_MAX);
     ASSERT_EQ(answers.size(), given.size());

@@ -1,4 +1,5 @@
-// Why a transaction is not taken: because of itself, of the pool, or of the node it was sent to.
+// The reasons for rejecting a transaction: it is invalid, the pool cannot take it, or the node is
+// not accepting transactions.
 #pragma once
 
 #include <ledger/execution/validate.hpp>
@@ -13,22 +14,23 @@ using execution::TxError;
 
 enum class PoolError : uint8_t {
     already_known,
-    already_mined,  ///< It is in a block.
+    already_mined,  ///< The transaction is already in a block.
     replacement_underpriced,
-    replacement_early,  ///< See REPLACE_AFTER_MS.
+    replacement_early,  ///< The transaction to replace has not waited for REPLACE_AFTER_MS yet.
     oversized,
     pool_full,
     account_limit,
 };
 
-/// The node takes no transactions now, or none any more.
+/// The node is not accepting transactions, temporarily or permanently.
 struct Closed {
     enum class Why : uint8_t {
-        outside,  ///< It is no member, or cannot tell; `detail` says it all.
-        alone,
-        crowded,
-        unwritable,  ///< `detail`: what the disk says.
-        unreadable,
+        /// The node is not a member or cannot confirm that it is; `detail` is the full message.
+        outside,
+        alone,       ///< No other member is reachable to store a second copy.
+        crowded,     ///< Too many transactions are waiting for their second copy.
+        unwritable,  ///< The journal cannot be written; `detail` is the disk error.
+        unreadable,  ///< The state cannot be read.
         shutting_down,
     };
     Why why = Why::outside;
@@ -38,11 +40,13 @@ struct Closed {
 
 using Rejection = std::variant<types::TxDecodeError, TxError, PoolError, Closed>;
 
-/// What became of a submitted transaction: it is safe, or nowhere.
+/// The outcome of submitting a transaction: either it is stored durably, or no node has accepted
+/// it.
 using Outcome = Result<void, Rejection>;
 using SubmitDone = std::function<void(const Outcome&)>;
 
-/// The words that libraries search for, docs/reference/json-rpc-protocol.md#transaction-errors.
+/// Returns the error message for a rejection. Client libraries search for these strings; see
+/// docs/reference/json-rpc-protocol.md#transaction-errors.
 [[nodiscard]] std::string to_string(const Rejection& refusal);
 
 }  // namespace otento::txpool

@@ -1,4 +1,4 @@
-// Blocks whose transactions are at hand as bytes, too: nothing of them is encoded a second time.
+// Block encoding that reuses already encoded transactions, so that none is encoded twice.
 #pragma once
 
 #include <ledger/types/block.hpp>
@@ -7,12 +7,12 @@
 
 namespace otento::types {
 
-/// As encode_block(block).
-/// @param transactions  Canonical forms of the block's transactions.
+/// Returns the same RLP as encode_block(block), using `transactions`, the canonical encodings of
+/// the block's transactions.
 [[nodiscard]] Bytes encode_block(const Block& block, std::span<const BytesView> transactions);
 
-/// Canonical forms of the transactions in a block that decode_block() has taken; they point into
-/// it.
+/// Returns the canonical encodings of the transactions in `block`, which decode_block() must have
+/// accepted. The views point into `block`.
 [[nodiscard]] std::vector<BytesView> encoded_transactions(BytesView block);
 
 }  // namespace otento::types

@@ -1,5 +1,5 @@
-// A transaction on its way from a client into a block. It is decoded once, where it enters the
-// node; from there on everybody shares the one object and writes the bytes it came in.
+// The forms of a transaction on its way from a client into a block. It is decoded once, when it
+// enters the node. After that, all components share one object and reuse its original bytes.
 #pragma once
 
 #include <ledger/types/transaction.hpp>
@@ -8,21 +8,24 @@
 
 namespace otento::types {
 
-/// What members send each other and journals keep. Not decoded, as that costs the recovery of a
-/// signature, and most copies that a node holds for others are only ever held.
+/// A transaction as members exchange it and journals store it. It is not decoded, because that
+/// costs a signature recovery and most copies held for other members are never used.
 struct EncodedTransaction {
-    std::shared_ptr<const Bytes> encoded;  ///< Canonical form.
+    std::shared_ptr<const Bytes> encoded;  ///< The transaction's canonical encoding.
     Hash hash;
-    uint64_t accepted_ms = 0;  ///< Unix time at which a client brought it; 0: not known.
-    crypto::MaybeHint hint{};  ///< A member's word until it is recovered; in no journal.
+    /// Unix time in milliseconds at which a client submitted it; 0 if unknown.
+    uint64_t accepted_ms = 0;
+    /// Speeds up sender recovery. It is untrusted until the sender is recovered, and is not
+    /// journaled.
+    crypto::MaybeHint hint{};
 };
 
-/// Its sender is known, and it has passed the rules that need no state.
+/// A decoded transaction that has passed the stateless checks and whose sender is known.
 struct RecoveredTransaction : EncodedTransaction {
     Transaction tx;
     Address sender;
 };
-/// Shared by the pool, blocks under construction and readers.
+/// An immutable transaction shared by the pool, the block builder and readers.
 using RecoveredPtr = std::shared_ptr<const RecoveredTransaction>;
 
 }  // namespace otento::types

@@ -1,5 +1,5 @@
-// admin_*: who this node is and whom it is connected to. Connections follow the membership, which
-// raft_* changes: a member is always connected, nobody else ever is.
+// The admin_* methods, which describe this node and its connections. Connections follow the cluster
+// membership, which the raft_* methods change: a node connects to all members and to no other node.
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
 #include <ledger/config/enode.hpp>
@@ -25,7 +25,7 @@ std::string enode_of(const ClusterMember& member) {
                               .raft_port = member.raft_port});
 }
 
-/// As geth has it: the hash of the public key, not the key.
+/// Returns the member's ID as geth reports it: the hash of its public key.
 std::string id_of(const ClusterMember& member) {
     return to_hex(crypto::keccak256(from_hex(member.node_id).value_or(Bytes{})));
 }
@@ -68,7 +68,7 @@ Answer admin_node_info(Context& context, const Params&, Writer& out) {
     out.key("enode").string(enode_of(info.self));
     out.key("ip").string(info.self.hostname);
     out.key("ports").begin_object();
-    out.key("discovery").number(uint64_t{0});  // There is none.
+    out.key("discovery").number(uint64_t{0});  // There is no discovery protocol.
     out.key("listener").number(uint64_t{info.self.p2p_port});
     out.end_object();
     out.key("listenAddr").string(host_and_port(info.listen_host, info.listen_port));
@@ -127,7 +127,8 @@ Result<bool, Error> is_member(const Context& context, const Params& params) {
            members.end();
 }
 
-/// The answer tells whether things are as they were asked for.
+/// Implements admin_addPeer without changing anything. Returns true if the node is a member,
+/// because members are always connected.
 Answer admin_add_peer(Context& context, const Params& params, Writer& out) {
     TRY(const bool member, is_member(context, params));
     out.boolean(member);

@@ -1,4 +1,4 @@
-// admin_*, and the methods that say why they are not supported.
+// Tests the admin_* methods and the errors of unsupported methods.
 #include <server/rpc/testing/fixture.hpp>
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-// otento_autopilot, otento_setAutopilot, otento_reportGone: what the ledger does about its members
-// by itself, and what it has to be told for that.
+// Implements otento_autopilot, otento_setAutopilot and otento_reportGone, which show and control
+// automatic membership management.
 #include <common/jsonrpc/decode.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/method.hpp>
@@ -112,7 +112,8 @@ Result<Wish, jsonrpc::Cause> decode_wish(Value value) {
 }
 
 Settings changed(Settings settings, const Wish& wish) {
-    constexpr uint64_t SECONDS_MAX = 10'000'000'000;  // Three hundred years.
+    // About 300 years; prevents overflow in milliseconds.
+    constexpr uint64_t SECONDS_MAX = 10'000'000'000;
     settings.enabled = wish.enabled.value_or(settings.enabled);
     settings.voters_min = wish.voters_min.value_or(settings.voters_min);
     settings.voters_max = wish.voters_max.value_or(settings.voters_max);

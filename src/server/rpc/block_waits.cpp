@@ -15,7 +15,7 @@ bool BlockWaits::add(uint64_t number, uint64_t deadline_ns, Done done) {
         all.push_back({.number = number, .deadline_ns = deadline_ns, .done = std::move(done)});
         return true;
     });
-    wake_();  // The block may have come in between.
+    wake_();  // The block may have arrived before the waiter was added.
     return added;
 }
 

@@ -1,4 +1,4 @@
-// Callers that want a block which is not there yet, and do not want to ask again and again.
+// Long polling for clients that wait for a future block.
 #pragma once
 
 #include <common/base/clock.hpp>
@@ -11,7 +11,8 @@
 
 namespace otento::rpc {
 
-/// Thread-safe, but for announce(), which belongs to one thread.
+/// Holds the clients that wait for a block. It is thread-safe, except that only one thread may call
+/// announce().
 class BlockWaits {
   public:
     using Done = std::function<void(uint64_t head)>;
@@ -20,13 +21,15 @@ class BlockWaits {
     BlockWaits(const Backend& backend, const Clock& clock, std::function<void()> wake)
         : backend_(backend), clock_(clock), wake_(std::move(wake)) {}
 
-    /// `done` is called once with the number of the newest block: as soon as that is `number` or
-    /// above, else at the deadline. False: too many wait.
+    /// Registers a waiter. `done` is called once with the head block's number, when the head
+    /// reaches `number` or the deadline passes. Returns false if too many clients are already
+    /// waiting.
     [[nodiscard]] bool add(uint64_t number, uint64_t deadline_ns, Done done);
 
-    /// Answers those whose time has come.
-    /// @param finishing  The node stops: everybody is answered.
-    /// @return  When to call again if nobody wakes.
+    /// Completes the waiters whose block has arrived or whose deadline has passed.
+    ///
+    /// @param finishing True if the node is stopping, which completes all waiters.
+    /// @return How long the caller may sleep before the next call, unless it is woken.
     std::chrono::milliseconds announce(bool finishing);
 
   private:

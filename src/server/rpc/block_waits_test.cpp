@@ -1,4 +1,4 @@
-// otento_awaitBlock for blocks that do not exist yet.
+// Tests otento_awaitBlock with blocks that do not exist yet.
 #include <server/rpc/testing/fixture.hpp>
 
 #include <gtest/gtest.h>

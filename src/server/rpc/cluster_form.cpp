@@ -3,10 +3,11 @@
 namespace otento::rpc {
 namespace {
 
-/// How far behind a member may be that is in sync: what others hear of it is up to a second old.
+/// Number of blocks by which a member may lag and still count as in sync. Some slack is needed
+/// because its reported head can be a second old.
 constexpr uint64_t BEHIND_MAX = 100;
 
-/// @param more  Writes what a member has besides.
+/// Writes the members as a JSON array, and calls `more` to add further fields to each one.
 template <typename More>
 void write_members(jsonrpc::Writer& out, const std::vector<ClusterMember>& members,
                    const More& more) {

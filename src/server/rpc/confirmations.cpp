@@ -7,10 +7,11 @@
 namespace otento::rpc {
 namespace {
 
-/// Who looks once or twice behind a receipt only wants to know where the chain is; who still looks
-/// after that waits.
+/// A client that still polls the head this long after requesting a receipt is assumed to wait for
+/// confirmations. One or two earlier polls do not count.
 constexpr uint64_t PATIENCE_NS = NS_PER_SECOND * 9 / 10;
-/// Libraries look every one to four seconds.
+/// A client is assumed to have left if it has not polled for this long. Libraries poll every one to
+/// four seconds.
 constexpr uint64_t LOOKS_EVERY_NS = 10 * NS_PER_SECOND;
 constexpr uint64_t FORGOTTEN_NS = 60 * NS_PER_SECOND;
 
@@ -46,7 +47,8 @@ uint64_t Confirmations::awaited(uint64_t head) const noexcept {
     const bool looks_on =
         first_ns != 0 && last_ns >= first_ns + PATIENCE_NS && now_ns < last_ns + LOOKS_EVERY_NS;
     const uint64_t depth_ns = depth_at_ns_.load(RELAXED);
-    // A chain that is shorter than the wanted depth looks unconfirmed to everybody, asked or not.
+    // On a chain shorter than the confirmation depth, every transaction looks unconfirmed, so
+    // assume that clients are waiting.
     const bool certain = head < most_ || (depth_ns != 0 && now_ns < depth_ns + FORGOTTEN_NS);
     const bool patient =
         now_ns >= receipt_ns + PATIENCE_NS && (followed_.load(RELAXED) || looks_on);
@@ -55,7 +57,7 @@ uint64_t Confirmations::awaited(uint64_t head) const noexcept {
     if (!waits || head < block || head - block + 1 >= most_) {
         return 0;
     }
-    // Twice as many each time, so that whoever wants many does not wait long.
+    // Double the confirmations at each step, so that a client that needs many gets them quickly.
     const uint64_t confirmations = head - block + 1;
     return std::min(head + confirmations, block + most_ - 1);
 }

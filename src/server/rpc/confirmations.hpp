@@ -1,5 +1,6 @@
-// Blocks are final, and none is minted without a transaction. Tools that wait for a few more blocks
-// behind their transaction would wait for ever: this finds out whether anybody does (ADR 0014).
+// Detects clients that wait for confirmations (ADR 0014). Blocks are final and are normally created
+// only for transactions, so a tool that waits for further blocks after its transaction would
+// otherwise wait forever.
 #pragma once
 
 #include <common/base/clock.hpp>
@@ -8,25 +9,28 @@
 
 namespace otento::rpc {
 
-/// Any thread may call it; costs a few nanoseconds.
+/// Infers from clients' requests whether one is waiting for more blocks after its transaction. Any
+/// thread may call it, and a call costs a few nanoseconds.
 class Confirmations {
   public:
-    /// @param most  Blocks behind a transaction, its own included, for which anybody is believed to
-    ///              wait; 0 or 1: nobody does.
+    /// `most` is the largest number of confirmations, counting the transaction's own block, that a
+    /// client is assumed to wait for. 0 or 1 disables the detection.
     Confirmations(const Clock& clock, uint64_t most) : clock_(clock), most_(most) {}
 
-    /// A client has asked for the receipt of a transaction. It is in this block, or in no earlier
-    /// one.
+    /// Records that a client requested a receipt. `block` is the block that contains the
+    /// transaction, or the earliest block that could.
     void receipt_asked(uint64_t block) noexcept;
-    /// A client has looked which block is the newest.
+    /// Records that a client requested the newest block or its number.
     void head_asked() noexcept;
-    /// A client has compared an account with what it was some blocks ago, and it has changed since
-    /// (Hardhat Ignition refuses to begin then, and does not look again). `head` is the newest.
+    /// Records that a client read an account at an earlier block and that the account has changed
+    /// since. Hardhat Ignition refuses to start in that case and does not poll. `head` is the
+    /// newest block.
     void depth_asked(uint64_t head) noexcept;
-    /// Somebody is told of each new block.
+    /// Records whether any client subscribes to new blocks.
     void set_followed(bool followed) noexcept { followed_.store(followed, RELAXED); }
 
-    /// The block that clients wait for, behind `head`; 0 if nobody does.
+    /// Returns the number of the block after `head` that clients are waiting for, or 0 if none is
+    /// waiting.
     [[nodiscard]] uint64_t awaited(uint64_t head) const noexcept;
 
   private:
@@ -36,9 +40,10 @@ class Confirmations {
     const uint64_t most_;
     std::atomic<uint64_t> receipt_block_ = 0;
     std::atomic<uint64_t> receipt_at_ns_ = 0;
-    std::atomic<uint64_t> first_asked_ns_ = 0;  ///< Since the receipt; 0: not yet.
+    /// Time of the first head request since the receipt request; 0 if there was none.
+    std::atomic<uint64_t> first_asked_ns_ = 0;
     std::atomic<uint64_t> last_asked_ns_ = 0;
-    std::atomic<uint64_t> depth_at_ns_ = 0;  ///< Last depth_asked().
+    std::atomic<uint64_t> depth_at_ns_ = 0;  ///< Time of the last call to depth_asked().
     std::atomic<bool> followed_ = false;
 };
 

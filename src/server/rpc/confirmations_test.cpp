@@ -54,7 +54,8 @@ TEST_F(ConfirmationsTest, who_is_told_of_blocks_does_not_ask) {
 }
 
 TEST_F(ConfirmationsTest, who_asked_too_early_may_have_missed_the_block) {
-    confirmations.receipt_asked(108);  // There is no receipt yet, and 107 is the newest block.
+    // The transaction has no receipt yet, and the head is block 107.
+    confirmations.receipt_asked(108);
     pass_ms(1000);
     look_on();
     EXPECT_EQ(confirmations.awaited(107), 0U) << "an empty block would not help";

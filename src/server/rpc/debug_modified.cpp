@@ -1,4 +1,4 @@
-// debug_getModifiedAccountsBy*: whose accounts some blocks have changed.
+// Implements debug_getModifiedAccountsBy*, which list the accounts that a range of blocks changed.
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
 #include <ledger/execution/block_executor.hpp>
@@ -10,10 +10,11 @@ namespace otento::rpc {
 namespace {
 
 using Answer = Result<void, Error>;
-/// By the hashes of their addresses: the order of geth, which walks the trie.
+/// Changed addresses, keyed by their hashes. This gives the same order as geth, which walks the
+/// state trie.
 using Changed = std::map<Hash, Address>;
 
-/// What a block changes, found out by running it again.
+/// Returns the state changes of a block by executing it again.
 Result<state::StateDiff, Error> diff_of(const chain::ChainView& view,
                                         const chain::ExecutedBlock& executed) {
     const types::Block& block = *executed.block;
@@ -39,7 +40,7 @@ Result<state::StateDiff, Error> diff_of(const chain::ChainView& view,
     return std::move(outcome->diff);
 }
 
-/// The blocks `first` to `last`.
+/// Writes the addresses of the accounts changed by blocks `first` to `last`, inclusive.
 Answer write_changed(const Context& context, uint64_t first, uint64_t last, Writer& out) {
     Changed changed;
     for (uint64_t number = first; number <= last; ++number) {
@@ -68,7 +69,8 @@ Answer write_changed(const Context& context, uint64_t first, uint64_t last, Writ
     return {};
 }
 
-/// From the state after `start` to that after `end`; without an end, what block `start` changed.
+/// Writes the accounts that changed after block `start` up to and including block `end`. Without
+/// `end`, writes those that block `start` changed.
 Answer write_range(const Context& context, uint64_t start, std::optional<uint64_t> end,
                    Writer& out) {
     if (end && start >= *end) {

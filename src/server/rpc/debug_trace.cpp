@@ -1,4 +1,4 @@
-// debug_trace*: old transactions and calls, run once more under a tracer.
+// Implements the debug_trace* methods, which execute past transactions or new calls under a tracer.
 #include <common/base/hex.hpp>
 #include <ledger/tracing/replay.hpp>
 #include <server/rpc/call_scene.hpp>
@@ -51,7 +51,8 @@ Answer finish(const Traced& traced, const Context& context) {
     return traced ? Answer{} : Answer{Err(no_trace(traced.error(), context))};
 }
 
-/// What `use(replay)` comes to on the state before a block.
+/// Calls `use` with a Replay that starts from the state before `block`, and converts any failure to
+/// a JSON-RPC error.
 template <typename Use>
 Answer replay(const Context& context, const PastBlock& block, tracing::Guard& guard, Use&& use) {
     TRY(const auto traced,
@@ -110,7 +111,8 @@ Error pending_refused() {
     return server_error("tracing on top of pending is not supported");
 }
 
-/// Never null.
+/// Returns the block to trace, which is never null. Fails for the pending block or an unknown
+/// block.
 Result<BlockPtr, Error> traced_block(const Context& context, const BlockParam& param) {
     if (param.tag == BlockParam::Tag::pending) {
         return Err(pending_refused());
@@ -136,7 +138,7 @@ Answer debug_trace_block_by_hash(Context& context, const Params& params, Writer&
     return trace_block(context, past(*block), config, out);
 }
 
-/// A block that need not be in the chain; its parent must.
+/// Traces an RLP-encoded block. The block need not be in the chain, but its parent must be.
 Answer debug_trace_block(Context& context, const Params& params, Writer& out) {
     TRY(auto encoded, params.required(0, jsonrpc::decode_data));
     TRY(const auto config, trace_config(params, 1));

@@ -1,5 +1,5 @@
-// debug_trace* on our own rules: parameters, limits and errors. What the tracers say is compared
-// with geth's answers in tracer_vectors_test.cpp.
+// Tests the parameters, limits and errors of debug_trace* on an Otento chain.
+// tracer_vectors_test.cpp compares the tracers' output with geth's.
 #include <server/rpc/testing/fixture.hpp>
 
 #include <gtest/gtest.h>
@@ -10,7 +10,7 @@ namespace {
 using testing::member;
 using testing::quoted;
 
-/// A string's own characters.
+/// Returns the string member `key` of `json`, without quotes.
 std::string text_member(const std::string& json, std::string_view key) {
     std::string out = member(json, key);
     std::erase(out, '"');

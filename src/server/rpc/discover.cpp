@@ -12,7 +12,8 @@ constexpr std::string_view DATA = R"({"type":"string","pattern":"^0x([0-9a-fA-F]
 constexpr std::string_view HASH = R"({"type":"string","pattern":"^0x[0-9a-fA-F]{64}$"})";
 constexpr std::string_view ADDRESS = R"({"type":"string","pattern":"^0x[0-9a-fA-F]{40}$"})";
 
-/// What a parameter is by its name; one that is not here may be anything.
+/// The JSON schema for each well-known parameter name. Parameters that are not listed accept any
+/// value.
 constexpr std::pair<std::string_view, std::string_view> SCHEMAS[] = {
     {"address", ADDRESS}, {"blockHash", HASH},       {"transactionHash", HASH}, {"data", DATA},
     {"signature", DATA},  {"password", TEXT},        {"enode", TEXT},           {"full", BOOLEAN},
@@ -26,7 +27,7 @@ std::string_view schema_of(std::string_view name) {
     return found == std::end(SCHEMAS) ? "{}" : found->second;
 }
 
-/// "address, [block]" -> {name, required, schema} of each.
+/// Writes a parameter list such as "address, [block]" as a JSON array of {name, required, schema}.
 void write_params(std::string_view list, Writer& out) {
     out.begin_array();
     while (!list.empty()) {

@@ -1,11 +1,11 @@
-// The OpenRPC document of rpc.discover (spec.open-rpc.org), made from the table of methods.
+// Builds the OpenRPC document (spec.open-rpc.org) that rpc.discover returns, from the method table.
 #pragma once
 
 #include <server/rpc/method.hpp>
 
 namespace otento::rpc {
 
-/// JSON; methods by name.
+/// Returns the OpenRPC document for `methods` as JSON, with the methods sorted by name.
 [[nodiscard]] std::string openrpc_document(std::vector<Method> methods, std::string_view version);
 
 }  // namespace otento::rpc

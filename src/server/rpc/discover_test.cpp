@@ -1,4 +1,5 @@
-// The OpenRPC document against the table of methods, and the table against what methods do.
+// Checks the OpenRPC document against the method table, and the table against the methods'
+// behaviour.
 #include <server/rpc/testing/fixture.hpp>
 
 #include <gtest/gtest.h>
@@ -72,7 +73,8 @@ TEST_F(DiscoverTest, parameters_have_names_and_kinds) {
     ADD_FAILURE() << "eth_getStorageAt is not listed";
 }
 
-/// Whoever writes a method writes its signature beside it; this tells when the two differ.
+/// Signatures are written by hand, so this test checks that each one matches the parameters that
+/// its method accepts.
 TEST_F(DiscoverTest, methods_want_what_their_signatures_say) {
     const auto document = jsonrpc::parse(call("rpc.discover"));
     ASSERT_TRUE(document);
@@ -85,7 +87,7 @@ TEST_F(DiscoverTest, methods_want_what_their_signatures_say) {
         const std::string answer = call(name);
         if (answer.starts_with("error -32004 ") ||
             answer == "error -32601 notifications not supported") {
-            continue;  // Whatever it is asked.
+            continue;  // These methods fail regardless of their parameters.
         }
         EXPECT_EQ(answer == "error -32602 missing value for required argument 0", wants_one)
             << name << ": " << answer;

@@ -1,5 +1,5 @@
-// What nodes of one network compare: eth_config (EIP-7910), the rules of now and of forks to come;
-// and what clients choose nodes by: eth_capabilities, how far back this one can answer.
+// Implements eth_config (EIP-7910), with which nodes compare their current and future fork rules,
+// and eth_capabilities, which tells clients how much history this node has.
 #include <common/base/hex.hpp>
 #include <ledger/execution/rules.hpp>
 #include <ledger/execution/system_calls.hpp>
@@ -13,7 +13,7 @@ namespace {
 
 using Answer = Result<void, Error>;
 
-/// EIP-7910, by number of the address.
+/// The EIP-7910 names of the precompiles, in address order starting at address 1.
 constexpr std::string_view PRECOMPILE_NAMES[] = {"ECREC",
                                                  "SHA256",
                                                  "RIPEMD160",
@@ -37,7 +37,7 @@ std::string_view precompile_name(const Address& address) {
     return number <= std::size(PRECOMPILE_NAMES) ? PRECOMPILE_NAMES[number - 1] : "P256VERIFY";
 }
 
-/// CRC-32 of IEEE 802.3, which EIP-2124 makes fork ids of.
+/// Extends `crc` with the CRC-32 (IEEE 802.3) of `data`. EIP-2124 fork IDs use this checksum.
 uint32_t crc32(uint32_t crc, BytesView data) {
     constexpr uint32_t POLYNOMIAL = 0xedb88320;
     crc = ~crc;
@@ -56,13 +56,14 @@ uint32_t add_fork(uint32_t crc, uint64_t at) {
     return crc32(crc, bytes);
 }
 
-/// Rules as of the next block, and times at which they change.
+/// The chain's fork schedule as it applies to the next block.
 struct Schedule {
     const chain::ChainView& view;
     Hash genesis;
     uint64_t number = 0;
-    std::vector<uint64_t> blocks{};  ///< With forks, as far as fork ids know them.
-    std::vector<uint64_t> times{};   ///< After genesis.
+    std::vector<uint64_t> blocks{};  ///< Block numbers of the forks that count towards the fork ID.
+    /// Activation times of the forks after genesis, in ascending order.
+    std::vector<uint64_t> times{};
 };
 
 Result<Schedule, Error> schedule_of(const chain::ChainView& view) {
@@ -86,7 +87,7 @@ Result<Schedule, Error> schedule_of(const chain::ChainView& view) {
     return out;
 }
 
-/// EIP-6122.
+/// Returns the fork ID (EIP-6122) that applies at `time`.
 Bytes fork_id(const Schedule& schedule, uint64_t time) {
     uint32_t crc = crc32(0, schedule.genesis);
     for (const uint64_t number : schedule.blocks) {
@@ -100,7 +101,7 @@ Bytes fork_id(const Schedule& schedule, uint64_t time) {
     return out;
 }
 
-/// @param time  From which these rules hold; 0: from genesis on.
+/// Writes the EIP-7910 configuration that takes effect at `time`, where 0 means genesis.
 void write_rules(const Schedule& schedule, uint64_t time, Writer& out) {
     const types::ChainConfig& config = schedule.view.config();
     const auto rules = execution::rules_at(config, schedule.number, time);
@@ -145,7 +146,7 @@ Answer eth_config(Context& context, const Params&, Writer& out) {
     return {};
 }
 
-/// The oldest state that is kept; all later ones are, too.
+/// Returns the oldest block whose state is kept. The states of all later blocks are kept too.
 Result<uint64_t, Error> oldest_state(const chain::ChainView& view) {
     uint64_t low = 0;
     uint64_t high = view.head_number();

@@ -1,4 +1,4 @@
-// eth_config and eth_capabilities; the standard's own example is among the round trips.
+// Tests eth_config and eth_capabilities. round_trip_test.cpp covers the standard's own example.
 #include <server/rpc/testing/fixture.hpp>
 
 #include <gtest/gtest.h>

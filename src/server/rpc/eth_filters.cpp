@@ -1,4 +1,4 @@
-// eth_newFilter and its kin, for clients that poll.
+// Implements eth_newFilter and the related methods for clients that poll.
 #include <server/rpc/errors.hpp>
 #include <server/rpc/filters.hpp>
 #include <server/rpc/log_filter.hpp>
@@ -96,7 +96,8 @@ Result<uint64_t, Error> write_changes(const Context& context, const Filter& filt
     return write_arrivals(context, filter, out);
 }
 
-/// What could not be shown stays new: the place moves on only with an answer.
+/// Returns what is new since the filter's last poll. The filter's position advances only on
+/// success, so a failed poll loses nothing.
 Answer eth_get_filter_changes(Context& context, const Params& params, Writer& out) {
     TRY(const auto id, params.required(0, jsonrpc::decode_text));
     const auto filter = context.filters.find(id);

@@ -1,4 +1,4 @@
-// Filters of clients that poll.
+// Tests the filters that clients poll.
 #include <common/base/hex.hpp>
 #include <server/rpc/testing/fixture.hpp>
 

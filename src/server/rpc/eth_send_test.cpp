@@ -1,4 +1,4 @@
-// eth_sendRawTransactionSync: EIP-7966 with geth's codes.
+// Tests eth_sendRawTransactionSync (EIP-7966), which uses geth's error codes.
 #include <common/base/hex.hpp>
 #include <server/rpc/testing/fixture.hpp>
 
@@ -13,7 +13,7 @@ using testing::transfer;
 class SendSyncTest : public testing::RpcTest {
   protected:
     SendSyncTest() { restart({}); }
-    /// The answer is in `answer` once there is one.
+    /// Sends the transaction. The response is stored in `answer` when it arrives.
     void send(const std::string& timeout = "") {
         const std::string raw = to_hex0x(types::encode_transaction(tx));
         dispatcher->handle(

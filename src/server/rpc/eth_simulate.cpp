@@ -1,4 +1,4 @@
-// eth_simulateV1.
+// Implements eth_simulateV1: parses its parameters and writes the simulated blocks.
 #include <server/rpc/errors.hpp>
 #include <server/rpc/simulation.hpp>
 
@@ -7,7 +7,7 @@
 namespace otento::rpc {
 namespace {
 
-constexpr int VM_ERROR = -32015;  // execution-apis
+constexpr int VM_ERROR = -32015;  // Defined by the execution-apis specification.
 
 Error failure_of(const SimulatedCall& call) {
     if (call.status == evm::Status::revert) {
@@ -18,7 +18,8 @@ Error failure_of(const SimulatedCall& call) {
                                    call.gas_capped ? " (this node caps the gas of calls)" : "")};
 }
 
-/// @param timestamp  Of the block, as this node tells it.
+/// Writes the result of the call at `index` in `block`. `timestamp` is the block's time in the unit
+/// that this node reports.
 void write_call(const SimulatedBlock& block, size_t index, uint64_t timestamp, uint64_t first_log,
                 Writer& out) {
     const SimulatedCall& call = block.calls[index];

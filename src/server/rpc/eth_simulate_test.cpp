@@ -1,5 +1,5 @@
-// eth_simulateV1 and eth_getProof on our own rules. What the standard's chains answer is compared
-// in round_trip_test.cpp.
+// Tests eth_simulateV1 and eth_getProof on an Otento chain. round_trip_test.cpp compares the
+// responses for the standard's test chains.
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
 #include <ledger/state/record.hpp>
@@ -20,7 +20,7 @@ class SimulateTest : public testing::RpcTest {
     std::string simulate(const std::string& blocks, const std::string& more = "") {
         return call("eth_simulateV1", "[{\"blockStateCalls\":[" + blocks + "]" + more + "}]");
     }
-    /// Element `index` of a JSON array.
+    /// Returns element `index` of a JSON array.
     static std::string element(const std::string& json, size_t index) {
         const auto document = jsonrpc::parse(json);
         EXPECT_TRUE(document && document->root().is_array()) << json;

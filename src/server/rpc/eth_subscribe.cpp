@@ -1,4 +1,5 @@
-// eth_subscribe and eth_unsubscribe: only where the client can be told of something later.
+// Implements eth_subscribe and eth_unsubscribe. They need a connection that can carry
+// notifications: WebSocket or IPC.
 #include <server/rpc/errors.hpp>
 #include <server/rpc/log_filter.hpp>
 #include <server/rpc/subscriptions.hpp>

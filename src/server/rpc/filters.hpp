@@ -1,4 +1,5 @@
-// Filters of clients that poll: each is a place in the chain, or in what came into the pool.
+// Stores the filters that clients poll. Each filter holds a position in the chain or in the list of
+// pool arrivals.
 #pragma once
 
 #include <common/base/clock.hpp>
@@ -16,11 +17,11 @@ struct Filter {
     enum class Kind : uint8_t { logs, blocks, pending_transactions };
     Kind kind = Kind::blocks;
     jsonrpc::LogFilter logs = {};
-    bool full = false;  ///< Pending transactions as objects, else hashes.
-    uint64_t next = 0;  ///< The first block, or arrival, that was not shown.
+    bool full = false;  ///< If true, report pending transactions as objects instead of hashes.
+    uint64_t next = 0;  ///< Number of the first block or pool arrival not yet reported.
 };
 
-/// Thread-safe. A filter that nobody asks for any more is forgotten.
+/// The thread-safe set of installed filters. A filter expires if no client uses it for IDLE_NS.
 class Filters {
   public:
     static constexpr size_t COUNT_MAX = 10'000;
@@ -28,13 +29,14 @@ class Filters {
 
     explicit Filters(const Clock& clock) : clock_(clock) {}
 
-    /// Its id.
+    /// Installs `filter` and returns its ID. Fails if COUNT_MAX filters are in use.
     [[nodiscard]] Result<std::string, jsonrpc::Error> add(Filter filter);
-    /// Counts as use.
+    /// Returns the filter with this ID and resets its idle timer. Returns nothing if it is unknown
+    /// or has expired.
     [[nodiscard]] std::optional<Filter> find(const std::string& id);
-    /// What comes before `next` has been shown.
+    /// Records that the filter has reported everything before position `next`.
     void advance(const std::string& id, uint64_t next);
-    /// False if there is none.
+    /// Uninstalls a filter. Returns false if there is none with this ID.
     [[nodiscard]] bool remove(const std::string& id);
 
   private:

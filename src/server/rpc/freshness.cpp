@@ -50,7 +50,8 @@ void await_freshness(Backend& backend, const Freshness& wanted,
         done({});
         return;
     }
-    // A block that some member has shown to a client is committed: whoever has everything has it.
+    // Any block that a client has seen on another member is committed, so catching up with the
+    // commit index is enough to get it.
     backend.catch_up(PATIENCE_MS, [&backend, wanted, done = std::move(done)](bool fresh) {
         const uint64_t head = backend.view()->head_number();
         if (!fresh) {

@@ -1,5 +1,5 @@
-// otento_genesis: the genesis document that this node was made with, for those who make another one
-// of the same ledger.
+// Implements otento_genesis, which returns this node's genesis file so that another node of the
+// same chain can be initialised.
 #include <common/text/text_file.hpp>
 #include <ledger/config/datadir.hpp>
 #include <server/rpc/errors.hpp>
@@ -10,7 +10,8 @@
 namespace otento::rpc {
 namespace {
 
-/// A document may have millions of accounts.
+/// Maximum number of bytes per response. A genesis file can hold millions of accounts, so it is
+/// returned in chunks.
 constexpr size_t PIECE_BYTES = size_t{4} << 20;
 constexpr size_t DOCUMENT_BYTES_MAX = size_t{1} << 30;
 

@@ -1,4 +1,4 @@
-// Which logs a client wants, in a block and over a range of them.
+// Finds the logs that match a client's filter in a range of blocks.
 #pragma once
 
 #include <common/jsonrpc/call.hpp>
@@ -6,9 +6,10 @@
 
 namespace otento::rpc {
 
-/// Refuses a filter with more alternatives than are served.
+/// Fails if the filter lists more than `terms_max` addresses, or more than `terms_max` topics at
+/// one position.
 [[nodiscard]] Result<void, Error> check_terms(const jsonrpc::LogFilter& filter, size_t terms_max);
-/// The block of a log, as answers show it.
+/// The fields of a block that appear in the JSON of each of its logs.
 struct LogBlock {
     Hash hash;
     uint64_t number = 0;
@@ -20,10 +21,10 @@ struct BlockRange {
     uint64_t from = 0;
     uint64_t to = 0;
 };
-/// The blocks that a filter names; without bounds the head.
+/// Resolves the filter's block range. A missing bound defaults to the head block.
 [[nodiscard]] Result<BlockRange, Error> range_of(const Context& context,
                                                  const jsonrpc::LogFilter& filter);
-/// Writes an array of the matching logs.
+/// Writes the logs in `range` that match `filter` as a JSON array.
 [[nodiscard]] Result<void, Error> write_logs(const Context& context,
                                              const jsonrpc::LogFilter& filter, BlockRange range,
                                              Writer& out);

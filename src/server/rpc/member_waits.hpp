@@ -1,4 +1,4 @@
-// Callers that want to hear when the members of the cluster change, without asking again and again.
+// Long polling for clients that wait for a change in the cluster's members.
 #pragma once
 
 #include <common/base/clock.hpp>
@@ -13,18 +13,19 @@
 
 namespace otento::rpc {
 
-/// How long a client may wait for news: less than a request may take.
+/// Maximum duration of a long poll. It is shorter than the request timeout.
 inline constexpr uint64_t WAIT_MS_MAX = 25'000;
 
-/// The members as they are now, and a mark that changes with them: the same on every node that sees
-/// the same.
+/// A snapshot of the cluster's members. `revision` is a hash of the list, so it changes with the
+/// list and is equal on all nodes that see the same one.
 struct MemberView {
-    std::string members;  ///< JSON: raft_cluster's form with `inSync`.
+    std::string members;  ///< JSON in the format of raft_cluster, with `inSync` added.
     std::string revision;
 };
 [[nodiscard]] MemberView view_members(const Backend& backend);
 
-/// Thread-safe, but for announce(), which belongs to one thread.
+/// Holds the clients that wait for a membership change. It is thread-safe, except that only one
+/// thread may call announce().
 class MemberWaits {
   public:
     using Done = std::function<void(const MemberView&)>;
@@ -33,11 +34,11 @@ class MemberWaits {
     MemberWaits(const Backend& backend, const Clock& clock, std::function<void()> wake)
         : backend_(backend), clock_(clock), wake_(std::move(wake)) {}
 
-    /// `done` is called once: at once where `after` is not how things are, else when they change or
-    /// at the deadline. False: too many wait.
+    /// Registers a waiter. `done` is called once, as soon as the members' revision differs from
+    /// `after` or the deadline passes. Returns false if too many clients are already waiting.
     [[nodiscard]] bool add(const std::string& after, uint64_t deadline_ns, Done done);
 
-    /// The node stops: everybody is answered, and nobody waits any more.
+    /// Marks the node as stopping, so that announce() completes all current and future waiters.
     void finish() {
         finishing_ = true;
         wake_();
@@ -45,8 +46,8 @@ class MemberWaits {
 
     [[nodiscard]] bool finishing() const noexcept { return finishing_; }
 
-    /// Answers those whose time has come.
-    /// @return  When to call again if nobody wakes.
+    /// Completes the waiters whose revision is outdated or whose deadline has passed. Returns how
+    /// long the caller may sleep before the next call, unless it is woken.
     std::chrono::milliseconds announce();
 
   private:

@@ -1,4 +1,4 @@
-// otento_members: who belongs to the cluster, and what changes there.
+// Implements otento_members, which lists the cluster's members and can wait for them to change.
 #include <common/jsonrpc/decode.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/member_waits.hpp>
@@ -44,19 +44,20 @@ void otento_members(Context& context, const Params& params, Reply reply) {
     const uint64_t wait_ms = std::min(how.wait_ms == 0 ? WAIT_MS_MAX : how.wait_ms, WAIT_MS_MAX);
     const uint64_t deadline_ns = context.clock.monotonic_ns() + wait_ms * 1'000'000;
     if (!context.member_waits.add(how.after, deadline_ns, answer)) {
-        answer(view_members(context.backend));  // Too many wait: this one has to ask again.
+        // Too many clients are waiting, so this one must poll again.
+        answer(view_members(context.backend));
     }
 }
 
 }  // namespace
 
 void add_member_methods(std::vector<Method>& out) {
-    out.push_back(
-        {.name = "otento_members",
-         .signature = "[change] -> revision and members",
-         .summary = "Returns the cluster's members and a revision; given {after: revision, "
-                    "waitMs}, it first waits up to 25 seconds for them to change.",
-         .async = otento_members});
+    out.push_back({.name = "otento_members",
+                   .signature = "[change] -> revision and members",
+                   .summary =
+                       "Returns the cluster's members and a revision; given {after: revision, "
+                       "waitMs}, it first waits up to 25 seconds for them to change.",
+                   .async = otento_members});
 }
 
 }  // namespace otento::rpc

@@ -15,7 +15,7 @@ class MembersTest : public testing::RpcTest {
         backend.cluster[0].raft_id = 1;
         backend.cluster[1].raft_id = 2;
     }
-    /// The result, or "" while there is none.
+    /// Calls otento_members and returns its result, or "" if the call is still waiting.
     std::string ask(const std::string& params) {
         answer.clear();
         dispatcher->handle(

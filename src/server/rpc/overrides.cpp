@@ -7,7 +7,7 @@
 namespace otento::rpc {
 namespace {
 
-// execution-apis
+// Error codes from the execution-apis specification.
 constexpr int MOVED_TO_ITSELF = -38022;
 constexpr int MOVED_TO_ONE_PLACE = -38023;
 

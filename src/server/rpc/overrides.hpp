@@ -1,4 +1,4 @@
-// The state overrides of eth_call, eth_simulateV1 and their kin
+// Applies the state overrides of eth_call, eth_simulateV1 and related methods
 // (docs/reference/json-rpc-protocol.md#overrides).
 #pragma once
 
@@ -8,11 +8,12 @@
 
 namespace otento::rpc {
 
-/// Where precompiles are once some were moved; an account that is overridden has none of its own.
+/// Returns the precompile addresses that `overrides` changes. A precompile can be moved to another
+/// address, and overriding its account disables it at the original address.
 [[nodiscard]] Result<evm::MovedPrecompiles, Error> moved_precompiles(
     const jsonrpc::StateOverride& overrides, evm::Fork fork);
 
-/// Makes the changes, as a transaction before all others would.
+/// Applies `overrides` to `state` as if by a transaction that runs before all others.
 void apply_overrides(const jsonrpc::StateOverride& overrides, state::State& state);
 
 }  // namespace otento::rpc

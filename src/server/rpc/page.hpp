@@ -1,4 +1,5 @@
-// The web page that a node serves at its HTTP port (docs/page.md).
+// The files of the block explorer, which the node serves on its HTTP port
+// (docs/how-to/use-the-explorer.md).
 #pragma once
 
 #include <common/net/page.hpp>

@@ -1,4 +1,4 @@
-// Executing old blocks again: where they began.
+// Provides the state from which a past block can be executed again.
 #pragma once
 
 #include <ledger/chain/chain.hpp>
@@ -7,8 +7,8 @@
 
 namespace otento::rpc {
 
-/// What `use(state, rules, hashes)` returns on the state before a block, which need not be in the
-/// chain; its parent must.
+/// Calls `use(state, rules, hashes)` with the state before the block with this `header`, and
+/// returns its result. The block need not be in the chain, but its parent must be.
 template <typename Use>
 [[nodiscard]] auto on_state_before(const chain::ChainView& view, const types::Header& header,
                                    Use&& use)

@@ -1,6 +1,7 @@
-// quorumPermission_*: what changes organisations, roles, accounts and nodes
-// (docs/reference/permission-contracts.md#rpc-methods). Each is a transaction to the contracts,
-// signed by an account of this node, and is answered once a block has it, with what came of it.
+// Implements the quorumPermission_* methods that change organisations, roles, accounts and nodes
+// (docs/reference/permission-contracts.md#rpc-methods). Each sends a transaction to the permission
+// contracts, signed by one of this node's accounts, and returns the outcome once the transaction is
+// in a block.
 #include <common/base/hex.hpp>
 #include <ledger/config/enode.hpp>
 #include <ledger/permission/call_data.hpp>
@@ -30,13 +31,16 @@ struct Change {
     std::string_view method;
     std::string_view signature;
     std::string_view summary;
-    std::string_view function;  ///< Of the contract.
-    std::string_view kinds;     ///< Of the parameters, by ParameterKind.
-    bool swapped = false;       ///< The contract takes the second one first.
-    bool of_known = false;      ///< The account, which comes first, must have a role.
+    std::string_view function;  ///< Name of the contract function to call.
+    std::string_view kinds;     ///< One ParameterKind character for each RPC parameter.
+    /// If true, the contract takes the first two parameters in reverse order.
+    bool swapped = false;
+    /// If true, the first parameter is an account that must already have a role.
+    bool of_known = false;
 };
 
-/// GoQuorum's. An estimate would be too low: what votes write depends on the time of their block.
+/// GoQuorum's gas limit for permission transactions. An estimate could be too low, because what a
+/// vote writes depends on its block's timestamp.
 constexpr uint64_t DEFAULT_GAS = 4'712'384;
 constexpr char DONE[] = "\"Action completed successfully\"";
 
@@ -95,7 +99,8 @@ constexpr Change CHANGES[] = {
      "Withdraws the proposal that is waiting for approval.", "withdrawPendingOp", ""},
 };
 
-/// Libraries send these as text, too.
+/// Parses an action or access code. Some libraries send it as a one-digit string instead of a
+/// number.
 Result<uint64_t, jsonrpc::Cause> decode_code(jsonrpc::Value value) {
     const std::string_view text = value.text();
     if (value.is_string() && text.size() == 1 && text[0] >= '0' && text[0] <= '9') {
@@ -104,7 +109,8 @@ Result<uint64_t, jsonrpc::Cause> decode_code(jsonrpc::Value value) {
     return jsonrpc::decode_number64(value, "expected a number");
 }
 
-/// Arguments with their types; a node is four of them since v2.
+/// The arguments of a contract call with their Solidity types. In the v2 contracts, a node takes
+/// four arguments.
 struct Arguments {
     std::vector<Argument> values;
     std::vector<std::string_view> types;
@@ -113,7 +119,7 @@ struct Arguments {
         types.push_back(type);
         values.push_back(std::move(value));
     }
-    /// "string,uint256"
+    /// Returns the argument types as a comma-separated list, such as "string,uint256".
     [[nodiscard]] std::string signature() const {
         std::string out;
         for (const std::string_view type : types) {
@@ -183,7 +189,8 @@ Result<Bytes, Error> call_data(const Change& change, const Params& params,
                                    out.values);
 }
 
-/// The transaction, with what its sender says of it.
+/// Returns the JSON parameters for eth_sendTransaction, using the gas, gas price and nonce that the
+/// client supplied, if any.
 std::string describe(const Address& from, const Address& to, const Bytes& data,
                      const jsonrpc::CallObject& wishes) {
     Writer out;
@@ -201,7 +208,8 @@ std::string describe(const Address& from, const Address& to, const Bytes& data,
     return out.end_object().end_array().take();
 }
 
-/// Runs it once without consequences: what the contracts would refuse is never sent.
+/// Executes the transaction as a dry run, so that a transaction that the contracts would reject is
+/// never sent.
 Result<void, Error> try_out(const Context& context, const Params& params) {
     TRY(auto call, params.required(0, jsonrpc::decode_call));
     TRY(const auto scene, make_scene(context, jsonrpc::BlockParam{}));
@@ -221,7 +229,8 @@ Result<void, Error> try_out(const Context& context, const Params& params) {
     return {};
 }
 
-/// What has become of it.
+/// Returns the RPC result for a submitted permission transaction: success, or an error if it
+/// reverted or is not in a block yet.
 Outcome outcome_of(const Backend& backend, const Hash& hash) {
     const auto view = backend.view();
     TRY(const auto mined, find_mined(*view, hash));
@@ -231,7 +240,8 @@ Outcome outcome_of(const Backend& backend, const Hash& hash) {
             fmt::format("the transaction {} is not in a block yet: request its receipt later",
                         to_hex0x(hash))));
     }
-    // Something else came first: what was allowed a moment ago is not any more.
+    // The transaction can fail despite the dry run if another transaction changed the permissions
+    // first.
     return mined->block->receipts[mined->index].success
                ? Outcome(DONE)
                : Err(server_error(fmt::format("failed to execute permissions action: the contracts "
@@ -239,8 +249,8 @@ Outcome outcome_of(const Backend& backend, const Hash& hash) {
                                               to_hex0x(hash))));
 }
 
-/// The accounts that may have been meant: the one that is named, or those that are unlocked, as
-/// some libraries name none.
+/// Returns the candidate senders: the `named` account, or all unlocked accounts if none is named,
+/// as with some client libraries.
 Result<std::vector<Address>, Error> senders_of(const Context& context,
                                                const std::optional<Address>& named) {
     const keystore::Accounts& keys = context.backend.local_accounts().keys;
@@ -259,7 +269,8 @@ Result<std::vector<Address>, Error> senders_of(const Context& context,
                                   "one and pass {\"from\": ADDRESS} as the last parameter"));
 }
 
-/// The transaction, by the first sender of whom the contracts would take it.
+/// Builds the transaction for `change`, using the first candidate sender for which the dry run
+/// succeeds.
 Result<jsonrpc::Document, Error> prepare(const Context& context, const Change& change,
                                          const Params& params) {
     const auto contracts = permission_rules(context);

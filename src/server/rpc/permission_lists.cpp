@@ -1,6 +1,6 @@
-// quorumPermission_*: organisations, roles, accounts and nodes as the ledger has them, in
-// GoQuorum's shapes (docs/reference/permission-contracts.md#rpc-methods); otento_permissions: all
-// at once, with what waits for approval.
+// Implements the quorumPermission_* methods that list organisations, roles, accounts and nodes in
+// GoQuorum's format (docs/reference/permission-contracts.md#rpc-methods), and otento_permissions,
+// which returns all of them with the pending proposal.
 #include <common/base/hex.hpp>
 #include <ledger/permission/admission.hpp>
 #include <ledger/permission/words.hpp>
@@ -68,7 +68,8 @@ void write_list(Writer& out, const std::vector<T>& list) {
     out.end_array();
 }
 
-/// The same for people: with what the numbers mean.
+/// Writes `list` under `key`, adding to each entry a field `name` that spells out its numeric
+/// status or access level.
 template <typename T>
 void write_told(Writer& out, std::string_view key, const std::vector<T>& list,
                 std::string_view name, const auto& word_of) {
@@ -82,7 +83,7 @@ void write_told(Writer& out, std::string_view key, const std::vector<T>& list,
     out.end_array();
 }
 
-/// Which call approves of what waits.
+/// Writes the RPC method and parameters that approve the pending proposal.
 void write_approval(Writer& out, const permission::Proposal& waits,
                     const std::vector<permission::Node>& nodes) {
     const auto node = std::ranges::find_if(nodes, [&](const permission::Node& one) {
@@ -126,7 +127,8 @@ Answer answer_list(Context& context, const Params&, Writer& out) {
     return {};
 }
 
-/// Those of one organisation; null instead of an empty list, as there.
+/// Writes the entries of `list` that belong to `organisation`. Like GoQuorum, writes null instead
+/// of an empty list.
 template <typename T>
 void write_own(Writer& out, std::string_view key, std::vector<T> list,
                const std::string& organisation) {
@@ -178,7 +180,8 @@ Answer transaction_allowed(Context& context, const Params& params, Writer& out) 
     return {};
 }
 
-/// By the key alone: nodes of ours prove it, wherever they are.
+/// Implements quorumPermission_connectionAllowed. Only the node key is checked, because Otento
+/// authenticates peers by key and not by address.
 Answer connection_allowed(Context& context, const Params& params, Writer& out) {
     TRY(const auto key, params.required(0, jsonrpc::decode_text));
     TRY(const PermissionRules* rules, permission_rules(context));
@@ -189,7 +192,7 @@ Answer connection_allowed(Context& context, const Params& params, Writer& out) {
     return {};
 }
 
-/// Null where nobody needs any permission.
+/// Implements otento_permissions. The result is null if the chain has no permission contracts.
 Answer otento_permissions(Context& context, const Params&, Writer& out) {
     const auto rules = permission_rules(context);
     if (!rules) {

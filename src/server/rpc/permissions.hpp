@@ -1,4 +1,4 @@
-// What the quorumPermission methods share: the ledger's permission contracts, if it has any.
+// Access to the chain's permission contracts, shared by the quorumPermission methods.
 #pragma once
 
 #include <ledger/permission/rights.hpp>
@@ -8,14 +8,16 @@ namespace otento::rpc {
 
 using permission::PermissionRules;
 
-/// -32601 where there are none, as from a GoQuorum that has none: clients can tell by it.
+/// Returns the chain's permission configuration. If there is none, fails with -32601 as GoQuorum
+/// does, so that clients can detect it.
 [[nodiscard]] Result<const PermissionRules*, Error> permission_rules(const Context& context);
 
-/// What an account may do in the next block, as bits of permission::Act.
+/// Returns the actions that `account` may perform in the next block, as a bit mask of
+/// permission::Act.
 [[nodiscard]] Result<uint8_t, Error> next_acts(const chain::ChainView& view,
                                                const Address& account);
 
-/// What `use(registry)` makes of the newest state.
+/// Calls `use` with the permission registry at the head block and returns its result.
 template <typename Use>
 [[nodiscard]] auto read_registry(const Context& context, const PermissionRules& rules, Use&& use)
     -> Result<std::invoke_result_t<Use&, const permission::Registry&>, Error> {

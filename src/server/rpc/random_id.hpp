@@ -1,4 +1,4 @@
-// Ids that nobody guesses, for filters and subscriptions.
+// Generates unguessable IDs for filters and subscriptions.
 #pragma once
 
 #include <common/base/hex.hpp>

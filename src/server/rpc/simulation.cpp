@@ -14,9 +14,9 @@ using execution::TxError;
 using jsonrpc::Simulation;
 using types::TxType;
 
-constexpr uint64_t BLOCK_SECONDS = 12;  // Between blocks whose time nobody chose.
+constexpr uint64_t BLOCK_SECONDS = 12;  // Default interval between simulated blocks.
 
-// execution-apis
+// Error codes from the execution-apis specification.
 constexpr int NONCE_TOO_LOW = -38010;
 constexpr int NONCE_TOO_HIGH = -38011;
 constexpr int FEE_TOO_LOW = -38012;
@@ -46,7 +46,7 @@ int code_of(TxError error) noexcept {
         case TxError::tip_above_fee_cap:
             return jsonrpc::INVALID_PARAMS;
         default:
-            return jsonrpc::INTERNAL_ERROR;  // As geth.
+            return jsonrpc::INTERNAL_ERROR;  // geth uses this code too.
     }
 }
 
@@ -77,13 +77,13 @@ Result<void, Error> check_size(const Simulation& wanted, const Options& options)
     return {};
 }
 
-/// One block of the chain to be.
+/// One block to simulate, with its resolved timestamp.
 struct Plan {
     uint64_t timestamp = 0;
     const Simulation::Block& wanted;
 };
 
-/// The blocks from `base` on, gaps filled.
+/// Lists the blocks to simulate after `base`, filling gaps in the numbers with empty blocks.
 Result<std::vector<Plan>, Error> plan(const types::ChainConfig& config, const types::Header& base,
                                       const Simulation& wanted, size_t blocks_max) {
     static const Simulation::Block NOTHING;
@@ -157,7 +157,7 @@ class Simulator final : private execution::BlockHashes {
                                      : committed_.block_hash(number);
     }
 
-    /// All that is known before execution.
+    /// Returns the block's header with the fields that are known before execution.
     [[nodiscard]] types::Header header_of(const Plan& plan) const {
         const jsonrpc::BlockOverride& change = plan.wanted.block;
         types::Header out =
@@ -170,7 +170,7 @@ class Simulator final : private execution::BlockHashes {
                              ? uint256{}
                              : change.difficulty.value_or(parent_.difficulty);
         if (out.base_fee_per_gas) {
-            // Calls that name no price must not fail on a fee.
+            // Without validation the base fee is zero, so that calls without a gas price succeed.
             const uint256 usual = wanted_.validation ? *out.base_fee_per_gas : uint256{};
             out.base_fee_per_gas = change.base_fee_per_gas.value_or(usual);
         }
@@ -263,7 +263,7 @@ class Simulator final : private execution::BlockHashes {
         return {};
     }
 
-    /// What the header says of the outcome.
+    /// Fills in the header fields that depend on execution, and computes the block's hash.
     Result<void, Error> complete(SimulatedBlock& out, const execution::BlockOutcome& outcome) {
         types::Header& header = out.block.header;
         std::vector<Bytes> encoded;
@@ -289,7 +289,7 @@ class Simulator final : private execution::BlockHashes {
         return {};
     }
 
-    /// For receipts before Byzantium.
+    /// Returns the intermediate state root after `diff`, which receipts need before Byzantium.
     Hash root_with(const state::StateDiff& diff) {
         auto root = roots_.peek(diff);
         if (!root) {
@@ -310,7 +310,7 @@ class Simulator final : private execution::BlockHashes {
     chain::ViewHashes committed_;
     std::vector<Hash> simulated_;
     TransferLog log_;
-    uint64_t gas_left_;  ///< Of all calls together.
+    uint64_t gas_left_;  ///< Gas that remains under the node's cap for all calls together.
     std::optional<chain::ReadFault> fault_;
 };
 
@@ -324,7 +324,7 @@ Result<std::vector<SimulatedBlock>, Error> simulate(const Context& context,
     TRY(const StateAt at, find_state(view, base));
     TRY(const auto header, available(view.header(at.number)));
     TRY(const auto hash, available(view.hash_of(at.number)));
-    ASSERT(header && hash);  // The number is that of a block.
+    ASSERT(header && hash);  // find_state() found this block, so it has a header and a hash.
     TRY(const auto roots, available(view.simulate_on(at.number)));
     if (!roots) {
         return Err(pruned_state(at.number));

@@ -1,5 +1,5 @@
-// eth_simulateV1: blocks of calls on top of a kept block, each on the state that the one before it
-// leaves. Nothing is written.
+// The execution behind eth_simulateV1. It runs blocks of calls on top of a stored block, each on
+// the state left by the previous one, and stores nothing.
 #pragma once
 
 #include <common/jsonrpc/call.hpp>
@@ -12,8 +12,9 @@ struct SimulatedCall {
     evm::Status status = evm::Status::success;
     Bytes output;
     uint64_t gas_used = 0;
-    uint64_t gas_peak = 0;    ///< Before refunds.
-    bool gas_capped = false;  ///< It got less gas than it might have had in its block.
+    uint64_t gas_peak = 0;  ///< Gas used before refunds.
+    /// True if the node's gas cap gave the call less gas than it requested.
+    bool gas_capped = false;
     std::vector<types::Log> logs;
 };
 
@@ -25,7 +26,8 @@ struct SimulatedBlock {
     std::vector<SimulatedCall> calls;
 };
 
-/// Blocks that were left out between the wanted ones are among the result.
+/// Executes the requested blocks on top of `base` and returns them. Gaps between the requested
+/// block numbers are filled with empty blocks, which are returned too.
 [[nodiscard]] Result<std::vector<SimulatedBlock>, Error> simulate(const Context& context,
                                                                   const jsonrpc::Simulation& wanted,
                                                                   const jsonrpc::BlockParam& base);

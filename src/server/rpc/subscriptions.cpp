@@ -22,12 +22,14 @@ namespace {
 
 using std::chrono::milliseconds;
 
-// How often things are looked at that nobody wakes us for, and only while somebody listens.
+// Polling intervals for events that do not wake the announcing thread. Polling happens only while a
+// client subscribes to them.
 constexpr milliseconds ARRIVALS_EVERY{20};
 constexpr milliseconds CHANGES_EVERY{250};
 constexpr milliseconds NEVER = std::chrono::hours(1);
 
-/// A block as its subscribers are told of it: each form is made once, when the first one asks.
+/// Caches the JSON of one block's header and logs, so that each is formatted once for all
+/// subscribers.
 class BlockNews {
   public:
     BlockNews(const chain::ExecutedBlock& block, const jsonrpc::BlockTime& time)
@@ -99,7 +101,8 @@ class Subscriptions::Subscription {
     [[nodiscard]] bool follows_blocks() const {
         return interest_.topic == Topic::new_heads || interest_.topic == Topic::logs;
     }
-    /// Number of the first block, or arrival, that it has not been told of.
+    /// Returns the number of the first block or pool arrival that this subscription has not been
+    /// sent.
     [[nodiscard]] uint64_t next() const { return next_; }
     void tell(BlockNews& news) {
         if (next_ != news.number()) {
@@ -129,8 +132,8 @@ class Subscriptions::Subscription {
         message->append(prefix_).append(result).append("}}");
         phase_.with([&](Phase phase) {
             if (phase == Phase::started) {
-                peer->push(
-                    std::move(message));  // One that is cut off takes its subscriptions along.
+                // If the peer is disconnected instead, its subscriptions end with it.
+                peer->push(std::move(message));
             }
         });
     }
@@ -143,7 +146,7 @@ class Subscriptions::Subscription {
     const std::string prefix_;
     const std::weak_ptr<net::MessagePeer> peer_;
     Guarded<Phase> phase_;
-    uint64_t next_;  ///< Of announce().
+    uint64_t next_;  ///< Position of the next notification. Only announce() uses it.
 };
 
 namespace {
@@ -264,7 +267,7 @@ void Subscriptions::announce_blocks(Snapshot all) const {
     for (; next <= view->head_number(); ++next) {
         const auto block = view->block(next);
         if (!block || !*block) {
-            return;  // Those who wait for it are told as soon as it can be read.
+            return;  // A later call sends this block once it can be read.
         }
         BlockNews news(**block, backend_.time_of((*block)->block->header));
         for (const auto& one : all) {
@@ -295,7 +298,7 @@ void Subscriptions::announce_arrivals(Snapshot all) const {
 
 void Subscriptions::announce_changes(const Snapshot& all, Topic topic, std::string now,
                                      std::string& told) {
-    // Without anything told before, the present state is no news but where changes start from.
+    // The first value is only the baseline for detecting changes and is not sent.
     const bool changed = !told.empty() && told != now;
     told = std::move(now);
     for (const auto& one : all) {

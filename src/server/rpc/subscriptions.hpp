@@ -1,4 +1,4 @@
-// What clients with a lasting connection are told without asking again: eth_subscribe.
+// Sends eth_subscribe notifications to clients on WebSocket and IPC connections.
 #pragma once
 
 #include <common/base/inbox.hpp>
@@ -21,32 +21,34 @@ enum class Topic : uint8_t { new_heads, logs, pending_transactions, syncing, mem
 
 struct Interest {
     Topic topic = Topic::new_heads;
-    jsonrpc::LogFilter filter = {};  ///< Of logs.
-    bool full = false;               ///< Pending transactions as objects, else hashes.
+    jsonrpc::LogFilter filter = {};  ///< Selects the logs if the topic is `logs`.
+    bool full = false;  ///< If true, send pending transactions as objects instead of hashes.
 };
 
-/// Thread-safe, but for announce(), which belongs to one thread. Every subscriber has a place of
-/// its own in the chain: it gets each block once and in order, whatever happens around it.
+/// The active subscriptions. Each has its own position in the chain, so it receives every block
+/// exactly once and in order. The class is thread-safe, except that only one thread may call
+/// announce().
 class Subscriptions {
   public:
     static constexpr size_t PER_CONNECTION_MAX = 1'000;
 
-    /// @param wake  Called from any thread when announce() has something to do.
+    /// `wake` is called, from any thread, whenever announce() has work to do.
     Subscriptions(const Backend& backend, Confirmations& waiting, std::function<void()> wake);
     ~Subscriptions();
     Subscriptions(const Subscriptions&) = delete;
     Subscriptions& operator=(const Subscriptions&) = delete;
 
-    /// The id. Nothing is sent before start(), so that the client knows it by then.
-    /// @param head  The last block that the client has seen.
+    /// Registers a subscription and returns its ID. No notification is sent until start(), so that
+    /// the client receives the ID first. Notifications begin with the block after `head`.
     [[nodiscard]] Result<std::string, jsonrpc::Error> add(
         const std::shared_ptr<net::MessagePeer>& peer, Interest interest, uint64_t head);
     void start(const net::MessagePeer& peer, const std::string& id);
-    /// False if there is no such subscription. Nothing is sent afterwards.
+    /// Ends a subscription, after which it sends nothing. Returns false if `peer` has no
+    /// subscription with this ID.
     [[nodiscard]] bool remove(const net::MessagePeer& peer, const std::string& id);
 
-    /// Tells everybody what is new.
-    /// @return  When to call again if nobody wakes.
+    /// Sends all pending notifications. Returns how long the caller may sleep before the next call,
+    /// unless it is woken.
     std::chrono::milliseconds announce();
 
   private:
@@ -54,7 +56,8 @@ class Subscriptions {
     using Key = std::pair<const net::MessagePeer*, std::string>;
     struct Registry {
         std::map<Key, std::shared_ptr<Subscription>> all;
-        size_t cleaned_at = 64;  ///< Size at which those of closed connections are looked for.
+        /// When `all` reaches this size, subscriptions of closed connections are removed.
+        size_t cleaned_at = 64;
     };
     using Snapshot = std::vector<std::shared_ptr<Subscription>>;
 
@@ -71,7 +74,7 @@ class Subscriptions {
     Confirmations& waiting_;
     const std::function<void()> wake_;
     Guarded<Registry> registry_;
-    // Of announce().
+    // The values last sent for the syncing and members topics. Only announce() uses them.
     std::string syncing_told_;
     std::string members_told_;
 };

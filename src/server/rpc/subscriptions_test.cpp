@@ -1,4 +1,4 @@
-// eth_subscribe: ids first, then everything once and in order.
+// Tests that eth_subscribe returns the ID first and then sends every event once and in order.
 #include <common/base/hex.hpp>
 #include <server/rpc/testing/fixture.hpp>
 
@@ -10,7 +10,7 @@ namespace {
 using testing::member;
 using testing::transfer;
 
-/// What a connection would send.
+/// A fake connection that records the messages sent to it.
 class RecordingPeer final : public net::MessagePeer {
   public:
     bool push(std::shared_ptr<const std::string> message) override {
@@ -23,7 +23,7 @@ class RecordingPeer final : public net::MessagePeer {
 
 class SubscriptionsTest : public testing::RpcTest {
   protected:
-    /// `result` of a call on the connection; what is sent afterwards goes to `peer`.
+    /// Calls `method` on the connection and returns its `result`. Later notifications go to `peer`.
     std::string ask(std::string_view method, std::string_view params) {
         std::string answer;
         dispatcher->handle(
@@ -39,7 +39,8 @@ class SubscriptionsTest : public testing::RpcTest {
         return result == "absent" ? member(answer, "error") : result;
     }
     std::string subscribe(std::string_view params) { return ask("eth_subscribe", params); }
-    /// Results sent since the last time, each as `key`, or whole if that is empty.
+    /// Returns the notifications sent since the last call: the member `key` of each result, or the
+    /// entire result if `key` is empty.
     std::vector<std::string> news(std::string_view key = {}) {
         interests.subscriptions.announce();
         std::vector<std::string> out;

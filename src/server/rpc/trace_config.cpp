@@ -17,16 +17,17 @@ struct Unit {
     double ns;
 };
 
-// Longer names first where one begins as another.
+// Units are matched by prefix, so "ms" must come before "m".
 constexpr Unit UNITS[] = {
     {"ns", 1},   {"us", 1e3}, {"\u00b5s", 1e3}, {"\u03bcs", 1e3},
     {"ms", 1e6}, {"m", 60e9}, {"s", 1e9},       {"h", 3600e9},
 };
 
-/// What the client calls a trace without end: enough for all, and far from overflow.
+/// Upper bound for a duration, about 30 years. Longer ones are clamped to prevent overflow.
 constexpr double NS_MAX = 1e18;
 
-/// A member of the object that is there, by a decoder of jsonrpc/.
+/// Decodes the member `name` of `object`, or returns nothing if it is missing or null. `index` is
+/// the parameter's position, for error messages.
 template <typename T>
 Result<std::optional<T>, Error> member(Value object, size_t index, std::string_view name,
                                        Result<T, Cause> (*decoder)(Value)) {
@@ -42,7 +43,7 @@ Result<std::optional<T>, Error> member(Value object, size_t index, std::string_v
     return std::optional<T>(*std::move(decoded));
 }
 
-/// Null if it was left out.
+/// Returns parameter `index`, which must be an object, or nothing if it was omitted.
 Result<std::optional<Value>, Error> config_object(const Params& params, size_t index) {
     const auto config = params.at(index);
     if (config && !config->is_object()) {
@@ -67,7 +68,8 @@ Result<TraceConfig, Error> read(const std::optional<Value>& config, size_t index
             out.timeout_ns = *duration;
         }
     }
-    auto options = config;  // The struct logger's stand beside the others.
+    // The default struct logger takes its options from the top-level object.
+    auto options = config;
     if (config && !name.empty()) {
         options = config->find("tracerConfig");
         if (options && !options->is_object()) {
@@ -97,7 +99,8 @@ std::optional<uint64_t> parse_duration_ns(std::string_view text) {
         double amount = 0;
         const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), amount,
                                                   std::chars_format::fixed);
-        if (error != std::errc{} || text[0] == '-' || text[0] > '9') {  // "inf" is a number, too.
+        // from_chars would also accept "inf".
+        if (error != std::errc{} || text[0] == '-' || text[0] > '9') {
             return std::nullopt;
         }
         text.remove_prefix(static_cast<size_t>(end - text.data()));

@@ -1,4 +1,4 @@
-// The last parameter of debug_trace*: which tracer, its options, and how long it may take.
+// Parses the last parameter of the debug_trace* methods: the tracer, its options and its timeout.
 #pragma once
 
 #include <common/jsonrpc/call.hpp>
@@ -10,22 +10,24 @@ namespace otento::rpc {
 
 struct TraceConfig {
     tracing::Factory tracer;
-    uint64_t timeout_ns = 5'000'000'000;  ///< For each transaction.
+    uint64_t timeout_ns = 5'000'000'000;  ///< Time limit for tracing each transaction.
 };
 
-/// What debug_traceCall takes besides.
+/// The trace configuration of debug_traceCall, which also allows state and block overrides.
 struct CallTraceConfig {
     TraceConfig trace;
     jsonrpc::StateOverride state;
     jsonrpc::BlockOverride block;
-    /// Run on the state before this transaction of the block, not on that after the block.
+    /// If set, the call runs on the state before this transaction of the block instead of the state
+    /// after the block.
     std::optional<uint64_t> tx_index;
 };
 
 [[nodiscard]] Result<TraceConfig, Error> trace_config(const Params& params, size_t index);
 [[nodiscard]] Result<CallTraceConfig, Error> call_trace_config(const Params& params, size_t index);
 
-/// As Go writes durations: "5s", "300ms", "1m30s", "1.5h". Empty if it is none, or negative.
+/// Converts a Go duration ("5s", "300ms", "1m30s", "1.5h") to nanoseconds. Returns nothing if it is
+/// malformed or negative.
 [[nodiscard]] std::optional<uint64_t> parse_duration_ns(std::string_view text);
 
 }  // namespace otento::rpc

@@ -1,5 +1,6 @@
-// geth's own traces (archives tracers and tracers-chain): single transactions of public networks,
-// and a chain with answers to debug_traceBlockByNumber. Every file is judged.
+// Compares the tracers with geth's recorded traces (the archives tracers and tracers-chain): single
+// transactions from public networks, and a chain with debug_traceBlockByNumber responses. Every
+// file is checked.
 #include <common/base/hex.hpp>
 #include <ledger/config/genesis.hpp>
 #include <ledger/tracing/replay.hpp>
@@ -27,7 +28,7 @@ Document read_json(const std::filesystem::path& path) {
     return *std::move(document);
 }
 
-/// Says how many files agree, and fails for each that does not.
+/// Counts the files whose traces match, and reports a test failure for each one that does not.
 class Judge {
   public:
     explicit Judge(std::string set) : set_(std::move(set)) {}
@@ -51,15 +52,17 @@ class Judge {
 
 // --- Single transactions
 
-/// A number as these files write it; 0 if it is missing.
+/// Parses the member `key` in the number format of geth's test files. Returns 0 if it is missing.
 uint256 number(Value object, std::string_view key) {
     const auto value = object.find(key);
     return value ? uint256::parse(value->text()).value_or(uint256{}) : uint256{};
 }
 
-/// Rules and accounts. The other members describe the block before the transaction's.
+/// Returns the chain rules and accounts of a test file. Its other fields describe the parent of the
+/// transaction's block.
 types::Genesis genesis_of(Value document) {
-    // Some test networks have neither London nor a merge, and would pass for GoQuorum's.
+    // Some test networks have neither London nor the merge, and would be mistaken for GoQuorum
+    // chains.
     std::string config = compact(*document.find("config"));
     config.replace(0, 1, R"({"terminalTotalDifficulty":"1000000000000000000000000",)");
     const auto genesis =
@@ -88,8 +91,8 @@ types::Header header_of(Value context, Value parent, const types::ChainConfig& c
     return out;
 }
 
-/// geth's tests compare decoded structs, in which what is missing is zero; and they leave out the
-/// place, which the files do not have whole.
+/// The differences that geth's own tests tolerate. They treat a missing field as zero, and ignore
+/// the transaction's position, which the files record only partly.
 const testing::Leniency AS_GETH = {
     .may_be_missing =
         [](std::string_view, Value value) {

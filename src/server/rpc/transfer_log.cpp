@@ -8,7 +8,7 @@ using namespace literals;
 
 void TransferLog::on_enter(const evm::TraceEnter& frame) {
     frames_.push_back(logs_.size());
-    // The other kinds show their caller's value, which stays where it is.
+    // DELEGATECALL and CALLCODE report a value but do not move any ether.
     if (frame.kind == evm::CallKind::call || frame.kind == evm::CallKind::create ||
         frame.kind == evm::CallKind::create2) {
         add_transfer(frame.from, frame.to, frame.value);

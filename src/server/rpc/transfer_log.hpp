@@ -1,4 +1,4 @@
-// The logs of a simulated call, transfers of ether among them if asked for.
+// Collects the logs of a simulated call, optionally with a log for each transfer of ether.
 #pragma once
 
 #include <ledger/evm/tracer.hpp>
@@ -6,10 +6,11 @@
 
 namespace otento::rpc {
 
-/// Observes one message after the other. One owner.
+/// A tracer that collects the logs of one call at a time. It is not thread-safe.
 class TransferLog final : public evm::Tracer {
   public:
-    /// @param transfers  Write ether that moves as an ERC-20 Transfer of ERC-7528's address.
+    /// If `transfers` is true, each transfer of ether is logged as an ERC-20 Transfer event from
+    /// the ERC-7528 address.
     explicit TransferLog(bool transfers) : transfers_(transfers) {}
 
     void on_enter(const evm::TraceEnter& frame) override;
@@ -20,7 +21,7 @@ class TransferLog final : public evm::Tracer {
                 int depth) override;
     [[nodiscard]] bool wants_steps() const override { return false; }
 
-    /// Of the last message, in order; none if it failed.
+    /// Returns and clears the logs of the last call, in order. A failed call has none.
     [[nodiscard]] std::vector<types::Log> take() { return std::exchange(logs_, {}); }
 
   private:
@@ -28,7 +29,7 @@ class TransferLog final : public evm::Tracer {
 
     bool transfers_;
     std::vector<types::Log> logs_;
-    std::vector<size_t> frames_;  ///< How many logs there were when each open one began.
+    std::vector<size_t> frames_;  ///< For each open call frame, the number of logs when it started.
 };
 
 }  // namespace otento::rpc

@@ -1,4 +1,4 @@
-// txpool_*: what waits in this node's pool, in geth's shapes.
+// Implements the txpool_* methods, which show this node's transaction pool in geth's format.
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
 #include <common/jsonrpc/forms.hpp>
@@ -17,7 +17,7 @@ using Answer = Result<void, Error>;
 using Entry = txpool::PoolIndex::Entry;
 using WriteTransaction = void (*)(const types::RecoveredTransaction&, Writer&);
 
-/// EIP-55: the hash of the digits says which letters are capital.
+/// Returns the address in hex with the mixed-case checksum of EIP-55.
 std::string checksummed(const Address& address) {
     std::string digits = to_hex(address);
     const std::string hash = to_hex(crypto::keccak256(bytes_of(digits)));
@@ -36,7 +36,7 @@ void write_line(const types::RecoveredTransaction& tx, Writer& out) {
         what.value.to_decimal(), what.gas_limit, what.max_fee_per_gas.to_decimal()));
 }
 
-/// {nonce: transaction} of one sender's entries, as far as they are executable, or are not.
+/// Writes one sender's executable or non-executable transactions as {nonce: transaction}.
 void write_by_nonce(std::span<const Entry> entries, bool executable, WriteTransaction write,
                     Writer& out) {
     out.begin_object();
@@ -49,7 +49,7 @@ void write_by_nonce(std::span<const Entry> entries, bool executable, WriteTransa
     out.end_object();
 }
 
-/// {sender: {nonce: transaction}}
+/// Writes the executable or non-executable transactions as {sender: {nonce: transaction}}.
 void write_by_sender(std::span<const Entry> entries, bool executable, WriteTransaction write,
                      Writer& out) {
     out.begin_object();

@@ -1,5 +1,5 @@
-// txpool_*: shapes of docs/reference/json-rpc-protocol.md#txpool-methods and of the openrpc
-// document's examples.
+// Tests the txpool_* responses against docs/reference/json-rpc-protocol.md#txpool-methods and the
+// examples in the OpenRPC document.
 #include <common/base/hex.hpp>
 #include <server/rpc/testing/fixture.hpp>
 
@@ -13,7 +13,7 @@ using testing::member;
 using testing::RICH;
 using testing::transfer;
 
-/// RICH and OTHER in the capital letters of EIP-55.
+/// The addresses RICH and OTHER with their EIP-55 checksums.
 constexpr std::string_view RICH_KEY = "0x7E5F4552091A69125d5DfCb7b8C2659029395Bdf";
 constexpr std::string_view OTHER_KEY = "0x00000000000000000000000000000000000000bb";
 const Address OTHER = "0x00000000000000000000000000000000000000bb"_address;
@@ -22,7 +22,7 @@ class TxpoolTest : public testing::RpcTest {
   protected:
     TxpoolTest() {
         restart({.modules = {"txpool", "eth"}});
-        backend.nonce = 2;  // Below it everything is executable.
+        backend.nonce = 2;  // Transactions with a lower nonce count as executable.
         first = backend.add_to_pool(transfer(1, OTHER), RICH)->hash;
         backend.add_to_pool(transfer(0, std::nullopt, {0x60}), RICH);
         backend.add_to_pool(transfer(7, OTHER), RICH);

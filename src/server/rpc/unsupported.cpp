@@ -1,6 +1,6 @@
-// Methods that geth or GoQuorum have and that mean nothing here: error -32004 says why, and what to
-// do instead. Those of functions that do not exist here at all (private transactions, proof of
-// work) do not exist either, so that clients can tell.
+// Methods of geth and GoQuorum that do not apply to Otento. Each returns error -32004 with the
+// reason and an alternative. Methods of features that Otento lacks entirely (private transactions,
+// proof of work) are not registered, so that clients can detect their absence.
 #include <server/rpc/errors.hpp>
 #include <server/rpc/method.hpp>
 

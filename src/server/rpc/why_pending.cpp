@@ -1,5 +1,5 @@
-// otento_whyPending: why a transaction is not in a block yet, for people (`reason`) and programs
-// (`cause` and the members that go with it).
+// Implements otento_whyPending, which explains why a transaction is not in a block yet. The
+// `reason` field is for people; `cause` and the fields that go with it are for programs.
 #include <ledger/execution/validate.hpp>
 #include <ledger/permission/admission.hpp>
 #include <server/rpc/errors.hpp>
@@ -12,7 +12,7 @@ namespace {
 
 using types::RecoveredTransaction;
 
-/// Opens an answer; members may follow before end_object().
+/// Starts the result object with its cause and reason. The caller may add fields before closing it.
 Writer begin(std::string_view cause, std::string_view reason) {
     Writer out;
     out.begin_object();
@@ -26,14 +26,14 @@ std::string end(Writer out) {
     return out.take();
 }
 
-/// What the next block offers a sender.
+/// The sender's account and the limits that apply to its transactions in the next block.
 struct Offer {
     uint64_t nonce = 0;
     uint256 balance;
     uint64_t gas_limit = 0;
     uint256 base_fee;
     execution::Rules rules;
-    uint8_t acts = permission::ALL_ACTS;  ///< That it may do.
+    uint8_t acts = permission::ALL_ACTS;  ///< Bit mask of the actions that the sender is permitted.
 };
 
 Result<Offer, Error> offer_to(const chain::ChainView& view, const Address& sender) {
@@ -50,8 +50,8 @@ Result<Offer, Error> offer_to(const chain::ChainView& view, const Address& sende
                  .acts = acts};
 }
 
-/// Why no block can take a transaction although its turn has come; empty if one can.
-/// @param what  The subject of the sentence.
+/// Returns why no block can include `tx` even when its nonce is next, or nothing if a block can.
+/// `what` is the subject with which the explanation starts.
 std::optional<Writer> find_obstacle(const types::Transaction& tx, const Offer& offer,
                                     const std::string& what) {
     if (!permission::may_submit(tx, offer.acts)) {
@@ -90,8 +90,9 @@ std::optional<Writer> find_obstacle(const types::Transaction& tx, const Offer& o
 
 using Entries = std::vector<txpool::PoolIndex::Entry>;
 
-/// What keeps the account's transactions up to this one: a gap, the first of them, or this one.
-/// @param own  All of its sender, by nonce.
+/// Looks for a cause among the sender's own transactions: a nonce gap, a problem with the sender's
+/// first pooled transaction, or a problem with `tx` itself. `own` holds all pooled transactions of
+/// the sender, ordered by nonce.
 std::optional<Writer> find_own_cause(const RecoveredTransaction& tx, const Entries& own,
                                      const Offer& offer) {
     uint64_t next = offer.nonce;
@@ -123,7 +124,8 @@ std::optional<Writer> find_own_cause(const RecoveredTransaction& tx, const Entri
     return find_obstacle(tx.tx, offer, "The transaction");
 }
 
-/// Where the transaction is as good as any other.
+/// Returns the cause when nothing is wrong with the transaction itself: no leader, a node that is
+/// not ready, or none.
 Writer find_common_cause(const Backend& backend) {
     const Readiness readiness = backend.readiness();
     if (!backend.raft_leader()) {
@@ -147,7 +149,7 @@ Outcome explain_pooled(const Context& context, const RecoveredTransaction& tx, c
     return end(std::move(out));
 }
 
-/// Empty if no block has it.
+/// Returns the result for a transaction that is already in a block, or nothing if it is in none.
 Result<std::optional<std::string>, Error> explain_mined(const chain::ChainView& view,
                                                         const Hash& hash) {
     TRY(const auto mined, find_mined(view, hash));
@@ -176,11 +178,13 @@ std::string explain_absent(std::optional<uint64_t> keeps_for) {
     return end(std::move(out));
 }
 
-/// Mined, or in the pool; empty: neither.
+/// Returns the result for a transaction that is in a block or in this node's pool, or nothing if it
+/// is in neither.
 Result<std::optional<std::string>, Error> explain_present(Context& context, const Hash& hash) {
     const auto pooled = context.backend.pool_transaction(hash);
     const Entries own = pooled ? context.backend.pool_content(pooled->sender) : Entries{};
-    // Newer than the pool: what has left that for a block must not look like a gap.
+    // Read the chain after the pool. Otherwise a transaction that has just moved from the pool into
+    // a block would look like a nonce gap.
     context.view = context.backend.view();
     TRY(auto mined, explain_mined(*context.view, hash));
     if (mined || pooled == nullptr) {

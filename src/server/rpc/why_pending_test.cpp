@@ -1,4 +1,4 @@
-// otento_whyPending: one test for each cause.
+// Tests otento_whyPending, with one test for each cause.
 #include <common/base/hex.hpp>
 #include <server/rpc/testing/fixture.hpp>
 
@@ -23,7 +23,7 @@ class WhyPendingTest : public testing::RpcTest {
     std::string ask_pooled(const types::Transaction& tx) {
         return ask(backend.add_to_pool(tx, RICH)->hash);
     }
-    /// `cause` and one more member.
+    /// Returns the `cause` field of a result.
     static std::string cause(const std::string& answer) { return member(answer, "cause"); }
 };
 
@@ -58,7 +58,7 @@ TEST_F(WhyPendingTest, the_sender_cannot_pay) {
     EXPECT_EQ(member(answer, "cost"), "\"0x98a7d9b8314c0000\"");
 }
 
-/// It was allowed when it came.
+/// The sender had the permission when the transaction entered the pool.
 TEST_F(WhyPendingTest, the_sender_has_lost_its_permission) {
     types::Genesis genesis = testing::test_genesis();
     types::PermissionRules rules;

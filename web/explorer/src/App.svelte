@@ -33,7 +33,8 @@
         void here.route;
         if (!first) {
             scrollTo(0, 0);
-            main.focus({ preventScroll: true });  // Readers hear the new view, and the keyboard starts there.
+            // Screen readers announce the new view, and keyboard navigation starts there.
+            main.focus({ preventScroll: true });
         }
         first = false;
     });

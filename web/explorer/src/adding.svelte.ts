@@ -1,6 +1,6 @@
-// The ABI that is being added: files that were dropped anywhere, or a dialog opened by a button.
+// The state of the "Add an ABI" dialog, which opens from a button or when files are dropped on the page.
 
-/** Each has a dialog of its own. */
+/** One request to add ABIs. Each request gets its own dialog. */
 export interface Addition { readonly address: string | null; readonly files: readonly File[] }
 
 let current = $state.raw<Addition | null>(null);
@@ -10,7 +10,9 @@ export function startAdding(address: string | null, files: File[] = []): void {
     current = { address, files };
 }
 
-/** A dialog hears late that it was closed, when the next one may be open already. */
+/**
+ * Ends `addition` if it is still the current one. A dialog's close event can arrive after the next dialog has opened.
+ */
 export function endAdding(addition: Addition): void {
     if (current === addition) current = null;
 }

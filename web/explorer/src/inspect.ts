@@ -1,4 +1,4 @@
-// Everything that needs the ABI coder, in a file of its own: the first view is there without it.
+// The views that need the ABI coder. They are loaded on demand, so that the home view appears without it.
 export { default as AbiDialog } from './parts/AbiDialog.svelte';
 export { default as Abis } from './views/Abis.svelte';
 export { default as Address } from './views/Address.svelte';

@@ -1,4 +1,4 @@
-// Something that is asked of the node: not there yet, there, or not to be had. What is there stays while it is asked again.
+// A value that is loaded from the node, with its last error. The previous value stays available during a reload.
 import { messageOf } from './node/rpc';
 
 export class Loaded<T> {

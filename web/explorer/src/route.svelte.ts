@@ -1,4 +1,4 @@
-// Where the page is: the part of the address behind the #.
+// The current route, parsed from the URL fragment after the #.
 export type View = 'home' | 'block' | 'tx' | 'address' | 'abis' | 'organisations' | 'unknown';
 export interface Route { view: View; value: string }
 

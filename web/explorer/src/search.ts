@@ -1,10 +1,13 @@
-// What somebody typed into the search field, and where it leads.
+// Resolves the text in the search field to a page of the explorer.
 import { askEach } from './node/rpc';
 import { linkTo } from './route.svelte';
 
 export const ACCEPTED = 'a block number, a block hash, a transaction hash or an address';
 
-/** The page that shows it. What cannot be found throws a sentence that says why. */
+/**
+ * Returns the link to the block, transaction or address that the user typed. Throws an error for the user if there is
+ * none.
+ */
 export async function find(typed: string): Promise<string> {
     const text = typed.trim().replace(/^["'<]+|["'>]+$/g, '').toLowerCase();
     if (text === '') throw new Error(`Enter ${ACCEPTED}.`);

@@ -1,12 +1,12 @@
-// Keys and tokens made with Node.js's crypto module. Their time is 1,800,000,000 (iat) to
-// 1,800,003,600 (exp).
+// Test keys and tokens, created with Node.js's crypto module. The tokens are valid from Unix time
+// 1,800,000,000 (iat) to 1,800,003,600 (exp).
 #pragma once
 
 #include <string_view>
 
 namespace otento::jwt::testing {
 
-/// An RSA key "r1", a P-256 key "e1", and four that are of no use here.
+/// A key set with the RSA key "r1", the P-256 key "e1" and four keys that must be skipped.
 inline constexpr std::string_view JWKS =
     R"({"keys":[{"kty":"RSA","n":"xqM97J6eioKioyt_Ii8ueI6d5-cY00lhwM5Udld5LIVGvgjL8rST_hIDIS)"
     R"(LyP_pRHgcH8O62WqtC7PKf7Ty7skfn8eqhvW2Ftef26aSZ6fwSanw2WOPC-oKHU3pan6DuNF51TGonVlw91er)"
@@ -62,7 +62,8 @@ inline constexpr std::string_view ES256_OF_STRANGER =
     R"(AwMDM2MDB9.9HaIHJehmfEpU5Dwi4R5zyFXFeReQzAtpha4bHlzcYXwASO0XQ5okCixDcqEHt-f4L9CKGAJeu)"
     R"(qH-P1Jxb0wwg)";
 
-/// Signed with the RSA modulus as the secret: what a verifier takes that lets the token choose.
+/// A token signed with HS256 using the RSA modulus as the secret. A verifier that lets the token
+/// choose the algorithm would accept it.
 inline constexpr std::string_view HS256_OF_PUBLIC_KEY =
     R"(eyJhbGciOiJIUzI1NiIsImtpZCI6InIxIn0.eyJpc3MiOiJodHRwczovL2xvZ2luLmV4YW1wbGUiLCJzdWIiO)"
     R"(iJvcGVyYXRvciIsImF1ZCI6WyJ3YWxsZXQiLCJsZWRnZXIiXSwiaWF0IjoxODAwMDAwMDAwLCJleHAiOjE4MD)"
@@ -72,7 +73,7 @@ inline constexpr std::string_view UNSIGNED =
     R"(eyJhbGciOiJub25lIn0.eyJpc3MiOiJodHRwczovL2xvZ2luLmV4YW1wbGUiLCJzdWIiOiJvcGVyYXRvciIsI)"
     R"(mF1ZCI6WyJ3YWxsZXQiLCJsZWRnZXIiXSwiaWF0IjoxODAwMDAwMDAwLCJleHAiOjE4MDAwMDM2MDB9.)";
 
-/// Of the secret 00 01 … 1f.
+/// A token signed with the shared secret 00 01 … 1f.
 inline constexpr std::string_view HS256 =
     R"(eyJ0eXAiOiJKV1QiLCJhbGciOiJIUzI1NiJ9.eyJpYXQiOjE4MDAwMDAwMDB9.IUQH2ocidhp8hQ82D9Q5pwC)"
     R"(utZCpRQ3metg-dH20U48)";

@@ -1,4 +1,4 @@
-// A folder that lives as long as the test.
+// A temporary directory for a test. The destructor deletes it with its contents.
 #pragma once
 
 #include <common/base/assert.hpp>

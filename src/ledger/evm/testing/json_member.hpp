@@ -1,4 +1,4 @@
-// Members of JSON objects in the conformance data.
+// Reads members of JSON objects in the conformance test data.
 #pragma once
 
 #include <common/base/hex.hpp>
@@ -7,7 +7,7 @@
 
 namespace otento::evm::testing {
 
-/// What `key` spells in hexadecimal.
+/// Returns the bytes of the hexadecimal string member `key`.
 [[nodiscard]] inline Bytes bytes(const simdjson::dom::element& object, const char* key) {
     return from_hex(object[key].get_string().value()).value();
 }

@@ -1,4 +1,4 @@
-// Bytes turned into programs.
+// Generates EVM test programs from arbitrary bytes.
 #include <ledger/evm/testing/ways.hpp>
 
 #include <ledger/evm/fork_rules.hpp>
@@ -7,7 +7,8 @@
 namespace otento::evm::testing {
 namespace {
 
-/// Decisions, one after another; all zero behind the end.
+/// Supplies the generator's decisions from a byte string. After the last byte, every decision is
+/// zero.
 class Choices {
   public:
     explicit Choices(BytesView bytes) : rest_(bytes) {}
@@ -21,7 +22,7 @@ class Choices {
         rest_ = rest_.subspan(1);
         return first;
     }
-    /// @param count  At most 256.
+    /// Returns a choice from 0 to `count` - 1. `count` must be at most 256.
     size_t below(size_t count) noexcept { return byte() * count / 256; }
     [[nodiscard]] Choices take(size_t size) noexcept {
         const BytesView taken = rest_.first(std::min(size, rest_.size()));
@@ -34,8 +35,9 @@ class Choices {
     BytesView rest_;
 };
 
-/// A program of some blocks that jump to one another. It keeps count of its stack, so that most
-/// opcodes find their operands, and shows stack and memory in the end.
+/// Generates a program of basic blocks that jump to each other. It tracks the stack height so that
+/// most opcodes have their operands. The program ends by storing the top of its stack and returning
+/// its memory.
 class Writer {
   public:
     Writer(Choices choices, Fork fork) : choices_(choices), rules_(fork_rules(fork)) {}
@@ -51,8 +53,10 @@ class Writer {
         add(return_memory(0xff));
         for (const auto& [at, next] : jumps_) {
             const uint8_t choice = code_[at];
-            const bool fails = choice >= 250;             // Its own operand is no destination.
-            const size_t first = choice < 16 ? 0 : next;  // Seldom back: that ends without gas.
+            // Jump to the PUSH operand, which is an invalid destination.
+            const bool fails = choice >= 250;
+            // Rarely jump backwards, because loops run out of gas.
+            const size_t first = choice < 16 ? 0 : next;
             const size_t target =
                 fails ? at : destinations_[first + choice % (destinations_.size() - first)];
             code_[at] = static_cast<uint8_t>(target >> 8);
@@ -97,7 +101,8 @@ class Writer {
         }
     }
 
-    /// Mostly small, since memory, jumps and shifts take such words; else what rules are about.
+    /// Pushes a word: usually a small one, which suits memory, jumps and shifts, and otherwise a
+    /// boundary value.
     void add_word() {
         static const std::array<uint256, 16> SPECIAL = {
             ~uint256{},         ~uint256{} - 30,
@@ -113,7 +118,8 @@ class Writer {
         ++height_;
     }
 
-    /// Any opcode of the table; what ends a program or is not in the fork, seldom.
+    /// Adds a random opcode. Opcodes that end the program or do not exist in the fork are added
+    /// only rarely.
     void add_any() {
         const uint8_t op = choices_.byte();
         const bool ends = op == OP_STOP || op == OP_RETURN || op == OP_REVERT ||
@@ -150,7 +156,7 @@ class Writer {
         }
     }
 
-    /// A call with plausible arguments, or a creation by what lies in memory.
+    /// Adds a call with plausible arguments, or a contract creation from init code in memory.
     void add_call() {
         constexpr std::array KINDS = {OP_CALL,   OP_CALLCODE, OP_DELEGATECALL, OP_STATICCALL,
                                       OP_CREATE, OP_CREATE2,  OP_SELFDESTRUCT, OP_CALL};
@@ -173,7 +179,7 @@ class Writer {
                                           .output_offset = choices_.below(64),
                                           .output_size = choices_.below(64)};
             Bytes code = call(arguments);
-            if (choices_.below(2) == 0) {  // All gas there is, as compilers write it.
+            if (choices_.below(2) == 0) {  // Forward all remaining gas, as compiled code does.
                 code.resize(code.size() - 1 - push(arguments.gas).size());
                 append(code, Bytes{OP_GAS, kind});
             }
@@ -182,7 +188,8 @@ class Writer {
         ++height_;
     }
 
-    /// Deploys ten bytes of choice: PUSH1 10 DUP1 PUSH1 11 PUSH1 0 CODECOPY PUSH1 0 RETURN.
+    /// Stores init code in memory that deploys ten random bytes: PUSH1 10 DUP1 PUSH1 11 PUSH1 0
+    /// CODECOPY PUSH1 0 RETURN.
     void add_init_code() {
         Bytes init_code{OP_PUSH1, 10,          OP_DUP1,  OP_PUSH1, 11,       OP_PUSH1,
                         0,        OP_CODECOPY, OP_PUSH1, 0,        OP_RETURN};
@@ -192,7 +199,8 @@ class Writer {
         add(store_bytes(init_code));
     }
 
-    /// Memory is mostly addressed by sums.
+    /// Adds an MLOAD or MSTORE at a base address plus an offset, the usual pattern in compiled
+    /// code.
     void add_memory_near() {
         add_with_operands(static_cast<uint8_t>(OP_DUP1 + choices_.below(3)));
         add_word();
@@ -213,7 +221,8 @@ class Writer {
         code_.push_back(OP_PUSH2);
         jumps_.emplace_back(code_.size(), destinations_.size());
         append(code_, Bytes{choices_.byte(), 0});
-        if (choices_.below(4) == 0) {  // The translator forgets constants when a block ends.
+        // End the basic block here, so that the translator no longer knows the jump target.
+        if (choices_.below(4) == 0) {
             append(code_, Bytes{OP_GAS, OP_POP});
         }
         code_.push_back(kind < 4 ? OP_JUMPI : OP_JUMP);
@@ -224,7 +233,7 @@ class Writer {
     const ForkRules& rules_;
     Bytes code_;
     std::vector<size_t> destinations_;
-    /// Where targets stand, still to be chosen, and which block comes next.
+    /// For each unresolved jump, the offset of its target operand and the index of the next block.
     std::vector<std::pair<size_t, size_t>> jumps_;
     int height_ = 0;
 };

@@ -14,7 +14,7 @@ namespace {
 
 constexpr uint64_t NEVER = UINT64_MAX >> 20;
 
-/// Events in order, as one number.
+/// Hashes a sequence of events into one number, so that sequences can be compared.
 class Trail {
   public:
     void add(uint64_t word) noexcept {
@@ -37,8 +37,8 @@ class Trail {
     uint64_t value_ = 0;
 };
 
-/// Notes what the EVM asks of the world, in order: the frames it begins and takes back, and what
-/// EIP-2929 makes a difference of.
+/// A host that records the EVM's calls in order, including checkpoints, rollbacks and the accesses
+/// that EIP-2929 prices.
 class WitnessHost final : public MemoryHost {
   public:
     Trail trail;
@@ -77,7 +77,7 @@ class WitnessHost final : public MemoryHost {
     }
 };
 
-/// Notes frames with all their arguments and results, and which opcodes were reached.
+/// A tracer that records each call frame's arguments and results, and which opcodes ran.
 class FrameWitness final : public Tracer {
   public:
     FrameWitness(bool wants_steps, std::bitset<256>& opcodes_run)
@@ -100,17 +100,17 @@ class FrameWitness final : public Tracer {
     std::bitset<256>& opcodes_run_;
 };
 
-/// All that one transaction shows.
+/// Everything observable about the execution of one transaction.
 struct Observed {
     CallResult result;
     int64_t refund = 0;
     Hash logs;
     Hash state;
-    uint64_t asked = 0;   ///< WitnessHost's trail.
-    uint64_t frames = 0;  ///< FrameWitness's; 0 without one.
+    uint64_t asked = 0;   ///< Hash of the calls made to the host.
+    uint64_t frames = 0;  ///< Hash of the traced call frames; 0 if there was no tracer.
 };
 
-/// What one needs to run it again.
+/// Describes a scenario in enough detail to reproduce it.
 std::string describe(const Scenario& scenario, uint64_t gas) {
     return std::string{to_string(scenario.rules.fork)} + ", gas " + std::to_string(gas) +
            (scenario.creates ? ", init code " : ", code ") + to_hex(scenario.first) +
@@ -149,7 +149,8 @@ std::string difference_of(const Observed& a, const Observed& b) {
 
 }  // namespace
 
-/// The world and the cache that the EVM refers to are replaced in place.
+/// One execution mode with its own EVM. The host and code cache are reconstructed in place for each
+/// scenario, because the EVM keeps references to them.
 class Ways::Way {
   public:
     Way(const char* name_in, uint64_t translate_after, std::optional<bool> wants_steps)
@@ -209,7 +210,8 @@ class Ways::Way {
     }
 
     uint64_t translate_after_;
-    std::optional<bool> wants_steps_;  ///< Of a tracer; empty for none.
+    /// Whether the tracer receives steps; empty if there is no tracer.
+    std::optional<bool> wants_steps_;
     std::optional<WitnessHost> host_;
     std::optional<CodeCache> cache_;
     Evm evm_;

@@ -1,5 +1,5 @@
-// Runs a program in every way that a node may choose and says where they differ: nodes choose by
-// what they have run before, so a difference would fork the ledger.
+// Runs a program in every EVM execution mode and reports any difference. Each node picks a mode
+// based on what it has executed before, so a difference would fork the chain.
 #pragma once
 
 #include <ledger/evm/evm.hpp>
@@ -10,7 +10,7 @@
 
 namespace otento::evm::testing {
 
-/// Where the contracts of a scenario live, and who calls the first of them.
+/// The addresses of a scenario's two contracts, and of the account that calls the first one.
 inline constexpr Address FIRST{{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0x20}};
 inline constexpr Address SECOND{{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0x21}};
 inline constexpr Address SENDER{{0xca, 0x11}};
@@ -22,11 +22,12 @@ struct Scenario {
     Bytes input;
     Bytes first;
     Bytes second;
-    bool creates = false;  ///< The code of FIRST runs as init code instead.
+    bool creates = false;  ///< If true, `first` runs as init code instead of being called.
 };
 
-/// The plain interpreter, the same reporting steps, register form from the first use on, and code
-/// that becomes hot on the way. Each keeps its EVM from scenario to scenario.
+/// Compares four execution modes: the plain interpreter, the plain interpreter with step tracing,
+/// the register interpreter from the first call, and a switch to the register interpreter once the
+/// code is hot. Each mode reuses its EVM across scenarios.
 class Ways {
   public:
     Ways();
@@ -34,13 +35,13 @@ class Ways {
     Ways(const Ways&) = delete;
     Ways& operator=(const Ways&) = delete;
 
-    /// Runs the scenario, and again with one unit of gas less than it took, in every way. Empty if
-    /// all show the same: results, gas, refund, logs, state and what the host was asked in which
-    /// order. Else what differs, and the programs.
+    /// Runs the scenario in every mode, then again with one unit of gas less than it used. Returns
+    /// an empty string if results, gas, refunds, logs, state and the order of host calls all agree.
+    /// Otherwise describes the difference and the programs.
     [[nodiscard]] std::string difference(const Scenario& scenario);
-    /// Opcodes that some scenario has reached.
+    /// Returns the set of opcodes that the scenarios so far have executed.
     [[nodiscard]] const std::bitset<256>& opcodes_run() const noexcept { return opcodes_run_; }
-    /// Transactions that succeeded.
+    /// Returns the number of transactions that have succeeded so far.
     [[nodiscard]] size_t successes() const noexcept { return successes_; }
 
   private:
@@ -50,8 +51,8 @@ class Ways {
     std::vector<std::unique_ptr<Way>> ways_;
 };
 
-/// Bytes turned into a scenario: two programs that mostly keep within their stacks and call one
-/// another, under some fork. The same bytes give the same scenario.
+/// Deterministically generates a scenario from arbitrary bytes: a fork and two programs that call
+/// each other and mostly avoid stack errors.
 [[nodiscard]] Scenario scenario_of(BytesView choices);
 
 }  // namespace otento::evm::testing

@@ -1,4 +1,5 @@
-// A ledger under the permission contracts, in memory: ACME administers it, by accounts 1, 2 and 3.
+// An in-memory chain with the permission contracts. The organisation ACME administers it through
+// accounts 1, 2 and 3.
 #pragma once
 
 #include <ledger/execution/call.hpp>
@@ -17,7 +18,7 @@ using types::PermissionRules;
 inline Address account(uint64_t number) {
     return uint256{0xa0000 + number}.to_address();
 }
-/// Of a node, as 128 digits.
+/// Returns a node key that repeats `digit` 128 times.
 inline std::string key(char digit) {
     return std::string(128, digit);
 }
@@ -49,7 +50,8 @@ class TestChain {
         }
     }
 
-    /// Empty: it was done; else the contracts' reason.
+    /// Calls a contract function and applies its changes. Returns an empty string on success, or
+    /// else the revert reason.
     std::string send(const Address& from, std::string_view function,
                      const std::vector<Argument>& arguments, uint64_t timestamp = 1000) {
         state::State changes(world);
@@ -61,7 +63,7 @@ class TestChain {
         world.apply(changes.diff());
         return {};
     }
-    /// What a function answers that changes nothing.
+    /// Calls a read-only contract function and returns its output.
     Bytes ask(std::string_view function, const std::vector<Argument>& arguments) {
         state::State changes(world);
         return call(changes, {}, permission::encode_call(function, arguments), 1000).output;
@@ -76,7 +78,7 @@ class TestChain {
     }
     uint8_t acts(const Address& who) const { return permission::acts_of(who, *rules, world); }
     Registry registry() const { return {*rules, world}; }
-    /// The contracts and what they hold, for a ledger that begins with them.
+    /// Adds the contracts with their current storage to the accounts of `genesis`.
     void add_to(types::Genesis& genesis) const {
         for (const auto& [address, made] : world.accounts()) {
             if (!made.code->empty()) {

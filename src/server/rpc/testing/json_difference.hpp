@@ -1,4 +1,4 @@
-// Comparing JSON answers with those that somebody else has recorded.
+// Compares JSON responses with responses recorded from other clients.
 #pragma once
 
 #include <common/jsonrpc/json.hpp>
@@ -9,15 +9,17 @@
 
 namespace otento::rpc::testing {
 
-/// What does not count as a difference.
+/// The differences that a JSON comparison should tolerate.
 struct Leniency {
-    /// Whether a member that only one side has may be missing on the other. Empty: never.
+    /// Returns true if a member may be present on one side only. If this function is empty, no
+    /// member may.
     std::function<bool(std::string_view key, jsonrpc::Value value)> may_be_missing{};
-    std::set<std::string_view> ignored{};  ///< Members of any object.
+    std::set<std::string_view> ignored{};  ///< Names of members to ignore in every object.
 };
 
-/// Where two values differ, or "". The message of an error is not compared where both have one.
-/// @param path  Of the values, for the answer.
+/// Describes the first difference between two JSON values, or returns "" if they match. Error
+/// messages are not compared if both sides have one. `path` is the values' location, which prefixes
+/// the description.
 [[nodiscard]] std::string difference(jsonrpc::Value ours, jsonrpc::Value theirs,
                                      const Leniency& leniency, const std::string& path = "");
 

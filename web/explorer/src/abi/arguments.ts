@@ -1,4 +1,4 @@
-// What people type into the fields of a contract's function, made into values for the ABI coder.
+// Parses the text in a contract function's form fields into values for the ABI coder.
 import { getAddress } from 'ethers/address';
 import type { ParamType } from 'ethers/abi';
 
@@ -12,7 +12,7 @@ export function hintOf(param: ParamType): string {
     return 'whole number';
 }
 
-/** JSON, in which numbers keep every digit and addresses need no quotes. */
+/** Parses a JSON list, keeping every digit of large numbers and allowing addresses without quotes. */
 function parseList(text: string, hint: string): unknown {
     const quoted = text.replace(/"(?:[^"\\]|\\.)*"|0x[0-9a-fA-F]*|-?\d[\d.eE+]*/g, (token) => token.startsWith('"') ? token : `"${token}"`);
     try {
@@ -86,7 +86,7 @@ function fit(param: ParamType, value: unknown): unknown {
     return baseType.startsWith('bytes') ? parseBytes(baseType, value) : parseInteger(baseType, value);
 }
 
-/** Throws a sentence for the person who typed it. */
+/** Parses one argument of type `param`. Throws an error for the user if the text is invalid. */
 export function parseArgument(param: ParamType, text: string): unknown {
     if (param.baseType === 'array' || param.baseType === 'tuple') return fit(param, parseList(text, hintOf(param)));
     if (param.baseType === 'bool') return fit(param, { true: true, false: false }[text.trim().toLowerCase()]);

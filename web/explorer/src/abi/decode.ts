@@ -1,16 +1,16 @@
-// Inputs, results, events and errors as names and values, by the ABIs that are kept and those that are known.
+// Decodes call inputs, results, events and errors, using the saved ABIs and the built-in ones.
 import { Interface, type FunctionFragment, type ParamType, type Result } from 'ethers/abi';
 import type { Hex, Log } from '../node/types';
 import { keptFor } from './kept.svelte';
 import { KNOWN } from './known';
 
-/** One value: text, an address to follow, or parts with values of their own. */
+/** One decoded value: plain text, an address to link to, or the elements of an array or struct. */
 export interface Value { name: string; type: string; text?: string; address?: Hex; parts?: Value[] }
 export interface Decoded { name: string; signature: string; values: Value[] }
 
 const made = new Map<string, Interface>();
 
-/** Whose ABIs may tell what an address says and takes, the likeliest first. */
+/** Returns the ABIs to try when decoding the calls and events of `address`, most likely first. */
 export function interfacesFor(address: Hex | null): Interface[] {
     return [...keptFor(address).map(({ id, abi }) => {
         if (!made.has(id)) made.set(id, new Interface(abi as never));
@@ -30,7 +30,10 @@ function valueOf(param: ParamType, value: unknown, name = param.name): Value {
     return { name, type, text: String(value) };
 }
 
-/** Reading one item throws where a string is not UTF-8; the others are good all the same. */
+/**
+ * Converts each item of a decoded result. A string that is not UTF-8 throws when read, so it is replaced and the other
+ * items are kept.
+ */
 function each(result: Result, about: (_: unknown, index: number) => [ParamType, string]): Value[] {
     return Array.from({ length: result.length }, (_, i) => {
         const [param, name] = about(_, i);
@@ -45,7 +48,7 @@ function each(result: Result, about: (_: unknown, index: number) => [ParamType, 
 export const valuesOf = (params: readonly ParamType[], result: Result) =>
     each(result, (_, i) => [params[i]!, params[i]!.name || (params.length === 1 ? '' : `[${i}]`)]);
 
-/** What the first of them makes of it; those that do not fit are passed over. */
+/** Returns the first successful result of `attempt` among the ABIs, or null if none matches. */
 function first<T>(interfaces: Interface[], attempt: (coder: Interface) => T | null): T | null {
     for (const coder of interfaces) {
         try {
@@ -71,7 +74,7 @@ export const decodeLog = ({ address, topics, data }: Log): Decoded | null => top
         const fragment = coder.getEvent(topics[0]!);
         if (!fragment || fragment.inputs.filter((input) => input.indexed).length !== topics.length - 1) return null;
         const result = coder.decodeEventLog(fragment, data, topics);
-        // Of an indexed text or list only the hash is there.
+        // For an indexed string or array, the log contains only its hash.
         const values = each(result, (_, i) => [fragment.inputs[i]!, fragment.inputs[i]!.name]).map((value, i) => {
             const item: unknown = value.text === '[object Object]' || value.parts ? result[i] : null;
             const hash = item !== null && typeof item === 'object' && 'hash' in item ? String(item.hash) : null;
@@ -82,7 +85,10 @@ export const decodeLog = ({ address, topics, data }: Log): Decoded | null => top
 
 const MOVING = ['Transfer(address,address,uint256)', 'Approval(address,address,uint256)'];
 
-/** The amount that an ERC-20 event tells of; the same events of an ERC-721 have a token's number there. */
+/**
+ * Returns the amount of an ERC-20 Transfer or Approval event, or null for any other event. ERC-721 events have the same
+ * names but carry a token ID.
+ */
 export const movedBy = (log: Log, event: Decoded | null): string | null =>
     event && MOVING.includes(event.signature) && log.topics.length === 3 ? event.values[2]?.text ?? null : null;
 

@@ -1,4 +1,5 @@
-// Which functions a contract offers: all of the ABIs kept for it, and of those for everybody the ones its code knows.
+// Lists a contract's functions: all those in the ABIs saved for its address, and those from general ABIs whose
+// selectors occur in its code.
 import type { FunctionFragment, Interface } from 'ethers/abi';
 import type { Hex } from '../node/types';
 import { interfacesFor } from './decode';

@@ -1,4 +1,4 @@
-// ABIs that this browser keeps, each for one address or for all.
+// The ABIs saved in this browser's local storage, each for one address or for all contracts.
 import { COMMON } from './methods';
 
 const STORE = 'otento.abis';
@@ -8,7 +8,7 @@ export interface Kept {
     name: string;
     address: string | null;
     abi: object[];
-    methods: Record<string, string>;  // Name by selector.
+    methods: Record<string, string>;  // Function names by selector.
 }
 
 const isKept = (entry: Partial<Kept> | null): entry is Kept => typeof entry?.id === 'string' && typeof entry.name === 'string' &&
@@ -19,7 +19,7 @@ function load(): Kept[] {
         const list: unknown = JSON.parse(localStorage.getItem(STORE) ?? '[]');
         return Array.isArray(list) ? list.filter(isKept) : [];
     } catch {
-        return [];  // Storage is switched off, or something else wrote there.
+        return [];  // Local storage is disabled or holds invalid data.
     }
 }
 
@@ -40,7 +40,7 @@ function store(list: Kept[]) {
     shelf.list = list;
 }
 
-/** One of the same name for the same address is replaced. */
+/** Saves an ABI, replacing any with the same name and address. */
 export function keep(entry: Omit<Kept, 'id'>): void {
     const others = shelf.list.filter((old) => old.name !== entry.name || old.address !== entry.address);
     store([{ ...entry, id: `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 8)}` }, ...others]);
@@ -48,7 +48,7 @@ export function keep(entry: Omit<Kept, 'id'>): void {
 
 export const forget = (id: string) => store(shelf.list.filter((entry) => entry.id !== id));
 
-/** Those for the address first, then those for all. */
+/** Returns the ABIs saved for `address`, followed by those saved for all contracts. */
 export const keptFor = (address: string | null): Kept[] => [
     ...shelf.list.filter((entry) => address !== null && entry.address === address.toLowerCase()),
     ...shelf.list.filter((entry) => entry.address === null),
@@ -56,7 +56,10 @@ export const keptFor = (address: string | null): Kept[] => [
 
 export const nameOf = (address: string) => shelf.list.find((entry) => entry.address === address.toLowerCase())?.name ?? null;
 
-/** What a transaction calls: a name if one is known, otherwise the selector; null for a plain payment. */
+/**
+ * Returns the name of the function that a transaction calls, or its selector if the name is unknown. Returns null for a
+ * plain transfer.
+ */
 export function methodOf(to: string | null, input: string): string | null {
     if (to === null) return 'new contract';
     if (input.length < 10) return null;

@@ -1,4 +1,4 @@
-// What is understood without anybody's ABI.
+// Built-in ABIs of common contracts, which the explorer decodes without a saved ABI.
 import { Interface } from 'ethers/abi';
 
 export const ERC20 = new Interface([
@@ -15,7 +15,7 @@ export const ERC20 = new Interface([
     'event Approval(address indexed owner, address indexed spender, uint256 amount)',
 ]);
 
-/** Events of the same name as those above, with another number of indexed values. */
+/** ERC-721. Its events have the same names as ERC-20's but a different number of indexed values. */
 const ERC721 = new Interface([
     'function ownerOf(uint256 tokenId) view returns (address)',
     'function safeTransferFrom(address from, address to, uint256 tokenId)',

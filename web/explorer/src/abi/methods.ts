@@ -1,4 +1,4 @@
-// Names of the functions that everybody calls, by selector, for lists that are there before the ABI coder is.
+// The names of common functions by selector, for lists that are shown before the ABI coder has loaded.
 export const COMMON: Record<string, string> = {
     '0xa9059cbb': 'transfer',
     '0x23b872dd': 'transferFrom',

@@ -1,14 +1,14 @@
-// Finds the ABI in what people have: the bare array, or the files of Hardhat, Foundry, Truffle and solc.
+// Extracts an ABI from a JSON array or from an artifact of Hardhat, Foundry, Truffle or solc.
 import { Fragment, FunctionFragment } from 'ethers/abi';
 
 export interface Found {
     name: string;
-    address: string | null;  // Where Truffle says that it was deployed.
+    address: string | null;  // The deployment address, if the artifact records one.
     abi: object[];
     methods: Record<string, string>;
     functions: number;
     events: number;
-    skipped: number;  // Entries that are no part of an ABI.
+    skipped: number;  // Number of entries that are not valid ABI fragments.
 }
 
 type Json = Record<string, unknown>;

@@ -1,4 +1,4 @@
-// Why a call or a transaction failed.
+// Explains why a call or a transaction failed.
 import { ask, RpcError } from '../node/rpc';
 import { hex, type Hex, type Transaction } from '../node/types';
 import { interfacesFor, valuesOf, type Value } from './decode';
@@ -27,14 +27,17 @@ function explain(to: Hex | null, data: Hex): Reason {
     return { text: `A custom error that is not in any saved ABI: ${data}` };
 }
 
-/** From the error that eth_call answered with. */
+/** Returns the failure reason contained in an error from eth_call. */
 export function reasonOf(error: unknown, to: Hex | null): Reason {
     if (!(error instanceof RpcError)) return { text: error instanceof Error ? error.message : String(error) };
     if (typeof error.data === 'string' && error.data.length >= 10) return explain(to, error.data);
     return { text: error.message === 'execution reverted' ? 'The contract reverted without giving a reason.' : error.message };
 }
 
-/** Plays a failed transaction again: on the state after its block, then on that before it. */
+/**
+ * Finds why a transaction failed by replaying it with eth_call, first on the state after its block and then on the
+ * state before.
+ */
 export async function findReason({ from, to, value, input, gas, blockNumber }: Transaction): Promise<Reason> {
     const call = { from, ...(to ? { to } : {}), value, input, gas };
     const number = Number(blockNumber);

@@ -1,4 +1,4 @@
-// Transactions through the wallet of the browser, if it has one (EIP-1193).
+// Sends transactions through the browser's wallet (EIP-1193), if there is one.
 import { ask } from '../node/rpc';
 import { hex, type Hex } from '../node/types';
 
@@ -6,7 +6,7 @@ interface Provider { request(call: { method: string; params?: unknown[] }): Prom
 
 export const wallet = () => (window as { ethereum?: Provider }).ethereum ?? null;
 
-/** Asks the wallet to sign and send; the hash of the transaction. */
+/** Asks the wallet to sign and send a transaction, and returns the transaction's hash. */
 export async function sendByWallet(to: Hex, data: Hex, value: bigint): Promise<Hex> {
     const provider = wallet();
     if (!provider) throw new Error('This browser has no wallet.');

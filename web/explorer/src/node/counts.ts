@@ -1,8 +1,11 @@
-// How many transactions blocks have: a small question that tells which ones to read.
+// Fetches the transaction counts of blocks, a cheap way to find the blocks that are worth reading.
 import { askEach, type Call } from './rpc';
 import { hex } from './types';
 
-/** Number and count of the blocks from `top` back, `length` at most: fewer where the node, new to its cluster, lacks old ones. */
+/**
+ * Returns [block number, transaction count] for up to `length` blocks, from `top` downwards. The list is shorter if the
+ * node has joined recently and lacks older blocks.
+ */
 export async function countBack(top: number, length: number): Promise<[number: number, count: number][]> {
     const numbers = Array.from({ length: Math.min(length, top + 1) }, (_, i) => top - i);
     const answers = await askEach(numbers.map((n): Call => ['eth_getBlockTransactionCountByNumber', hex(n)]));

@@ -1,12 +1,12 @@
-// The newest blocks and transactions, kept up to date for every part of the page.
+// The newest blocks and transactions, kept up to date for all views.
 import { countBack } from './counts';
 import { ask, askAll, messageOf, type Call } from './rpc';
 import { listen } from './socket';
 import { hex, type Hex, type Header, type Transaction } from './types';
 
 export const ROWS = 10;
-const FIRST_LOOK_BACK = 100;  // Blocks whose transactions the first list may be made of.
-const BREATH_MS = 1_000;  // Blocks may come by the dozen in a second; people read slower.
+const FIRST_LOOK_BACK = 100;  // How many blocks to search for the initial list of transactions.
+const BREATH_MS = 1_000;  // Minimum interval between updates, so that the lists stay readable.
 const POLL_MS = 3_000;
 
 export interface Row { number: number; header: Header; count: number }
@@ -14,7 +14,7 @@ export interface ListedTransaction extends Transaction { at: Header }
 
 class Live {
     state = $state<'connecting' | 'live' | 'away'>('connecting');
-    since = $state<number | null>(null);  // When the node went away.
+    since = $state<number | null>(null);  // When the node became unreachable, in Unix milliseconds.
     problem = $state('');
     number = $state<number | null>(null);
     blocks = $state.raw<Row[]>([]);
@@ -23,12 +23,15 @@ class Live {
 
 export const live = new Live();
 
-const headers = new Map<number, Header>();  // Those that were told and are not in the list yet.
+const headers = new Map<number, Header>();  // Headers received but not yet shown in the list.
 let wanted = false;
 let busy = false;
 let socketOpen = false;
 
-/** Only as many questions as rows are shown: a block may hold thousands of transactions. */
+/**
+ * Updates the lists to the node's head. It requests only the rows that are shown, because a block can hold thousands of
+ * transactions.
+ */
 async function catchUp(): Promise<void> {
     const top = Math.max(Number(await ask<Hex>('eth_blockNumber')), ...headers.keys());
     const first = live.blocks.length === 0 || top < (live.number ?? 0);
@@ -36,7 +39,7 @@ async function catchUp(): Promise<void> {
     const known = new Map(first ? [] : live.blocks.map((row) => [row.number, row]));
     const countOf = new Map(await countBack(top, Math.min(FIRST_LOOK_BACK, first ? FIRST_LOOK_BACK : top - live.number!)));
 
-    const places: [number, number][] = [];  // Block and index of the newest transactions.
+    const places: [number, number][] = [];  // Block number and index of each of the newest transactions.
     for (const [n, count] of countOf) {
         for (let i = count - 1; i >= 0 && places.length < ROWS; i--) places.push([n, i]);
     }
@@ -68,7 +71,7 @@ async function refresh(): Promise<void> {
             if (live.state !== 'away') live.since = Date.now();
             live.state = 'away';
             live.problem = messageOf(error);
-            wanted = socketOpen;  // Otherwise the poll below comes by.
+            wanted = socketOpen;  // Without a socket, the poll in startLive() retries.
         }
         await new Promise((done) => { setTimeout(done, BREATH_MS); });
     }
@@ -88,7 +91,7 @@ export function startLive(): void {
         },
         lost() {
             socketOpen = false;
-            void refresh();  // Says whether the node is away, or only WebSockets are.
+            void refresh();  // Find out whether the node is down or only WebSockets are blocked.
         },
     });
     setInterval(() => { if (!socketOpen) void refresh(); }, POLL_MS);

@@ -1,10 +1,13 @@
-// Who belongs to the cluster, from the node's own list. Where there is none, nothing is shown.
+// The cluster's members, as the node reports them. The list is empty if the node does not serve it.
 import { beside } from './rpc';
 import type { Member } from './types';
 
 const EVERY_MS = 2_000;
 
-/** `reached`: the newest block that any of them had at the answer before, which those in sync have by now. */
+/**
+ * The members, and `reached`: the highest block that any member had at the previous poll. A member that is in sync has
+ * that block by now.
+ */
 export const members = $state<{ list: Member[]; reached: number }>({ list: [], reached: 0 });
 
 const newestOf = (list: Member[]) => Math.max(0, ...list.map((member) => member.number ?? 0));
@@ -21,11 +24,11 @@ async function read(): Promise<boolean> {
             members.reached = newestOf(members.list.length > 0 ? members.list : list);
             members.list = list;
         }
-    } catch { /* The header says that the node is away; what was known stays. */ }
+    } catch { /* Keep the last list; the page already shows that the node is unreachable. */ }
     return true;
 }
 
-/** Reads the list again and again until the function that comes back is called. */
+/** Starts polling the member list, and returns a function that stops the polling. */
 export function watchMembers(): () => void {
     let timer: ReturnType<typeof setTimeout>;
     let ended = false;

@@ -1,4 +1,5 @@
-// Who may do what, where the ledger decides it. A node that does not tell, and a ledger without such rules, look alike here.
+// The chain's permissions. The value is null if the chain has no permission contracts or the node does not serve
+// otento_permissions.
 import { Loaded } from '../loaded.svelte';
 import { ask, RpcError } from './rpc';
 import type { Permissions } from './types';

@@ -1,22 +1,22 @@
-// JSON-RPC over HTTP to the node that served the page.
-const BATCH = 500;  // The node takes 1,000.
-const TIMEOUT_MS = 40_000;  // The node itself gives up after 30 s.
+// A JSON-RPC client for the node that served this page.
+const BATCH = 500;  // The node's default limit is 1,000 calls per batch.
+const TIMEOUT_MS = 40_000;  // Longer than the node's own request timeout of 30 s.
 
 export type Call = [method: string, ...params: unknown[]];
 
-/** The node answered, with an error. */
+/** The node responded with a JSON-RPC error. */
 export class RpcError extends Error {
     constructor(message: string, readonly code: number, readonly data?: unknown) {
         super(message);
     }
 }
 
-/** Nobody answered. */
+/** The node could not be reached, or its response was not JSON. */
 export class AwayError extends Error {}
 
 interface Answer { id: number; result?: unknown; error?: { code: number; message: string; data?: unknown } }
 
-/** Beside the page, so that a prefix that a proxy adds does no harm. */
+/** Resolves `path` relative to this page, so that it works behind a proxy that adds a path prefix. */
 export const beside = (path: string) => new URL(path, location.href.split('#')[0]).href;
 
 async function post(body: unknown): Promise<unknown> {
@@ -45,7 +45,7 @@ function errorOf({ code, message, data }: NonNullable<Answer['error']>): RpcErro
     return new RpcError(message, code, data);
 }
 
-/** Several calls in one request: each result, or the error in its place. */
+/** Sends the calls as batches and returns, for each call, its result or its error. */
 export async function askEach(calls: Call[]): Promise<unknown[]> {
     const results: unknown[] = [];
     for (let start = 0; start < calls.length; start += BATCH) {
@@ -62,7 +62,7 @@ export async function askEach(calls: Call[]): Promise<unknown[]> {
     return results;
 }
 
-/** Several calls in one request; the first error ends it. */
+/** Sends the calls as batches and returns their results. Throws the first error if any call failed. */
 export async function askAll<T extends unknown[]>(...calls: Call[]): Promise<T> {
     const results = await askEach(calls);
     const failed = results.find((result) => result instanceof Error);

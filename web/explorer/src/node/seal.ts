@@ -1,9 +1,10 @@
-// Who minted a block: the raft id in its seal (docs/formats/seal.md), or in that of a GoQuorum chain.
+// Reads the Raft ID of the member that created a block from the block's seal, in Otento's format
+// (docs/reference/seal-format.md) or GoQuorum's.
 import type { Hex } from './types';
 
 const VANITY = '00'.repeat(32);
 
-/** The items of an RLP list of short items; what is no such list has none. */
+/** Decodes an RLP list of short strings. Returns an empty array for any other input. */
 function items(bytes: number[]): number[][] {
     const [first = 0] = bytes;
     const found: number[][] = [];

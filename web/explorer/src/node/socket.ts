@@ -1,4 +1,4 @@
-// A WebSocket to the node that tells of new blocks, and comes back by itself.
+// A WebSocket subscription to new blocks that reconnects automatically.
 import { beside } from './rpc';
 import type { Header } from './types';
 
@@ -19,7 +19,7 @@ export function listen(listener: Listener): void {
         const socket = new WebSocket(beside('.').replace(/^http/, 'ws'));
         let ended = false;
         let silent = false;
-        // After a laptop has slept, a dead connection looks open: it is asked something now and then.
+        // Send a request periodically, because a dead connection can still look open after the computer has slept.
         const heartbeat = setInterval(() => {
             if (silent) end();
             else if (socket.readyState === WebSocket.OPEN) socket.send(JSON.stringify({ jsonrpc: '2.0', id: 2, method: 'eth_chainId' }));

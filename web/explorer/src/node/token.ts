@@ -1,4 +1,4 @@
-// Name and unit of a token, asked once for each contract.
+// Fetches and caches the name, symbol, decimals and supply of ERC-20 tokens.
 import { ERC20 } from '../abi/known';
 import { printable, cut } from '../text/plain';
 import { askEach, type Call } from './rpc';
@@ -16,11 +16,11 @@ async function read(address: Hex): Promise<Token | null> {
         const [name, symbol, decimals, supply] = answers.map((answer, i) => ERC20.decodeFunctionResult(ASKED[i]!, answer as Hex)[0]);
         return { name: cut(printable(name), 60), symbol: cut(printable(symbol), 12), decimals: Number(decimals), supply };
     } catch {
-        return null;  // No token, or one without a unit.
+        return null;  // The contract is not a token, or lacks the optional metadata.
     }
 }
 
-/** Null for what is no ERC-20 token. */
+/** Returns the token at `address`, or null if it is not an ERC-20 token. */
 export function tokenAt(address: Hex): Promise<Token | null> {
     if (!known.has(address)) {
         const asked = read(address);

@@ -1,4 +1,4 @@
-// The parts of the node's answers that the page reads.
+// Types for the fields of the node's responses that the explorer uses.
 export type Hex = string;
 
 export interface Header {
@@ -61,7 +61,7 @@ export interface Member {
 
 interface OfOrganisation { orgId: string; state: string }
 
-/** What otento_permissions answers. */
+/** The result of otento_permissions. */
 export interface Permissions {
     administrators: string;
     organisations: { fullOrgId: string; state: string }[];

@@ -1,11 +1,12 @@
-// What an address did, found by reading back through the blocks: the node keeps no index for it.
+// Finds the transactions and events of an address by scanning blocks backwards, because the node has no index of
+// transactions by address.
 import { getCreateAddress } from 'ethers/address';
 import { countBack } from './counts';
 import { askAll, type Call } from './rpc';
 import { hex, type Block, type Header, type Hex, type Log, type Transaction } from './types';
 
-const BLOCKS = 200;  // Looked at in one step.
-const TRANSACTIONS = 2_000;  // Read in one request, as far as whole blocks allow.
+const BLOCKS = 200;  // Number of blocks scanned per step.
+const TRANSACTIONS = 2_000;  // Target number of transactions per request; blocks are not split.
 const ENOUGH = 25;
 const STEPS = 10;
 
@@ -14,7 +15,7 @@ export interface Seen { transaction: Transaction; at: Header }
 const concerns = ({ from, to, nonce }: Transaction, address: Hex) =>
     from === address || to === address || (to === null && getCreateAddress({ from, nonce: Number(nonce) }).toLowerCase() === address);
 
-/** Numbers in groups whose blocks hold not too many transactions together; empty blocks are left out. */
+/** Groups block numbers so that each group has about TRANSACTIONS transactions at most. Empty blocks are left out. */
 function groups(blocks: [number: number, count: number][]): number[][] {
     const found: number[][] = [];
     let room = 0;
@@ -33,13 +34,16 @@ function groups(blocks: [number: number, count: number][]): number[][] {
 export class Walk {
     transactions: Seen[] = [];
     logs: Log[] = [];
-    next: number;  // The newest block that was not read yet.
+    next: number;  // The newest block that has not been scanned yet.
 
     constructor(readonly address: Hex, readonly top: number) {
         this.next = top;
     }
 
-    /** Goes on until there is something to show, or the walk has been long; `tell` hears of every step. */
+    /**
+     * Scans until it has found enough results or has taken STEPS steps. It calls `report` after each step, and stops
+     * early if `left` returns true.
+     */
     async goOn(tell: () => void, left: () => boolean): Promise<void> {
         const [transactions, logs] = [this.transactions.length, this.logs.length];
         for (let step = 0; step < STEPS && this.next >= 0; step++) {

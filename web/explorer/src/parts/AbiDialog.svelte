@@ -9,11 +9,11 @@
     import { printable, shorten } from '../text/plain';
 
     const props: { addition: Addition } = $props();
-    const addition = untrack(() => props.addition);  // Also when the page has the next one.
+    const addition = untrack(() => props.addition);  // Keep this value even after the page moves on to the next dialog.
 
     const LARGEST = 50_000_000;
     let dialog: HTMLDialogElement | undefined;
-    let tokenName = '';  // Says more than the name of its source.
+    let tokenName = '';  // A token's own name is a better default than the artifact's.
     let waiting = $state.raw(addition.files);
     let text = $state('');
     let name = $state('');

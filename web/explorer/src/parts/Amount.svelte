@@ -1,5 +1,5 @@
 <script lang="ts">
-    // How much a token event moved, in the unit of the token.
+    // Shows the amount of a token event in the token's unit.
     import { movedBy, type Decoded } from '../abi/decode';
     import { tokenAt, type Token } from '../node/token';
     import type { Log } from '../node/types';
@@ -10,7 +10,7 @@
     let token = $state.raw<Token | null>(null);
 
     $effect(() => {
-        if (moved) tokenAt(log.address).then((found) => { token = found; }, () => { /* The bare number says it as well. */ });
+        if (moved) tokenAt(log.address).then((found) => { token = found; }, () => { /* The raw amount is shown anyway. */ });
     });
 </script>
 

@@ -9,7 +9,7 @@
         setTimeout(() => { copied = false; }, 1500);
     }
 
-    /** Browsers give the clipboard to pages over HTTPS and on this machine alone; many nodes are neither. */
+    /** Copies without the Clipboard API, which browsers offer only over HTTPS or on localhost. */
     function copyOldWay() {
         const field = document.createElement('textarea');
         field.value = text;

@@ -1,5 +1,5 @@
 <script lang="ts">
-    // A hash or an address: a link, in full on pages about it and shortened in lists. Addresses may have a name.
+    // Shows a hash or an address as a link, in full or shortened. An address with a saved ABI shows that ABI's name.
     import { nameOf } from '../abi/kept.svelte';
     import { linkTo } from '../route.svelte';
     import { cut, printable, shorten } from '../text/plain';

@@ -1,5 +1,5 @@
 <script lang="ts">
-    // An event with all its values.
+    // Shows an event with all its values.
     import { decodeLog } from '../abi/decode';
     import type { Log } from '../node/types';
     import Amount from './Amount.svelte';

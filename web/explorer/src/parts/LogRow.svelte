@@ -1,5 +1,5 @@
 <script lang="ts">
-    // An event in two lines; its transaction shows all of it.
+    // Shows a two-line summary of an event that links to its transaction.
     import { decodeLog, movedBy } from '../abi/decode';
     import type { Log } from '../node/types';
     import { linkTo } from '../route.svelte';

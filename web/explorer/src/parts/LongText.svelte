@@ -1,5 +1,5 @@
 <script lang="ts">
-    // Text of others, whole on demand: a page of it is enough to begin with.
+    // Shows untrusted text, truncated at first, with a button to show more.
     import { plural } from '../text/numbers';
     import { printable } from '../text/plain';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-    // What a contract tells without being given anything: asked at once, and again with every block.
+    // Shows the results of a contract's read-only functions that take no arguments, refreshed at every block.
     import { decodeResult, type Value } from '../abi/decode';
     import type { Offered } from '../abi/functions';
     import { reasonOf } from '../abi/revert';

@@ -1,5 +1,5 @@
 <script lang="ts">
-    // Decoded values by name; lists and structs have values of their own. Long lists are cut, their length is told.
+    // Shows decoded values by name, with arrays and structs nested. Long lists are truncated and show their length.
     import type { Value } from '../abi/decode';
     import { plural } from '../text/numbers';
     import { cut, printable } from '../text/plain';

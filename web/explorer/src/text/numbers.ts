@@ -1,4 +1,4 @@
-// Whole numbers and amounts for people to read: exact, with thousands apart.
+// Formats integers and token amounts exactly, with thousands separators.
 const grouped = (digits: string) => digits.replace(/\B(?=(\d{3})+$)/g, ',');
 
 export const whole = (value: number | bigint | string) => {
@@ -6,9 +6,9 @@ export const whole = (value: number | bigint | string) => {
     return text.startsWith('-') ? `-${grouped(text.slice(1))}` : grouped(text);
 };
 
-const CENTS = 3;  // Money with so few decimals is written with all of them.
+const CENTS = 3;  // A currency with at most this many decimals keeps trailing zeros, as in 1.50.
 
-/** An amount of the smallest unit in units of 10^decimals. */
+/** Formats `value`, given in the smallest unit, as an amount with `decimals` decimal places. */
 export function amount(value: bigint | string, decimals: number): string {
     const number = BigInt(value);
     const digits = (number < 0n ? -number : number).toString().padStart(decimals + 1, '0');

@@ -26,7 +26,7 @@
     });
 
     $effect(() => {
-        void live.number;  // What is not there yet may come with the next block.
+        void live.number;  // Retry at every new block until the requested one exists.
         if (!block.value) void block.load();
     });
     $effect(() => {

@@ -10,7 +10,7 @@
 
     let pointed = $state(false);
     let paused = $state(false);
-    // What the pointer or the keyboard is on stays in its place.
+    // The lists freeze while the pointer or the keyboard focus is on them.
     const current = () => ({ blocks: live.blocks, transactions: live.transactions });
     let shown = $state.raw(current());
 

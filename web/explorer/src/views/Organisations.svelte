@@ -12,7 +12,7 @@
         ? `quorumPermission.${all.pending.method}(${[...all.pending.params.map((one) => JSON.stringify(one)), '{from: "YOUR ADDRESS"}'].join(', ')})` : '');
 
     $effect(() => {
-        void live.number;  // Any block may change it.
+        void live.number;  // Any block can change the permissions.
         void permissions.load();
     });
 </script>

@@ -44,7 +44,8 @@
         if (header) return undefined;
         void live.number;
         void found.load();
-        const timer = setInterval(found.load, LOOK_AGAIN_MS);  // One that waits may also be dropped, and no block tells so.
+        // Poll, because a pending transaction can be dropped without a new block.
+        const timer = setInterval(found.load, LOOK_AGAIN_MS);
         return () => clearInterval(timer);
     });
     $effect(() => {
