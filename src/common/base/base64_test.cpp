@@ -18,7 +18,7 @@ TEST(Base64, writes_what_the_standard_shows) {
     }
 }
 
-TEST(Base64, reads_only_that) {
+TEST(Base64, reads_only_the_canonical_encoding) {
     for (const char* const text :
          {"Zg=", "Zg", "Zh==", "Zm9=", "Z===", "====", "Zm 9", "Zg==Zg==", "Zm9-", "Zm9v\n"}) {
         EXPECT_EQ(from_base64(text), std::nullopt) << text;

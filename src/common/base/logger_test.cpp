@@ -69,7 +69,7 @@ TEST(Logger, file_has_utc_wherever_the_machine_is) {
     EXPECT_TRUE(lines[0].ends_with("Z info [test] here")) << lines[0];
 }
 
-TEST(Logger, text_of_others_makes_no_line_and_no_control_character) {
+TEST(Logger, untrusted_text_cannot_add_lines_or_control_characters) {
     const LogFile file;
     warn("test", "member at {} is gone",
          "n3\x1b[31m\r\n2026-12-18T00:00:00.000Z error [ledger] forged");
@@ -81,7 +81,7 @@ TEST(Logger, text_of_others_makes_no_line_and_no_control_character) {
         << lines[0];
 }
 
-TEST(Logger, file_that_cannot_be_opened_is_told) {
+TEST(Logger, a_file_that_cannot_be_opened_is_reported) {
     EXPECT_FALSE(add_file("/proc/none/x.log"));
 }
 

@@ -9,7 +9,7 @@
 namespace otento {
 namespace {
 
-TEST(WakeupModeration, lasts_as_long_as_the_crowd_and_leaves_other_classes_alone) {
+TEST(WakeupModeration, lasts_as_long_as_the_burst_and_leaves_other_classes_alone) {
     if (sched_getscheduler(0) != SCHED_OTHER) {
         GTEST_SKIP() << "not started as an ordinary process";
     }

@@ -19,7 +19,7 @@ TEST(UtcTime, reads_what_people_and_programs_write) {
     EXPECT_EQ(parse_utc_time("1970-01-01T00:00:00Z"), 0);
 }
 
-TEST(UtcTime, refuses_what_is_no_moment) {
+TEST(UtcTime, rejects_invalid_timestamps) {
     for (const char* text :
          {"", "2026", "2026-12", "2026-13-01", "2025-02-29", "2026-12-23T", "2026-12-23T24:00:00Z",
           "2026-12-23T16", "2026-12-23T16:05:", "2026-12-23T16:05:09.", "2026-12-23T16:05:09+",

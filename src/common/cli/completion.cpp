@@ -98,8 +98,8 @@ struct Name {
 std::vector<Name> next_names(const Program& program, const Command& command) {
     std::vector<Name> out;
     for (const Command* each : subcommands_of(program, command)) {
-        const size_t behind = command.name.empty() ? 0 : command.name.size() + 1;
-        const std::string_view rest = each->name.substr(behind);
+        const size_t offset = command.name.empty() ? 0 : command.name.size() + 1;
+        const std::string_view rest = each->name.substr(offset);
         const std::string_view word = rest.substr(0, rest.find(' '));
         if (out.empty() || out.back().word != word) {
             out.push_back({.word = std::string(word),
@@ -168,7 +168,7 @@ std::string bash_completion(const Program& program, std::span<const Flag> flags)
         for (const Name& name : next_names(program, command)) {
             names.push_back(name.word);
         }
-        if (!command.refusal.empty() && names.empty()) {
+        if (!command.rejection.empty() && names.empty()) {
             continue;
         }
         const std::string own = command.name.empty() ? "" : bash_flags(flags, command);
@@ -187,7 +187,7 @@ std::string zsh_completion(const Program& program, std::span<const Flag> flags) 
         for (const Name& name : next_names(program, command)) {
             names += fmt::format("    '{}:{}'\n", name.word, quoted(name.summary, ":\\"));
         }
-        if (!command.refusal.empty() && names.empty()) {
+        if (!command.rejection.empty() && names.empty()) {
             continue;
         }
         const std::string own = command.name.empty() ? "" : zsh_flags(flags, command);

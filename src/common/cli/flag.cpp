@@ -11,7 +11,7 @@ namespace {
 
 /// Returns the Levenshtein distance of two strings. Stops early and returns `limit + 1` once the
 /// distance must exceed `limit`.
-size_t edits(std::string_view a, std::string_view b, size_t limit) {
+size_t edit_distance(std::string_view a, std::string_view b, size_t limit) {
     std::vector<size_t> row(b.size() + 1);
     for (size_t j = 0; j <= b.size(); ++j) {
         row[j] = j;
@@ -74,7 +74,7 @@ std::string_view nearest(std::string_view name, std::span<const std::string_view
     size_t best = name.size() / 3 + 1;
     std::string_view found;
     for (const std::string_view candidate : candidates) {
-        const size_t distance = edits(name, candidate, best);
+        const size_t distance = edit_distance(name, candidate, best);
         if (distance < best || (distance == best && found.empty())) {
             best = distance;
             found = candidate;

@@ -87,7 +87,7 @@ struct Flag {
     /// One-line notice to print whenever the flag is used; empty for none.
     std::string_view notice = {};
     /// If not empty, the flag is unsupported and unsafe to ignore: using it fails with this reason.
-    std::string_view refusal = {};
+    std::string_view rejection = {};
     /// The subcommands that accept this flag. If empty, it is a flag of the program itself and of
     /// every subcommand with `takes_program_flags`.
     std::vector<std::string_view> commands = {};
@@ -110,7 +110,7 @@ struct Command {
     std::string_view summary = {};
     bool takes_program_flags = true;
     /// If not empty, running the command fails with this message, which should name an alternative.
-    std::string_view refusal = {};
+    std::string_view rejection = {};
 };
 
 struct Program {

@@ -44,7 +44,7 @@ TEST(Flag, times_and_sizes_come_in_the_unit_of_their_kind) {
     EXPECT_EQ(pause.store("4294967296"), "must be a number from 0 to 4294967295");
 }
 
-TEST(Flag, what_is_not_allowed_is_refused_with_what_is) {
+TEST(Flag, a_rejected_value_gets_the_rows_error_message) {
     uint32_t jobs = 1;
     const Value value(number, jobs, [](uint32_t n) { return n >= 1; }, "must be 1 or more");
     EXPECT_EQ(value.store("0"), "must be 1 or more");
@@ -52,7 +52,7 @@ TEST(Flag, what_is_not_allowed_is_refused_with_what_is) {
     EXPECT_FALSE(value.store("4"));
 }
 
-TEST(Flag, further_ones_add_to_a_list) {
+TEST(Flag, a_repeated_flag_appends_to_its_list) {
     std::vector<std::string> members;
     std::vector<std::string> files;
     const Value join = each(words, members);
@@ -65,7 +65,7 @@ TEST(Flag, further_ones_add_to_a_list) {
     EXPECT_EQ(files, std::vector<std::string>{"a,b.json"}) << "a comma in a name is a comma";
 }
 
-TEST(Flag, a_name_means_the_flag_of_the_command_before_that_of_another) {
+TEST(Flag, lookup_prefers_the_flag_of_the_current_command) {
     const std::vector<Flag> flags{{.names = {"exec"}, .value = text},
                                   {.names = {"exec", "run"}, .value = script, .commands = {"copy"}},
                                   {.names = {"Node.Port", "port"}, .value = port}};

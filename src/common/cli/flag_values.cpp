@@ -129,18 +129,18 @@ std::optional<uint64_t> parse_duration_ms(std::string_view text) {
     bool any = false;
     while (!text.empty()) {
         double value = 0;
-        double place = 0;  // Weight of the next fraction digit; 0 before the decimal point.
+        double digit_weight = 0;  // Weight of the next fraction digit; 0 before the decimal point.
         size_t digits = 0;
         while (!text.empty() &&
-               ((text[0] >= '0' && text[0] <= '9') || (text[0] == '.' && place == 0))) {
+               ((text[0] >= '0' && text[0] <= '9') || (text[0] == '.' && digit_weight == 0))) {
             if (text[0] == '.') {
-                place = 0.1;
-            } else if (place == 0) {
+                digit_weight = 0.1;
+            } else if (digit_weight == 0) {
                 value = value * 10 + (text[0] - '0');
                 ++digits;
             } else {
-                value += place * (text[0] - '0');
-                place /= 10;
+                value += digit_weight * (text[0] - '0');
+                digit_weight /= 10;
                 ++digits;
             }
             text.remove_prefix(1);

@@ -38,7 +38,7 @@ TEST(FlagValues, numbers_have_the_range_of_their_variable) {
     EXPECT_EQ(port, 16) << "what is refused changes nothing";
 }
 
-TEST(FlagValues, fractions_are_finite_and_not_below_nought) {
+TEST(FlagValues, fractions_must_be_finite_and_not_negative) {
     double value = 0;
     EXPECT_FALSE(assign(value, "0.125"));
     EXPECT_EQ(value, 0.125);

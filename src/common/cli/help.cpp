@@ -87,7 +87,7 @@ std::vector<const Command*> subcommands_of(const Program& program, const Command
     std::vector<const Command*> out;
     for (const Command& each : program.commands) {
         if (each.name.size() > begin.size() && each.name.starts_with(begin) &&
-            each.refusal.empty()) {
+            each.rejection.empty()) {
             out.push_back(&each);
         }
     }
@@ -110,8 +110,8 @@ std::string usage(const Program& program, const Command& command) {
 
 std::string help_text(const Program& program, std::span<const Flag> flags, const Command& command) {
     const auto subcommands = subcommands_of(program, command);
-    if (!command.refusal.empty() && subcommands.empty()) {
-        return row({}, fmt::format("{} {}: {}", program.name, command.name, command.refusal), 0);
+    if (!command.rejection.empty() && subcommands.empty()) {
+        return row({}, fmt::format("{} {}: {}", program.name, command.name, command.rejection), 0);
     }
     constexpr std::string_view USAGE = "usage:";
     std::string out = row(std::string(USAGE), usage(program, command), USAGE.size() + 1);
@@ -135,7 +135,7 @@ std::string help_text(const Program& program, std::span<const Flag> flags, const
         }
         out += row(entry_of(*flag));
     }
-    if (!command.name.empty() && command.takes_program_flags && command.refusal.empty()) {
+    if (!command.name.empty() && command.takes_program_flags && command.rejection.empty()) {
         out += '\n' + row({},
                           fmt::format("This subcommand also accepts the flags of '{0}'. Run '{0} "
                                       "--help' to list them.",

@@ -11,8 +11,8 @@ constexpr Command SHOWN_COMMANDS[] = {
     {.flags = "--folder DIR", .summary = "Serves a folder."},
     {.name = "copy", .arguments = "FILE…", .summary = "Copy files"},
     {.name = "key new", .summary = "Make a key", .takes_program_flags = false},
-    {.name = "key", .arguments = "SUBCOMMAND", .refusal = "needs to know what to do: key new"},
-    {.name = "paste", .refusal = "not supported; copy"},
+    {.name = "key", .arguments = "SUBCOMMAND", .rejection = "needs to know what to do: key new"},
+    {.name = "paste", .rejection = "not supported; copy"},
 };
 constexpr Program SHOWN_PROGRAM{
     .name = "tool", .commands = SHOWN_COMMANDS, .remarks = "Flags of the server:"};
@@ -35,7 +35,7 @@ std::string help(const Command& command) {
     return help_text(SHOWN_PROGRAM, flags, command);
 }
 
-TEST(Help, of_the_program_lists_subcommands_and_its_flags_in_80_columns) {
+TEST(Help, program_help_lists_subcommands_and_flags_in_80_columns) {
     EXPECT_EQ(help(SHOWN_COMMANDS[0]), R"(usage: tool --folder DIR
        tool SUBCOMMAND [flags] [arguments]
 
@@ -57,7 +57,7 @@ Files
 )");
 }
 
-TEST(Help, of_a_subcommand_lists_what_is_its_own) {
+TEST(Help, subcommand_help_lists_its_own_flags) {
     EXPECT_EQ(help(SHOWN_COMMANDS[1]), R"(usage: tool copy FILE…
 
 Copy files
@@ -70,7 +70,7 @@ The flags of 'tool' are understood, too; 'tool --help' lists them.
     EXPECT_EQ(help(SHOWN_COMMANDS[2]), "usage: tool key new\n\nMake a key\n");
 }
 
-TEST(Help, of_what_cannot_be_run_says_what_can) {
+TEST(Help, an_unsupported_command_names_the_alternative) {
     EXPECT_EQ(help(SHOWN_COMMANDS[3]), R"(usage: tool key SUBCOMMAND
 
 Subcommands

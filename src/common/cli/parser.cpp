@@ -13,7 +13,7 @@ namespace otento::cli {
 namespace {
 
 /// One flag and its value as the user wrote them.
-struct Written {
+struct RawFlag {
     std::string source;  ///< The flag with its dashes, such as "--rpcport".
     std::string name;
     std::string value;
@@ -22,12 +22,12 @@ struct Written {
 };
 
 struct Scanned {
-    std::vector<Written> flags;
+    std::vector<RawFlag> flags;
     std::vector<std::string> positional;
     bool help = false;
     bool version = false;
     /// The first error found. It is not reported if the user asks for help.
-    std::string problem = {};
+    std::string first_error = {};
 };
 
 /// Returns true if `word` is a dash followed by a name. Typographic dashes that editors substitute
@@ -41,12 +41,12 @@ bool begins_flag(std::string_view word) {
 
 /// Splits one argument into a flag name and a value. Accepts `--name`, `--name=value`, and `--name
 /// value` in a single argument, which is common in YAML argument lists.
-Written take_apart(std::string_view word) {
+RawFlag split_flag(std::string_view word) {
     word = trimmed(word);
     constexpr std::string_view WIDE_EQUALS = "＝";
     const size_t wide = word.find(WIDE_EQUALS);
     const size_t end = std::min({word.find_first_of("= \t"), wide, word.size()});
-    Written out;
+    RawFlag out;
     const std::string name = narrowed(word.substr(0, end));
     out.name = name.substr(name.find_first_not_of('-'));
     // A capital first letter would mark a settings-file key; see is_flag().
@@ -59,11 +59,11 @@ Written take_apart(std::string_view word) {
     return out;
 }
 
-bool asks_for_help(std::string_view name) {
+bool is_help_flag(std::string_view name) {
     return name == "help" || name == "h";
 }
 
-bool asks_for_version(std::string_view name) {
+bool is_version_flag(std::string_view name) {
     return name == "version" || name == "v";
 }
 
@@ -87,7 +87,7 @@ class Parser {
                 continue;  // Typically an unset shell variable in quotes.
             }
             if (trimmed(word).empty()) {
-                complain(
+                record_error(
                     out,
                     fmt::format(
                         "unexpected argument \"{}\": the script has Windows line endings, so the "
@@ -123,7 +123,7 @@ class Parser {
         return nullptr;
     }
 
-    Result<const Flag*, std::string> find(const Written& written, const Command& command) const {
+    Result<const Flag*, std::string> find(const RawFlag& written, const Command& command) const {
         const Flag* flag = find_flag(flags_, written.name, command);
         if (flag != nullptr && belongs_to(*flag, command)) {
             return flag;
@@ -179,9 +179,9 @@ class Parser {
     }
 
   private:
-    static void complain(Scanned& out, std::string problem) {
-        if (out.problem.empty()) {
-            out.problem = std::move(problem);
+    static void record_error(Scanned& out, std::string first_error) {
+        if (out.first_error.empty()) {
+            out.first_error = std::move(first_error);
         }
     }
 
@@ -189,8 +189,8 @@ class Parser {
         if (!begins_flag(word)) {
             return false;
         }
-        const std::string name = take_apart(word).name;
-        return asks_for_help(name) || asks_for_version(name) || any_flag(name) != nullptr;
+        const std::string name = split_flag(word).name;
+        return is_help_flag(name) || is_version_flag(name) || any_flag(name) != nullptr;
     }
 
     const Flag* any_flag(std::string_view name) const {
@@ -198,12 +198,12 @@ class Parser {
     }
 
     void take_flag(std::span<const std::string> words, size_t& at, Scanned& out) const {
-        Written written = take_apart(words[at]);
-        if (asks_for_help(written.name)) {
+        RawFlag written = split_flag(words[at]);
+        if (is_help_flag(written.name)) {
             out.help = true;
             return;
         }
-        if (asks_for_version(written.name)) {
+        if (is_version_flag(written.name)) {
             out.version = true;
             return;
         }
@@ -216,17 +216,17 @@ class Parser {
 
     /// Reads the flag's value from the words after index `at`, and advances `at` past it.
     void take_value(std::span<const std::string> words, size_t& at, ValueKind kind,
-                    Written& written, Scanned& out) const {
+                    RawFlag& written, Scanned& out) const {
         if (at + 1 < words.size() && words[at + 1] == "=") {
             ++at;  // `--flag = value`
         }
         if (at + 1 == words.size() || is_known(words[at + 1])) {
-            std::string problem =
+            std::string first_error =
                 fmt::format("flag needs an argument: {} {}", written.source, placeholder(kind));
             if (at + 1 < words.size()) {
-                problem += fmt::format("; {} is a flag", printable(trimmed(words[at + 1])));
+                first_error += fmt::format("; {} is a flag", printable(trimmed(words[at + 1])));
             }
-            complain(out, std::move(problem));
+            record_error(out, std::move(first_error));
             return;
         }
         written.value = words[++at];
@@ -273,7 +273,7 @@ class Parser {
 
 /// Returns the flag's value, or "true" for a boolean flag without one. Fails if several flags were
 /// quoted together as one argument.
-Result<std::string, std::string> value_of(const Written& written) {
+Result<std::string, std::string> value_of(const RawFlag& written) {
     if (!written.has_value) {
         return std::string("true");
     }
@@ -286,7 +286,7 @@ Result<std::string, std::string> value_of(const Written& written) {
 }
 
 /// Adds a warning if a flag is given twice with different values. The last value is used.
-void note_repetition(const Written& written, const std::string& value, const std::string& before,
+void note_repetition(const RawFlag& written, const std::string& value, const std::string& before,
                      std::vector<std::string>& notices) {
     const Flag& flag = *written.flag;
     if (flag.value.adds || flag.is_file || !flag.value.store || before == value) {
@@ -298,10 +298,10 @@ void note_repetition(const Written& written, const std::string& value, const std
                                         written.source, printable(value), printable(before)));
 }
 
-Result<void, std::string> apply_all(const std::vector<Written>& flags,
+Result<void, std::string> apply_all(const std::vector<RawFlag>& flags,
                                     std::vector<std::string>& notices) {
     std::map<const Flag*, std::string> values;
-    for (const Written& written : flags) {
+    for (const RawFlag& written : flags) {
         TRY(const auto value, value_of(written));
         TRY_VOID(apply_flag(*written.flag, written.source, value, notices));
         const auto [before, first] = values.try_emplace(written.flag, value);
@@ -337,21 +337,22 @@ Result<void, std::string> parse(const Program& program, std::span<const Flag> fl
     } else if (out.command == nullptr) {
         out.command = &program.commands.front();
     }
-    for (Written& written : scanned.flags) {
+    for (RawFlag& written : scanned.flags) {
         TRY(written.flag, parser.find(written, *out.command));
     }
     if (out.help || out.version) {
         return {};  // Invalid values are not reported when the user asks for help or the version.
     }
-    if (!scanned.problem.empty()) {
-        return Err(std::move(scanned.problem));
+    if (!scanned.first_error.empty()) {
+        return Err(std::move(scanned.first_error));
     }
-    if (!out.command->refusal.empty()) {
-        return Err(fmt::format("{} {}: {}", program.name, out.command->name, out.command->refusal));
+    if (!out.command->rejection.empty()) {
+        return Err(
+            fmt::format("{} {}: {}", program.name, out.command->name, out.command->rejection));
     }
     // Apply settings files first, wherever they appear, so that flags override them.
-    const auto is_file = [](const Written& written) { return written.flag->is_file; };
-    std::vector<Written> files_first;
+    const auto is_file = [](const RawFlag& written) { return written.flag->is_file; };
+    std::vector<RawFlag> files_first;
     std::ranges::copy_if(scanned.flags, std::back_inserter(files_first), is_file);
     std::ranges::remove_copy_if(scanned.flags, std::back_inserter(files_first), is_file);
     TRY_VOID(apply_all(files_first, out.notices));
@@ -365,15 +366,15 @@ Result<void, std::string> apply_flag(const Flag& flag, std::string_view source,
                                : fmt::format("invalid value \"{}\" for {}: {}", printable(value),
                                              source, why));
     };
-    if (flag.value.store || !flag.refusal.empty()) {
+    if (flag.value.store || !flag.rejection.empty()) {
         auto clean = clean_value(flag.value.kind, value);
         if (!clean) {
             return invalid(clean.error());
         }
         const bool wanted = !clean->text.empty() && clean->text != "false";
-        if (!flag.refusal.empty()) {
+        if (!flag.rejection.empty()) {
             return wanted ? Result<void, std::string>(
-                                Err(fmt::format("{} is not supported: {}", source, flag.refusal)))
+                                Err(fmt::format("{} is not supported: {}", source, flag.rejection)))
                           : Result<void, std::string>();
         }
         if (Wrong wrong = flag.value.store(clean->text)) {

@@ -12,7 +12,7 @@ constexpr Command PARSED_COMMANDS[] = {
     {},
     {.name = "copy", .flags = "--to DIR", .arguments = "FILE [FIRST LAST]"},
     {.name = "key new", .takes_program_flags = false},
-    {.name = "key", .refusal = "needs to know what to do: key new"},
+    {.name = "key", .rejection = "needs to know what to do: key new"},
     {.name = "help"},
     {.name = "version"},
 };
@@ -44,7 +44,7 @@ Parsed parse(const Words& words) {
         {{"name"}, {text, out.name}},
         {.names = {"config"}, .value = {path, read}, .is_file = true},
         {.names = {"old"}, .value = text, .notice = "has no effect"},
-        {.names = {"danger"}, .value = toggle, .refusal = "it would do harm"},
+        {.names = {"danger"}, .value = toggle, .rejection = "it would do harm"},
         {.names = {"to"}, .value = {path, out.folder}, .commands = {"copy"}},
         {.names = {"FIRST"}, .value = {number, out.first}, .commands = {"copy"}},
     };
@@ -85,7 +85,7 @@ TEST(Parser, a_dash_without_a_name_is_no_flag) {
     }
 }
 
-TEST(Parser, a_subcommand_stands_before_between_or_behind_flags) {
+TEST(Parser, a_subcommand_may_come_before_between_or_after_flags) {
     for (const Words& words : std::vector<Words>{{"copy", "--to", "d", "--fast", "a"},
                                                  {"--to", "d", "--fast", "copy", "a"},
                                                  {"--fast", "Copy", "a", "--to=d"}}) {
@@ -114,7 +114,7 @@ TEST(Parser, arguments_are_counted_and_go_where_their_row_says) {
     EXPECT_EQ(parse({"copy", "--", "--fast"}).arguments.positional, Words{"--fast"});
 }
 
-TEST(Parser, errors_name_the_flag_the_value_and_the_way_out) {
+TEST(Parser, errors_name_the_flag_the_value_and_the_remedy) {
     EXPECT_EQ(parse({"--port", "65536"}).error,
               "invalid value \"65536\" for --port: must be a number from 0 to 65535");
     EXPECT_EQ(parse({"--port"}).error, "flag needs an argument: --port PORT");
@@ -140,14 +140,14 @@ TEST(Parser, files_of_settings_are_read_first) {
     EXPECT_EQ(parse({"--config", "bad"}).error, "bad: line 1: no");
 }
 
-TEST(Parser, tells_what_was_taken_though_it_looks_odd) {
+TEST(Parser, warns_about_suspicious_but_accepted_values) {
     EXPECT_EQ(parse({"--old", "x"}).arguments.notices, Words{"--old: has no effect"});
     EXPECT_EQ(parse({"--port", "1", "-p", "2"}).arguments.notices,
               Words{"-p is given twice: using \"2\" and ignoring \"1\""});
     EXPECT_TRUE(parse({"--port", "1", "-p", "1"}).arguments.notices.empty());
 }
 
-TEST(Parser, help_and_version_are_heard_whatever_else_is_wrong) {
+TEST(Parser, help_and_version_work_despite_other_errors) {
     EXPECT_TRUE(parse({"--port", "x", "-h"}).arguments.help);
     EXPECT_TRUE(parse({"copy", "--port", "--help"}).arguments.help);
     EXPECT_TRUE(parse({"copy", "--version"}).arguments.version);

@@ -15,8 +15,8 @@ namespace otento::cli {
 std::optional<int> read_arguments(std::string_view name, const Command& command,
                                   std::span<const Flag> flags, std::span<char* const> words) {
     const Program program{.name = name, .commands = {&command, 1}};
-    const auto behind = words.subspan(std::min<size_t>(1, words.size()));
-    const std::vector<std::string> given(behind.begin(), behind.end());
+    const auto offset = words.subspan(std::min<size_t>(1, words.size()));
+    const std::vector<std::string> given(offset.begin(), offset.end());
     Arguments arguments;
     if (const auto parsed = parse(program, flags, given, arguments); !parsed) {
         return misused(parsed.error());

@@ -31,14 +31,14 @@ Outcome run(std::vector<std::string> words) {
     return outcome;
 }
 
-TEST(ReadArguments, leaves_the_program_to_run_with_what_it_was_told) {
+TEST(ReadArguments, stores_the_arguments_and_lets_the_program_run) {
     const Outcome outcome = run({"5"});
     EXPECT_EQ(outcome.code, std::nullopt);
     EXPECT_EQ(outcome.count, 5u);
     EXPECT_EQ(run({}).count, 3u);
 }
 
-TEST(ReadArguments, answers_help_version_and_mistakes) {
+TEST(ReadArguments, handles_help_version_and_usage_errors) {
     const Outcome help = run({"--help"});
     EXPECT_EQ(help.code, 0);
     EXPECT_EQ(help.out, R"(usage: counter [COUNT]

@@ -17,12 +17,12 @@
 namespace otento::cli {
 namespace {
 
-struct KindWords {
+struct KindDescription {
     std::string_view placeholder;
     std::string_view wanted;
 };
 
-constexpr KindWords words_of(ValueKind kind) noexcept {
+constexpr KindDescription description_of(ValueKind kind) noexcept {
     switch (kind) {
         case ValueKind::toggle:
             return {"", "true or false"};
@@ -99,7 +99,7 @@ std::string_view bare(std::string_view text) noexcept {
 
 /// Returns the ASCII equivalent of a character, the character itself if it has none, or 0 if it is
 /// invisible.
-constexpr char32_t ascii_twin(char32_t code) noexcept {
+constexpr char32_t ascii_equivalent(char32_t code) noexcept {
     if (code >= 0xff01 && code <= 0xff5e) {
         return code - 0xfee0;  // Full-width forms.
     }
@@ -222,8 +222,8 @@ Result<CleanValue, std::string> clean_path(std::string_view typed) {
 // --- Hosts and numbers
 
 Result<CleanValue, std::string> clean_host(std::string_view typed) {
-    const std::string whole = lowered(narrowed(bare(typed)));
-    std::string_view host = whole;
+    const std::string normalised = lowered(narrowed(bare(typed)));
+    std::string_view host = normalised;
     if (const size_t scheme = host.find("://"); scheme != std::string_view::npos) {
         host.remove_prefix(scheme + 3);
         host = host.substr(0, host.find('/'));
@@ -255,7 +255,7 @@ Result<CleanValue, std::string> clean_host(std::string_view typed) {
             std::string("must be a host name or IP address, such as node1.example or 10.0.0.1"));
     };
     if (!std::ranges::all_of(host, fits) || host.size() > HOST_BYTES_MAX ||
-        (host.empty() && !whole.empty())) {
+        (host.empty() && !normalised.empty())) {
         return wrong();
     }
     const std::string text(host);
@@ -275,21 +275,21 @@ Result<CleanValue, std::string> clean_host(std::string_view typed) {
 /// is not such a number.
 std::string without_separators(std::string_view text) {
     std::string digits;
-    size_t behind = 0;  // Number of digits since the last separator.
+    size_t group_digits = 0;  // Number of digits since the last separator.
     bool marked = false;
     for (const char c : text) {
         if (c >= '0' && c <= '9') {
             digits += c;
-            ++behind;
-        } else if (std::string_view(",.'_ ").find(c) != std::string_view::npos && behind != 0 &&
-                   (!marked || behind == 3)) {
+            ++group_digits;
+        } else if (std::string_view(",.'_ ").find(c) != std::string_view::npos &&
+                   group_digits != 0 && (!marked || group_digits == 3)) {
             marked = true;
-            behind = 0;
+            group_digits = 0;
         } else {
             return {};
         }
     }
-    return marked && behind == 3 ? digits : std::string();
+    return marked && group_digits == 3 ? digits : std::string();
 }
 
 Result<CleanValue, std::string> clean_number(std::string_view typed, ValueKind kind) {
@@ -388,7 +388,7 @@ Result<CleanValue, std::string> clean_toggle(std::string_view typed) {
 }  // namespace
 
 std::string_view placeholder(ValueKind kind) noexcept {
-    return words_of(kind).placeholder;
+    return description_of(kind).placeholder;
 }
 
 Result<std::string, std::string> in_unit(ValueKind kind, std::string_view text) {
@@ -403,7 +403,7 @@ Result<std::string, std::string> in_unit(ValueKind kind, std::string_view text) 
                           : kind == ValueKind::megabytes ? 1U << 20
                                                          : 1;
     if (!count || (kind == ValueKind::megabytes && *count < unit)) {
-        return Err(fmt::format("must be {}", words_of(kind).wanted));
+        return Err(fmt::format("must be {}", description_of(kind).wanted));
     }
     return std::to_string(*count / unit);
 }
@@ -427,7 +427,7 @@ std::string narrowed(std::string_view text) {
     std::string out;
     while (!text.empty()) {
         const auto [code, size] = first_character(text);
-        const char32_t twin = ascii_twin(code);
+        const char32_t twin = ascii_equivalent(code);
         if (size == 0 || twin >= 0x80) {
             out += text.substr(0, std::max<size_t>(size, 1));
         } else if (twin != 0 || code == 0) {

@@ -14,7 +14,7 @@ std::string clean(ValueKind kind, std::string_view typed) {
     return cleaned ? cleaned->text : "error: " + cleaned.error();
 }
 
-TEST(ValueKind, what_came_along_by_accident_is_dropped_from_every_kind) {
+TEST(ValueKind, stray_spaces_and_quotes_are_removed_from_every_kind) {
     struct Case {
         ValueKind kind;
         std::string_view meant;
@@ -50,7 +50,7 @@ TEST(ValueKind, full_width_characters_are_ascii_where_only_ascii_means_something
     EXPECT_EQ(clean(ValueKind::text, "第１号"), "第１号");
 }
 
-TEST(ValueKind, case_means_nothing_but_in_names_of_people) {
+TEST(ValueKind, case_is_ignored_except_in_free_text) {
     EXPECT_EQ(clean(ValueKind::words, "ETH,Net"), "eth,net");
     EXPECT_EQ(clean(ValueKind::host, "Node1.EXAMPLE"), "node1.example");
     EXPECT_EQ(clean(ValueKind::toggle, "YES"), "true");
@@ -60,7 +60,7 @@ TEST(ValueKind, case_means_nothing_but_in_names_of_people) {
     EXPECT_EQ(clean(ValueKind::text, "Node"), "Node");
 }
 
-TEST(ValueKind, lists_come_with_the_marks_of_yaml_and_json) {
+TEST(ValueKind, lists_accept_yaml_and_json_punctuation) {
     EXPECT_EQ(clean(ValueKind::words, R"(["eth", "net","raft"])"), "eth,net,raft");
     EXPECT_EQ(clean(ValueKind::words, "eth net;raft,,"), "eth,net,raft");
     EXPECT_EQ(clean(ValueKind::words, ""), "");
@@ -86,7 +86,7 @@ TEST(ValueKind, a_host_is_a_name_or_an_address) {
     }
 }
 
-TEST(ValueKind, separators_in_numbers_are_refused_with_the_number) {
+TEST(ValueKind, thousands_separators_are_rejected_with_the_plain_number) {
     EXPECT_EQ(clean(ValueKind::port, "21,000"),
               "error: must be a number without separators: 21000");
     for (const std::string_view typed :
@@ -104,7 +104,7 @@ TEST(ValueKind, separators_in_numbers_are_refused_with_the_number) {
               "error: must be a port without a host, such as 8545; set the host with its own flag");
 }
 
-TEST(ValueKind, accounts_are_addresses_or_places) {
+TEST(ValueKind, accounts_are_addresses_or_keystore_indexes) {
     const std::string address = "0xed9d02e382b34818e88b88a309c7fe71e65f419d";
     EXPECT_EQ(clean(ValueKind::accounts, "0, 1," + address), "0,1," + address);
     EXPECT_EQ(clean(ValueKind::accounts, address.substr(2)), address.substr(2));
@@ -132,7 +132,7 @@ TEST(ValueKind, paths_are_read_as_geth_reads_them) {
     EXPECT_EQ(clean(ValueKind::path, "no-such/a\nb"), "error: must not contain control characters");
 }
 
-TEST(ValueKind, a_path_that_exists_as_it_was_typed_is_taken_so) {
+TEST(ValueKind, a_path_that_exists_as_typed_is_kept_unchanged) {
     std::string folder = std::filesystem::temp_directory_path() / "otento_cli_XXXXXX";
     ASSERT_NE(::mkdtemp(folder.data()), nullptr);
     const std::string odd = folder + "/data\r";

@@ -82,7 +82,7 @@ class Equation {
 }  // namespace
 
 bool verify_batch(std::span<const SignedHash> in, std::span<const MaybeHint> hints) {
-    std::vector<size_t> places;
+    std::vector<size_t> positions;
     std::vector<uint256> inverses;
     for (size_t i = 0; i < in.size(); ++i) {
         if (!hints[i]) {
@@ -91,17 +91,17 @@ bool verify_batch(std::span<const SignedHash> in, std::span<const MaybeHint> hin
         if (!scalar::is_unit(in[i].signature.r) || !scalar::is_unit(in[i].signature.s)) {
             return false;
         }
-        places.push_back(i);
+        positions.push_back(i);
         inverses.push_back(in[i].signature.s);
     }
     scalar::invert_all(inverses);
-    Bytes weights(places.size() * WEIGHT_BYTES);
+    Bytes weights(positions.size() * WEIGHT_BYTES);
     secure_random(weights);
     Equation equation;
-    for (size_t i = 0; i < places.size(); ++i) {
+    for (size_t i = 0; i < positions.size(); ++i) {
         const uint8_t* const bytes = weights.data() + i * WEIGHT_BYTES;
         const uint256 weight{load_le<uint64_t>(bytes), load_le<uint64_t>(bytes + 8), 0, 0};
-        if (!equation.add_signature(in[places[i]], *hints[places[i]], inverses[i], weight)) {
+        if (!equation.add_signature(in[positions[i]], *hints[positions[i]], inverses[i], weight)) {
             return false;
         }
     }

@@ -55,7 +55,7 @@ class Hints : public ::testing::Test {
     }
 };
 
-TEST_F(Hints, true_ones_spare_every_recovery) {
+TEST_F(Hints, correct_hints_avoid_every_recovery) {
     for (const size_t count : {128U, 333U, 1000U}) {
         for (const size_t signers : {1U, 20U, 1000U}) {
             make(count, signers);
@@ -71,7 +71,7 @@ TEST_F(Hints, the_same_signature_may_come_again_and_again) {
     EXPECT_EQ(spared(), 200U);
 }
 
-TEST_F(Hints, missing_ones_are_made) {
+TEST_F(Hints, missing_hints_are_computed) {
     make(200, 7);
     const auto all = hints;
     hints[0] = hints[77] = hints[199] = std::nullopt;
@@ -83,7 +83,7 @@ TEST_F(Hints, missing_ones_are_made) {
     EXPECT_FALSE(hints[77]);
 }
 
-TEST_F(Hints, one_false_thing_among_many_is_noticed) {
+TEST_F(Hints, one_wrong_hint_among_many_is_detected) {
     using Lie = std::function<void(SignedHash&, RecoveryHint&)>;
     const std::map<std::string, Lie> lies{
         {"another key", [](auto&, auto& hint) { hint.key = *public_key(uint256{999}.to_be()); }},
@@ -100,17 +100,17 @@ TEST_F(Hints, one_false_thing_among_many_is_noticed) {
         {"s of n", [](auto& one, auto&) { one.signature.s = SECP256K1_N; }},
     };
     for (const auto& [name, lie] : lies) {
-        for (const size_t place : {0U, 67U, 129U}) {
+        for (const size_t position : {0U, 67U, 129U}) {
             make(130, 5);
-            lie(in[place], *hints[place]);
-            EXPECT_EQ(spared(), 0U) << name << " at " << place;
+            lie(in[position], *hints[position]);
+            EXPECT_EQ(spared(), 0U) << name << " at " << position;
             EXPECT_TRUE(verify_batch(in, hints)) << name << ": it is not handed on";
         }
     }
 }
 
 /// The two errors would cancel if each signature did not get its own random weight.
-TEST_F(Hints, two_false_ones_do_not_cancel) {
+TEST_F(Hints, two_wrong_hints_do_not_cancel) {
     make(5, 5);
     in.assign(2, SignedHash(in[4]));
     hints.assign(2, MaybeHint(hints[4]));

@@ -147,11 +147,11 @@ class Buckets {
     };
 
     [[nodiscard]] std::vector<uint32_t> by_bucket() const {
-        std::vector<uint32_t> places(sizes_.size());
-        std::exclusive_scan(sizes_.begin(), sizes_.end(), places.begin(), uint32_t{0});
+        std::vector<uint32_t> positions(sizes_.size());
+        std::exclusive_scan(sizes_.begin(), sizes_.end(), positions.begin(), uint32_t{0});
         std::vector<uint32_t> out(entries_.size());
         for (const Entry& entry : entries_) {
-            out[places[entry.bucket]++] = entry.point;
+            out[positions[entry.bucket]++] = entry.point;
         }
         return out;
     }
@@ -185,27 +185,28 @@ unsigned digit_width(size_t terms) noexcept {
 
 Point multiply_and_add(std::span<const Term> terms) {
     const unsigned width = digit_width(terms.size());
-    const size_t per_place = size_t{1} << (width - 2);
-    Buckets by_digit(DIGITS * per_place, terms.size(), DIGITS / width);
+    const size_t per_position = size_t{1} << (width - 2);
+    Buckets by_digit(DIGITS * per_position, terms.size(), DIGITS / width);
     for (const Term& term : terms) {
         by_digit.next_point(term.point);
-        visit_digits(term.factor, width, [&](size_t place, int digit) {
-            by_digit.put(place * per_place + static_cast<size_t>(std::abs(digit)) / 2, digit < 0);
+        visit_digits(term.factor, width, [&](size_t position, int digit) {
+            by_digit.put(position * per_position + static_cast<size_t>(std::abs(digit)) / 2,
+                         digit < 0);
         });
     }
-    Buckets by_place(DIGITS + width, DIGITS * per_place, 3);
-    const auto of_digits = std::move(by_digit).sums();
-    for (size_t i = 0; i < of_digits.size(); ++i) {
-        if (of_digits[i]) {
-            by_place.next_point(*of_digits[i]);
-            visit_digits(uint256{i % per_place * 2 + 1}, 2, [&](size_t place, int digit) {
-                by_place.put(i / per_place + place, digit < 0);
+    Buckets by_position(DIGITS + width, DIGITS * per_position, 3);
+    const auto digit_sums = std::move(by_digit).sums();
+    for (size_t i = 0; i < digit_sums.size(); ++i) {
+        if (digit_sums[i]) {
+            by_position.next_point(*digit_sums[i]);
+            visit_digits(uint256{i % per_position * 2 + 1}, 2, [&](size_t position, int digit) {
+                by_position.put(i / per_position + position, digit < 0);
             });
         }
     }
-    const auto of_places = std::move(by_place).sums();
+    const auto position_sums = std::move(by_position).sums();
     Point out{};
-    for (auto sum = of_places.rbegin(); sum != of_places.rend(); ++sum) {
+    for (auto sum = position_sums.rbegin(); sum != position_sums.rend(); ++sum) {
         double_point(out);
         if (*sum) {
             add_any(out, **sum);

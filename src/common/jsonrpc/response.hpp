@@ -41,15 +41,15 @@ inline std::vector<Value> elements_of(Value object, std::string_view key) {
 
 /// Returns the result of the call with this `id` in a batch response. Fails with the server's error
 /// message, or if the response lacks the call.
-inline Result<Value, std::string> result_of(Value answers, std::string_view id) {
-    for (const Value answer : answers) {
-        if (text_of(answer, "id") != id) {
+inline Result<Value, std::string> result_of(Value responses, std::string_view id) {
+    for (const Value response : responses) {
+        if (text_of(response, "id") != id) {
             continue;
         }
-        if (const auto result = answer.find("result")) {
+        if (const auto result = response.find("result")) {
             return *result;
         }
-        const auto error = answer.find("error");
+        const auto error = response.find("error");
         return Err(error ? std::string(text_of(*error, "message"))
                          : "the JSON-RPC response has neither a result nor an error");
     }

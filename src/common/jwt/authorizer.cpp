@@ -26,8 +26,8 @@ Authorizer::Authorizer(KeySource source, Rules rules, const Clock& clock)
     read_keys();
 }
 
-std::string Authorizer::trouble() const {
-    return known_.with([](const Known& known) { return known.trouble; });
+std::string Authorizer::key_error() const {
+    return known_.with([](const Known& known) { return known.key_error; });
 }
 
 /// Loads the keys from the source. If that fails, the previous keys stay in use, because the
@@ -36,7 +36,7 @@ void Authorizer::read_keys() {
     known_.with([now_ns = clock_.monotonic_ns()](Known& known) { known.read_at_ns = now_ns; });
     auto keys = source_();
     known_.with([&keys](Known& known) {
-        known.trouble = keys ? std::string() : keys.error();
+        known.key_error = keys ? std::string() : keys.error();
         if (keys) {
             known.keys = *std::move(keys);
         }
@@ -50,18 +50,18 @@ bool Authorizer::read_keys_again() {
         return false;
     }
     read_keys();
-    if (const std::string problem = trouble(); !problem.empty()) {
+    if (const std::string problem = key_error(); !problem.empty()) {
         logger::warn("rpc", "Could not reload the keys that verify tokens reason=\"{}\"", problem);
     }
     return true;
 }
 
-Keys::Answer Authorizer::check(const Token& token) const {
+Keys::Verdict Authorizer::check(const Token& token) const {
     const auto keys = known_.with([](const Known& known) { return known.keys; });
-    return keys ? keys->check(token) : Keys::Answer::unknown_key;
+    return keys ? keys->check(token) : Keys::Verdict::unknown_key;
 }
 
-std::string Authorizer::refusal_of(const Claims& claims) const {
+std::string Authorizer::rejection_of(const Claims& claims) const {
     const auto now_s = static_cast<int64_t>(clock_.unix_ns() / NS_PER_SECOND);
     if (claims.expires_at && *claims.expires_at < now_s - LEEWAY_S) {
         return "the token has expired";
@@ -84,7 +84,7 @@ std::string Authorizer::refusal_of(const Claims& claims) const {
     return {};
 }
 
-std::string Authorizer::refusal(std::string_view authorization) {
+std::string Authorizer::rejection(std::string_view authorization) {
     if (authorization.size() < SCHEME.size() ||
         !equal_ignoring_case(authorization.substr(0, SCHEME.size()), SCHEME)) {
         return "missing token: send 'Authorization: Bearer TOKEN'";
@@ -97,16 +97,16 @@ std::string Authorizer::refusal(std::string_view authorization) {
     if (clock_.monotonic_ns() - read_at_ns > KEYS_AGE_MAX_NS) {
         read_keys_again();
     }
-    Keys::Answer answer = check(*token);
-    if (answer == Keys::Answer::unknown_key && read_keys_again()) {
-        answer = check(*token);
+    Keys::Verdict verdict = check(*token);
+    if (verdict == Keys::Verdict::unknown_key && read_keys_again()) {
+        verdict = check(*token);
     }
-    switch (answer) {
-        case Keys::Answer::good:
-            return refusal_of(token->claims);
-        case Keys::Answer::forged:
+    switch (verdict) {
+        case Keys::Verdict::good:
+            return rejection_of(token->claims);
+        case Keys::Verdict::forged:
             return "the token's signature is invalid";
-        case Keys::Answer::unknown_key:
+        case Keys::Verdict::unknown_key:
             break;
     }
     return "the token is signed with an unknown key";

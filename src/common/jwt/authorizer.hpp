@@ -32,24 +32,24 @@ class Authorizer {
 
     /// Returns the error from the last attempt to load the keys, or an empty string if that attempt
     /// succeeded.
-    [[nodiscard]] std::string trouble() const;
+    [[nodiscard]] std::string key_error() const;
 
     /// Checks the value of an Authorization header, `Bearer TOKEN`. Returns why the token is
     /// rejected, or an empty string if it is valid.
-    [[nodiscard]] std::string refusal(std::string_view authorization);
+    [[nodiscard]] std::string rejection(std::string_view authorization);
 
   private:
     struct Known {
         std::optional<Keys> keys;
-        std::string trouble;
+        std::string key_error;
         uint64_t read_at_ns = 0;
     };
 
     void read_keys();
     /// Reloads the keys unless they were loaded within the last minute. Returns true if it tried.
     bool read_keys_again();
-    [[nodiscard]] Keys::Answer check(const Token& token) const;
-    [[nodiscard]] std::string refusal_of(const Claims& claims) const;
+    [[nodiscard]] Keys::Verdict check(const Token& token) const;
+    [[nodiscard]] std::string rejection_of(const Claims& claims) const;
 
     const KeySource source_;
     const Rules rules_;

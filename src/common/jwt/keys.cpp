@@ -195,8 +195,8 @@ Result<Keys, std::string> Keys::published(std::string_view jwks) {
     return Keys(std::move(keys));
 }
 
-Keys::Answer Keys::check(const Token& token) const {
-    Answer answer = Answer::unknown_key;
+Keys::Verdict Keys::check(const Token& token) const {
+    Verdict verdict = Verdict::unknown_key;
     for (const KeyPtr& key : keys_) {
         // Key IDs are compared only if both the key and the token have one.
         if (key->algorithm != token.algorithm ||
@@ -204,11 +204,11 @@ Keys::Answer Keys::check(const Token& token) const {
             continue;
         }
         if (signature_matches(token, *key)) {
-            return Answer::good;
+            return Verdict::good;
         }
-        answer = Answer::forged;
+        verdict = Verdict::forged;
     }
-    return answer;
+    return verdict;
 }
 
 }  // namespace otento::jwt

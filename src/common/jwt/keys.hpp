@@ -22,12 +22,12 @@ class Keys {
     /// the document is malformed or has no usable key.
     [[nodiscard]] static Result<Keys, std::string> published(std::string_view jwks);
 
-    enum class Answer {
+    enum class Verdict {
         good,
         forged,       ///< A matching key exists, but the signature does not verify.
         unknown_key,  ///< No key has the token's key ID and algorithm.
     };
-    [[nodiscard]] Answer check(const Token& token) const;
+    [[nodiscard]] Verdict check(const Token& token) const;
 
     struct Key;  ///< One verification key; defined in keys.cpp.
 

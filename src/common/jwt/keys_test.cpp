@@ -10,9 +10,9 @@
 namespace otento::jwt {
 namespace {
 
-using Answer = Keys::Answer;
+using Verdict = Keys::Verdict;
 
-Answer check(const Keys& keys, std::string_view token) {
+Verdict check(const Keys& keys, std::string_view token) {
     return keys.check(read_token(token).value());
 }
 
@@ -22,26 +22,26 @@ Keys secret_from(uint8_t first) {
     return Keys::shared_secret(secret);
 }
 
-TEST(Keys, know_the_signatures_of_published_ones) {
+TEST(Keys, verify_signatures_with_published_keys) {
     const Keys keys = Keys::published(testing::JWKS).value();
-    EXPECT_EQ(check(keys, testing::RS256), Answer::good);
-    EXPECT_EQ(check(keys, testing::RS256_WITHOUT_KEY_ID), Answer::good);
-    EXPECT_EQ(check(keys, testing::ES256), Answer::good);
-    EXPECT_EQ(check(keys, testing::ES256_OF_STRANGER), Answer::forged);
-    EXPECT_EQ(check(keys, testing::RS256_OF_SMALL_KEY), Answer::unknown_key);
+    EXPECT_EQ(check(keys, testing::RS256), Verdict::good);
+    EXPECT_EQ(check(keys, testing::RS256_WITHOUT_KEY_ID), Verdict::good);
+    EXPECT_EQ(check(keys, testing::ES256), Verdict::good);
+    EXPECT_EQ(check(keys, testing::ES256_OF_UNKNOWN_KEY), Verdict::forged);
+    EXPECT_EQ(check(keys, testing::RS256_OF_SMALL_KEY), Verdict::unknown_key);
 }
 
 TEST(Keys, decide_the_algorithm_and_not_the_token) {
     const Keys keys = Keys::published(testing::JWKS).value();
-    EXPECT_EQ(check(keys, testing::HS256_OF_PUBLIC_KEY), Answer::unknown_key);
-    EXPECT_EQ(check(keys, testing::UNSIGNED), Answer::unknown_key);
-    EXPECT_EQ(check(secret_from(0), testing::UNSIGNED), Answer::unknown_key);
-    EXPECT_EQ(check(secret_from(0), testing::RS256), Answer::unknown_key);
+    EXPECT_EQ(check(keys, testing::HS256_OF_PUBLIC_KEY), Verdict::unknown_key);
+    EXPECT_EQ(check(keys, testing::UNSIGNED), Verdict::unknown_key);
+    EXPECT_EQ(check(secret_from(0), testing::UNSIGNED), Verdict::unknown_key);
+    EXPECT_EQ(check(secret_from(0), testing::RS256), Verdict::unknown_key);
 }
 
-TEST(Keys, know_the_signatures_of_a_secret) {
-    EXPECT_EQ(check(secret_from(0), testing::HS256), Answer::good);
-    EXPECT_EQ(check(secret_from(1), testing::HS256), Answer::forged);
+TEST(Keys, verify_signatures_with_a_secret) {
+    EXPECT_EQ(check(secret_from(0), testing::HS256), Verdict::good);
+    EXPECT_EQ(check(secret_from(1), testing::HS256), Verdict::forged);
 }
 
 TEST(Keys, notice_every_changed_byte) {
@@ -51,13 +51,13 @@ TEST(Keys, notice_every_changed_byte) {
         Token changed = read_token(token).value();
         for (uint8_t& byte : changed.signature) {
             byte ^= 1;
-            EXPECT_EQ(keys.check(changed), Answer::forged);
+            EXPECT_EQ(keys.check(changed), Verdict::forged);
             byte ^= 1;
         }
         changed.signature.pop_back();
-        EXPECT_EQ(keys.check(changed), Answer::forged);
+        EXPECT_EQ(keys.check(changed), Verdict::forged);
         changed.signature.clear();
-        EXPECT_EQ(keys.check(changed), Answer::forged);
+        EXPECT_EQ(keys.check(changed), Verdict::forged);
     }
 }
 

@@ -24,7 +24,7 @@ TEST(Token, is_made_as_another_library_makes_it) {
     EXPECT_EQ(make_token(secret, 1'800'000'000), testing::HS256);
 }
 
-TEST(Token, is_taken_apart) {
+TEST(Token, is_parsed_into_its_parts) {
     const Token token = read_token(testing::RS256).value();
     EXPECT_EQ(token.algorithm, "RS256");
     EXPECT_EQ(token.key_id, "r1");
@@ -46,7 +46,7 @@ TEST(Token, may_name_one_audience_and_parts_of_seconds) {
     EXPECT_EQ(token.claims.issued_at, 5);
 }
 
-TEST(Token, of_another_form_is_refused_with_the_cause) {
+TEST(Token, a_malformed_token_is_rejected_with_the_cause) {
     const auto error = [](const std::string& text) {
         const auto token = read_token(text);
         return token ? "understood" : token.error();

@@ -79,7 +79,7 @@ bool TextDecoder::feed(std::string_view bytes, bool last, std::string& out) {
     const size_t taken =
         encoding_ == Encoding::utf8 ? take_utf8(bytes, last, out) : take_utf16(bytes, last, out);
     rest_ = bytes.substr(taken);
-    return trouble_.empty();
+    return error_.empty();
 }
 
 size_t TextDecoder::take_utf8(std::string_view bytes, bool last, std::string& out) {
@@ -94,14 +94,14 @@ size_t TextDecoder::take_utf8(std::string_view bytes, bool last, std::string& ou
             if (!last && bytes.size() - at < CHARACTER_BYTES_MAX) {
                 break;
             }
-            trouble_ = fmt::format(
+            error_ = fmt::format(
                 "invalid UTF-8 (byte 0x{:02x}): the file is in another encoding, such as Shift_JIS "
                 "or Windows-1252, or is not a text file; save it as UTF-8",
                 static_cast<uint8_t>(bytes[at]));
             break;
         }
         if (character.code == 0) {
-            trouble_ = ZERO_BYTES;
+            error_ = ZERO_BYTES;
             break;
         }
         at += character.size;
@@ -132,14 +132,14 @@ size_t TextDecoder::take_utf16(std::string_view bytes, bool last, std::string& o
             size = 4;
         }
         if (code == 0 || (code >= 0xd800 && code < 0xe000)) {
-            trouble_ = code == 0 ? ZERO_BYTES : "damaged UTF-16 text; save the file as UTF-8";
+            error_ = code == 0 ? ZERO_BYTES : "damaged UTF-16 text; save the file as UTF-8";
             break;
         }
         append_utf8(text, code);
         at += size;
     }
-    if (last && at < bytes.size() && trouble_.empty()) {
-        trouble_ = "the UTF-16 text ends in the middle of a character; save the file as UTF-8";
+    if (last && at < bytes.size() && error_.empty()) {
+        error_ = "the UTF-16 text ends in the middle of a character; save the file as UTF-8";
     }
     append_lines(text, out);
     return at;

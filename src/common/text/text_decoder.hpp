@@ -19,7 +19,7 @@ class TextDecoder {
 
     /// Returns why decoding failed and how to fix the file. line() returns the line number of the
     /// error.
-    [[nodiscard]] const std::string& trouble() const noexcept { return trouble_; }
+    [[nodiscard]] const std::string& error() const noexcept { return error_; }
     [[nodiscard]] size_t line() const noexcept { return line_; }
 
   private:
@@ -34,7 +34,7 @@ class TextDecoder {
     std::string rest_;  ///< Incomplete character left over from the previous call to feed().
     bool after_return_ = false;
     size_t line_ = 1;
-    std::string trouble_;
+    std::string error_;
 };
 
 }  // namespace otento::text

@@ -40,7 +40,7 @@ std::string too_large(const std::string& path, size_t bytes_max) {
 
 /// Returns why this type of file cannot be read, or an empty string if it can. Regular files, pipes
 /// (a shell's `<(command)`), terminals and /dev/null can be read.
-std::string_view why_no_file(int fd, const struct stat& status) noexcept {
+std::string_view unreadable_reason(int fd, const struct stat& status) noexcept {
     if (S_ISREG(status.st_mode) || S_ISFIFO(status.st_mode)) {
         return {};
     }
@@ -59,16 +59,16 @@ Result<void, Error> read_bytes(const std::string& path, size_t bytes_max, const 
     if (file.fd < 0 || ::fstat(file.fd, &status) != 0) {
         return Err(failed(path, "cannot open"));
     }
-    if (const auto why = why_no_file(file.fd, status); !why.empty()) {
+    if (const auto why = unreadable_reason(file.fd, status); !why.empty()) {
         return Err(Error{fmt::format("{} {}", path, why)});
     }
     if (S_ISREG(status.st_mode) && static_cast<uint64_t>(status.st_size) > bytes_max) {
         return Err(Error{too_large(path, bytes_max)});
     }
-    std::vector<char> piece(READ_BYTES);
+    std::vector<char> chunk(READ_BYTES);
     size_t total = 0;
     for (;;) {
-        const ssize_t n = ::read(file.fd, piece.data(), piece.size());
+        const ssize_t n = ::read(file.fd, chunk.data(), chunk.size());
         if (n < 0 && errno == EINTR) {
             continue;
         }
@@ -79,7 +79,7 @@ Result<void, Error> read_bytes(const std::string& path, size_t bytes_max, const 
         if (total > bytes_max) {
             return Err(Error{too_large(path, bytes_max)});
         }
-        if (n == 0 || !take(std::string_view(piece.data(), static_cast<size_t>(n)))) {
+        if (n == 0 || !take(std::string_view(chunk.data(), static_cast<size_t>(n)))) {
             return {};
         }
     }
@@ -91,8 +91,8 @@ Result<void, Error> read_text_chunks(const std::string& path, size_t bytes_max,
                                      const std::function<void(std::string_view)>& take) {
     TextDecoder decoder;
     std::string text;
-    const auto trouble = [&] {
-        return Err(Error{fmt::format("{}: line {}: {}", path, decoder.line(), decoder.trouble())});
+    const auto error = [&] {
+        return Err(Error{fmt::format("{}: line {}: {}", path, decoder.line(), decoder.error())});
     };
     bool good = true;
     TRY_VOID(read_bytes(path, bytes_max, [&](std::string_view bytes) {
@@ -103,7 +103,7 @@ Result<void, Error> read_text_chunks(const std::string& path, size_t bytes_max,
     }));
     text.clear();
     if (!good || !decoder.feed({}, true, text)) {
-        return trouble();
+        return error();
     }
     take(text);
     return {};
@@ -111,7 +111,7 @@ Result<void, Error> read_text_chunks(const std::string& path, size_t bytes_max,
 
 Result<std::string, Error> read_text_file(const std::string& path, size_t bytes_max) {
     std::string out;
-    TRY_VOID(read_text_chunks(path, bytes_max, [&](std::string_view piece) { out += piece; }));
+    TRY_VOID(read_text_chunks(path, bytes_max, [&](std::string_view chunk) { out += chunk; }));
     return out;
 }
 
@@ -133,7 +133,7 @@ Result<std::string, Error> decode_text(std::string_view bytes, std::string_view 
     TextDecoder decoder;
     std::string out;
     if (!decoder.feed(bytes, true, out)) {
-        return Err(Error{fmt::format("{}: line {}: {}", name, decoder.line(), decoder.trouble())});
+        return Err(Error{fmt::format("{}: line {}: {}", name, decoder.line(), decoder.error())});
     }
     return out;
 }

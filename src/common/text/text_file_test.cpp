@@ -53,7 +53,7 @@ TEST(TextFile, the_same_text_however_it_was_saved) {
     EXPECT_EQ(text_of("7"), "7");
 }
 
-TEST(TextFile, names_the_line_and_the_way_out_where_nobody_can_tell_the_encoding) {
+TEST(TextFile, an_unknown_encoding_is_reported_with_line_and_remedy) {
     EXPECT_EQ(text_of("a\nb\n\x93\xfa\x96\x7b"),  // Shift_JIS
               "error: f: line 3: invalid UTF-8 (byte 0x93): the file is in another encoding, such "
               "as Shift_JIS or Windows-1252, or is not a text file; save it as UTF-8");
@@ -66,7 +66,7 @@ TEST(TextFile, names_the_line_and_the_way_out_where_nobody_can_tell_the_encoding
               "error: f: line 1: damaged UTF-16 text; save the file as UTF-8");
 }
 
-TEST(TextFile, pieces_may_be_cut_anywhere) {
+TEST(TextFile, input_may_be_split_at_any_byte) {
     const std::string utf8 = "a\r\nb 会社 😀\r\r\nc\n\rend, long enough for a word of plain text";
     for (const std::string& bytes : {utf8, "\xef\xbb\xbf" + utf8, utf16(u"x\r\n会社 😀\r\ny")}) {
         const std::string whole = text_of(bytes);
@@ -81,7 +81,7 @@ TEST(TextFile, pieces_may_be_cut_anywhere) {
     }
 }
 
-TEST(TextFile, refuses_at_once_what_is_no_file_of_the_kind) {
+TEST(TextFile, rejects_directories_devices_and_oversized_files) {
     const testing::TemporaryFolder folder;
     const std::string path = folder.path() + "/f";
     EXPECT_EQ(read_text_file(folder.path()).error().message,

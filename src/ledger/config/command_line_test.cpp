@@ -84,7 +84,7 @@ TEST(CommandLine, switches_take_no_second_word) {
               "as in --flag=false");
 }
 
-TEST(CommandLine, later_flags_win_and_two_values_are_worth_a_word) {
+TEST(CommandLine, later_flags_win_and_conflicting_values_give_a_notice) {
     const auto line = parse_line("--rpcport 1 --http.port 2 --http --http --join a:1 --join b:2");
     ASSERT_TRUE(line);
     EXPECT_EQ(line->options.http.port, 2);
@@ -93,14 +93,14 @@ TEST(CommandLine, later_flags_win_and_two_values_are_worth_a_word) {
                                  "--http.port is given twice: using \"2\" and ignoring \"1\""});
 }
 
-TEST(CommandLine, a_port_that_no_browser_asks_is_worth_a_word) {
+TEST(CommandLine, a_port_that_browsers_block_gives_a_notice) {
     const auto line = parse_line("--http.port 10080 --ws.port 10081");
     ASSERT_TRUE(line);
     ASSERT_EQ(line->notices.size(), 1U);
     EXPECT_TRUE(line->notices[0].starts_with("--http.port 10080: browsers")) << line->notices[0];
 }
 
-TEST(CommandLine, secrets_are_repeated_by_no_message) {
+TEST(CommandLine, messages_never_contain_secrets) {
     const auto line = parse_line("--join-token first --join-token second");
     ASSERT_TRUE(line);
     EXPECT_EQ(line->options.join_token, "second");
@@ -181,7 +181,7 @@ TEST(CommandLine, words_of_windows_scripts_are_understood_wherever_they_stand) {
     EXPECT_TRUE(line->notices.empty());
 }
 
-TEST(CommandLine, an_empty_path_is_worth_a_word) {
+TEST(CommandLine, an_empty_path_gives_a_notice) {
     const auto line = parse_words({"--datadir", "", "--http.corsdomain", ""});
     ASSERT_TRUE(line) << line.error().message;
     EXPECT_EQ(line->notices,
@@ -215,7 +215,7 @@ TEST(CommandLine, flags_are_understood_as_documents_and_lists_write_them) {
               "the flags");
 }
 
-TEST(CommandLine, a_subcommand_stands_before_between_or_behind_flags) {
+TEST(CommandLine, a_subcommand_may_come_before_between_or_after_flags) {
     for (const char* text : {"import --rules q1818 --datadir D a b",
                              "--rules q1818 import a b "
                              "--datadir D",
@@ -234,7 +234,7 @@ TEST(CommandLine, a_subcommand_stands_before_between_or_behind_flags) {
     EXPECT_EQ(parse_command_line(endpoint, "attach")->command, find_subcommand("attach"));
 }
 
-TEST(CommandLine, a_flag_of_another_subcommand_says_whose_it_is) {
+TEST(CommandLine, a_flag_of_another_subcommand_names_that_subcommand) {
     EXPECT_EQ(line_error("--rules auto"),
               "unknown flag --rules for 'otento'; it belongs to 'otento import'");
     EXPECT_EQ(line_error("devnet --http"),
@@ -243,7 +243,7 @@ TEST(CommandLine, a_flag_of_another_subcommand_says_whose_it_is) {
     EXPECT_EQ(line_error("follow --polll 5"), "unknown flag --polll; did you mean --poll?");
 }
 
-TEST(CommandLine, members_of_a_development_cluster_have_whole_ports) {
+TEST(CommandLine, devnet_members_need_valid_ports) {
     const auto line = parse_line("devnet --dir no-such --node 127.0.0.1:1:2 --node [::1]:3:4");
     ASSERT_TRUE(line) << line.error().message;
     ASSERT_EQ(line->tool.members.size(), 2u);
@@ -266,7 +266,7 @@ TEST(CommandLine, members_of_a_development_cluster_have_whole_ports) {
               "invalid value \"127.0.0.1:5\" for --node: must be HOST:P2PPORT:RAFTPORT");
 }
 
-TEST(CommandLine, what_geth_does_by_a_subcommand_has_its_place_named) {
+TEST(CommandLine, unsupported_geth_subcommands_name_the_alternative) {
     EXPECT_EQ(
         line_error("dumpconfig"),
         "otento dumpconfig: not supported; --config can read a file written by 'geth dumpconfig'");
@@ -288,7 +288,7 @@ TEST(CommandLine, arguments_may_be_numbers_of_blocks_or_files) {
               (std::vector<std::string>{"a", "b,c"}));
 }
 
-TEST(CommandLine, help_and_version_are_heard_whatever_else_is_wrong_with_the_values) {
+TEST(CommandLine, help_and_version_work_despite_invalid_values) {
     EXPECT_TRUE(parse_line("import --help --rules")->help);
     EXPECT_TRUE(parse_line("--http.port x --multitenancy -h")->help);
     EXPECT_TRUE(parse_line("--version")->version);

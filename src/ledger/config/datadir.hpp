@@ -27,7 +27,7 @@ struct Datadir {
     [[nodiscard]] std::string journal() const { return geth() + "/transactions.journal"; }
     /// Returns the path of a file that exists while etcd orders the blocks. It holds what Raft
     /// needs to take over again.
-    [[nodiscard]] std::string ordered_elsewhere() const { return geth() + "/ordered-by-etcd"; }
+    [[nodiscard]] std::string ordered_by_etcd() const { return geth() + "/ordered-by-etcd"; }
     /// Returns the path of the file that records where the Raft log starts after a migration from
     /// etcd.
     [[nodiscard]] std::string raft_base() const { return geth() + "/raft-base"; }

@@ -22,7 +22,7 @@ TEST(Flags, every_flag_does_or_says_something_and_nobody_has_two_of_a_name) {
     std::map<std::string_view, bool> toggles;
     for (const Flag& flag : flags) {
         const bool is_toggle = flag.value.kind == cli::ValueKind::toggle;
-        EXPECT_TRUE(flag.value.store || !flag.notice.empty() || !flag.refusal.empty())
+        EXPECT_TRUE(flag.value.store || !flag.notice.empty() || !flag.rejection.empty())
             << flag.names.front();
         for (const auto name : flag.names) {
             EXPECT_EQ(find(flags, name)->value.kind == cli::ValueKind::toggle, is_toggle)
@@ -55,8 +55,8 @@ TEST(Flags, renamed_flags_work_under_both_names) {
                                          std::pair{"--members.gone", "--removed.refuse"}}) {
         const auto line = parse_command_line(std::vector<std::string>{failed, "2,5", reject});
         ASSERT_TRUE(line) << line.error().message;
-        EXPECT_EQ(line->options.members_gone, (std::vector<uint64_t>{2, 5})) << failed;
-        EXPECT_TRUE(line->options.removed_refuses) << reject;
+        EXPECT_EQ(line->options.members_failed, (std::vector<uint64_t>{2, 5})) << failed;
+        EXPECT_TRUE(line->options.removed_rejects) << reject;
         EXPECT_TRUE(line->notices.empty());
     }
     const std::string help = help_text(*find_subcommand(""));
@@ -69,8 +69,8 @@ TEST(Flags, renamed_flags_work_under_both_names_as_toml_keys) {
                                    "[members]\ngone = [2, 5]\n[removed]\nrefuse = true\n"}) {
         CommandLine line;
         ASSERT_TRUE(apply_toml(line, toml)) << toml;
-        EXPECT_EQ(line.options.members_gone, (std::vector<uint64_t>{2, 5})) << toml;
-        EXPECT_TRUE(line.options.removed_refuses) << toml;
+        EXPECT_EQ(line.options.members_failed, (std::vector<uint64_t>{2, 5})) << toml;
+        EXPECT_TRUE(line.options.removed_rejects) << toml;
     }
 }
 
@@ -89,11 +89,11 @@ TEST(Flags, help_has_every_subcommand_and_fits_a_terminal) {
     for (const cli::Command& command : program().commands) {
         const std::string help = help_text(command);
         EXPECT_TRUE(help.starts_with(
-            command.refusal.empty() || !command.arguments.empty() ? "usage: otento" : "otento"));
-        const bool leads_on = !command.refusal.empty() && !command.arguments.empty();
+            command.rejection.empty() || !command.arguments.empty() ? "usage: otento" : "otento"));
+        const bool leads_on = !command.rejection.empty() && !command.arguments.empty();
         if (!command.name.empty() && !leads_on) {
             EXPECT_EQ(all.find(fmt::format("\n  {} ", command.name)) != std::string::npos,
-                      command.refusal.empty())
+                      command.rejection.empty())
                 << command.name;
         }
         for (size_t at = 0; at < help.size();) {

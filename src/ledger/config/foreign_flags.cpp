@@ -16,8 +16,8 @@ void add_ignored(std::vector<Flag>& out, ValueKind kind, std::string_view notice
     out.push_back({.names = std::move(names), .value = kind, .notice = notice});
 }
 
-void add_refused(std::vector<Flag>& out, ValueKind kind, std::string_view why, Names names) {
-    out.push_back({.names = std::move(names), .value = kind, .refusal = why});
+void add_rejected(std::vector<Flag>& out, ValueKind kind, std::string_view why, Names names) {
+    out.push_back({.names = std::move(names), .value = kind, .rejection = why});
 }
 
 void add_network(std::vector<Flag>& out) {
@@ -211,30 +211,31 @@ void add_interfaces(std::vector<Flag>& out) {
 
 /// Adds the flags that are rejected because ignoring them would be unsafe.
 void add_dangerous(std::vector<Flag>& out) {
-    add_refused(out, ValueKind::toggle,
-                "Otento runs private networks only; initialise it with your own genesis file",
-                {"mainnet", "testnet", "rinkeby", "ropsten", "goerli", "sepolia", "holesky",
-                 "hoodi", "yolov2", "yolov3", "ottoman"});
-    add_refused(
+    add_rejected(out, ValueKind::toggle,
+                 "Otento runs private networks only; initialise it with your own genesis file",
+                 {"mainnet", "testnet", "rinkeby", "ropsten", "goerli", "sepolia", "holesky",
+                  "hoodi", "yolov2", "yolov3", "ottoman"});
+    add_rejected(
         out, ValueKind::toggle,
         "every chain needs a genesis file; 'otento devnet' creates one with keys and accounts",
         {"dev"});
-    add_refused(out, ValueKind::text,
-                "all nodes must take the fork schedule from the genesis file; set the fork's block "
-                "there and run 'otento init'",
-                {"override.istanbul", "override.berlin", "override.london"});
-    add_refused(out, ValueKind::toggle,
-                "Otento does not isolate tenants, so each tenant would see the data of the others",
-                {"multitenancy"});
-    add_refused(out, ValueKind::text,
-                "Otento does not load plugins, so any authentication or signing that they provide "
-                "would be missing",
-                {"plugins"});
-    add_refused(out, ValueKind::toggle,
-                "every node stores the full chain; start this node as a member or a learner",
-                {"qlight.client"});
-    add_refused(out, ValueKind::toggle, "a member of a Raft cluster runs until it is stopped",
-                {"exitwhensynced"});
+    add_rejected(
+        out, ValueKind::text,
+        "all nodes must take the fork schedule from the genesis file; set the fork's block "
+        "there and run 'otento init'",
+        {"override.istanbul", "override.berlin", "override.london"});
+    add_rejected(out, ValueKind::toggle,
+                 "Otento does not isolate tenants, so each tenant would see the data of the others",
+                 {"multitenancy"});
+    add_rejected(out, ValueKind::text,
+                 "Otento does not load plugins, so any authentication or signing that they provide "
+                 "would be missing",
+                 {"plugins"});
+    add_rejected(out, ValueKind::toggle,
+                 "every node stores the full chain; start this node as a member or a learner",
+                 {"qlight.client"});
+    add_rejected(out, ValueKind::toggle, "a member of a Raft cluster runs until it is stopped",
+                 {"exitwhensynced"});
 }
 
 }  // namespace

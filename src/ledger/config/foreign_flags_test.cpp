@@ -240,7 +240,7 @@ constexpr Example GOQUORUM[] = {
 };
 
 /// Flags that must be rejected because ignoring them would be unsafe.
-constexpr Example REFUSED[] = {
+constexpr Example REJECTED[] = {
     {"mainnet"},
     {"ropsten"},
     {"rinkeby"},
@@ -280,8 +280,8 @@ TEST(ForeignFlags, every_flag_of_goquorum_is_served_or_says_what_it_means_here) 
     }
 }
 
-TEST(ForeignFlags, what_must_not_be_ignored_is_refused_with_the_reason) {
-    for (const Example& example : REFUSED) {
+TEST(ForeignFlags, flags_that_are_unsafe_to_ignore_are_rejected_with_the_reason) {
+    for (const Example& example : REJECTED) {
         const auto line = parse_example(example);
         ASSERT_FALSE(line) << example.name;
         EXPECT_TRUE(

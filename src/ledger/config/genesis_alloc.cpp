@@ -32,7 +32,7 @@ Result<void, Error> GenesisAllocReader::read(const JsonInput& accounts) {
         Address address;
         size_t position;
         types::GenesisAccount account;
-        JsonInput place;
+        JsonInput source;
     };
     std::vector<Entry> entries;
     entries.reserve(accounts.size());
@@ -54,9 +54,9 @@ Result<void, Error> GenesisAllocReader::read(const JsonInput& accounts) {
     for (Entry& entry : entries) {
         const size_t before = accounts_.size();
         next = std::next(accounts_.insert_or_assign(next, entry.address, std::move(entry.account)));
-        if (accounts_.size() == before && !told_of_doubles_) {
-            told_of_doubles_ = true;
-            notices_.add(entry.place,
+        if (accounts_.size() == before && !warned_of_duplicate_) {
+            warned_of_duplicate_ = true;
+            notices_.add(entry.source,
                          "this address appears twice in alloc; the last entry is used");
         }
     }

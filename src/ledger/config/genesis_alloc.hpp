@@ -21,7 +21,7 @@ class GenesisAllocReader {
 
     GenesisNotices& notices_;
     std::map<Address, types::GenesisAccount> accounts_;
-    bool told_of_doubles_ = false;
+    bool warned_of_duplicate_ = false;
 };
 
 }  // namespace otento::config

@@ -29,10 +29,10 @@ Result<void, Error> validate_genesis(const types::Genesis& genesis, bool public_
         // GoQuorum based on geth 1.8.18 has Constantinople without Petersburg, so Petersburg is
         // optional. GoQuorum did not check the fork order up to 21.1, so old files may lack
         // Homestead and schedule EIP-155 at any block.
-        const bool free_place = classic && (fork.field == &types::ForkSchedule::homestead_block ||
-                                            fork.field == &types::ForkSchedule::eip155_block);
+        const bool any_order = classic && (fork.field == &types::ForkSchedule::homestead_block ||
+                                           fork.field == &types::ForkSchedule::eip155_block);
         const bool optional = fork.field == &types::ForkSchedule::petersburg_block;
-        if (free_place) {
+        if (any_order) {
             continue;
         }
         if (classic && at && (fork.by_time || fork.name == "london" || fork.name == "paris")) {

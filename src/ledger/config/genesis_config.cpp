@@ -21,7 +21,7 @@ constexpr uint64_t DEFAULT_CODE_SIZE = 24 * KIB;
 constexpr std::string_view CODE_SIZE_BOUNDS = "Genesis max code size must be between 24 and 128";
 
 /// Keys of `config` that other clients use and that Otento accepts without a warning.
-constexpr std::string_view KEYS_WITHOUT_MEANING[] = {
+constexpr std::string_view IGNORED_KEYS[] = {
     "eip150Hash",
     "muirGlacierBlock",
     "yoloV3Block",
@@ -55,7 +55,7 @@ bool is_blob_fork_time(std::string_view key) {
 }
 
 /// Returns true if `fork` comes after Berlin, the last fork that any GoQuorum version supports.
-bool is_behind_berlin(const ForkField& fork) noexcept {
+bool is_after_berlin(const ForkField& fork) noexcept {
     return fork.by_time || fork.name == "london" || fork.name == "paris";
 }
 
@@ -65,7 +65,7 @@ bool is(const JsonInput& member, std::string_view key) noexcept {
 
 /// Parses a block number or time. Rejects an empty string, which would otherwise mean 0 and
 /// activate a fork at genesis.
-Result<uint64_t, Error> height_of(const JsonInput& field) {
+Result<uint64_t, Error> activation_of(const JsonInput& field) {
     if (field.is_string() && field.text().empty()) {
         return Err(field.error("expected a number, got \"\""));
     }
@@ -99,7 +99,7 @@ Result<void, Error> GenesisConfigReader::read(const JsonInput& config) {
 Result<void, Error> GenesisConfigReader::read_field(const JsonInput& field) {
     if (is(field, "chainId")) {
         have_chain_id_ = true;
-        TRY(config_.chain_id, height_of(field));
+        TRY(config_.chain_id, activation_of(field));
         return {};
     }
     if (is(field, "otento")) {
@@ -113,8 +113,8 @@ Result<void, Error> GenesisConfigReader::read_field(const JsonInput& field) {
     }
     read_ethereum_field(field);
     TRY(const bool known, read_quorum_field(field));
-    if (!known && std::ranges::none_of(KEYS_WITHOUT_MEANING,
-                                       [&](std::string_view key) { return is(field, key); })) {
+    if (!known &&
+        std::ranges::none_of(IGNORED_KEYS, [&](std::string_view key) { return is(field, key); })) {
         notices_.add(field, "unknown key, ignored");
     }
     return {};
@@ -124,7 +124,7 @@ Result<void, Error> GenesisConfigReader::read_field(const JsonInput& field) {
 Result<bool, Error> GenesisConfigReader::read_schedule(const JsonInput& field) {
     for (const ForkField& fork : fork_fields()) {
         if (is(field, fork.key)) {
-            TRY(config_.forks.*fork.field, height_of(field));
+            TRY(config_.forks.*fork.field, activation_of(field));
             if (fork.by_time) {
                 times_[std::string(fork.name)] = *(config_.forks.*fork.field);
             }
@@ -133,7 +133,7 @@ Result<bool, Error> GenesisConfigReader::read_schedule(const JsonInput& field) {
     }
     if (is_blob_fork_time(field.key())) {
         const std::string_view key = field.key();
-        TRY(times_[lowered(key.substr(0, key.size() - 4))], height_of(field));
+        TRY(times_[lowered(key.substr(0, key.size() - 4))], activation_of(field));
     } else if (is(field, "terminalTotalDifficulty")) {
         TRY(const auto total, number_of(field));
         have_total_difficulty_ = true;
@@ -141,7 +141,7 @@ Result<bool, Error> GenesisConfigReader::read_schedule(const JsonInput& field) {
     } else if (is(field, "blobSchedule")) {
         TRY_VOID(read_blob_schedule(field));
     } else if (is(field, "daoForkBlock")) {
-        TRY(dao_fork_, height_of(field));
+        TRY(dao_fork_, activation_of(field));
     } else if (is(field, "daoForkSupport")) {
         TRY(dao_fork_supported_, boolean_of(field));
     } else if (is(field, "ewasmBlock")) {
@@ -152,7 +152,7 @@ Result<bool, Error> GenesisConfigReader::read_schedule(const JsonInput& field) {
     return true;
 }
 
-/// Reads `field` if it is one of the KEYS_WITHOUT_MEANING that matter on public Ethereum chains.
+/// Reads `field` if it is one of the IGNORED_KEYS that matter on public Ethereum chains.
 void GenesisConfigReader::read_ethereum_field(const JsonInput& field) {
     types::EthereumOptions& ethereum = config_.ethereum;
     if (std::ranges::any_of(BOMB_FORK_KEYS, [&](std::string_view key) { return is(field, key); })) {
@@ -183,13 +183,13 @@ Result<bool, Error> GenesisConfigReader::read_quorum_field(const JsonInput& fiel
     } else if (is(field, "maxCodeSize")) {
         TRY(config_.code_size_max, kib_of(field, CODE_SIZE_BOUNDS, 24));
     } else if (is(field, "maxCodeSizeChangeBlock")) {
-        TRY(code_size_change_, height_of(field));
+        TRY(code_size_change_, activation_of(field));
     } else if (is(field, "maxCodeSizeConfig")) {
         TRY_VOID(read_code_sizes(field));
     } else if (is(field, "enableGasPriceBlock")) {
-        TRY(config_.classic.gas_price_block, height_of(field));
+        TRY(config_.classic.gas_price_block, activation_of(field));
     } else if (is(field, "qip714Block")) {
-        TRY(config_.classic.permission_block, height_of(field));
+        TRY(config_.classic.permission_block, activation_of(field));
     } else if (is(field, "transitions")) {
         TRY_VOID(read_transitions(field));
     } else {
@@ -207,7 +207,7 @@ Result<void, Error> GenesisConfigReader::read_code_sizes(const JsonInput& list) 
         types::CodeSizeStep step{.bytes_max = DEFAULT_CODE_SIZE};
         for (const JsonInput member : entry) {
             if (is(member, "block")) {
-                TRY(step.block, height_of(member));
+                TRY(step.block, activation_of(member));
             } else if (is(member, "size")) {
                 TRY(step.bytes_max, kib_of(member, CODE_SIZE_BOUNDS, 24));
             }
@@ -231,7 +231,7 @@ Result<void, Error> GenesisConfigReader::read_transitions(const JsonInput& list)
         bool gas_price = false;
         for (const JsonInput member : entry) {
             if (is(member, "block")) {
-                TRY(block, height_of(member));
+                TRY(block, activation_of(member));
             } else if (is(member, "contractsizelimit")) {
                 TRY(code_size, kib_of(member, CODE_SIZE_BOUNDS, 24));
             } else if (is(member, "gasPriceEnabled")) {
@@ -275,15 +275,15 @@ Result<void, Error> GenesisConfigReader::read_blob_schedule(const JsonInput& sch
 Result<void, Error> GenesisConfigReader::read_otento(const JsonInput& otento) {
     TRY_VOID(otento.want(JsonKind::object));
     types::ClassicOptions& classic = config_.classic;
-    bool says_who_pays = false;
+    bool sets_gas_policy = false;
     for (const JsonInput field : otento) {
-        says_who_pays = says_who_pays || is(field, "freeGas") || is(field, "feeMarket");
+        sets_gas_policy = sets_gas_policy || is(field, "freeGas") || is(field, "feeMarket");
         if (is(field, "feeMarket")) {
             TRY(config_.fee_market, boolean_of(field));
         } else if (is(field, "freeGas")) {
             TRY(config_.free_gas, boolean_of(field));
         } else if (is(field, "transactionGasLimit")) {
-            TRY(config_.tx_gas_max, height_of(field));
+            TRY(config_.tx_gas_max, activation_of(field));
             if (config_.tx_gas_max < types::TX_GAS_MIN) {
                 return Err(field.error("must be at least 21000, the gas of a plain transfer"));
             }
@@ -291,7 +291,7 @@ Result<void, Error> GenesisConfigReader::read_otento(const JsonInput& otento) {
             TRY(auto rules, read_permissions(field));
             config_.permissions = std::make_shared<const types::PermissionRules>(std::move(rules));
         } else if (is(field, "switchBlock")) {
-            TRY(classic.switch_block, height_of(field));
+            TRY(classic.switch_block, activation_of(field));
             have_classic_ = true;
             if (classic.switch_block == 0) {
                 return Err(field.error("must be above 0; omit it for a new chain"));
@@ -300,7 +300,7 @@ Result<void, Error> GenesisConfigReader::read_otento(const JsonInput& otento) {
             have_classic_ = true;
             classic.upgrade_known = true;
             if (!field.is_null()) {
-                TRY(classic.upgrade_block, height_of(field));
+                TRY(classic.upgrade_block, activation_of(field));
             }
         } else if (is(field, "fork")) {
             TRY_VOID(field.want(JsonKind::string));
@@ -322,7 +322,7 @@ Result<void, Error> GenesisConfigReader::read_otento(const JsonInput& otento) {
                          "GoQuorum lists its contracts in permission-config.json"));
     }
     const bool has_own_blocks = !have_classic_ || classic.switch_block.has_value();
-    if (has_own_blocks && !says_who_pays) {
+    if (has_own_blocks && !sets_gas_policy) {
         notices_.add(otento, "accounts must pay for gas; set \"freeGas\": true to make gas free");
     }
     return {};
@@ -395,9 +395,9 @@ void GenesisConfigReader::settle_upgrade() {
 /// Drops London and later forks from a GoQuorum chain. GoQuorum's tools write them into Raft
 /// genesis files, but no GoQuorum version reads them
 /// (docs/reference/goquorum-blocks.md#fork-schedule).
-void GenesisConfigReader::forget_later_forks(const JsonInput& config) {
+void GenesisConfigReader::drop_later_forks(const JsonInput& config) {
     for (const ForkField& fork : fork_fields()) {
-        if (is_behind_berlin(fork) && config_.forks.*fork.field) {
+        if (is_after_berlin(fork) && config_.forks.*fork.field) {
             config_.forks.*fork.field = std::nullopt;
             times_.erase(std::string(fork.name));
             notices_.add(config.find(fork.key).value_or(config),
@@ -420,7 +420,7 @@ Result<void, Error> GenesisConfigReader::settle_classic(const JsonInput& config)
                        .value_or(config)
                        .error("the DAO fork's transfer of balances is not supported"));
     }
-    forget_later_forks(config);
+    drop_later_forks(config);
     settle_upgrade();
     if (config_.classic.switch_block) {
         const bool known = activate_all(config_.classic.switch_forks,

@@ -41,7 +41,7 @@ class GenesisConfigReader {
     [[nodiscard]] std::vector<types::BlobParams> blob_schedule() const;
     void settle_code_sizes();
     void settle_upgrade();
-    void forget_later_forks(const JsonInput& config);
+    void drop_later_forks(const JsonInput& config);
     Result<void, Error> settle_classic(const JsonInput& config);
 
     GenesisNotices& notices_;

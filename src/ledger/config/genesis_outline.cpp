@@ -11,8 +11,8 @@
 namespace otento::config {
 namespace {
 
-constexpr size_t PIECE_BYTES = 64 << 10;
-constexpr size_t BLOCK_BYTES = 16 * PIECE_BYTES;
+constexpr size_t CHUNK_BYTES = 64 << 10;
+constexpr size_t BLOCK_BYTES = 16 * CHUNK_BYTES;
 
 /// Computes a text's fingerprint incrementally. It hashes several chunks in parallel, so that a
 /// large genesis file does not slow down every start.
@@ -35,12 +35,12 @@ class DocumentDigest {
 
   private:
     void hash_block() {
-        std::vector<BytesView> pieces;
-        for (size_t at = 0; at < block_.size(); at += PIECE_BYTES) {
-            pieces.push_back(bytes_of(std::string_view(block_).substr(at, PIECE_BYTES)));
+        std::vector<BytesView> chunks;
+        for (size_t at = 0; at < block_.size(); at += CHUNK_BYTES) {
+            chunks.push_back(bytes_of(std::string_view(block_).substr(at, CHUNK_BYTES)));
         }
-        std::vector<Hash> hashes(pieces.size());
-        crypto::keccak256_many(pieces.data(), pieces.size(), hashes.data());
+        std::vector<Hash> hashes(chunks.size());
+        crypto::keccak256_many(chunks.data(), chunks.size(), hashes.data());
         for (const Hash& hash : hashes) {
             append(hashes_, hash);
         }

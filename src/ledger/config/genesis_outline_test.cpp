@@ -18,7 +18,7 @@ const std::string DOCUMENT = R"({
   "gasLimit": "0x2faf0800", "difficulty": "0x0"
 })";
 
-TEST(GenesisOutline, has_the_configuration_of_the_whole) {
+TEST(GenesisOutline, has_the_same_configuration_as_the_full_genesis) {
     const text::testing::TemporaryFolder folder;
     const std::string path = folder.path() + "/genesis.json";
     const auto whole = parse_genesis(DOCUMENT);

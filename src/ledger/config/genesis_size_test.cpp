@@ -21,7 +21,7 @@ std::string document(size_t wrong = ACCOUNTS) {
     return out + "}, \"timestamp\": \"0x7\"}\n";
 }
 
-TEST(GenesisSize, accounts_are_the_same_in_pieces) {
+TEST(GenesisSize, accounts_read_in_batches_are_unchanged) {
     const text::testing::TemporaryFolder folder;
     const std::string path = folder.path() + "/genesis.json";
     ASSERT_TRUE(text::write_text_file(path, document(), false));
@@ -57,7 +57,7 @@ TEST(GenesisSize, one_wrong_account_among_many_is_named) {
         << genesis.error().message;
 }
 
-TEST(GenesisSize, a_comma_between_accounts_is_neither_missing_nor_too_many) {
+TEST(GenesisSize, comma_errors_at_batch_boundaries_are_detected) {
     // Each account fills a batch, so every comma falls on a batch boundary.
     std::string good =
         "{\"config\": {\"chainId\": 5, \"otento\": {}}, \"gasLimit\": 1, \"alloc\": {";

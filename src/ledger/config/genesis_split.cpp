@@ -74,9 +74,9 @@ void GenesisSplitter::feed(std::string_view text) {
             case ']':
                 if (in_accounts_ && depth_ == ACCOUNTS_DEPTH) {
                     keep_until(i);
-                    hand_over();
+                    flush_accounts();
                     in_accounts_ = false;
-                    behind_comma_ = false;
+                    after_comma_ = false;
                     here_.offset = rest_.size();
                     seams_.push_back(here_);
                 }
@@ -87,11 +87,11 @@ void GenesisSplitter::feed(std::string_view text) {
                 if (in_accounts_ && depth_ == ACCOUNTS_DEPTH &&
                     accounts_.size() + i - kept >= ACCOUNTS_BYTES) {
                     keep_until(i);
-                    hand_over();
+                    flush_accounts();
                     here_.pass(",");
                     ++kept;
                     accounts_begin_ = here_;
-                    behind_comma_ = true;
+                    after_comma_ = true;
                 }
                 break;
             default:
@@ -110,9 +110,9 @@ void GenesisSplitter::keep(std::string_view text) {
     }
 }
 
-void GenesisSplitter::hand_over() {
+void GenesisSplitter::flush_accounts() {
     const bool blank = accounts_.find_first_not_of(" \t\r\n") == std::string::npos;
-    if (take_ && (!blank || behind_comma_)) {
+    if (take_ && (!blank || after_comma_)) {
         JsonOrigin::Seam begin = accounts_begin_;
         begin.offset = 0;
         JsonOrigin origin{.name = name_, .path = "alloc", .seams = {begin, begin}};

@@ -34,7 +34,7 @@ class GenesisSplitter {
   private:
     void in_string(char c);
     void keep(std::string_view text);
-    void hand_over();
+    void flush_accounts();
 
     const std::string name_;
     const TakeAccounts take_;
@@ -49,7 +49,7 @@ class GenesisSplitter {
     bool alloc_named_ = false;  ///< True if the next value belongs to the key `alloc`.
 
     bool in_accounts_ = false;
-    bool behind_comma_ = false;
+    bool after_comma_ = false;
     std::string accounts_;
     JsonOrigin::Seam accounts_begin_;
 };

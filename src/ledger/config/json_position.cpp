@@ -30,9 +30,9 @@ bool ends_token(char c) noexcept {
 
 /// Scans JSON text by the grammar of RFC 8259. Its methods return false when the scan stops at the
 /// target offset or at a syntax error.
-class Walk {
+class JsonScanner {
   public:
-    Walk(std::string_view text, size_t target) : text_(text), target_(target) {}
+    JsonScanner(std::string_view text, size_t target) : text_(text), target_(target) {}
 
     JsonPosition go() {
         skip_space();
@@ -48,7 +48,7 @@ class Walk {
                                                           describe_character(rest())));
             }
         }
-        return std::move(place_);
+        return std::move(position_);
     }
 
   private:
@@ -61,8 +61,8 @@ class Walk {
     }
 
     [[nodiscard]] bool wrong(size_t offset, std::string why) {
-        place_.offset = offset;
-        place_.fault = std::move(why);
+        position_.offset = offset;
+        position_.fault = std::move(why);
         return false;
     }
 
@@ -95,7 +95,7 @@ class Walk {
     bool value(size_t depth) {
         skip_space();
         if (at_ >= target_) {
-            place_.offset = at_;
+            position_.offset = at_;
             return false;
         }
         if (depth > JSON_DEPTH_MAX) {
@@ -249,7 +249,7 @@ class Walk {
             ++at_;
             return true;
         }
-        const size_t outer = place_.path.size();
+        const size_t outer = position_.path.size();
         while (true) {
             skip_space();
             if (peek() != '"') {
@@ -259,8 +259,8 @@ class Walk {
             if (!string()) {
                 return false;
             }
-            place_.path += outer == 0 ? "" : ".";
-            place_.path += text_.substr(begin, std::min(at_ - 1 - begin, NAME_BYTES_MAX));
+            position_.path += outer == 0 ? "" : ".";
+            position_.path += text_.substr(begin, std::min(at_ - 1 - begin, NAME_BYTES_MAX));
             skip_space();
             if (peek() != ':') {
                 return want("a colon");
@@ -273,7 +273,7 @@ class Walk {
             if (what == Next::stop) {
                 return false;
             }
-            place_.path.resize(outer);
+            position_.path.resize(outer);
             if (what == Next::closed) {
                 return true;
             }
@@ -287,9 +287,9 @@ class Walk {
             ++at_;
             return true;
         }
-        const size_t outer = place_.path.size();
+        const size_t outer = position_.path.size();
         for (size_t i = 0;; ++i) {
-            place_.path += outer == 0 ? fmt::format("entry {}", i + 1) : fmt::format("[{}]", i);
+            position_.path += outer == 0 ? fmt::format("entry {}", i + 1) : fmt::format("[{}]", i);
             if (!value(depth + 1)) {
                 return false;
             }
@@ -297,7 +297,7 @@ class Walk {
             if (what == Next::stop) {
                 return false;
             }
-            place_.path.resize(outer);
+            position_.path.resize(outer);
             if (what == Next::closed) {
                 return true;
             }
@@ -307,13 +307,13 @@ class Walk {
     std::string_view text_;
     size_t target_;
     size_t at_ = 0;
-    JsonPosition place_;
+    JsonPosition position_;
 };
 
 }  // namespace
 
 JsonPosition find_position(std::string_view text, size_t offset) {
-    return Walk(text, offset).go();
+    return JsonScanner(text, offset).go();
 }
 
 }  // namespace otento::config

@@ -185,7 +185,7 @@ void add_network(std::vector<Flag>& out, NodeOptions& o) {
              {toggle, o.permissioned},
              "Accept connections only from the nodes listed in permissioned-nodes.json"},
             {{"removed.reject", "removed.refuse"},
-             {toggle, o.removed_refuses},
+             {toggle, o.removed_rejects},
              "Reject all JSON-RPC requests, including reads, after this node is removed from the "
              "cluster"},
         });
@@ -256,7 +256,7 @@ void add_raft(std::vector<Flag>& out, CommandLine& line) {
              "Number of applied Raft log entries to keep so that lagging members can catch up from "
              "the log"},
             {{"members.failed", "members.gone"},
-             each(words, o.members_gone),
+             each(words, o.members_failed),
              "Raft IDs of members that have failed permanently, so that a start that needs every "
              "member does not wait for them; give every node the same list"},
             {{"skipblock"},
@@ -459,7 +459,7 @@ void add_ledger(std::vector<Flag>& out, NodeOptions& o) {
         });
 }
 
-void add_observation(std::vector<Flag>& out, CommandLine& line) {
+void add_logging(std::vector<Flag>& out, CommandLine& line) {
     NodeOptions& o = line.options;
     const auto set_metrics = [&line](std::string_view value) {
         bool wanted = true;
@@ -492,7 +492,7 @@ void add_node_flags(std::vector<Flag>& out, CommandLine& line) {
     add_rpc(out, line.options);
     add_operator_port(out, line.options.auth);
     add_ledger(out, line.options);
-    add_observation(out, line);
+    add_logging(out, line);
 }
 
 }  // namespace otento::config

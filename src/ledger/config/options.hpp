@@ -87,10 +87,10 @@ struct NodeOptions {
     std::string accept_join_token;  ///< Whoever brings it is added as a peer; empty: nobody is.
     std::string advertise_host;     ///< Name or address others reach this node by.
     uint64_t join_existing = 0;     ///< Raft ID given by the cluster we join; 0: initial cluster.
-    bool removed_refuses = false;   ///< A removed node answers no reads either.
+    bool removed_rejects = false;   ///< A removed node answers no reads either.
     uint64_t log_entries_kept = 10'000;  ///< Behind the state, for members that were away.
     std::vector<uint64_t>
-        members_gone;  ///< Raft ids nobody waits for where all members are needed.
+        members_failed;  ///< Raft ids nobody waits for where all members are needed.
     std::vector<std::string> skipped_blocks;  ///< Hashes of invalid committed blocks, in hex.
     uint64_t state_mb_per_second = 64;        ///< To members that fetch the state.
     uint64_t state_block_mb = 2;  ///< Newest blocks fetched before this node takes part.

@@ -104,7 +104,7 @@ Result<void, Error> read_fields(const JsonInput& value, PermissionRules& out) {
 
 }  // namespace
 
-bool names_an_organisation(std::string_view text) {
+bool is_organisation_name(std::string_view text) {
     return !text.empty() && std::ranges::all_of(text, [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
                c == '_' || c == '-';
@@ -119,7 +119,7 @@ Result<PermissionRules, Error> read_permissions(const JsonInput& value) {
     out.admin_role = "ADMIN";
     out.organisation_role = "ORGADMIN";
     TRY_VOID(read_fields(value, out));
-    if (!names_an_organisation(out.admin_organisation)) {
+    if (!is_organisation_name(out.admin_organisation)) {
         return Err(
             value.error("\"nwAdminOrg\" must be the name of the network administrators' "
                         "organisation, using only letters, digits, - and _"));
@@ -176,29 +176,29 @@ Result<PermissionRules, Error> load_permission_config(const std::string& path) {
     out.breadth = out.depth = 0;  // This file must set both limits, so there are no defaults.
     TRY_VOID(read_fields(root, out));
     // These messages are GoQuorum's, so that its users can search for them.
-    const auto refuse = [&](std::string_view what) {
+    const auto reject = [&](std::string_view what) {
         return Err(
             root.error(fmt::format("{} in permission-config.json. Network cannot boot up", what)));
     };
     if (const auto model = root.find("permissionModel"); model && !model->text().empty()) {
         if (model->text() != "v1" && model->text() != "v2") {
-            return refuse("invalid permissions model type passed");
+            return reject("invalid permissions model type passed");
         }
         out.model = model->text() == "v1" ? PermissionRules::Model::v1 : PermissionRules::Model::v2;
     } else {
         out.model = PermissionRules::Model::v1;  // GoQuorum had only this model before 21.1.
     }
     if (out.first_administrators.empty()) {
-        return refuse("no accounts given");
+        return reject("no accounts given");
     }
     if (out.breadth == 0 || out.depth == 0) {
-        return refuse("sub org breadth depth not passed");
+        return reject("sub org breadth depth not passed");
     }
     const auto is_missing = [&](const ContractField& field) {
         return (out.*field.address) == Address{};
     };
     if (std::ranges::any_of(CONTRACTS, is_missing)) {
-        return refuse("missing contract addresses");
+        return reject("missing contract addresses");
     }
     return out;
 }

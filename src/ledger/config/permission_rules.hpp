@@ -9,7 +9,7 @@
 namespace otento::config {
 
 /// Returns true if `text` is a valid organisation name: one or more letters, digits, - or _.
-[[nodiscard]] bool names_an_organisation(std::string_view text);
+[[nodiscard]] bool is_organisation_name(std::string_view text);
 
 /// Reads `config.otento.permissions` of a new chain. Otento deploys the contracts in block 0, so
 /// only the administrators are required. The optional `nodes` lists the enode URLs of the

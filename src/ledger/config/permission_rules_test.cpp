@@ -19,7 +19,7 @@ std::string genesis_with(const std::string& permissions) {
            permissions + R"(}}, "difficulty": "0x0", "gasLimit": "0xb2d05e00", "alloc": {}})";
 }
 
-TEST(PermissionRules, of_a_new_ledger_name_its_administrators) {
+TEST(PermissionRules, a_new_chain_names_its_administrators) {
     const auto genesis = parse_genesis(genesis_with(
         R"({"nwAdminOrg": "ACME", "accounts": ["0x00000000000000000000000000000000000000a1"], "nodes": [")" +
         NODE + R"("]})"));
@@ -35,7 +35,7 @@ TEST(PermissionRules, of_a_new_ledger_name_its_administrators) {
     EXPECT_EQ(*again->config.permissions, rules);
 }
 
-TEST(PermissionRules, of_a_new_ledger_must_not_lack_what_nobody_could_add) {
+TEST(PermissionRules, a_new_chain_needs_the_keys_that_cannot_be_added_later) {
     const auto refused = [](const std::string& permissions, std::string_view why) {
         const auto genesis = parse_genesis(genesis_with(permissions));
         ASSERT_FALSE(genesis);
@@ -89,7 +89,7 @@ TEST_F(PermissionConfig, is_read_as_goquorum_wrote_it) {
         << "the spelling of its manual";
 }
 
-TEST_F(PermissionConfig, is_refused_in_words_that_its_users_know) {
+TEST_F(PermissionConfig, is_rejected_with_goquorums_messages) {
     EXPECT_NE(load("accounts").error().message.find("no accounts given in permission-config.json"),
               std::string::npos);
     EXPECT_NE(load("subOrgDepth").error().message.find("sub org breadth depth not passed"),

@@ -12,14 +12,14 @@ namespace {
 constexpr uint32_t ELECTION_MIN_MS = 10;  // A busy machine can pause a thread for longer than this.
 constexpr uint32_t TIME_MAX_MS = 3'600'000;  // One hour; longer failovers are not useful.
 
-Err<Error> refuse(std::string text) {
+Err<Error> reject(std::string text) {
     return Err(Error{std::move(text)});
 }
 
 Result<void, Error> check(std::string_view flag, const std::optional<uint32_t>& ms,
                           uint32_t least_ms) {
     if (ms && (*ms < least_ms || *ms > TIME_MAX_MS)) {
-        return refuse(
+        return reject(
             fmt::format("invalid value \"{}\" for --{}: must be from {} to {} milliseconds", *ms,
                         flag, least_ms, TIME_MAX_MS));
     }
@@ -56,13 +56,13 @@ Result<void, Error> settle_raft_times(CommandLine& line) {
     out.heartbeat_ms =
         given.heartbeat_ms.value_or(std::min(out.heartbeat_ms, out.election_timeout_min_ms / 3));
     if (out.election_timeout_min_ms > out.election_timeout_max_ms) {
-        return refuse(
+        return reject(
             fmt::format("--raftelectionmin {} is above --raftelectionmax {}: the minimum election "
                         "timeout must not exceed the maximum",
                         out.election_timeout_min_ms, out.election_timeout_max_ms));
     }
     if (out.heartbeat_ms >= out.election_timeout_min_ms) {
-        return refuse(fmt::format(
+        return reject(fmt::format(
             "--raftheartbeat {} is not below the minimum election timeout of {} ms, so followers "
             "would replace every leader before its next heartbeat; set --raftelectionmin to {} or "
             "more",

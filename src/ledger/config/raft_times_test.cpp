@@ -21,7 +21,7 @@ std::string times_of(const std::string& flags) {
                 : line.error().message;
 }
 
-TEST(RaftTimes, one_alone_gives_the_others_values_that_fit) {
+TEST(RaftTimes, one_timeout_determines_the_others) {
     EXPECT_EQ(times_of(""), "150 300 50");
     EXPECT_EQ(times_of("--raftelectionmin 500"), "500 1000 50");
     EXPECT_EQ(times_of("--raftelectionmin 60"), "60 120 20");
@@ -32,7 +32,7 @@ TEST(RaftTimes, one_alone_gives_the_others_values_that_fit) {
     EXPECT_EQ(times_of("--raftheartbeat 10"), "150 300 10");
 }
 
-TEST(RaftTimes, nought_leaves_the_choice_to_the_program) {
+TEST(RaftTimes, zero_selects_the_default) {
     EXPECT_EQ(times_of("--raftheartbeat 0"), "150 300 50");
     EXPECT_EQ(times_of("--raftelectionmin 0 --raftelectionmax 100"), "50 100 16");
 }
@@ -44,7 +44,7 @@ TEST(RaftTimes, two_decide_the_third) {
               "2000 4000 200");
 }
 
-TEST(RaftTimes, what_no_cluster_can_run_with_is_refused_in_words) {
+TEST(RaftTimes, unworkable_timeouts_are_rejected_with_the_reason) {
     EXPECT_EQ(times_of("--raftelectionmin 9"),
               "invalid value \"9\" for --raftelectionmin: must be from 10 to 3600000 milliseconds");
     EXPECT_EQ(times_of("--raftelectionmax 4294967295"),

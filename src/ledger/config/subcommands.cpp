@@ -68,30 +68,33 @@ constexpr cli::Command COMMANDS[] = {
 
     {.name = "account",
      .arguments = "SUBCOMMAND",
-     .refusal = "needs a subcommand: account new, account list, account import or account update"},
+     .rejection =
+         "needs a subcommand: account new, account list, account import or account update"},
     {.name = "bench",
      .arguments = "SUBCOMMAND",
      .takes_program_flags = false,
-     .refusal = "needs a subcommand: bench evm, bench block or bench calibrate"},
+     .rejection = "needs a subcommand: bench evm, bench block or bench calibrate"},
     {.name = "console",
-     .refusal = "not supported; start the node, then run 'otento attach' in another terminal"},
+     .rejection = "not supported; start the node, then run 'otento attach' in another terminal"},
     {.name = "js",
-     .refusal = "not supported; run 'otento attach --preload FILE' on a running node"},
+     .rejection = "not supported; run 'otento attach --preload FILE' on a running node"},
     {.name = "wallet",
-     .refusal = "not supported; presale wallets cannot be read, but 'otento account import' "
-                "imports a private key"},
+     .rejection = "not supported; presale wallets cannot be read, but 'otento account import' "
+                  "imports a private key"},
     {.name = "dumpconfig",
-     .refusal = "not supported; --config can read a file written by 'geth dumpconfig'"},
+     .rejection = "not supported; --config can read a file written by 'geth dumpconfig'"},
     {.name = "dumpgenesis",
-     .refusal = "not supported; the genesis file is geth/genesis.json in the data directory"},
+     .rejection = "not supported; the genesis file is geth/genesis.json in the data directory"},
     {.name = "dump",
-     .refusal =
+     .rejection =
          "not supported; query a running node with eth_getBalance, eth_getCode or eth_getProof"},
     {.name = "removedb",
-     .refusal = "not supported; use a new data directory and let the node join the cluster again"},
-    {.name = "copydb", .refusal = "not supported; copy the data directory of the stopped node"},
-    {.name = "monitor", .refusal = "not supported; a running node serves /metrics for Prometheus"},
-    {.name = "license", .refusal = "not supported; the licence is Apache-2.0"},
+     .rejection =
+         "not supported; use a new data directory and let the node join the cluster again"},
+    {.name = "copydb", .rejection = "not supported; copy the data directory of the stopped node"},
+    {.name = "monitor",
+     .rejection = "not supported; a running node serves /metrics for Prometheus"},
+    {.name = "license", .rejection = "not supported; the licence is Apache-2.0"},
 };
 
 constexpr cli::Program PROGRAM{

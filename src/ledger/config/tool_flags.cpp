@@ -76,7 +76,7 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
     add({"genesis"}, {"fund"}, each(words, tool.funded),
         "Addresses of accounts that begin with a billion ether");
     add({"genesis", "devnet"}, {"organisation"},
-        {text, tool.organisation, names_an_organisation, "must be letters, digits, - and _"},
+        {text, tool.organisation, is_organisation_name, "must be letters, digits, - and _"},
         "Enables on-chain permissions, with this organisation as the network's administrator");
     add({"genesis"}, {"admin"}, each(words, tool.administrators),
         "Addresses of the network administrators for --organisation. Name at least three to "

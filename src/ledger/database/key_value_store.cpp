@@ -45,8 +45,8 @@ constexpr uint64_t OPEN_FILES_MAX = 512;
 // The store may use 1/N of the process's file descriptor limit.
 constexpr uint64_t OPEN_FILES_SHARE = 4;
 constexpr uint64_t OPEN_FILES_MIN = 32;
-constexpr uint64_t BYTES_PER_SYNC =
-    1 << 20;  // Spreads out write-back, so that a sync does not wait for a large burst.
+// Spreads out write-back, so that a sync does not wait for a large burst.
+constexpr uint64_t BYTES_PER_SYNC = 1 << 20;
 /// Number of attempts to take the lock. A killed process holds it until the kernel has finished
 /// cleaning up.
 constexpr int LOCK_TRIES = 50;

@@ -78,8 +78,8 @@ struct StoreOptions {
     uint64_t write_buffers_bytes = 32 << 20;
     uint64_t wal_bytes_max = 64 << 20;
     int background_jobs = 2;
-    bool merges =
-        true;  ///< Set it to false to disable compaction in a store that is opened only briefly.
+    /// Set it to false to disable compaction in a store that is opened only briefly.
+    bool merges = true;
     /// If true, no file is changed and commits are rejected. This can open the readable part of a
     /// damaged store.
     bool read_only = false;

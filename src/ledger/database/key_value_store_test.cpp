@@ -173,7 +173,7 @@ TEST_F(KeyValueStoreTest, keys_of_any_length_have_one_order_in_memory_and_in_fil
     }
 }
 
-TEST_F(KeyValueStoreTest, writers_whose_keys_lie_between_each_other_lose_none) {
+TEST_F(KeyValueStoreTest, writers_with_interleaved_keys_lose_none) {
     constexpr int WRITERS = 4;
     constexpr int KEYS = 40'000;
     const auto key = [](int i) { return std::to_string(100'000 + i); };
@@ -209,7 +209,7 @@ TEST_F(KeyValueStoreTest, an_uncached_read_takes_no_memory) {
     EXPECT_GT(store->statistics().memory_bytes, limit);
 }
 
-TEST_F(KeyValueStoreTest, multi_get_answers_in_the_order_asked) {
+TEST_F(KeyValueStoreTest, multi_get_returns_values_in_key_order_given) {
     const auto store = open();
     put(*store, STATE, "a", "1");
     put(*store, STATE, "c", "3");
@@ -235,14 +235,14 @@ TEST_F(KeyValueStoreTest, visits_values_without_a_copy) {
     EXPECT_FALSE(store->contains(BODIES, bytes_of("a")).value());
 }
 
-TEST_F(KeyValueStoreTest, says_locked_when_somebody_else_has_it) {
+TEST_F(KeyValueStoreTest, reports_locked_when_it_is_already_open) {
     const auto store = open();
     const auto second = KeyValueStore::open(options());
     ASSERT_FALSE(second);
     EXPECT_EQ(second.error().code, StoreError::locked) << second.error().text;
 }
 
-TEST_F(KeyValueStoreTest, waits_for_somebody_who_is_about_to_end) {
+TEST_F(KeyValueStoreTest, waits_briefly_for_the_lock_to_be_released) {
     auto first = open();
     std::jthread ending([&first] {
         std::this_thread::sleep_for(std::chrono::milliseconds(100));
@@ -363,14 +363,14 @@ TEST_F(KeyValueStoreTest, checkpoint_leaves_out_columns_with_their_files) {
 }
 
 /// Commits numbered values until a commit fails, and returns how many succeeded.
-int commit_until_refused(KeyValueStore& store, StoreError& refusal) {
+int commit_until_failure(KeyValueStore& store, StoreError& error) {
     const std::string large(500'000, 'x');
     for (int i = 0; i < 1000; ++i) {
         WriteBatch batch = store.batch();
         batch.put(STATE, bytes_of("last"), bytes_of(std::to_string(i)));
         batch.put(BODIES, bytes_of(std::to_string(i)), bytes_of(large));
         if (auto done = store.commit(batch); !done) {
-            refusal = done.error();
+            error = done.error();
             return i;
         }
     }
@@ -388,11 +388,11 @@ class BrokenDiskTest : public KeyValueStoreTest {
             EXPECT_EQ(store->failure(), nullptr);
             put(*store, STATE, "first", "1");
             fail();
-            StoreError refusal;
-            taken = commit_until_refused(*store, refusal);
+            StoreError error;
+            taken = commit_until_failure(*store, error);
             repair();
             ASSERT_GT(taken, 0);
-            EXPECT_EQ(refusal.code, code) << refusal.text;
+            EXPECT_EQ(error.code, code) << error.text;
             ASSERT_NE(store->failure(), nullptr);
             EXPECT_EQ(store->failure()->code, code);
             for (int i = 0; i < 20; ++i) {  // The failed write-ahead log must never be used again.
@@ -412,7 +412,7 @@ class BrokenDiskTest : public KeyValueStoreTest {
     }
 };
 
-TEST_F(BrokenDiskTest, after_a_failed_write_serves_reads_and_keeps_all_until_opened_anew) {
+TEST_F(BrokenDiskTest, after_a_failed_write_serves_reads_and_keeps_all_until_reopened) {
     rlimit before = {};
     ASSERT_EQ(::getrlimit(RLIMIT_FSIZE, &before), 0);
     std::signal(SIGXFSZ, SIG_IGN);
@@ -467,7 +467,7 @@ class FullDiskDeathTest : public BrokenDiskTest {
     }
 };
 
-TEST_F(FullDiskDeathTest, serves_reads_and_keeps_all_until_opened_anew) {
+TEST_F(FullDiskDeathTest, serves_reads_and_keeps_all_until_reopened) {
     GTEST_FLAG_SET(death_test_style, "threadsafe");
     int code = 0;
     EXPECT_EXIT(
@@ -488,7 +488,7 @@ TEST_F(KeyValueStoreTest, writes_no_log_of_its_own_beside_its_data) {
     EXPECT_FALSE(std::filesystem::exists(options().path + "/LOG"));
 }
 
-TEST_F(KeyValueStoreTest, tells_its_size) {
+TEST_F(KeyValueStoreTest, reports_its_size) {
     const auto store = open();
     put(*store, STATE, "a", std::string(100'000, 'x'));
     ASSERT_TRUE(store->flush());

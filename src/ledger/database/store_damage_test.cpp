@@ -59,7 +59,7 @@ class StoreDamageTest : public ::testing::Test {
     }
 };
 
-TEST_F(StoreDamageTest, a_record_that_cannot_be_read_is_no_absent_one) {
+TEST_F(StoreDamageTest, an_unreadable_record_is_not_reported_as_missing) {
     damage_first_bytes();
     const auto store = open();
     const auto read = store->get(FIRST, key(0));
@@ -79,7 +79,7 @@ TEST_F(StoreDamageTest, a_record_that_cannot_be_read_is_no_absent_one) {
     EXPECT_FALSE(store->verify());
 }
 
-TEST_F(StoreDamageTest, what_is_met_while_files_are_merged_is_told_by_a_commit) {
+TEST_F(StoreDamageTest, damage_found_by_a_compaction_is_reported_by_a_commit) {
     damage_first_bytes();
     const auto store = open();
     const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(120);
@@ -130,7 +130,7 @@ TEST_F(StoreDamageTest, what_is_left_can_be_read_without_a_change) {
     EXPECT_EQ(files(), before);
 }
 
-TEST_F(StoreDamageTest, a_whole_store_says_so) {
+TEST_F(StoreDamageTest, an_intact_store_passes_verification) {
     const auto store = open();
     EXPECT_TRUE(store->verify());
     store->report_damage(SECOND, key(1), "makes no sense");

@@ -20,10 +20,10 @@ class KeccakMemo {
         const uint256 first = uint256::load_be32(data.data());
         const uint256 last = uint256::load_be32(data.data() + data.size() - WORD);
         constexpr uint64_t GOLDEN_RATIO = 0x9e3779b97f4a7c15;
-        const uint64_t place =
-            (((first.low64() * GOLDEN_RATIO) + last.low64()) * GOLDEN_RATIO) >> (64 - PLACE_BITS);
-        const uint64_t bit = uint64_t{1} << place;
-        Entry& entry = entries_[place];
+        const uint64_t index =
+            (((first.low64() * GOLDEN_RATIO) + last.low64()) * GOLDEN_RATIO) >> (64 - INDEX_BITS);
+        const uint64_t bit = uint64_t{1} << index;
+        Entry& entry = entries_[index];
         if ((filled_ & bit) == 0 || entry.first != first || entry.last != last ||
             entry.size != data.size()) {
             filled_ |= bit;
@@ -37,7 +37,7 @@ class KeccakMemo {
 
   private:
     static constexpr size_t WORD = 32;
-    static constexpr unsigned PLACE_BITS = 5;
+    static constexpr unsigned INDEX_BITS = 5;
 
     struct Entry {
         uint256 first;
@@ -47,7 +47,7 @@ class KeccakMemo {
     };
 
     uint64_t filled_ = 0;  ///< Bit i is set if entry i is valid.
-    std::array<Entry, size_t{1} << PLACE_BITS> entries_;
+    std::array<Entry, size_t{1} << INDEX_BITS> entries_;
 };
 
 }  // namespace otento::evm

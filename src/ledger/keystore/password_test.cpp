@@ -62,7 +62,7 @@ TEST_F(PasswordTest, opens_keys_that_others_made_with_the_bytes_of_the_file) {
     }
 }
 
-TEST_F(PasswordTest, what_cannot_be_seen_in_the_file_is_told) {
+TEST_F(PasswordTest, invisible_mistakes_in_a_password_get_a_hint) {
     const auto refuse = [](std::string_view) {
         return Result<int, std::string>(Err(std::string(WRONG_PASSWORD)));
     };

@@ -113,7 +113,7 @@ TEST(Registry, reads_the_first_model) {
 
 /// A configuration may point to any contract, so the registry must cope with arbitrary storage
 /// contents.
-TEST(Registry, answers_whatever_lies_in_the_slots) {
+TEST(Registry, copes_with_arbitrary_storage_contents) {
     PermissionRules rules;
     const Address everything = uint256{1}.to_address();
     rules.organisations = rules.nodes = rules.roles = rules.accounts = rules.voters = everything;
@@ -130,7 +130,7 @@ TEST(Registry, answers_whatever_lies_in_the_slots) {
     EXPECT_EQ(acts_of(everything, rules, state), 0);
 }
 
-TEST(Rights, let_everybody_do_everything_until_somebody_is_entered) {
+TEST(Rights, permit_everything_until_the_first_account_is_registered) {
     const PermissionRules rules;
     const state::MemoryState state;
     EXPECT_EQ(acts_of(uint256{5}.to_address(), rules, state), 7);

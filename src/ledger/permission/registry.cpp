@@ -11,21 +11,21 @@ namespace {
 // The storage slots of the contracts' lists and index mappings, and the number of slots per list
 // element.
 constexpr uint64_t ORG_LIST = 4;
-constexpr uint64_t ORG_PLACES = 5;
+constexpr uint64_t ORG_INDEX = 5;
 constexpr uint64_t ORG_SIZE = 8;
 constexpr uint64_t ROLE_LIST = 1;
-constexpr uint64_t ROLE_PLACES = 2;
+constexpr uint64_t ROLE_INDEX = 2;
 constexpr uint64_t ROLE_SIZE = 4;
 constexpr uint64_t ACCOUNT_LIST = 1;
-constexpr uint64_t ACCOUNT_PLACES = 2;
+constexpr uint64_t ACCOUNT_INDEX = 2;
 constexpr uint64_t ACCOUNT_SIZE = 5;
 constexpr uint64_t NODE_LIST = 1;
-constexpr uint64_t NODE_PLACES = 3;  // Only v2 indexes nodes by key; v1 indexes them by URL.
+constexpr uint64_t NODE_INDEX = 3;  // Only v2 indexes nodes by key; v1 indexes them by URL.
 constexpr uint64_t NODE_SIZE_V1 = 3;
 constexpr uint64_t NODE_SIZE_V2 = 5;
 constexpr uint64_t VOTER_LIST = 1;
 
-constexpr uint64_t PARTS_MAX = 10'000;
+constexpr uint64_t SUB_ORGANISATIONS_MAX = 10'000;
 
 /// Returns boolean number `index` from a storage word that packs several.
 bool flag(const uint256& word, unsigned index) {
@@ -41,8 +41,8 @@ template <typename At>
 auto list(const Slots& slots, uint64_t at, At&& record) {
     std::vector<std::invoke_result_t<At&, const uint256&>> out;
     const uint64_t count = slots.number(at, Registry::RECORDS_MAX);
-    for (uint64_t place = 0; place < count; ++place) {
-        auto made = record(place);
+    for (uint64_t position = 0; position < count; ++position) {
+        auto made = record(position);
         if constexpr (requires { made.status; }) {
             if (made.status == 0) {
                 continue;  // The record was proposed and then withdrawn.
@@ -74,24 +74,25 @@ Registry::Registry(const PermissionRules& rules, const state::StateView& state)
 
 // --- Records by position
 
-Organisation Registry::organisation_at(const uint256& place) const {
-    const uint256 at = Slots::element(ORG_LIST, place, ORG_SIZE);
+Organisation Registry::organisation_at(const uint256& position) const {
+    const uint256 at = Slots::element(ORG_LIST, position, ORG_SIZE);
     Organisation out{.full_id = organisations_.text(at + 3),
                      .id = organisations_.text(at),
                      .parent = organisations_.text(at + 2),
-                     .whole = organisations_.text(at + 4),
+                     .ultimate_parent = organisations_.text(at + 4),
                      .level = organisations_.number(at + 6),
                      .status = organisations_.number(at + 1)};
-    const uint64_t parts = organisations_.number(at + 7, PARTS_MAX);
-    for (uint64_t i = 0; i < parts; ++i) {
+    const uint64_t sub_organisations = organisations_.number(at + 7, SUB_ORGANISATIONS_MAX);
+    for (uint64_t i = 0; i < sub_organisations; ++i) {
         const uint256 part = organisations_.word(Slots::element(at + 7, i, 1));
-        out.parts.push_back(organisations_.text(Slots::element(ORG_LIST, part, ORG_SIZE) + 3));
+        out.sub_organisations.push_back(
+            organisations_.text(Slots::element(ORG_LIST, part, ORG_SIZE) + 3));
     }
     return out;
 }
 
-Role Registry::role_at(const uint256& place) const {
-    const uint256 at = Slots::element(ROLE_LIST, place, ROLE_SIZE);
+Role Registry::role_at(const uint256& position) const {
+    const uint256 at = Slots::element(ROLE_LIST, position, ROLE_SIZE);
     const uint256 flags = roles_.word(at + 3);
     return {.id = roles_.text(at),
             .organisation = roles_.text(at + 1),
@@ -101,8 +102,8 @@ Role Registry::role_at(const uint256& place) const {
             .is_active = flag(flags, 2)};
 }
 
-Holder Registry::account_at(const uint256& place) const {
-    const uint256 at = Slots::element(ACCOUNT_LIST, place, ACCOUNT_SIZE);
+AccountRecord Registry::account_at(const uint256& position) const {
+    const uint256 at = Slots::element(ACCOUNT_LIST, position, ACCOUNT_SIZE);
     return {.address = accounts_.word(at).to_address(),
             .organisation = accounts_.text(at + 1),
             .role = accounts_.text(at + 2),
@@ -110,16 +111,16 @@ Holder Registry::account_at(const uint256& place) const {
             .is_admin = flag(accounts_.word(at + 4), 0)};
 }
 
-Node Registry::node_at(const uint256& place) const {
+Node Registry::node_at(const uint256& position) const {
     if (rules_.model == PermissionRules::Model::v1) {
-        const uint256 at = Slots::element(NODE_LIST, place, NODE_SIZE_V1);
+        const uint256 at = Slots::element(NODE_LIST, position, NODE_SIZE_V1);
         std::string url = nodes_.text(at);
         return {.key = key_in(url),
                 .url = url,
                 .organisation = nodes_.text(at + 1),
                 .status = nodes_.number(at + 2)};
     }
-    const uint256 at = Slots::element(NODE_LIST, place, NODE_SIZE_V2);
+    const uint256 at = Slots::element(NODE_LIST, position, NODE_SIZE_V2);
     const uint256 ports = nodes_.word(at + 2);
     std::string key = nodes_.text(at);
     const std::string host = nodes_.text(at + 1);
@@ -135,20 +136,20 @@ Node Registry::node_at(const uint256& place) const {
 
 std::vector<Organisation> Registry::organisations() const {
     return list(organisations_, ORG_LIST,
-                [this](const uint256& place) { return organisation_at(place); });
+                [this](const uint256& position) { return organisation_at(position); });
 }
 
 std::vector<Role> Registry::roles() const {
-    return list(roles_, ROLE_LIST, [this](const uint256& place) { return role_at(place); });
+    return list(roles_, ROLE_LIST, [this](const uint256& position) { return role_at(position); });
 }
 
-std::vector<Holder> Registry::accounts() const {
+std::vector<AccountRecord> Registry::accounts() const {
     return list(accounts_, ACCOUNT_LIST,
-                [this](const uint256& place) { return account_at(place); });
+                [this](const uint256& position) { return account_at(position); });
 }
 
 std::vector<Node> Registry::nodes() const {
-    return list(nodes_, NODE_LIST, [this](const uint256& place) { return node_at(place); });
+    return list(nodes_, NODE_LIST, [this](const uint256& position) { return node_at(position); });
 }
 
 Proposal Registry::proposal() const {
@@ -167,43 +168,43 @@ bool Registry::is_empty() const {
     return accounts_.word(ACCOUNT_LIST).is_zero();
 }
 
-std::optional<Holder> Registry::account(const Address& address) const {
-    const uint256 place =
-        accounts_.word(Slots::entry(ACCOUNT_PLACES, uint256::from(address).to_be()));
-    if (place.is_zero()) {
+std::optional<AccountRecord> Registry::account(const Address& address) const {
+    const uint256 position =
+        accounts_.word(Slots::entry(ACCOUNT_INDEX, uint256::from(address).to_be()));
+    if (position.is_zero()) {
         return std::nullopt;
     }
-    Holder out = account_at(place - 1);
+    AccountRecord out = account_at(position - 1);
     return out.status == 0 ? std::nullopt : std::optional(std::move(out));
 }
 
-uint256 Registry::place_of(const std::string& organisation) const {
-    return organisations_.word(Slots::entry(ORG_PLACES, crypto::keccak256(bytes_of(organisation))));
+uint256 Registry::position_of(const std::string& organisation) const {
+    return organisations_.word(Slots::entry(ORG_INDEX, crypto::keccak256(bytes_of(organisation))));
 }
 
-bool Registry::is_active(const std::string& organisation, std::string& whole) const {
+bool Registry::is_active(const std::string& organisation, std::string& ultimate_parent) const {
     constexpr uint64_t SUSPENSION_PROPOSED = 3;
-    const auto goes_on = [this](const uint256& at) {
+    const auto is_operating = [this](const uint256& at) {
         const uint64_t status = organisations_.number(at + 1);
         return status == APPROVED || status == SUSPENSION_PROPOSED;
     };
-    const uint256 place = place_of(organisation);
-    const uint256 at = Slots::element(ORG_LIST, place - 1, ORG_SIZE);
-    if (place.is_zero() || !goes_on(at)) {
+    const uint256 position = position_of(organisation);
+    const uint256 at = Slots::element(ORG_LIST, position - 1, ORG_SIZE);
+    if (position.is_zero() || !is_operating(at)) {
         return false;
     }
-    whole = organisations_.text(at + 4);
-    const uint256 above = whole == organisation ? place : place_of(whole);
-    return !above.is_zero() && goes_on(Slots::element(ORG_LIST, above - 1, ORG_SIZE));
+    ultimate_parent = organisations_.text(at + 4);
+    const uint256 above = ultimate_parent == organisation ? position : position_of(ultimate_parent);
+    return !above.is_zero() && is_operating(Slots::element(ORG_LIST, above - 1, ORG_SIZE));
 }
 
 std::optional<Role> Registry::role(const std::string& name, const std::string& organisation,
-                                   const std::string& whole) const {
-    for (const std::string& of : {organisation, whole}) {
+                                   const std::string& ultimate_parent) const {
+    for (const std::string& of : {organisation, ultimate_parent}) {
         const Hash key = crypto::keccak256(encode_arguments({name, of}));
-        const uint256 place = roles_.word(Slots::entry(ROLE_PLACES, key));
-        if (!place.is_zero()) {
-            Role found = role_at(place - 1);
+        const uint256 position = roles_.word(Slots::entry(ROLE_INDEX, key));
+        if (!position.is_zero()) {
+            Role found = role_at(position - 1);
             if (found.is_active) {
                 return found;
             }
@@ -222,9 +223,9 @@ bool Registry::is_approved_node(std::string_view key) const {
         return false;
     }
     const Hash name = crypto::keccak256(encode_arguments({std::string(key)}));
-    const uint256 place = nodes_.word(Slots::entry(NODE_PLACES, name));
-    return !place.is_zero() &&
-           nodes_.number(Slots::element(NODE_LIST, place - 1, NODE_SIZE_V2) + 4) == APPROVED;
+    const uint256 position = nodes_.word(Slots::entry(NODE_INDEX, name));
+    return !position.is_zero() &&
+           nodes_.number(Slots::element(NODE_LIST, position - 1, NODE_SIZE_V2) + 4) == APPROVED;
 }
 
 }  // namespace otento::permission

@@ -19,10 +19,11 @@ struct Organisation {
     std::string full_id;  ///< The dotted path, such as "ACME.SALES" for a sub-organisation.
     std::string id;
     std::string parent;
-    std::string whole;  ///< The top-level organisation that contains this one, or this one itself.
+    /// The top-level organisation that contains this one, or this one itself.
+    std::string ultimate_parent;
     uint64_t level = 0;
     uint64_t status = 0;
-    std::vector<std::string> parts{};
+    std::vector<std::string> sub_organisations{};
 };
 
 struct Role {
@@ -34,7 +35,7 @@ struct Role {
     bool is_active = false;
 };
 
-struct Holder {
+struct AccountRecord {
     Address address;
     std::string organisation;
     std::string role;
@@ -72,7 +73,7 @@ class Registry {
 
     [[nodiscard]] std::vector<Organisation> organisations() const;
     [[nodiscard]] std::vector<Role> roles() const;
-    [[nodiscard]] std::vector<Holder> accounts() const;
+    [[nodiscard]] std::vector<AccountRecord> accounts() const;
     [[nodiscard]] std::vector<Node> nodes() const;
     [[nodiscard]] Proposal proposal() const;
 
@@ -80,25 +81,26 @@ class Registry {
     /// not been added.
     [[nodiscard]] bool is_empty() const;
     /// Returns the record of the account at `address`, or nothing if it has none.
-    [[nodiscard]] std::optional<Holder> account(const Address& address) const;
+    [[nodiscard]] std::optional<AccountRecord> account(const Address& address) const;
     /// Returns true if `organisation` and its top-level organisation are both approved and not
     /// suspended. In that case, stores the top-level organisation's name in `ultimate_parent`.
-    [[nodiscard]] bool is_active(const std::string& organisation, std::string& whole) const;
+    [[nodiscard]] bool is_active(const std::string& organisation,
+                                 std::string& ultimate_parent) const;
     /// Returns the active role `name` of `organisation`, or else that of its top-level organisation
     /// `ultimate_parent`. Returns nothing if neither has it.
     [[nodiscard]] std::optional<Role> role(const std::string& name, const std::string& organisation,
-                                           const std::string& whole) const;
+                                           const std::string& ultimate_parent) const;
     /// Returns true if the node with this public key currently has the status "approved".
     [[nodiscard]] bool is_approved_node(std::string_view key) const;
 
   private:
-    [[nodiscard]] Organisation organisation_at(const uint256& place) const;
-    [[nodiscard]] Role role_at(const uint256& place) const;
-    [[nodiscard]] Holder account_at(const uint256& place) const;
-    [[nodiscard]] Node node_at(const uint256& place) const;
+    [[nodiscard]] Organisation organisation_at(const uint256& position) const;
+    [[nodiscard]] Role role_at(const uint256& position) const;
+    [[nodiscard]] AccountRecord account_at(const uint256& position) const;
+    [[nodiscard]] Node node_at(const uint256& position) const;
     /// Returns the organisation's position in the contract's list, counting from 1, or 0 if it does
     /// not exist.
-    [[nodiscard]] uint256 place_of(const std::string& organisation) const;
+    [[nodiscard]] uint256 position_of(const std::string& organisation) const;
 
     const PermissionRules& rules_;
     const Slots organisations_;

@@ -38,14 +38,14 @@ namespace {
 /// Returns the actions that the role `name` permits in `organisation`, as a bit mask of Act.
 uint8_t acts_in(const Registry& registry, const PermissionRules& rules,
                 const std::string& organisation, const std::string& name) {
-    std::string whole;
-    if (!registry.is_active(organisation, whole)) {
+    std::string ultimate_parent;
+    if (!registry.is_active(organisation, ultimate_parent)) {
         return 0;
     }
     if (name == rules.admin_role || name == rules.organisation_role) {
         return ALL;
     }
-    const auto role = registry.role(name, organisation, whole);
+    const auto role = registry.role(name, organisation, ultimate_parent);
     if (!role) {
         return 0;
     }
@@ -64,16 +64,16 @@ uint8_t acts_of(const Address& account, const PermissionRules& rules,
 uint8_t acts_of(const Address& account, const PermissionRules& rules, const state::StateView& state,
                 RightsByRole& known) {
     const Registry registry(rules, state);
-    const auto holder = registry.account(account);
-    if (!holder) {
+    const auto record = registry.account(account);
+    if (!record) {
         return registry.is_empty() ? ALL : 0;
     }
-    if (holder->status != APPROVED) {
+    if (record->status != APPROVED) {
         return 0;
     }
-    auto [entry, is_new] = known.try_emplace({holder->organisation, holder->role});
+    auto [entry, is_new] = known.try_emplace({record->organisation, record->role});
     if (is_new) {
-        entry->second = acts_in(registry, rules, holder->organisation, holder->role);
+        entry->second = acts_in(registry, rules, record->organisation, record->role);
     }
     return entry->second;
 }

@@ -20,9 +20,9 @@ constexpr uint64_t GAS = 100'000'000;  // Gas limit of each setup call. No accou
 
 /// An in-memory state that holds only the permission contracts, as their constructors would leave
 /// them, on which the setup calls run.
-class Room {
+class SetupState {
   public:
-    explicit Room(const PermissionRules& rules) : rules_(rules) {
+    explicit SetupState(const PermissionRules& rules) : rules_(rules) {
         const Address& above = rules.upgradable;
         put("PermissionsUpgradable", above, {Address{}, rules.implementation, rules.facade});
         put("PermissionsInterface", rules.facade, {rules.implementation, above});
@@ -88,19 +88,20 @@ Result<void, std::string> write_contracts(types::Genesis& genesis) {
         there != genesis.alloc.end() && !there->second.code.empty()) {
         return {};
     }
-    Room room(rules);
-    TRY_VOID(room.call("setPolicy(string,string,string)",
-                       {rules.admin_organisation, rules.admin_role, rules.organisation_role}));
-    TRY_VOID(room.call("init(uint256,uint256)", {uint256{rules.breadth}, uint256{rules.depth}}));
+    SetupState setup(rules);
+    TRY_VOID(setup.call("setPolicy(string,string,string)",
+                        {rules.admin_organisation, rules.admin_role, rules.organisation_role}));
+    TRY_VOID(setup.call("init(uint256,uint256)", {uint256{rules.breadth}, uint256{rules.depth}}));
     for (const PermissionRules::FirstNode& node : rules.first_nodes) {
-        TRY_VOID(room.call("addAdminNode(string,string,uint16,uint16)",
-                           {node.key, node.host, uint256{node.p2p_port}, uint256{node.raft_port}}));
+        TRY_VOID(
+            setup.call("addAdminNode(string,string,uint16,uint16)",
+                       {node.key, node.host, uint256{node.p2p_port}, uint256{node.raft_port}}));
     }
     for (const Address& account : rules.first_administrators) {
-        TRY_VOID(room.call("addAdminAccount(address)", {uint256::from(account)}));
+        TRY_VOID(setup.call("addAdminAccount(address)", {uint256::from(account)}));
     }
-    TRY_VOID(room.call("updateNetworkBootStatus()", {}));
-    for (const auto& [address, account] : room.world().accounts()) {
+    TRY_VOID(setup.call("updateNetworkBootStatus()", {}));
+    for (const auto& [address, account] : setup.world().accounts()) {
         if (account.code->empty()) {
             continue;  // Skip the account that made the setup calls.
         }

@@ -109,7 +109,7 @@ TEST_F(PermissionGenesis, gives_each_access_what_it_allows) {
     expect(7, CALL | DEPLOY);
 }
 
-TEST_F(PermissionGenesis, stops_a_suspended_organisation_with_its_parts) {
+TEST_F(PermissionGenesis, stops_a_suspended_organisation_and_its_sub_organisations) {
     ASSERT_EQ(add_org(account(1), "SUN", '2', 20), "");
     approve_org(account(1), "SUN", '2', 20);
     approve_org(account(2), "SUN", '2', 20);

@@ -175,13 +175,13 @@ void BaseState::set_number(uint64_t number) noexcept {
 void BaseState::adopt(LayerPtr layer) {
     const LayerData& data = layer->data();
     for (size_t i = 0; i < data.accounts.size(); ++i) {
-        accounts_.look_ahead(i, data.accounts.size(),
-                             [&](size_t at) { return data.accounts[at].address; });
+        accounts_.prefetch_ahead(i, data.accounts.size(),
+                                 [&](size_t at) { return data.accounts[at].address; });
         const AccountChange& change = data.accounts[i];
         put_account(change.address, change.record);
         const auto key_at = [&](size_t at) { return SlotKey{change.area, change.slots[at].key}; };
         for (size_t k = 0; k < change.slots.size(); ++k) {
-            slots_.look_ahead(k, change.slots.size(), key_at);
+            slots_.prefetch_ahead(k, change.slots.size(), key_at);
             slots_.put(key_at(k), change.slots[k].value);
         }
     }

@@ -23,7 +23,7 @@ class ClockCache {
     /// Prefetches memory for a caller that looks up key_at(0) … key_at(count - 1) in order and is
     /// now at `i`. It prefetches the index slot of a distant key and the entry of a nearer one.
     template <typename KeyAt>
-    [[gnu::always_inline]] void look_ahead(size_t i, size_t count, KeyAt key_at) {
+    [[gnu::always_inline]] void prefetch_ahead(size_t i, size_t count, KeyAt key_at) {
         constexpr size_t STEPS = 6;
         if (i + 2 * STEPS >= count) {
             return;

@@ -41,7 +41,7 @@ TEST(ClockCache, gives_the_newest_value_or_none_and_uses_its_whole_budget) {
     }
 }
 
-TEST(ClockCache, what_is_asked_for_outlives_what_passes_through) {
+TEST(ClockCache, entries_that_are_read_outlive_those_that_are_not) {
     SmallCache cache(bytes_of_entries(10));
     cache.put(0, 7);
     for (uint64_t key = 1; key < 200; ++key) {

@@ -27,8 +27,8 @@ struct Entry {
 }
 
 /// The changes lie all over memory: asks for the one that is due a few steps from `i`.
-[[gnu::always_inline]] inline void look_ahead(const std::vector<Entry>& entries,
-                                              size_t i) noexcept {
+[[gnu::always_inline]] inline void prefetch_ahead(const std::vector<Entry>& entries,
+                                                  size_t i) noexcept {
     constexpr size_t STEPS = 8;
     constexpr size_t CACHE_LINE = 64;
     const Entry& due = entries[std::min(i + STEPS, entries.size() - 1)];
@@ -94,7 +94,7 @@ class FlatWriter {
     void write_accounts(bool history) {
         Bytes record;
         for (size_t i = 0; i < accounts_.size(); ++i) {
-            look_ahead(accounts_, i);
+            prefetch_ahead(accounts_, i);
             const AccountChange& change = *accounts_[i].account;
             if (history) {
                 append_optional(record, change.previous);
@@ -109,7 +109,7 @@ class FlatWriter {
 
     void write_slots(bool history) {
         for (size_t i = 0; i < slots_.size(); ++i) {
-            look_ahead(slots_, i);
+            prefetch_ahead(slots_, i);
             const Hash& area = slots_[i].account->area;
             const SlotChange& slot = *slots_[i].slot;
             if (history) {

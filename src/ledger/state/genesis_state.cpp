@@ -195,7 +195,7 @@ Hash genesis_root(const types::Genesis& genesis) {
     trie::StackTrie leaves;
     Bytes value;
     for (const auto& [key, address, account] : accounts_of(genesis)) {
-        Account whole = account_of(*account);
+        Account full = account_of(*account);
         if (!account->storage.empty()) {
             trie::StackTrie slots;
             for (const auto& [slot, name, word] : slots_of(*account)) {
@@ -203,10 +203,10 @@ Hash genesis_root(const types::Genesis& genesis) {
                 append_slot_rlp(value, *word);
                 slots.add(slot, value);
             }
-            whole.storage_root = slots.root();
+            full.storage_root = slots.root();
         }
         value.clear();
-        append_account_rlp(value, whole);
+        append_account_rlp(value, full);
         leaves.add(key, value);
     }
     return leaves.root();

@@ -52,14 +52,14 @@ void drop_failed_logs(CallFrame& frame, bool parent_failed) {
 void CallRecorder::begin() {
     // Create the root frame here and not in on_enter(), because a transaction may execute nothing,
     // as GoQuorum's private transactions do.
-    const types::Transaction& tx = scene_.tx;
+    const types::Transaction& tx = trace_.tx;
     Open& root = open_.emplace_back();
     root.frame.op = tx.to ? evm::OP_CALL : evm::OP_CREATE;
-    root.frame.from = scene_.from;
+    root.frame.from = trace_.from;
     root.frame.to = tx.to;
     root.frame.value = tx.value;
     root.frame.gas = tx.gas_limit;
-    if (scene_.guard.take(FRAME_BYTES + 2 * tx.data.size())) {
+    if (trace_.guard.take(FRAME_BYTES + 2 * tx.data.size())) {
         root.frame.input = tx.data;
     }
 }
@@ -73,7 +73,7 @@ void CallRecorder::end(const TxResult& result) {
 }
 
 void CallRecorder::on_fault(const evm::TraceStep& step, Status status) {
-    fault_ = fault_text(step, status, scene_.rules.fork());
+    fault_ = fault_text(step, status, trace_.rules.fork());
 }
 
 void CallRecorder::on_enter(const evm::TraceEnter& frame) {
@@ -86,7 +86,7 @@ void CallRecorder::on_enter(const evm::TraceEnter& frame) {
         root.is_precompile = frame.is_precompile;
         return;
     }
-    if (options_.top_only || !scene_.guard.take(FRAME_BYTES + 2 * frame.input.size())) {
+    if (options_.top_only || !trace_.guard.take(FRAME_BYTES + 2 * frame.input.size())) {
         return;
     }
     const Address caller = open_.back().account;
@@ -126,7 +126,7 @@ void CallRecorder::finish(Open& open, const evm::TraceExit& exit) {
     CallFrame& frame = open.frame;
     frame.gas_used = exit.gas_used;
     const bool reverted = exit.status == Status::revert;
-    if ((reverted || exit.status == Status::success) && scene_.guard.take(2 * exit.output.size())) {
+    if ((reverted || exit.status == Status::success) && trace_.guard.take(2 * exit.output.size())) {
         frame.output = to_bytes(exit.output);
     }
     if (exit.status == Status::success) {
@@ -157,7 +157,7 @@ std::string CallRecorder::failure_of(const Open& open, Status status) {
 
 void CallRecorder::on_self_destruct(const Address& account, const Address& beneficiary,
                                     const uint256& balance, int /*depth*/) {
-    if (options_.top_only || !scene_.guard.take(FRAME_BYTES)) {
+    if (options_.top_only || !trace_.guard.take(FRAME_BYTES)) {
         return;
     }
     CallFrame& frame = open_.back().frame.calls.emplace_back();
@@ -170,15 +170,15 @@ void CallRecorder::on_self_destruct(const Address& account, const Address& benef
 void CallRecorder::on_log(const Address& address, std::span<const Hash> topics, BytesView data,
                           int depth) {
     if (!options_.logs || (options_.top_only && depth > 0) ||
-        !scene_.guard.take(FRAME_BYTES + 2 * data.size())) {
+        !trace_.guard.take(FRAME_BYTES + 2 * data.size())) {
         return;
     }
-    const uint64_t first = scene_.place != nullptr ? scene_.place->first_log_index : 0;
+    const uint64_t first = trace_.position != nullptr ? trace_.position->first_log_index : 0;
     CallFrame& frame = open_.back().frame;
     frame.logs.push_back({.address = address,
                           .topics = {topics.begin(), topics.end()},
                           .data = to_bytes(data),
-                          .index = first + scene_.state.logs().size(),
+                          .index = first + trace_.state.logs().size(),
                           .position = frame.calls.size()});
 }
 

@@ -40,8 +40,8 @@ struct CallRecorderOptions {
 
 class CallRecorder : public Tracer {
   public:
-    CallRecorder(const Scene& scene, const CallRecorderOptions& options)
-        : scene_(scene), options_(options) {}
+    CallRecorder(const TraceContext& trace, const CallRecorderOptions& options)
+        : trace_(trace), options_(options) {}
 
     void begin() override;
     void end(const TxResult& result) override;
@@ -54,7 +54,7 @@ class CallRecorder : public Tracer {
                 int depth) override;
 
   protected:
-    [[nodiscard]] const Scene& scene() const noexcept { return scene_; }
+    [[nodiscard]] const TraceContext& trace() const noexcept { return trace_; }
     /// Returns the transaction's top-level frame, which is complete after end().
     [[nodiscard]] const CallFrame& root() const noexcept { return open_.front().frame; }
 
@@ -69,7 +69,7 @@ class CallRecorder : public Tracer {
     void finish(Open& open, const evm::TraceExit& exit);
     [[nodiscard]] std::string failure_of(const Open& open, evm::Status status);
 
-    const Scene& scene_;
+    const TraceContext& trace_;
     const CallRecorderOptions options_;
     std::vector<Open> open_;  ///< The call stack, outermost frame first.
     std::string fault_;  ///< Error message of the opcode that has just failed; empty if none has.

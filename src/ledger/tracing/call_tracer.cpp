@@ -72,8 +72,8 @@ MadeFactory call_tracer(const Options& options) {
     CallRecorderOptions chosen;
     TRY(chosen.top_only, read_switch(options, "onlyTopCall"));
     TRY(chosen.logs, read_switch(options, "withLog"));
-    return Factory([chosen](const Scene& scene) -> std::unique_ptr<Tracer> {
-        return std::make_unique<CallTracer>(scene, chosen);
+    return Factory([chosen](const TraceContext& trace) -> std::unique_ptr<Tracer> {
+        return std::make_unique<CallTracer>(trace, chosen);
     });
 }
 

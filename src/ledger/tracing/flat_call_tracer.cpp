@@ -86,9 +86,9 @@ void write_result(Writer& out, const CallFrame& frame, bool creates) {
 }
 
 /// Writes the selected hash of `position`, or null for a traced call, which is not in a block.
-void write_hash(Writer& out, const TxPlace* place, Hash TxPlace::* hash) {
-    if (place != nullptr) {
-        out.data(place->*hash);
+void write_hash(Writer& out, const TxPosition* position, Hash TxPosition::* hash) {
+    if (position != nullptr) {
+        out.data(position->*hash);
     } else {
         out.null();
     }
@@ -96,8 +96,9 @@ void write_hash(Writer& out, const TxPlace* place, Hash TxPlace::* hash) {
 
 class FlatCallTracer final : public CallRecorder {
   public:
-    FlatCallTracer(const Scene& scene, const CallRecorderOptions& options, bool parity_errors)
-        : CallRecorder(scene, options), parity_errors_(parity_errors) {}
+    FlatCallTracer(const TraceContext& trace, const CallRecorderOptions& options,
+                   bool parity_errors)
+        : CallRecorder(trace, options), parity_errors_(parity_errors) {}
 
     void write(Writer& out) override {
         out.begin_array();
@@ -122,12 +123,12 @@ class FlatCallTracer final : public CallRecorder {
         const bool has_result =
             !destructs &&
             (frame.error.empty() || frame.error == execution::failure_text(evm::Status::revert));
-        const TxPlace* const place = scene().place;
+        const TxPosition* const position = trace().position;
         out.begin_object();
         out.key("action");
         write_action(out, frame);
-        write_hash(out.key("blockHash"), place, &TxPlace::block_hash);
-        out.key("blockNumber").number(scene().block.number);
+        write_hash(out.key("blockHash"), position, &TxPosition::block_hash);
+        out.key("blockNumber").number(trace().block.number);
         if (!frame.error.empty()) {
             out.key("error").string(parity_errors_ ? parity_text(frame.error) : frame.error);
         }
@@ -141,8 +142,8 @@ class FlatCallTracer final : public CallRecorder {
             out.number(step);
         }
         out.end_array();
-        write_hash(out.key("transactionHash"), place, &TxPlace::tx_hash);
-        out.key("transactionPosition").number(place != nullptr ? place->index : 0);
+        write_hash(out.key("transactionHash"), position, &TxPosition::tx_hash);
+        out.key("transactionPosition").number(position != nullptr ? position->index : 0);
         out.key("type").string(creates ? "create" : destructs ? "suicide" : "call");
         out.end_object();
     }
@@ -156,8 +157,8 @@ MadeFactory flat_call_tracer(const Options& options) {
     CallRecorderOptions chosen;
     TRY(chosen.precompiles, read_switch(options, "includePrecompiles"));
     TRY(const bool parity_errors, read_switch(options, "convertParityErrors"));
-    return Factory([chosen, parity_errors](const Scene& scene) -> std::unique_ptr<Tracer> {
-        return std::make_unique<FlatCallTracer>(scene, chosen, parity_errors);
+    return Factory([chosen, parity_errors](const TraceContext& trace) -> std::unique_ptr<Tracer> {
+        return std::make_unique<FlatCallTracer>(trace, chosen, parity_errors);
     });
 }
 

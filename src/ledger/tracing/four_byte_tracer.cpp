@@ -12,7 +12,7 @@ constexpr size_t ENTRY_BYTES = 40;
 
 class FourByteTracer final : public Tracer {
   public:
-    explicit FourByteTracer(const Scene& scene) : scene_(scene) {}
+    explicit FourByteTracer(const TraceContext& trace) : trace_(trace) {}
 
     void on_enter(const evm::TraceEnter& frame) override {
         const bool creates =
@@ -25,7 +25,7 @@ class FourByteTracer final : public Tracer {
                                 std::to_string(frame.input.size() - SELECTOR_SIZE));
         ++entry->second;
         if (is_new) {
-            (void)scene_.guard.take(ENTRY_BYTES);
+            (void)trace_.guard.take(ENTRY_BYTES);
         }
     }
 
@@ -38,15 +38,15 @@ class FourByteTracer final : public Tracer {
     }
 
   private:
-    const Scene& scene_;
+    const TraceContext& trace_;
     std::map<std::string, uint64_t> counts_;
 };
 
 }  // namespace
 
 MadeFactory four_byte_tracer(const Options& /*options*/) {
-    return Factory([](const Scene& scene) -> std::unique_ptr<Tracer> {
-        return std::make_unique<FourByteTracer>(scene);
+    return Factory([](const TraceContext& trace) -> std::unique_ptr<Tracer> {
+        return std::make_unique<FourByteTracer>(trace);
     });
 }
 

@@ -41,24 +41,24 @@ class Guard {
     /// Returns true if the trace must stop. Call it at every step; it reads the clock only
     /// occasionally.
     [[nodiscard]] bool ended() {
-        if (++steps_ % STEPS_PER_LOOK == 0) {
-            look();
+        if (++steps_ % STEPS_PER_CHECK == 0) {
+            check_limits();
         }
         return end_ != End::none;
     }
     /// Checks the time limits now, and whether the client has disconnected if that check is due.
-    void look();
+    void check_limits();
 
     [[nodiscard]] End end() const noexcept { return end_; }
     [[nodiscard]] const Limits& limits() const noexcept { return limits_; }
 
   private:
-    static constexpr uint32_t STEPS_PER_LOOK = 256;
+    static constexpr uint32_t STEPS_PER_CHECK = 256;
 
     const Clock& clock_;
     const Limits limits_;
     uint64_t timeout_at_ns_ = UINT64_MAX;
-    uint64_t ask_at_ns_ = 0;  ///< When to check next whether the client has disconnected.
+    uint64_t check_client_at_ns_ = 0;  ///< When to check next whether the client has disconnected.
     size_t bytes_ = 0;
     uint32_t steps_ = 0;
     End end_ = End::none;

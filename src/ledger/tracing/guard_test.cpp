@@ -24,7 +24,7 @@ bool ends_within_steps(Guard& guard) {
     return false;
 }
 
-TEST(Guard, every_transaction_has_its_time_and_all_together_have_theirs) {
+TEST(Guard, enforces_the_transaction_timeout_and_the_overall_deadline) {
     FakeClock clock;
     Guard guard(clock, {.timeout_ns = SECOND, .deadline_ns = 4 * SECOND});
     guard.begin_transaction();
@@ -55,7 +55,7 @@ TEST(Guard, counts_what_is_kept) {
     EXPECT_EQ(guard.end(), End::too_large);
 }
 
-TEST(Guard, asks_a_few_times_a_second_whether_somebody_waits) {
+TEST(Guard, checks_a_few_times_a_second_for_a_disconnected_client) {
     FakeClock clock;
     size_t asked = 0;
     bool gone = false;

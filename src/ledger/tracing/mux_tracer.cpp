@@ -8,9 +8,9 @@ namespace {
 
 class MuxTracer final : public Tracer {
   public:
-    MuxTracer(const Scene& scene, const std::map<std::string, Factory>& factories) {
+    MuxTracer(const TraceContext& trace, const std::map<std::string, Factory>& factories) {
         for (const auto& [name, make] : factories) {
-            tracers_.emplace(name, make(scene));
+            tracers_.emplace(name, make(trace));
         }
     }
 
@@ -79,8 +79,8 @@ MadeFactory mux_tracer(const Options& options) {
         }
     }
     return Factory(
-        [factories = std::move(factories)](const Scene& scene) -> std::unique_ptr<Tracer> {
-            return std::make_unique<MuxTracer>(scene, factories);
+        [factories = std::move(factories)](const TraceContext& trace) -> std::unique_ptr<Tracer> {
+            return std::make_unique<MuxTracer>(trace, factories);
         });
 }
 

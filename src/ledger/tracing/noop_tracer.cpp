@@ -12,8 +12,9 @@ class NoopTracer final : public Tracer {
 }  // namespace
 
 MadeFactory noop_tracer(const Options& /*options*/) {
-    return Factory(
-        [](const Scene&) -> std::unique_ptr<Tracer> { return std::make_unique<NoopTracer>(); });
+    return Factory([](const TraceContext&) -> std::unique_ptr<Tracer> {
+        return std::make_unique<NoopTracer>();
+    });
 }
 
 }  // namespace otento::tracing

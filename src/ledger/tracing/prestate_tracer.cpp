@@ -63,16 +63,16 @@ void write_accounts(Writer& out, const Accounts& accounts) {
 
 class PrestateTracer final : public Tracer {
   public:
-    PrestateTracer(const Scene& scene, const PrestateSettings& settings)
-        : scene_(scene), settings_(settings) {}
+    PrestateTracer(const TraceContext& trace, const PrestateSettings& settings)
+        : trace_(trace), settings_(settings) {}
 
     void begin() override {
-        look_up(scene_.from);
-        look_up(scene_.block.coinbase);
-        if (scene_.tx.to) {
-            look_up_callee(*scene_.tx.to);
+        look_up(trace_.from);
+        look_up(trace_.block.coinbase);
+        if (trace_.tx.to) {
+            look_up_callee(*trace_.tx.to);
         }
-        for (const auto& authorization : scene_.tx.authorization_list) {
+        for (const auto& authorization : trace_.tx.authorization_list) {
             if (const auto authority = types::recover_authority(authorization)) {
                 look_up(*authority);
             }
@@ -136,7 +136,7 @@ class PrestateTracer final : public Tracer {
 
   private:
     [[nodiscard]] Account read(const Address& address) const {
-        state::State& state = scene_.state;
+        state::State& state = trace_.state;
         Account out;
         out.balance = state.balance(address);
         out.nonce = state.nonce(address);
@@ -158,7 +158,7 @@ class PrestateTracer final : public Tracer {
             account.code = nullptr;
         }
         const size_t code_size = account.code != nullptr ? account.code->size() : 0;
-        if (scene_.guard.take(ACCOUNT_BYTES + 2 * code_size)) {
+        if (trace_.guard.take(ACCOUNT_BYTES + 2 * code_size)) {
             before_.emplace(address, std::move(account));
         }
     }
@@ -166,8 +166,8 @@ class PrestateTracer final : public Tracer {
     /// Records the account at `address`, and the account that it delegates to under EIP-7702.
     void look_up_callee(const Address& address) {
         look_up(address);
-        if (scene_.rules.at_least(evm::Fork::prague)) {
-            const state::Code code = scene_.state.code(address);
+        if (trace_.rules.at_least(evm::Fork::prague)) {
+            const state::Code code = trace_.state.code(address);
             if (const auto target = crypto::delegation_target(*code.bytes)) {
                 look_up(*target);
             }
@@ -178,8 +178,8 @@ class PrestateTracer final : public Tracer {
         look_up(address);
         const auto account = before_.find(address);
         if (settings_.storage && account != before_.end() &&
-            !account->second.storage.contains(key) && scene_.guard.take(SLOT_BYTES)) {
-            account->second.storage.emplace(key, scene_.state.storage(address, key));
+            !account->second.storage.contains(key) && trace_.guard.take(SLOT_BYTES)) {
+            account->second.storage.emplace(key, trace_.state.storage(address, key));
         }
     }
 
@@ -188,7 +188,7 @@ class PrestateTracer final : public Tracer {
     void compare() {
         for (auto at = before_.begin(); at != before_.end();) {
             auto& [address, before] = *at;
-            if (!scene_.state.exists(address)) {
+            if (!trace_.state.exists(address)) {
                 ++at;
                 continue;
             }
@@ -214,13 +214,13 @@ class PrestateTracer final : public Tracer {
             out.nonce = now.nonce;
         }
         if (now.code_hash != before.code_hash) {
-            const state::Code code = scene_.state.code(address);
+            const state::Code code = trace_.state.code(address);
             out.code_hash = code.hash;
             out.code = settings_.code ? code.bytes : nullptr;
         }
         std::erase_if(before.storage, [&](const auto& slot) {
             const auto& [key, value] = slot;
-            const Hash current = scene_.state.storage(address, key);
+            const Hash current = trace_.state.storage(address, key);
             if (current != value && !current.is_zero()) {
                 out.storage.emplace(key, current);
             }
@@ -229,7 +229,7 @@ class PrestateTracer final : public Tracer {
         return out;
     }
 
-    const Scene& scene_;
+    const TraceContext& trace_;
     const PrestateSettings settings_;
     Accounts before_;
     Accounts after_;
@@ -248,8 +248,8 @@ MadeFactory prestate_tracer(const Options& options) {
     }
     settings.code = !no_code;
     settings.storage = !no_storage;
-    return Factory([settings](const Scene& scene) -> std::unique_ptr<Tracer> {
-        return std::make_unique<PrestateTracer>(scene, settings);
+    return Factory([settings](const TraceContext& trace) -> std::unique_ptr<Tracer> {
+        return std::make_unique<PrestateTracer>(trace, settings);
     });
 }
 

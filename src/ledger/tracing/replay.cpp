@@ -15,11 +15,11 @@ constexpr uint64_t UNWATCHED_GAS_MAX = 100'000'000;
 class Watch : public evm::Tracer {
   public:
     explicit Watch(Guard& guard) : guard_(guard) {}
-    void on_step(const evm::TraceStep& /*step*/) override { (void)goes_on(); }
-    void on_enter(const evm::TraceEnter& frame) override { (void)goes_on(frame); }
+    void on_step(const evm::TraceStep& /*step*/) override { (void)may_continue(); }
+    void on_enter(const evm::TraceEnter& frame) override { (void)may_continue(frame); }
 
   protected:
-    [[nodiscard]] bool goes_on() {
+    [[nodiscard]] bool may_continue() {
         if (!stopped() && guard_.ended()) {
             stop();
         }
@@ -27,11 +27,11 @@ class Watch : public evm::Tracer {
     }
     /// Returns true if execution may enter `frame`. It checks the clock before a precompile,
     /// because that single step can take long.
-    [[nodiscard]] bool goes_on(const evm::TraceEnter& frame) {
+    [[nodiscard]] bool may_continue(const evm::TraceEnter& frame) {
         if (frame.is_precompile) {
-            guard_.look();
+            guard_.check_limits();
         }
-        return goes_on();
+        return may_continue();
     }
 
   private:
@@ -44,34 +44,34 @@ class Observer final : public Watch {
     Observer(Tracer& tracer, Guard& guard) : Watch(guard), tracer_(tracer) {}
 
     void on_step(const evm::TraceStep& step) override {
-        if (goes_on()) {
+        if (may_continue()) {
             tracer_.on_step(step);
         }
     }
     void on_fault(const evm::TraceStep& step, evm::Status status) override {
-        if (goes_on()) {
+        if (may_continue()) {
             tracer_.on_fault(step, status);
         }
     }
     void on_enter(const evm::TraceEnter& frame) override {
-        if (goes_on(frame)) {
+        if (may_continue(frame)) {
             tracer_.on_enter(frame);
         }
     }
     void on_exit(const evm::TraceExit& frame) override {
-        if (goes_on()) {
+        if (may_continue()) {
             tracer_.on_exit(frame);
         }
     }
     void on_self_destruct(const Address& account, const Address& beneficiary,
                           const uint256& balance, int depth) override {
-        if (goes_on()) {
+        if (may_continue()) {
             tracer_.on_self_destruct(account, beneficiary, balance, depth);
         }
     }
     void on_log(const Address& address, std::span<const Hash> topics, BytesView data,
                 int depth) override {
-        if (goes_on()) {
+        if (may_continue()) {
             tracer_.on_log(address, topics, data, depth);
         }
     }
@@ -83,19 +83,20 @@ class Observer final : public Watch {
 /// Traces one transaction and writes the result to `out`. `run` executes the transaction with the
 /// tracer that it is passed.
 template <typename Run>
-Result<void, Failure> observe(const Scene& scene, const Factory& make, Writer& out, Run&& run) {
-    const std::unique_ptr<Tracer> tracer = make(scene);
-    Observer observer(*tracer, scene.guard);
+Result<void, Failure> observe(const TraceContext& trace, const Factory& make, Writer& out,
+                              Run&& run) {
+    const std::unique_ptr<Tracer> tracer = make(trace);
+    Observer observer(*tracer, trace.guard);
     tracer->begin();
     const Result<TxResult, TxError> result = run(observer);
-    if (scene.guard.end() == End::none && result) {
+    if (trace.guard.end() == End::none && result) {
         tracer->end(*result);
     }
-    if (scene.guard.end() != End::none) {
-        return Err(Failure{.end = scene.guard.end()});
+    if (trace.guard.end() != End::none) {
+        return Err(Failure{.end = trace.guard.end()});
     }
     if (!result) {
-        return Err(Failure{.refusal = result.error()});
+        return Err(Failure{.rejection = result.error()});
     }
     tracer->write(out);
     return {};
@@ -134,7 +135,7 @@ Result<void, Failure> Replay::skip(size_t count) {
             return Err(Failure{.end = guard_.end()});
         }
         if (!result) {
-            return Err(Failure{.refusal = result.error()});
+            return Err(Failure{.rejection = result.error()});
         }
     }
     return {};
@@ -142,18 +143,18 @@ Result<void, Failure> Replay::skip(size_t count) {
 
 Result<void, Failure> Replay::trace(const Factory& make, Writer& out) {
     guard_.begin_transaction();
-    const TxPlace place{.block_hash = block_.hash,
-                        .tx_hash = block_.tx_hashes[next_],
-                        .index = next_,
-                        .first_log_index = logs_};
-    const Scene scene{.state = executor_.state(),
-                      .rules = rules_,
-                      .block = context_,
-                      .tx = block_.block.transactions[next_],
-                      .from = block_.senders[next_],
-                      .place = &place,
-                      .guard = guard_};
-    return observe(scene, make, out, [this](evm::Tracer& tracer) { return run(&tracer); });
+    const TxPosition position{.block_hash = block_.hash,
+                              .tx_hash = block_.tx_hashes[next_],
+                              .index = next_,
+                              .first_log_index = logs_};
+    const TraceContext trace{.state = executor_.state(),
+                             .rules = rules_,
+                             .block = context_,
+                             .tx = block_.block.transactions[next_],
+                             .from = block_.senders[next_],
+                             .position = &position,
+                             .guard = guard_};
+    return observe(trace, make, out, [this](evm::Tracer& tracer) { return run(&tracer); });
 }
 
 Result<void, Failure> trace_call(state::State& state, const execution::Rules& rules,
@@ -161,14 +162,14 @@ Result<void, Failure> trace_call(state::State& state, const execution::Rules& ru
                                  const execution::CallRequest& request, const Factory& make,
                                  Guard& guard, Writer& out) {
     guard.begin_transaction();
-    const Scene scene{.state = state,
-                      .rules = rules,
-                      .block = block,
-                      .tx = request.tx,
-                      .from = request.from,
-                      .place = nullptr,
-                      .guard = guard};
-    return observe(scene, make, out, [&](evm::Tracer& tracer) {
+    const TraceContext trace{.state = state,
+                             .rules = rules,
+                             .block = block,
+                             .tx = request.tx,
+                             .from = request.from,
+                             .position = nullptr,
+                             .guard = guard};
+    return observe(trace, make, out, [&](evm::Tracer& tracer) {
         return execution::call(state, rules, block, request, &tracer);
     });
 }

@@ -12,7 +12,7 @@ struct Failure {
     /// The limit that stopped the trace. If it is `none`, the transaction is invalid on this state,
     /// and `rejection` says why.
     End end = End::none;
-    execution::TxError refusal{};
+    execution::TxError rejection{};
 };
 
 /// A block to replay, with its senders and transaction hashes. It only refers to them, so they must

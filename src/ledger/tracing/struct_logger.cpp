@@ -24,8 +24,8 @@ struct StructSettings {
 
 class StructLogger final : public Tracer {
   public:
-    StructLogger(const Scene& scene, const StructSettings& settings)
-        : scene_(scene), settings_(settings) {}
+    StructLogger(const TraceContext& trace, const StructSettings& settings)
+        : trace_(trace), settings_(settings) {}
 
     void on_step(const evm::TraceStep& step) override {
         close_entry();
@@ -34,7 +34,7 @@ class StructLogger final : public Tracer {
         }
         const Slots* const slots = note_storage(step);
         const size_t bulk = bulk_of(step, slots);
-        if (!scene_.guard.take(bulk)) {
+        if (!trace_.guard.take(bulk)) {
             return;
         }
         ++steps_;
@@ -49,7 +49,7 @@ class StructLogger final : public Tracer {
             close_entry();
         }
         const size_t written = entries_.size() - before;
-        (void)scene_.guard.take(written - std::min(written, bulk));
+        (void)trace_.guard.take(written - std::min(written, bulk));
     }
 
     void on_exit(const evm::TraceExit& /*frame*/) override { close_entry(); }
@@ -82,14 +82,14 @@ class StructLogger final : public Tracer {
     const Slots* note_storage(const evm::TraceStep& step) {
         const bool reads = step.op == evm::OP_SLOAD;
         if (!settings_.storage || step.fault != evm::Status::success ||
-            (!reads && step.op != evm::OP_SSTORE) || !scene_.guard.take(SLOT_TEXT_SIZE)) {
+            (!reads && step.op != evm::OP_SSTORE) || !trace_.guard.take(SLOT_TEXT_SIZE)) {
             return nullptr;
         }
         const auto& stack = step.stack;
         const Hash key = stack.back().to_be();
         Slots& slots = storage_[step.address];
         slots[key] =
-            reads ? scene_.state.storage(step.address, key) : stack[stack.size() - 2].to_be();
+            reads ? trace_.state.storage(step.address, key) : stack[stack.size() - 2].to_be();
         return &slots;
     }
 
@@ -114,7 +114,7 @@ class StructLogger final : public Tracer {
         entries_.key("gasCost").number(step.gas_cost);
         entries_.key("depth").number(static_cast<uint64_t>(step.depth) + 1);
         if (step.fault != evm::Status::success) {
-            entries_.key("error").string(fault_text(step, step.fault, scene_.rules.fork()));
+            entries_.key("error").string(fault_text(step, step.fault, trace_.rules.fork()));
         }
     }
 
@@ -149,14 +149,14 @@ class StructLogger final : public Tracer {
         if (!std::exchange(is_open_, false)) {
             return;
         }
-        const int64_t refund = scene_.state.refund();
+        const int64_t refund = trace_.state.refund();
         if (refund > 0) {
             entries_.key("refund").number(static_cast<uint64_t>(refund));
         }
         entries_.end_object();
     }
 
-    const Scene& scene_;
+    const TraceContext& trace_;
     const StructSettings settings_;
     std::map<Address, Slots> storage_;
     Writer entries_;  ///< The JSON objects of the entries written so far.
@@ -185,8 +185,8 @@ MadeFactory struct_logger(const Options& options) {
         limit && !limit->is_null()) {
         TRY(settings.steps_max, jsonrpc::decode_number64(*limit, "limit: expected a number"));
     }
-    return Factory([settings](const Scene& scene) -> std::unique_ptr<Tracer> {
-        return std::make_unique<StructLogger>(scene, settings);
+    return Factory([settings](const TraceContext& trace) -> std::unique_ptr<Tracer> {
+        return std::make_unique<StructLogger>(trace, settings);
     });
 }
 

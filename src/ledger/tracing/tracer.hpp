@@ -14,7 +14,7 @@ using execution::TxResult;
 using jsonrpc::Writer;
 
 /// The position of a transaction in the chain.
-struct TxPlace {
+struct TxPosition {
     Hash block_hash = {};
     Hash tx_hash = {};
     uint64_t index = 0;
@@ -22,15 +22,15 @@ struct TxPlace {
 };
 
 /// The transaction being traced and its environment. Everything it refers to outlives the tracer.
-struct Scene {
+struct TraceContext {
     /// The current state. In begin() and end(), it is the state before and after the transaction.
     state::State& state;
     const execution::Rules& rules;
     const execution::BlockContext& block;
     const types::Transaction& tx;
     const Address& from;
-    const TxPlace* place;  ///< Null for a traced call, which is not in a block.
-    Guard& guard;          ///< A tracer must call guard.take() before it stores data.
+    const TxPosition* position;  ///< Null for a traced call, which is not in a block.
+    Guard& guard;                ///< A tracer must call guard.take() before it stores data.
 };
 
 /// Base class of the tracers. It receives every execution event until the guard ends the trace.
@@ -44,7 +44,7 @@ class Tracer : public evm::Tracer {
     virtual void write(Writer& out) = 0;
 };
 
-using Factory = std::function<std::unique_ptr<Tracer>(const Scene&)>;
+using Factory = std::function<std::unique_ptr<Tracer>(const TraceContext&)>;
 
 /// A tracer's options: a JSON object, or nothing if the client gave none.
 using Options = std::optional<jsonrpc::Value>;

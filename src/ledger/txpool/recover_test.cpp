@@ -28,7 +28,7 @@ types::EncodedTransaction signed_by(uint8_t number, uint64_t nonce, size_t data 
     return {.encoded = std::make_shared<const Bytes>(types::encode_transaction(tx)), .hash = {}};
 }
 
-TEST(Recover, answers_each_in_its_place) {
+TEST(Recover, returns_results_in_input_order) {
     execution::Rules rules;
     rules.chain_id = 1337;
     rules.evm.fork = evm::Fork::prague;
@@ -39,21 +39,21 @@ TEST(Recover, answers_each_in_its_place) {
     given[7].encoded = std::make_shared<const Bytes>(Bytes{0xc0});
     given[12].hash = secret_of(99);  // A hash supplied by the caller is trusted and not recomputed.
 
-    const auto answers = recover_each(given, rules, BYTES_MAX);
-    ASSERT_EQ(answers.size(), given.size());
+    const auto results = recover_each(given, rules, BYTES_MAX);
+    ASSERT_EQ(results.size(), given.size());
     for (uint8_t i = 0; i < 20; ++i) {
         if (i == 3 || i == 7 || i == 11) {
-            EXPECT_FALSE(answers[i]) << int{i};
+            EXPECT_FALSE(results[i]) << int{i};
             continue;
         }
-        ASSERT_TRUE(answers[i]) << int{i} << to_string(answers[i].error());
-        const types::RecoveredTransaction& tx = **answers[i];
+        ASSERT_TRUE(results[i]) << int{i} << to_string(results[i].error());
+        const types::RecoveredTransaction& tx = **results[i];
         EXPECT_EQ(tx.tx.nonce, i);
         EXPECT_EQ(tx.sender, crypto::address_of(*crypto::public_key(secret_of(i + 1))));
         EXPECT_EQ(tx.hash, i == 12 ? secret_of(99) : types::transaction_hash(tx.tx));
     }
-    EXPECT_EQ(answers[3].error(), Rejection(PoolError::oversized));
-    EXPECT_EQ(answers[11].error(), Rejection(TxError::invalid_signature));
+    EXPECT_EQ(results[3].error(), Rejection(PoolError::oversized));
+    EXPECT_EQ(results[11].error(), Rejection(TxError::invalid_signature));
     EXPECT_EQ(recover_many(given, rules, BYTES_MAX).size(), given.size() - 3);
 }
 

@@ -7,7 +7,7 @@
 namespace otento::txpool {
 namespace {
 
-std::string_view words(PoolError error) noexcept {
+std::string_view message_of(PoolError error) noexcept {
     switch (error) {
         case PoolError::already_known:
             return "already known";
@@ -29,14 +29,14 @@ std::string_view words(PoolError error) noexcept {
     return "transaction rejected";
 }
 
-std::string words(const Closed& closed) {
+std::string message_of(const Closed& closed) {
     switch (closed.why) {
-        case Closed::Why::outside:
+        case Closed::Why::not_member:
             return closed.detail;
-        case Closed::Why::alone:
+        case Closed::Why::no_peers:
             return "this node reaches no other member, so it cannot store a second copy of the "
                    "transaction: send it to another node";
-        case Closed::Why::crowded:
+        case Closed::Why::copy_backlog:
             return "too many transactions are waiting for another member to store a copy: retry "
                    "when the members can reach each other";
         case Closed::Why::unwritable:
@@ -55,15 +55,15 @@ std::string words(const Closed& closed) {
 
 }  // namespace
 
-std::string to_string(const Rejection& refusal) {
+std::string to_string(const Rejection& rejection) {
     return std::visit(
         Overloaded{
             [](types::TxDecodeError error) { return std::string(types::to_string(error)); },
             [](TxError error) { return std::string(execution::to_string(error)); },
-            [](PoolError error) { return std::string(words(error)); },
-            [](const Closed& closed) { return words(closed); },
+            [](PoolError error) { return std::string(message_of(error)); },
+            [](const Closed& closed) { return message_of(closed); },
         },
-        refusal);
+        rejection);
 }
 
 }  // namespace otento::txpool

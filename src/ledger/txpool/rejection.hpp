@@ -26,14 +26,14 @@ enum class PoolError : uint8_t {
 struct Closed {
     enum class Why : uint8_t {
         /// The node is not a member or cannot confirm that it is; `detail` is the full message.
-        outside,
-        alone,       ///< No other member is reachable to store a second copy.
-        crowded,     ///< Too many transactions are waiting for their second copy.
-        unwritable,  ///< The journal cannot be written; `detail` is the disk error.
-        unreadable,  ///< The state cannot be read.
+        not_member,
+        no_peers,      ///< No other member is reachable to store a second copy.
+        copy_backlog,  ///< Too many transactions are waiting for their second copy.
+        unwritable,    ///< The journal cannot be written; `detail` is the disk error.
+        unreadable,    ///< The state cannot be read.
         shutting_down,
     };
-    Why why = Why::outside;
+    Why why = Why::not_member;
     std::string detail{};
     friend bool operator==(const Closed&, const Closed&) = default;
 };
@@ -47,6 +47,6 @@ using SubmitDone = std::function<void(const Outcome&)>;
 
 /// Returns the error message for a rejection. Client libraries search for these strings; see
 /// docs/reference/json-rpc-protocol.md#transaction-errors.
-[[nodiscard]] std::string to_string(const Rejection& refusal);
+[[nodiscard]] std::string to_string(const Rejection& rejection);
 
 }  // namespace otento::txpool

@@ -84,7 +84,7 @@ TEST_F(AdminTest, connections_follow_the_membership) {
     EXPECT_TRUE(backend.membership_calls.empty());
 }
 
-TEST_F(AdminTest, what_means_nothing_here_says_what_to_do_instead) {
+TEST_F(AdminTest, unsupported_methods_name_an_alternative) {
     EXPECT_EQ(call("miner_stop"),
               "error -32004 not supported: the elected leader creates the blocks; use "
               "otento_transferLeadership to change the leader");

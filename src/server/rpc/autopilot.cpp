@@ -75,7 +75,7 @@ Result<void, Error> otento_autopilot(Context& context, const Params&, Writer& ou
     return {};
 }
 
-struct Wish {
+struct SettingsUpdate {
     std::optional<bool> enabled{};
     std::optional<uint64_t> voters_min{};
     std::optional<uint64_t> voters_max{};
@@ -83,14 +83,14 @@ struct Wish {
     std::optional<uint64_t> forget_after_seconds{};
 };
 
-Result<Wish, jsonrpc::Cause> decode_wish(Value value) {
+Result<SettingsUpdate, jsonrpc::Cause> decode_settings_update(Value value) {
     const std::string wanted =
         R"(want an object such as {"enabled": true, "minVoters": 3, "maxVoters": 5, )"
         R"("stableSeconds": 10, "forgetAfterSeconds": 0})";
     if (!value.is_object()) {
         return jsonrpc::cause(wanted);
     }
-    Wish out;
+    SettingsUpdate out;
     for (auto member = value.begin(); member != value.end(); ++member) {
         const std::string_view key = member.key();
         if (key == "enabled") {
@@ -111,17 +111,17 @@ Result<Wish, jsonrpc::Cause> decode_wish(Value value) {
     return out;
 }
 
-Settings changed(Settings settings, const Wish& wish) {
+Settings changed(Settings settings, const SettingsUpdate& update) {
     // About 300 years; prevents overflow in milliseconds.
     constexpr uint64_t SECONDS_MAX = 10'000'000'000;
-    settings.enabled = wish.enabled.value_or(settings.enabled);
-    settings.voters_min = wish.voters_min.value_or(settings.voters_min);
-    settings.voters_max = wish.voters_max.value_or(settings.voters_max);
-    if (wish.stable_seconds) {
-        settings.stable_ms = std::min(*wish.stable_seconds, SECONDS_MAX) * 1000;
+    settings.enabled = update.enabled.value_or(settings.enabled);
+    settings.voters_min = update.voters_min.value_or(settings.voters_min);
+    settings.voters_max = update.voters_max.value_or(settings.voters_max);
+    if (update.stable_seconds) {
+        settings.stable_ms = std::min(*update.stable_seconds, SECONDS_MAX) * 1000;
     }
-    if (wish.forget_after_seconds) {
-        settings.forget_after_ms = std::min(*wish.forget_after_seconds, SECONDS_MAX) * 1000;
+    if (update.forget_after_seconds) {
+        settings.forget_after_ms = std::min(*update.forget_after_seconds, SECONDS_MAX) * 1000;
     }
     return settings;
 }
@@ -135,14 +135,15 @@ void change(Context& context, MembershipCall call, Reply reply, std::string resu
 }
 
 void otento_set_autopilot(Context& context, const Params& params, Reply reply) {
-    const auto wish = params.required(0, decode_wish);
+    const auto update = params.required(0, decode_settings_update);
     const auto view = context.backend.autopilot();
-    if (!wish || !view) {
-        reply(Err(!wish ? wish.error()
-                        : coded_error(error_codes::AUTOPILOT_UNAVAILABLE, std::string(NO_MEMBER))));
+    if (!update || !view) {
+        reply(Err(!update
+                      ? update.error()
+                      : coded_error(error_codes::AUTOPILOT_UNAVAILABLE, std::string(NO_MEMBER))));
         return;
     }
-    const Settings settings = changed(view->settings, *wish);
+    const Settings settings = changed(view->settings, *update);
     Writer result;
     result.begin_object();
     write_settings(result, settings);
@@ -151,7 +152,7 @@ void otento_set_autopilot(Context& context, const Params& params, Reply reply) {
            std::move(reply), result.take());
 }
 
-void otento_report_gone(Context& context, const Params& params, Reply reply) {
+void otento_report_failed(Context& context, const Params& params, Reply reply) {
     const auto id = params.required(0, jsonrpc::decode_raft_id);
     if (!id) {
         reply(Err(id.error()));
@@ -179,7 +180,7 @@ void add_autopilot_methods(std::vector<Method>& out) {
                    .signature = "raft ID -> true",
                    .summary = "Reports that a member and its disk have failed permanently, so that "
                               "the autopilot can replace it.",
-                   .async = otento_report_gone,
+                   .async = otento_report_failed,
                    .changes_cluster = true});
 }
 

@@ -9,7 +9,7 @@ namespace {
 class BlockWaitsTest : public testing::RpcTest {
   protected:
     BlockWaitsTest() { restart({.modules = {"otento"}}); }
-    void ask(const std::string& params) {
+    void request(const std::string& params) {
         answer.clear();
         dispatcher->handle(
             R"({"jsonrpc":"2.0","id":1,"method":"otento_awaitBlock","params":)" + params + "}",
@@ -19,15 +19,15 @@ class BlockWaitsTest : public testing::RpcTest {
     std::string answer;
 };
 
-TEST_F(BlockWaitsTest, are_answered_with_the_block_or_when_the_time_is_over) {
-    ask(R"(["0x0",1000])");
+TEST_F(BlockWaitsTest, complete_when_the_block_arrives_or_at_the_deadline) {
+    request(R"(["0x0",1000])");
     EXPECT_NE(answer.find(R"("result":"0x0")"), std::string::npos) << "it is there";
-    ask(R"(["0x1",1000])");
+    request(R"(["0x1",1000])");
     EXPECT_EQ(answer, "");
     chain().mine({});
     interests.announce();
     EXPECT_NE(answer.find(R"("result":"0x1")"), std::string::npos) << answer;
-    ask(R"(["0x2",1000])");
+    request(R"(["0x2",1000])");
     clock.now_ns += 999'999'999;
     EXPECT_LE(interests.announce(), std::chrono::milliseconds(1));
     EXPECT_EQ(answer, "");
@@ -37,7 +37,7 @@ TEST_F(BlockWaitsTest, are_answered_with_the_block_or_when_the_time_is_over) {
 }
 
 TEST_F(BlockWaitsTest, end_with_the_node) {
-    ask(R"(["0x9",1000])");
+    request(R"(["0x9",1000])");
     EXPECT_EQ(answer, "");
     interests.member_waits.finish();
     interests.announce();

@@ -9,51 +9,51 @@ namespace {
 
 /// A client that still polls the head this long after requesting a receipt is assumed to wait for
 /// confirmations. One or two earlier polls do not count.
-constexpr uint64_t PATIENCE_NS = NS_PER_SECOND * 9 / 10;
+constexpr uint64_t WAIT_THRESHOLD_NS = NS_PER_SECOND * 9 / 10;
 /// A client is assumed to have left if it has not polled for this long. Libraries poll every one to
 /// four seconds.
-constexpr uint64_t LOOKS_EVERY_NS = 10 * NS_PER_SECOND;
-constexpr uint64_t FORGOTTEN_NS = 60 * NS_PER_SECOND;
+constexpr uint64_t POLL_GAP_MAX_NS = 10 * NS_PER_SECOND;
+constexpr uint64_t WAIT_EXPIRY_NS = 60 * NS_PER_SECOND;
 
 }  // namespace
 
-void Confirmations::receipt_asked(uint64_t block) noexcept {
+void Confirmations::on_receipt_request(uint64_t block) noexcept {
     if (block > receipt_block_.load(RELAXED)) {
         receipt_block_.store(block, RELAXED);
         receipt_at_ns_.store(clock_.monotonic_ns(), RELAXED);
-        first_asked_ns_.store(0, RELAXED);
+        first_poll_ns_.store(0, RELAXED);
     }
 }
 
-void Confirmations::head_asked() noexcept {
+void Confirmations::on_head_request() noexcept {
     const uint64_t now_ns = clock_.monotonic_ns();
-    last_asked_ns_.store(now_ns, RELAXED);
-    if (first_asked_ns_.load(RELAXED) == 0) {
-        first_asked_ns_.store(now_ns, RELAXED);
+    last_poll_ns_.store(now_ns, RELAXED);
+    if (first_poll_ns_.load(RELAXED) == 0) {
+        first_poll_ns_.store(now_ns, RELAXED);
     }
 }
 
-void Confirmations::depth_asked(uint64_t head) noexcept {
-    receipt_asked(head);
+void Confirmations::on_history_request(uint64_t head) noexcept {
+    on_receipt_request(head);
     depth_at_ns_.store(clock_.monotonic_ns(), RELAXED);
 }
 
 uint64_t Confirmations::awaited(uint64_t head) const noexcept {
     const uint64_t block = receipt_block_.load(RELAXED);
     const uint64_t receipt_ns = receipt_at_ns_.load(RELAXED);
-    const uint64_t first_ns = first_asked_ns_.load(RELAXED);
-    const uint64_t last_ns = last_asked_ns_.load(RELAXED);
+    const uint64_t first_ns = first_poll_ns_.load(RELAXED);
+    const uint64_t last_ns = last_poll_ns_.load(RELAXED);
     const uint64_t now_ns = clock_.monotonic_ns();
-    const bool looks_on =
-        first_ns != 0 && last_ns >= first_ns + PATIENCE_NS && now_ns < last_ns + LOOKS_EVERY_NS;
+    const bool still_polls = first_ns != 0 && last_ns >= first_ns + WAIT_THRESHOLD_NS &&
+                             now_ns < last_ns + POLL_GAP_MAX_NS;
     const uint64_t depth_ns = depth_at_ns_.load(RELAXED);
     // On a chain shorter than the confirmation depth, every transaction looks unconfirmed, so
     // assume that clients are waiting.
-    const bool certain = head < most_ || (depth_ns != 0 && now_ns < depth_ns + FORGOTTEN_NS);
-    const bool patient =
-        now_ns >= receipt_ns + PATIENCE_NS && (followed_.load(RELAXED) || looks_on);
+    const bool certain = head < most_ || (depth_ns != 0 && now_ns < depth_ns + WAIT_EXPIRY_NS);
+    const bool keeps_waiting =
+        now_ns >= receipt_ns + WAIT_THRESHOLD_NS && (has_subscribers_.load(RELAXED) || still_polls);
     const bool waits =
-        receipt_ns != 0 && now_ns < receipt_ns + FORGOTTEN_NS && (certain || patient);
+        receipt_ns != 0 && now_ns < receipt_ns + WAIT_EXPIRY_NS && (certain || keeps_waiting);
     if (!waits || head < block || head - block + 1 >= most_) {
         return 0;
     }

@@ -19,15 +19,15 @@ class Confirmations {
 
     /// Records that a client requested a receipt. `block` is the block that contains the
     /// transaction, or the earliest block that could.
-    void receipt_asked(uint64_t block) noexcept;
+    void on_receipt_request(uint64_t block) noexcept;
     /// Records that a client requested the newest block or its number.
-    void head_asked() noexcept;
+    void on_head_request() noexcept;
     /// Records that a client read an account at an earlier block and that the account has changed
     /// since. Hardhat Ignition refuses to start in that case and does not poll. `head` is the
     /// newest block.
-    void depth_asked(uint64_t head) noexcept;
+    void on_history_request(uint64_t head) noexcept;
     /// Records whether any client subscribes to new blocks.
-    void set_followed(bool followed) noexcept { followed_.store(followed, RELAXED); }
+    void set_has_subscribers(bool followed) noexcept { has_subscribers_.store(followed, RELAXED); }
 
     /// Returns the number of the block after `head` that clients are waiting for, or 0 if none is
     /// waiting.
@@ -41,10 +41,10 @@ class Confirmations {
     std::atomic<uint64_t> receipt_block_ = 0;
     std::atomic<uint64_t> receipt_at_ns_ = 0;
     /// Time of the first head request since the receipt request; 0 if there was none.
-    std::atomic<uint64_t> first_asked_ns_ = 0;
-    std::atomic<uint64_t> last_asked_ns_ = 0;
-    std::atomic<uint64_t> depth_at_ns_ = 0;  ///< Time of the last call to depth_asked().
-    std::atomic<bool> followed_ = false;
+    std::atomic<uint64_t> first_poll_ns_ = 0;
+    std::atomic<uint64_t> last_poll_ns_ = 0;
+    std::atomic<uint64_t> depth_at_ns_ = 0;  ///< Time of the last call to on_history_request().
+    std::atomic<bool> has_subscribers_ = false;
 };
 
 }  // namespace otento::rpc

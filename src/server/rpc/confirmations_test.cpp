@@ -12,28 +12,28 @@ class ConfirmationsTest : public ::testing::Test {
   protected:
     void pass_ms(uint64_t ms) { clock.now_ns += ms * MS; }
     void look_on() {
-        confirmations.head_asked();
+        confirmations.on_head_request();
         pass_ms(1000);
-        confirmations.head_asked();
+        confirmations.on_head_request();
     }
 
     testing::FakeClock clock;
     Confirmations confirmations{clock, 12};
 };
 
-TEST_F(ConfirmationsTest, nobody_waits_who_only_looks_or_only_has_a_receipt) {
-    confirmations.head_asked();
+TEST_F(ConfirmationsTest, polling_alone_or_a_receipt_alone_is_not_waiting) {
+    confirmations.on_head_request();
     EXPECT_EQ(confirmations.awaited(107), 0U);
-    confirmations.receipt_asked(107);
+    confirmations.on_receipt_request(107);
     pass_ms(1000);
     EXPECT_EQ(confirmations.awaited(107), 0U);
-    confirmations.head_asked();
+    confirmations.on_head_request();
     pass_ms(1000);
     EXPECT_EQ(confirmations.awaited(107), 0U) << "one look is no waiting";
 }
 
-TEST_F(ConfirmationsTest, who_looks_on_after_the_receipt_waits_for_more_and_more) {
-    confirmations.receipt_asked(107);
+TEST_F(ConfirmationsTest, polling_after_a_receipt_awaits_more_and_more_blocks) {
+    confirmations.on_receipt_request(107);
     pass_ms(1000);
     look_on();
     EXPECT_EQ(confirmations.awaited(107), 108U);
@@ -43,44 +43,44 @@ TEST_F(ConfirmationsTest, who_looks_on_after_the_receipt_waits_for_more_and_more
     EXPECT_EQ(confirmations.awaited(118), 0U);
 }
 
-TEST_F(ConfirmationsTest, who_is_told_of_blocks_does_not_ask) {
-    confirmations.set_followed(true);
-    confirmations.receipt_asked(107);
+TEST_F(ConfirmationsTest, a_subscriber_waits_without_polling) {
+    confirmations.set_has_subscribers(true);
+    confirmations.on_receipt_request(107);
     EXPECT_EQ(confirmations.awaited(107), 0U) << "at once nobody can have missed one";
     pass_ms(1000);
     EXPECT_EQ(confirmations.awaited(107), 108U);
-    confirmations.set_followed(false);
+    confirmations.set_has_subscribers(false);
     EXPECT_EQ(confirmations.awaited(107), 0U);
 }
 
-TEST_F(ConfirmationsTest, who_asked_too_early_may_have_missed_the_block) {
+TEST_F(ConfirmationsTest, an_early_receipt_request_counts_as_waiting) {
     // The transaction has no receipt yet, and the head is block 107.
-    confirmations.receipt_asked(108);
+    confirmations.on_receipt_request(108);
     pass_ms(1000);
     look_on();
     EXPECT_EQ(confirmations.awaited(107), 0U) << "an empty block would not help";
     EXPECT_EQ(confirmations.awaited(108), 109U);
 }
 
-TEST_F(ConfirmationsTest, who_has_stopped_looking_has_gone) {
-    confirmations.receipt_asked(107);
+TEST_F(ConfirmationsTest, a_client_that_stops_polling_no_longer_waits) {
+    confirmations.on_receipt_request(107);
     pass_ms(1000);
     look_on();
     pass_ms(11'000);
     EXPECT_EQ(confirmations.awaited(107), 0U);
 }
 
-TEST_F(ConfirmationsTest, who_compares_with_blocks_ago_need_not_look_again) {
-    confirmations.depth_asked(107);
+TEST_F(ConfirmationsTest, a_historical_nonce_query_counts_as_waiting) {
+    confirmations.on_history_request(107);
     EXPECT_EQ(confirmations.awaited(107), 108U);
     EXPECT_EQ(confirmations.awaited(118), 0U);
     pass_ms(61'000);
     EXPECT_EQ(confirmations.awaited(108), 0U);
 }
 
-TEST_F(ConfirmationsTest, a_young_chain_grows_by_itself_once_somebody_uses_it) {
+TEST_F(ConfirmationsTest, a_short_chain_grows_once_a_client_uses_it) {
     EXPECT_EQ(confirmations.awaited(1), 0U);
-    confirmations.receipt_asked(1);
+    confirmations.on_receipt_request(1);
     EXPECT_EQ(confirmations.awaited(1), 2U);
     EXPECT_EQ(confirmations.awaited(11), 12U);
     EXPECT_EQ(confirmations.awaited(12), 0U);
@@ -88,8 +88,8 @@ TEST_F(ConfirmationsTest, a_young_chain_grows_by_itself_once_somebody_uses_it) {
 
 TEST_F(ConfirmationsTest, can_be_switched_off) {
     Confirmations off(clock, 0);
-    off.set_followed(true);
-    off.receipt_asked(107);
+    off.set_has_subscribers(true);
+    off.on_receipt_request(107);
     pass_ms(1000);
     EXPECT_EQ(off.awaited(107), 0U);
 }

@@ -44,7 +44,7 @@ Error no_trace(const tracing::Failure& failure, const Context& context) {
         case End::abandoned:
             return server_error("the client closed the connection");
     }
-    return server_error(fmt::format("tracing failed: {}", execution::to_string(failure.refusal)));
+    return server_error(fmt::format("tracing failed: {}", execution::to_string(failure.rejection)));
 }
 
 Answer finish(const Traced& traced, const Context& context) {
@@ -107,7 +107,7 @@ Error block_not_found(const BlockParam& param) {
                             : fmt::format("block #{} not found", param.number));
 }
 
-Error pending_refused() {
+Error pending_unsupported() {
     return server_error("tracing on top of pending is not supported");
 }
 
@@ -115,7 +115,7 @@ Error pending_refused() {
 /// block.
 Result<BlockPtr, Error> traced_block(const Context& context, const BlockParam& param) {
     if (param.tag == BlockParam::Tag::pending) {
-        return Err(pending_refused());
+        return Err(pending_unsupported());
     }
     TRY(auto block, find_block(*context.view, param));
     if (block == nullptr) {
@@ -167,7 +167,7 @@ Answer debug_trace_call(Context& context, const Params& params, Writer& out) {
     TRY(const auto param, params.required(1, jsonrpc::decode_block));
     TRY(const auto config, call_trace_config(params, 2));
     if (param.tag == BlockParam::Tag::pending) {
-        return Err(pending_refused());
+        return Err(pending_unsupported());
     }
     TRY(const auto scene, make_scene(context, param, config.state, config.block));
     const uint64_t gas = call_gas(context, call.gas);

@@ -75,7 +75,7 @@ TEST_F(DebugTraceTest, a_call_is_traced_on_the_state_that_is_asked_for) {
     EXPECT_EQ(traced("\"pending\"", ""), "error -32000 tracing on top of pending is not supported");
 }
 
-TEST_F(DebugTraceTest, what_cannot_be_traced_is_refused_with_the_cause) {
+TEST_F(DebugTraceTest, untraceable_requests_are_rejected_with_the_cause) {
     const std::string unknown = quoted(Hash{{1}});
     EXPECT_EQ(call("debug_traceTransaction", "[" + unknown + "]"),
               "error -32000 transaction not found");
@@ -88,7 +88,7 @@ TEST_F(DebugTraceTest, what_cannot_be_traced_is_refused_with_the_cause) {
     EXPECT_NE(script.find("callTracer"), std::string::npos) << "what there is instead";
 }
 
-TEST_F(DebugTraceTest, the_size_of_an_answer_is_limited) {
+TEST_F(DebugTraceTest, the_size_of_a_response_is_limited) {
     serve({.trace_bytes_max = 300});
     const std::string answer = call("debug_traceTransaction", "[" + hash(0) + "]");
     EXPECT_TRUE(answer.starts_with("error -32005 the trace is larger than the limit of 300 bytes"))

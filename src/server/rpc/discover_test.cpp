@@ -75,7 +75,7 @@ TEST_F(DiscoverTest, parameters_have_names_and_kinds) {
 
 /// Signatures are written by hand, so this test checks that each one matches the parameters that
 /// its method accepts.
-TEST_F(DiscoverTest, methods_want_what_their_signatures_say) {
+TEST_F(DiscoverTest, methods_accept_the_parameters_in_their_signatures) {
     const auto document = jsonrpc::parse(call("rpc.discover"));
     ASSERT_TRUE(document);
     const auto methods = *document->root().find("methods");

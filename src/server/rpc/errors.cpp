@@ -57,7 +57,7 @@ Error membership_error(std::string message) {
 const ErrorCode* rejection_code(const txpool::Rejection& rejection) noexcept {
     // A node outside the cluster can respond with GoQuorum's message.
     const auto* closed = std::get_if<txpool::Closed>(&rejection);
-    return closed != nullptr && closed->why != txpool::Closed::Why::outside
+    return closed != nullptr && closed->why != txpool::Closed::Why::not_member
                ? &error_codes::TRANSACTIONS_NOT_ACCEPTED
                : nullptr;
 }

@@ -52,7 +52,7 @@ Answer eth_get_block_by_number(Context& context, const Params& params, Writer& o
         return {};
     }
     if (param.tag == BlockParam::Tag::latest) {
-        context.confirmations.head_asked();
+        context.confirmations.on_head_request();
     }
     TRY(const auto block, find_block(*context.view, param));
     if (block != nullptr) {

@@ -10,7 +10,7 @@ using testing::member;
 
 class ConfigTest : public testing::RpcTest {};
 
-TEST_F(ConfigTest, rules_of_now_without_a_fork_to_come) {
+TEST_F(ConfigTest, current_rules_without_a_scheduled_fork) {
     const std::string config = call("eth_config");
     const std::string current = member(config, "current");
     EXPECT_EQ(member(current, "activationTime"), "0");
@@ -25,7 +25,7 @@ TEST_F(ConfigTest, rules_of_now_without_a_fork_to_come) {
     EXPECT_EQ(member(config, "last"), "null");
 }
 
-TEST_F(ConfigTest, forks_to_come_are_told_with_their_times) {
+TEST_F(ConfigTest, scheduled_forks_are_reported_with_their_times) {
     types::Genesis genesis = testing::test_genesis();
     genesis.config.forks.prague_time = 2000;
     genesis.config.forks.osaka_time = 3000;

@@ -88,7 +88,7 @@ Result<uint64_t, Error> write_changes(const Context& context, const Filter& filt
         case Filter::Kind::logs:
             return write_new_logs(context, filter, out);
         case Filter::Kind::blocks:
-            context.confirmations.head_asked();
+            context.confirmations.on_head_request();
             return write_new_blocks(context, filter, out);
         case Filter::Kind::pending_transactions:
             break;

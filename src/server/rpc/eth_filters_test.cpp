@@ -69,7 +69,7 @@ TEST_F(EthFiltersTest, pending_transactions_come_as_hashes_or_objects) {
     EXPECT_NE(objects.find(to_hex0x(testing::READER)), std::string::npos) << objects;
 }
 
-TEST_F(EthFiltersTest, filters_end_by_request_or_when_nobody_polls) {
+TEST_F(EthFiltersTest, filters_end_on_request_or_when_idle) {
     const std::string kept = call("eth_newBlockFilter");
     const std::string idle = call("eth_newBlockFilter");
     clock.now_ns += Filters::IDLE_NS;
@@ -84,7 +84,7 @@ TEST_F(EthFiltersTest, filters_end_by_request_or_when_nobody_polls) {
               "error -32000 filter not found");
 }
 
-TEST_F(EthFiltersTest, too_many_filters_are_refused_until_some_are_idle) {
+TEST_F(EthFiltersTest, too_many_filters_are_rejected_until_some_expire) {
     for (size_t i = 0; i < Filters::COUNT_MAX; ++i) {
         ASSERT_TRUE(interests.filters.add({}));
     }

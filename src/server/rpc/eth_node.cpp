@@ -50,7 +50,7 @@ Answer eth_syncing(Context& context, const Params&, Writer& out) {
 
 Answer eth_block_number(Context& context, const Params&, Writer& out) {
     TRY(const auto head, available(context.view->header(context.view->head_number())));
-    context.confirmations.head_asked();
+    context.confirmations.on_head_request();
     out.quantity(head->number);
     return {};
 }

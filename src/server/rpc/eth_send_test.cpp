@@ -29,7 +29,7 @@ class SendSyncTest : public testing::RpcTest {
     std::string answer;
 };
 
-TEST_F(SendSyncTest, answers_with_the_receipt_when_a_block_has_it) {
+TEST_F(SendSyncTest, returns_the_receipt_when_a_block_has_the_transaction) {
     send();
     EXPECT_EQ(answer, "");
     ASSERT_EQ(backend.awaited.size(), 1u);
@@ -49,7 +49,7 @@ TEST_F(SendSyncTest, ends_with_error_4_and_the_hash) {
     EXPECT_EQ(member(error, "data"), '"' + to_hex0x(types::transaction_hash(tx)) + '"');
 }
 
-TEST_F(SendSyncTest, waits_for_20_seconds_or_as_told_but_never_over_a_minute) {
+TEST_F(SendSyncTest, waits_20_seconds_or_as_requested_up_to_a_minute) {
     send();
     EXPECT_EQ(patience_ms(), 20'000u);
     send(",0");
@@ -72,7 +72,7 @@ TEST_F(SendSyncTest, a_second_call_waits_for_the_same_transaction) {
     EXPECT_EQ(backend.awaited.size(), 1u);
 }
 
-TEST_F(SendSyncTest, a_refused_transaction_is_not_waited_for) {
+TEST_F(SendSyncTest, a_rejected_transaction_is_not_waited_for) {
     backend.refusal = "nonce too low";
     send();
     EXPECT_NE(answer.find(R"("code":-32000,"message":"nonce too low")"), std::string::npos);

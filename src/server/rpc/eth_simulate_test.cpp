@@ -54,7 +54,7 @@ TEST_F(SimulateTest, blocks_follow_on_the_head_and_on_each_other) {
     EXPECT_EQ(element(blocks, 3), "absent");
 }
 
-TEST_F(SimulateTest, blocks_carry_the_time_that_this_node_tells) {
+TEST_F(SimulateTest, blocks_use_this_nodes_time_unit) {
     backend.nanos = 5;
     const std::string first = element(simulate("{}"), 0);
     EXPECT_EQ(member(first, "timestampNanos"), "\"0x5\"");
@@ -244,7 +244,7 @@ TEST_F(ProofTest, of_absent_accounts_show_that_they_are_absent) {
     EXPECT_EQ(member(text, "storageProof"), R"([{"key":"0x0","value":"0x0","proof":[]}])");
 }
 
-TEST_F(ProofTest, refusals_say_why) {
+TEST_F(ProofTest, errors_give_the_reason) {
     const std::string reader = quoted(testing::READER);
     EXPECT_EQ(call("eth_getProof", "[" + reader + "]"),
               "error -32602 missing value for required argument 1");

@@ -38,7 +38,7 @@ void notice_comparison(Context& context, const Address& address, uint64_t number
         now ? now->state.account(address)
             : Result<std::optional<state::Account>, chain::ReadFault>(std::nullopt);
     if (account && *account && (*account)->nonce != nonce) {
-        context.confirmations.depth_asked(head);
+        context.confirmations.on_history_request(head);
     }
 }
 

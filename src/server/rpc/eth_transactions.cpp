@@ -141,11 +141,11 @@ Answer eth_get_transaction_receipt(Context& context, const Params& params, Write
     if (!mined) {
         // ethers.js looks again when it hears of the next block. If it has begun to listen just
         // behind the one with the transaction, another one must come.
-        context.confirmations.receipt_asked(context.view->head_number() + 1);
+        context.confirmations.on_receipt_request(context.view->head_number() + 1);
         out.null();
         return {};
     }
-    context.confirmations.receipt_asked(mined->block->block->header.number);
+    context.confirmations.on_receipt_request(mined->block->block->header.number);
     write_receipt_of(context.backend, *context.view, *mined, out);
     return {};
 }

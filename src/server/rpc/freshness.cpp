@@ -7,7 +7,7 @@
 namespace otento::rpc {
 namespace {
 
-constexpr uint64_t PATIENCE_MS = 5'000;
+constexpr uint64_t CATCH_UP_TIMEOUT_MS = 5'000;
 
 Result<void, std::string> take(Freshness& out, std::string_view name, std::string_view value) {
     if (name == "min-block" || name == "minBlock") {
@@ -52,13 +52,13 @@ void await_freshness(Backend& backend, const Freshness& wanted,
     }
     // Any block that a client has seen on another member is committed, so catching up with the
     // commit index is enough to get it.
-    backend.catch_up(PATIENCE_MS, [&backend, wanted, done = std::move(done)](bool fresh) {
+    backend.catch_up(CATCH_UP_TIMEOUT_MS, [&backend, wanted, done = std::move(done)](bool fresh) {
         const uint64_t head = backend.view()->head_number();
         if (!fresh) {
             done(
                 fmt::format("this node could not catch up with the cluster within {} s and is at "
                             "block {}: send the request to another node",
-                            PATIENCE_MS / 1000, head));
+                            CATCH_UP_TIMEOUT_MS / 1000, head));
         } else if (head < wanted.min_block) {
             done(fmt::format("block {} does not exist yet; the newest block is {}",
                              wanted.min_block, head));

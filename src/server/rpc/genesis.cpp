@@ -12,7 +12,7 @@ namespace {
 
 /// Maximum number of bytes per response. A genesis file can hold millions of accounts, so it is
 /// returned in chunks.
-constexpr size_t PIECE_BYTES = size_t{4} << 20;
+constexpr size_t CHUNK_BYTES = size_t{4} << 20;
 constexpr size_t DOCUMENT_BYTES_MAX = size_t{1} << 30;
 
 Result<uint64_t, jsonrpc::Cause> decode_offset(jsonrpc::Value value) {
@@ -32,7 +32,7 @@ Result<void, Error> otento_genesis(Context& context, const Params& params, Write
     const size_t offset = std::min<uint64_t>(given.value_or(0), document->size());
     out.begin_object();
     out.key("size").number(document->size());
-    out.key("data").data(bytes_of(std::string_view(*document).substr(offset, PIECE_BYTES)));
+    out.key("data").data(bytes_of(std::string_view(*document).substr(offset, CHUNK_BYTES)));
     out.end_object();
     return {};
 }

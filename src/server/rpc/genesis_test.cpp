@@ -26,7 +26,7 @@ class GenesisTest : public testing::RpcTest {
     const text::testing::TemporaryFolder folder_;
 };
 
-TEST_F(GenesisTest, comes_as_it_lies_in_the_data_directory_piece_by_piece) {
+TEST_F(GenesisTest, returns_the_stored_file_in_chunks) {
     const std::string piece(size_t{4} << 20, 'a');
     keep(piece + "{}\r\n");
     const std::string first = call("otento_genesis");

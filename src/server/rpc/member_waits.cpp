@@ -10,8 +10,8 @@
 namespace otento::rpc {
 namespace {
 
-constexpr std::chrono::milliseconds LOOK_EVERY{250};
-constexpr std::chrono::milliseconds NO_LOOK = std::chrono::hours(1);
+constexpr std::chrono::milliseconds POLL_INTERVAL{250};
+constexpr std::chrono::milliseconds IDLE_INTERVAL = std::chrono::hours(1);
 constexpr size_t REVISION_BYTES = 8;
 
 }  // namespace
@@ -39,7 +39,7 @@ bool MemberWaits::add(const std::string& after, uint64_t deadline_ns, Done done)
 
 std::chrono::milliseconds MemberWaits::announce() {
     if (waiting_.with([](const auto& all) { return all.empty(); })) {
-        return NO_LOOK;
+        return IDLE_INTERVAL;
     }
     const MemberView now = view_members(backend_);
     const uint64_t now_ns = clock_.monotonic_ns();
@@ -56,7 +56,7 @@ std::chrono::milliseconds MemberWaits::announce() {
     for (const Waiter& one : due) {
         one.done(now);
     }
-    return more ? LOOK_EVERY : NO_LOOK;
+    return more ? POLL_INTERVAL : IDLE_INTERVAL;
 }
 
 }  // namespace otento::rpc

@@ -7,17 +7,17 @@
 namespace otento::rpc {
 namespace {
 
-struct Wanted {
+struct MembersRequest {
     std::string after;
     uint64_t wait_ms = 0;
 };
 
-Result<Wanted, jsonrpc::Cause> decode_wanted(jsonrpc::Value value) {
+Result<MembersRequest, jsonrpc::Cause> decode_members_request(jsonrpc::Value value) {
     if (!value.is_object()) {
         return Err(
             jsonrpc::Cause{"expected an object such as {\"after\": REVISION, \"waitMs\": 20000}"});
     }
-    Wanted out;
+    MembersRequest out;
     if (const auto after = value.find("after"); after && !after->is_null()) {
         TRY(out.after, jsonrpc::decode_text(*after));
     }
@@ -28,7 +28,7 @@ Result<Wanted, jsonrpc::Cause> decode_wanted(jsonrpc::Value value) {
 }
 
 void otento_members(Context& context, const Params& params, Reply reply) {
-    const auto wanted = params.optional(0, decode_wanted);
+    const auto wanted = params.optional(0, decode_members_request);
     if (!wanted) {
         reply(Err(wanted.error()));
         return;
@@ -36,7 +36,7 @@ void otento_members(Context& context, const Params& params, Reply reply) {
     const auto answer = [reply = std::move(reply)](const MemberView& view) {
         reply("{\"revision\":\"" + view.revision + "\",\"members\":" + view.members + "}");
     };
-    const Wanted how = wanted->value_or(Wanted{});
+    const MembersRequest how = wanted->value_or(MembersRequest{});
     if (how.after.empty()) {
         answer(view_members(context.backend));
         return;

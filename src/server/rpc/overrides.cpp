@@ -9,7 +9,7 @@ namespace {
 
 // Error codes from the execution-apis specification.
 constexpr int MOVED_TO_ITSELF = -38022;
-constexpr int MOVED_TO_ONE_PLACE = -38023;
+constexpr int MOVED_TO_SAME_ADDRESS = -38023;
 
 void write_slots(state::State& state, const Address& address, const std::map<Hash, Hash>& slots) {
     for (const auto& [key, value] : slots) {
@@ -46,7 +46,7 @@ Result<evm::MovedPrecompiles, Error> moved_precompiles(const jsonrpc::StateOverr
         }
         if (!out.emplace(target, address).second) {
             return Err(
-                Error{.code = MOVED_TO_ONE_PLACE,
+                Error{.code = MOVED_TO_SAME_ADDRESS,
                       .message = fmt::format("two precompiles are moved to the same address {}",
                                              to_hex0x(target))});
         }

@@ -24,7 +24,7 @@ enum class ParameterKind : char {
     node = 'n',
     address = 'a',
     number = 'u',
-    truth = 'b',
+    boolean = 'b',
 };
 
 struct Change {
@@ -36,7 +36,7 @@ struct Change {
     /// If true, the contract takes the first two parameters in reverse order.
     bool swapped = false;
     /// If true, the first parameter is an account that must already have a role.
-    bool of_known = false;
+    bool needs_known_account = false;
 };
 
 /// GoQuorum's gas limit for permission transactions. An estimate could be too low, because what a
@@ -174,9 +174,9 @@ Result<Bytes, Error> call_data(const Change& change, const Params& params,
                 out.add("uint256", uint256{number});
                 break;
             }
-            case ParameterKind::truth: {
-                TRY(const auto truth, params.required(i, jsonrpc::decode_bool));
-                out.add("bool", uint256{truth ? 1u : 0u});
+            case ParameterKind::boolean: {
+                TRY(const auto boolean, params.required(i, jsonrpc::decode_bool));
+                out.add("bool", uint256{boolean ? 1u : 0u});
                 break;
             }
         }
@@ -192,25 +192,25 @@ Result<Bytes, Error> call_data(const Change& change, const Params& params,
 /// Returns the JSON parameters for eth_sendTransaction, using the gas, gas price and nonce that the
 /// client supplied, if any.
 std::string describe(const Address& from, const Address& to, const Bytes& data,
-                     const jsonrpc::CallObject& wishes) {
+                     const jsonrpc::CallObject& tx_options) {
     Writer out;
     out.begin_array().begin_object();
     out.member("from", from);
     out.member("to", to);
     out.member("input", data);
-    out.member("gas", wishes.gas.value_or(DEFAULT_GAS));
-    if (wishes.gas_price) {
-        out.member("gasPrice", *wishes.gas_price);
+    out.member("gas", tx_options.gas.value_or(DEFAULT_GAS));
+    if (tx_options.gas_price) {
+        out.member("gasPrice", *tx_options.gas_price);
     }
-    if (wishes.nonce) {
-        out.member("nonce", *wishes.nonce);
+    if (tx_options.nonce) {
+        out.member("nonce", *tx_options.nonce);
     }
     return out.end_object().end_array().take();
 }
 
 /// Executes the transaction as a dry run, so that a transaction that the contracts would reject is
 /// never sent.
-Result<void, Error> try_out(const Context& context, const Params& params) {
+Result<void, Error> dry_run(const Context& context, const Params& params) {
     TRY(auto call, params.required(0, jsonrpc::decode_call));
     TRY(const auto scene, make_scene(context, jsonrpc::BlockParam{}));
     const uint64_t gas = call_gas(context, call.gas);
@@ -278,7 +278,7 @@ Result<jsonrpc::Document, Error> prepare(const Context& context, const Change& c
     TRY(const Bytes data, call_data(change, params, model));
     TRY(const auto given, params.optional(change.kinds.size(), jsonrpc::decode_call));
     TRY(const PermissionRules* rules, contracts);
-    if (change.of_known) {
+    if (change.needs_known_account) {
         TRY(const auto account, params.required(0, jsonrpc::decode_address));
         TRY(const bool known, read_registry(context, *rules, [&](const auto& registry) {
                 return registry.account(account).has_value();
@@ -287,23 +287,23 @@ Result<jsonrpc::Document, Error> prepare(const Context& context, const Change& c
             return Err(server_error("Account does not exists"));
         }
     }
-    const auto wishes = given.value_or(jsonrpc::CallObject{});
-    TRY(const auto senders, senders_of(context, wishes.from));
-    std::optional<Error> refusal;
+    const auto tx_options = given.value_or(jsonrpc::CallObject{});
+    TRY(const auto senders, senders_of(context, tx_options.from));
+    std::optional<Error> rejection;
     for (const Address& from : senders) {
-        auto document = jsonrpc::parse(describe(from, rules->facade, data, wishes));
+        auto document = jsonrpc::parse(describe(from, rules->facade, data, tx_options));
         ASSERT(document.has_value());
-        auto tried = try_out(context, Params(document->root()));
+        auto tried = dry_run(context, Params(document->root()));
         if (tried) {
             return *std::move(document);
         }
-        refusal = refusal ? refusal : std::move(tried).error();
+        rejection = rejection ? rejection : std::move(tried).error();
     }
-    return Err(*refusal);
+    return Err(*rejection);
 }
 
 template <size_t WHICH>
-void carry_out(Context& context, const Params& params, Reply reply) {
+void run_change(Context& context, const Params& params, Reply reply) {
     const auto document = prepare(context, CHANGES[WHICH], params);
     if (!document) {
         reply(Err(document.error()));
@@ -331,7 +331,7 @@ void add_all(std::vector<Method>& out, std::index_sequence<I...>) {
     (out.push_back({.name = CHANGES[I].method,
                     .signature = CHANGES[I].signature,
                     .summary = CHANGES[I].summary,
-                    .async = carry_out<I>,
+                    .async = run_change<I>,
                     .slow = true,
                     .changes_cluster = true}),
      ...);

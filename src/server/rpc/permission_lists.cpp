@@ -3,7 +3,7 @@
 // which returns all of them with the pending proposal.
 #include <common/base/hex.hpp>
 #include <ledger/permission/admission.hpp>
-#include <ledger/permission/words.hpp>
+#include <ledger/permission/display_names.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/fill.hpp>
 #include <server/rpc/permissions.hpp>
@@ -28,9 +28,9 @@ void write_fields(Writer& out, const permission::Organisation& one) {
     out.key("fullOrgId").string(one.full_id);
     out.key("orgId").string(one.id);
     out.key("parentOrgId").string(one.parent);
-    out.key("ultimateParent").string(one.whole);
+    out.key("ultimateParent").string(one.ultimate_parent);
     out.key("level").number(one.level);
-    write_texts(out.key("subOrgList"), one.parts);
+    write_texts(out.key("subOrgList"), one.sub_organisations);
     out.key("status").number(one.status);
 }
 
@@ -43,7 +43,7 @@ void write_fields(Writer& out, const permission::Role& one) {
     out.key("active").boolean(one.is_active);
 }
 
-void write_fields(Writer& out, const permission::Holder& one) {
+void write_fields(Writer& out, const permission::AccountRecord& one) {
     out.key("acctId").data(one.address);
     out.key("orgId").string(one.organisation);
     out.key("roleId").string(one.role);
@@ -71,26 +71,26 @@ void write_list(Writer& out, const std::vector<T>& list) {
 /// Writes `list` under `key`, adding to each entry a field `name` that spells out its numeric
 /// status or access level.
 template <typename T>
-void write_told(Writer& out, std::string_view key, const std::vector<T>& list,
-                std::string_view name, const auto& word_of) {
+void write_described(Writer& out, std::string_view key, const std::vector<T>& list,
+                     std::string_view name, const auto& display_name) {
     out.key(key).begin_array();
     for (const T& one : list) {
         out.begin_object();
         write_fields(out, one);
-        out.key(name).string(word_of(one));
+        out.key(name).string(display_name(one));
         out.end_object();
     }
     out.end_array();
 }
 
 /// Writes the RPC method and parameters that approve the pending proposal.
-void write_approval(Writer& out, const permission::Proposal& waits,
+void write_approval(Writer& out, const permission::Proposal& proposal,
                     const std::vector<permission::Node>& nodes) {
     const auto node = std::ranges::find_if(nodes, [&](const permission::Node& one) {
-        return !waits.node.empty() && (one.key == waits.node || one.url == waits.node);
+        return !proposal.node.empty() && (one.key == proposal.node || one.url == proposal.node);
     });
-    const std::string url = node == nodes.end() ? waits.node : node->url;
-    const std::string account = to_hex0x(waits.account);
+    const std::string url = node == nodes.end() ? proposal.node : node->url;
+    const std::string account = to_hex0x(proposal.account);
     struct Approval {
         std::string_view method;
         std::vector<std::string> texts;
@@ -98,14 +98,14 @@ void write_approval(Writer& out, const permission::Proposal& waits,
     };
     const Approval approvals[] = {
         {"", {}},
-        {"approveOrg", {waits.organisation, url, account}},
-        {"approveOrgStatus", {waits.organisation}, 1},
-        {"approveOrgStatus", {waits.organisation}, 2},
-        {"approveAdminRole", {waits.organisation, account}},
-        {"approveBlackListedNodeRecovery", {waits.organisation, url}},
-        {"approveBlackListedAccountRecovery", {waits.organisation, account}},
+        {"approveOrg", {proposal.organisation, url, account}},
+        {"approveOrgStatus", {proposal.organisation}, 1},
+        {"approveOrgStatus", {proposal.organisation}, 2},
+        {"approveAdminRole", {proposal.organisation, account}},
+        {"approveBlackListedNodeRecovery", {proposal.organisation, url}},
+        {"approveBlackListedAccountRecovery", {proposal.organisation, account}},
     };
-    const Approval& approval = approvals[waits.kind < std::size(approvals) ? waits.kind : 0];
+    const Approval& approval = approvals[proposal.kind < std::size(approvals) ? proposal.kind : 0];
     out.key("method").string(approval.method);
     out.key("params").begin_array();
     for (const std::string& text : approval.texts) {
@@ -118,7 +118,7 @@ void write_approval(Writer& out, const permission::Proposal& waits,
 }
 
 template <auto LIST>
-Answer answer_list(Context& context, const Params&, Writer& out) {
+Answer list_records(Context& context, const Params&, Writer& out) {
     TRY(const PermissionRules* rules, permission_rules(context));
     TRY(const auto list, read_registry(context, *rules, [](const Registry& registry) {
             return (registry.*LIST)();
@@ -143,7 +143,7 @@ Answer get_org_details(Context& context, const Params& params, Writer& out) {
     struct All {
         std::vector<permission::Organisation> organisations;
         std::vector<permission::Role> roles;
-        std::vector<permission::Holder> accounts;
+        std::vector<permission::AccountRecord> accounts;
         std::vector<permission::Node> nodes;
     };
     TRY(auto all, read_registry(context, *rules, [](const Registry& registry) {
@@ -160,7 +160,8 @@ Answer get_org_details(Context& context, const Params& params, Writer& out) {
     write_own(out, "roleList", std::move(all.roles), wanted);
     write_own(out, "acctList", std::move(all.accounts), wanted);
     out.key("subOrgList");
-    found->parts.empty() ? static_cast<void>(out.null()) : write_texts(out, found->parts);
+    found->sub_organisations.empty() ? static_cast<void>(out.null())
+                                     : write_texts(out, found->sub_organisations);
     out.end_object();
     return {};
 }
@@ -203,30 +204,31 @@ Answer otento_permissions(Context& context, const Params&, Writer& out) {
         const auto nodes = registry.nodes();
         out.begin_object();
         out.key("administrators").string((*rules)->admin_organisation);
-        write_told(out, "organisations", registry.organisations(), "state", [](const auto& one) {
-            return permission::word_of(permission::ORGANISATION_STATES, one.status);
+        write_described(
+            out, "organisations", registry.organisations(), "state", [](const auto& one) {
+                return permission::display_name(permission::ORGANISATION_STATES, one.status);
+            });
+        write_described(out, "roles", registry.roles(), "allows", [&](const auto& one) {
+            return permission::access_name((*rules)->model, one.access);
         });
-        write_told(out, "roles", registry.roles(), "allows", [&](const auto& one) {
-            return permission::access_word((*rules)->model, one.access);
+        write_described(out, "accounts", registry.accounts(), "state", [](const auto& one) {
+            return permission::display_name(permission::ACCOUNT_STATES, one.status);
         });
-        write_told(out, "accounts", registry.accounts(), "state", [](const auto& one) {
-            return permission::word_of(permission::ACCOUNT_STATES, one.status);
+        write_described(out, "nodes", nodes, "state", [](const auto& one) {
+            return permission::display_name(permission::NODE_STATES, one.status);
         });
-        write_told(out, "nodes", nodes, "state", [](const auto& one) {
-            return permission::word_of(permission::NODE_STATES, one.status);
-        });
-        const permission::Proposal waits = registry.proposal();
+        const permission::Proposal proposal = registry.proposal();
         out.key("pending");
-        if (waits.kind == 0) {
+        if (proposal.kind == 0) {
             out.null();
         } else {
             out.begin_object();
-            out.key("kind").number(waits.kind);
-            out.key("what").string(permission::word_of(permission::PROPOSALS, waits.kind));
-            out.key("orgId").string(waits.organisation);
-            out.key("votes").number(waits.votes);
-            out.key("voters").number(waits.voters);
-            write_approval(out, waits, nodes);
+            out.key("kind").number(proposal.kind);
+            out.key("what").string(permission::display_name(permission::PROPOSALS, proposal.kind));
+            out.key("orgId").string(proposal.organisation);
+            out.key("votes").number(proposal.votes);
+            out.key("voters").number(proposal.voters);
+            write_approval(out, proposal, nodes);
             out.end_object();
         }
         out.end_object();
@@ -264,22 +266,22 @@ void add_permission_list_methods(std::vector<Method>& out) {
         {.name = "quorumPermission_orgList",
          .signature = "-> organisations",
          .summary = "Lists all organisations with their status.",
-         .sync = answer_list<&Registry::organisations>,
+         .sync = list_records<&Registry::organisations>,
          .slow = true},
         {.name = "quorumPermission_roleList",
          .signature = "-> roles",
          .summary = "Lists the roles of all organisations.",
-         .sync = answer_list<&Registry::roles>,
+         .sync = list_records<&Registry::roles>,
          .slow = true},
         {.name = "quorumPermission_acctList",
          .signature = "-> accounts that have a role",
          .summary = "Lists the accounts that have a role.",
-         .sync = answer_list<&Registry::accounts>,
+         .sync = list_records<&Registry::accounts>,
          .slow = true},
         {.name = "quorumPermission_nodeList",
          .signature = "-> nodes of the organisations",
          .summary = "Lists the nodes of all organisations.",
-         .sync = answer_list<&Registry::nodes>,
+         .sync = list_records<&Registry::nodes>,
          .slow = true},
         {.name = "quorumPermission_getOrgDetails",
          .signature = "organisation -> its nodes, roles, accounts and sub-organisations",

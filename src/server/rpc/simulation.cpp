@@ -245,9 +245,9 @@ class Simulator final : private execution::BlockHashes {
             execution::validate_call(request, rules, sender, block,
                                      {.nonce = wanted_.validation, .price = wanted_.validation});
         if (!validated) {
-            Error refusal = call_refused(validated.error(), tx.gas_limit);
-            refusal.code = code_of(validated.error());
-            return Err(std::move(refusal));
+            Error rejection = call_refused(validated.error(), tx.gas_limit);
+            rejection.code = code_of(validated.error());
+            return Err(std::move(rejection));
         }
         auto result = executor.run(tx, request.from, *validated, &log_);
         gas_left_ -= result.gas_used;

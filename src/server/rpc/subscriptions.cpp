@@ -30,9 +30,9 @@ constexpr milliseconds NEVER = std::chrono::hours(1);
 
 /// Caches the JSON of one block's header and logs, so that each is formatted once for all
 /// subscribers.
-class BlockNews {
+class BlockNotification {
   public:
-    BlockNews(const chain::ExecutedBlock& block, const jsonrpc::BlockTime& time)
+    BlockNotification(const chain::ExecutedBlock& block, const jsonrpc::BlockTime& time)
         : block_(block), time_(time) {}
 
     [[nodiscard]] uint64_t number() const { return block_.block->header.number; }
@@ -104,19 +104,19 @@ class Subscriptions::Subscription {
     /// Returns the number of the first block or pool arrival that this subscription has not been
     /// sent.
     [[nodiscard]] uint64_t next() const { return next_; }
-    void tell(BlockNews& news) {
-        if (next_ != news.number()) {
+    void notify(BlockNotification& notification) {
+        if (next_ != notification.number()) {
             return;
         }
         ++next_;
         if (interest_.topic == Topic::new_heads) {
-            push(news.header());
-        } else if (query_.may_match(news.bloom())) {
-            chain::for_each_match(news.block(), query_,
-                                  [&](const chain::LogAt& at) { push(news.log(at)); });
+            push(notification.header());
+        } else if (query_.may_match(notification.bloom())) {
+            chain::for_each_match(notification.block(), query_,
+                                  [&](const chain::LogAt& at) { push(notification.log(at)); });
         }
     }
-    void tell_arrival(uint64_t number, std::string_view result) {
+    void notify_arrival(uint64_t number, std::string_view result) {
         if (next_ <= number) {
             next_ = number + 1;
             push(result);
@@ -235,20 +235,20 @@ milliseconds Subscriptions::announce() {
         return std::ranges::any_of(
             all, [topic](const auto& one) { return one->interest().topic == topic; });
     };
-    waiting_.set_followed(wanted(Topic::new_heads));
+    waiting_.set_has_subscribers(wanted(Topic::new_heads));
     announce_blocks(all);
     milliseconds next = NEVER;
     if (wanted(Topic::syncing)) {
-        announce_changes(all, Topic::syncing, syncing(), syncing_told_);
+        announce_changes(all, Topic::syncing, syncing(), syncing_sent_);
         next = CHANGES_EVERY;
     } else {
-        syncing_told_.clear();
+        syncing_sent_.clear();
     }
     if (wanted(Topic::members)) {
-        announce_changes(all, Topic::members, members(), members_told_);
+        announce_changes(all, Topic::members, members(), members_sent_);
         next = CHANGES_EVERY;
     } else {
-        members_told_.clear();
+        members_sent_.clear();
     }
     if (wanted(Topic::pending_transactions)) {
         announce_arrivals(all);
@@ -269,9 +269,9 @@ void Subscriptions::announce_blocks(Snapshot all) const {
         if (!block || !*block) {
             return;  // A later call sends this block once it can be read.
         }
-        BlockNews news(**block, backend_.time_of((*block)->block->header));
+        BlockNotification notification(**block, backend_.time_of((*block)->block->header));
         for (const auto& one : all) {
-            one->tell(news);
+            one->notify(notification);
         }
     }
 }
@@ -290,20 +290,20 @@ void Subscriptions::announce_arrivals(Snapshot all) const {
             if (one->interest().full && full.empty()) {
                 full = arrived_transaction(backend_, hash);
             }
-            one->tell_arrival(number, one->interest().full ? full : brief.view());
+            one->notify_arrival(number, one->interest().full ? full : brief.view());
         }
         ++number;
     }
 }
 
 void Subscriptions::announce_changes(const Snapshot& all, Topic topic, std::string now,
-                                     std::string& told) {
+                                     std::string& sent) {
     // The first value is only the baseline for detecting changes and is not sent.
-    const bool changed = !told.empty() && told != now;
-    told = std::move(now);
+    const bool changed = !sent.empty() && sent != now;
+    sent = std::move(now);
     for (const auto& one : all) {
         if (changed && one->interest().topic == topic) {
-            one->push(told);
+            one->push(sent);
         }
     }
 }

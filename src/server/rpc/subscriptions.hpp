@@ -66,7 +66,7 @@ class Subscriptions {
     [[nodiscard]] Snapshot started() const;
     void announce_blocks(Snapshot all) const;
     void announce_arrivals(Snapshot all) const;
-    void announce_changes(const Snapshot& all, Topic topic, std::string now, std::string& told);
+    void announce_changes(const Snapshot& all, Topic topic, std::string now, std::string& sent);
     [[nodiscard]] std::string syncing() const;
     [[nodiscard]] std::string members() const;
 
@@ -75,8 +75,8 @@ class Subscriptions {
     const std::function<void()> wake_;
     Guarded<Registry> registry_;
     // The values last sent for the syncing and members topics. Only announce() uses them.
-    std::string syncing_told_;
-    std::string members_told_;
+    std::string syncing_sent_;
+    std::string members_sent_;
 };
 
 }  // namespace otento::rpc

@@ -24,7 +24,7 @@ class RecordingPeer final : public net::MessagePeer {
 class SubscriptionsTest : public testing::RpcTest {
   protected:
     /// Calls `method` on the connection and returns its `result`. Later notifications go to `peer`.
-    std::string ask(std::string_view method, std::string_view params) {
+    std::string request(std::string_view method, std::string_view params) {
         std::string answer;
         dispatcher->handle(
             R"({"jsonrpc":"2.0","id":1,"method":")" + std::string(method) + R"(","params":)" +
@@ -38,10 +38,10 @@ class SubscriptionsTest : public testing::RpcTest {
         const std::string result = member(answer, "result");
         return result == "absent" ? member(answer, "error") : result;
     }
-    std::string subscribe(std::string_view params) { return ask("eth_subscribe", params); }
+    std::string subscribe(std::string_view params) { return request("eth_subscribe", params); }
     /// Returns the notifications sent since the last call: the member `key` of each result, or the
     /// entire result if `key` is empty.
-    std::vector<std::string> news(std::string_view key = {}) {
+    std::vector<std::string> notifications(std::string_view key = {}) {
         interests.subscriptions.announce();
         std::vector<std::string> out;
         for (; told_ < peer->sent.size(); ++told_) {
@@ -62,21 +62,21 @@ TEST_F(SubscriptionsTest, every_head_comes_once_and_in_order) {
     chain().mine({});
     const std::string id = subscribe(R"(["newHeads"])");
     EXPECT_EQ(wakes, 1U);
-    EXPECT_EQ(news(), Texts{});
+    EXPECT_EQ(notifications(), Texts{});
     chain().mine({});
     chain().mine({});
-    EXPECT_EQ(news("number"), (Texts{"\"0x2\"", "\"0x3\""}));
+    EXPECT_EQ(notifications("number"), (Texts{"\"0x2\"", "\"0x3\""}));
     EXPECT_EQ(member(member(peer->sent.front(), "params"), "subscription"), id);
-    EXPECT_EQ(news(), Texts{});
+    EXPECT_EQ(notifications(), Texts{});
 }
 
-TEST_F(SubscriptionsTest, subscribers_have_places_of_their_own) {
+TEST_F(SubscriptionsTest, each_subscriber_has_its_own_position) {
     static_cast<void>(subscribe(R"(["newHeads"])"));
     chain().mine({});
-    EXPECT_EQ(news("number"), Texts{"\"0x1\""});
+    EXPECT_EQ(notifications("number"), Texts{"\"0x1\""});
     static_cast<void>(subscribe(R"(["newHeads"])"));
     chain().mine({});
-    EXPECT_EQ(news("number"), (Texts{"\"0x2\"", "\"0x2\""}));
+    EXPECT_EQ(notifications("number"), (Texts{"\"0x2\"", "\"0x2\""}));
 }
 
 TEST_F(SubscriptionsTest, blocks_that_cannot_be_read_are_announced_later) {
@@ -84,9 +84,9 @@ TEST_F(SubscriptionsTest, blocks_that_cannot_be_read_are_announced_later) {
     chain().mine({});
     chain().mine({});
     chain().lack_blocks_below(2);
-    EXPECT_EQ(news(), Texts{});
+    EXPECT_EQ(notifications(), Texts{});
     chain().lack_blocks_below(0);
-    EXPECT_EQ(news("number"), (Texts{"\"0x1\"", "\"0x2\""}));
+    EXPECT_EQ(notifications("number"), (Texts{"\"0x1\"", "\"0x2\""}));
 }
 
 TEST_F(SubscriptionsTest, logs_are_filtered) {
@@ -101,58 +101,58 @@ TEST_F(SubscriptionsTest, logs_are_filtered) {
     chain().mine({log(0, 2), log(1, 1)});
     chain().mine({log(2, 2)});
     chain().mine({log(3, 1)});
-    EXPECT_EQ(news("blockNumber"), (Texts{"\"0x1\"", "\"0x3\""}));
+    EXPECT_EQ(notifications("blockNumber"), (Texts{"\"0x1\"", "\"0x3\""}));
 }
 
 TEST_F(SubscriptionsTest, pending_transactions_are_those_that_came_later) {
     backend.arrivals = {Hash{1}};
     static_cast<void>(subscribe(R"(["newPendingTransactions"])"));
-    EXPECT_EQ(news(), Texts{});
+    EXPECT_EQ(notifications(), Texts{});
     backend.arrivals.push_back(Hash{2});
-    EXPECT_EQ(news(), Texts{'"' + to_hex0x(Hash{2}) + '"'});
+    EXPECT_EQ(notifications(), Texts{'"' + to_hex0x(Hash{2}) + '"'});
     const auto sent = transfer(0, testing::READER);
     chain().mine({sent});
     static_cast<void>(subscribe(R"(["newPendingTransactions",true])"));
     backend.arrivals.push_back(types::transaction_hash(sent));
-    const auto told = news();
-    ASSERT_EQ(told.size(), 2U);
-    EXPECT_EQ(std::ranges::count_if(told, [](const auto& text) { return text.starts_with('{'); }),
+    const auto sent = notifications();
+    ASSERT_EQ(sent.size(), 2U);
+    EXPECT_EQ(std::ranges::count_if(sent, [](const auto& text) { return text.starts_with('{'); }),
               1);
 }
 
 TEST_F(SubscriptionsTest, changes_of_members_and_of_being_in_sync) {
     static_cast<void>(subscribe(R"(["otento_members"])"));
     static_cast<void>(subscribe(R"(["syncing"])"));
-    EXPECT_EQ(news(), Texts{});
+    EXPECT_EQ(notifications(), Texts{});
     backend.cluster.emplace_back().raft_id = 7;
-    const auto members = news();
+    const auto members = notifications();
     ASSERT_EQ(members.size(), 1U);
     EXPECT_NE(members.front().find(R"("raftId":7)"), std::string::npos);
     backend.ready = {.ready = false, .reason = "behind"};
     backend.highest = 9;
-    EXPECT_EQ(news("syncing"), Texts{"true"});
+    EXPECT_EQ(notifications("syncing"), Texts{"true"});
     backend.ready.ready = true;
-    EXPECT_EQ(news(), Texts{"false"});
-    EXPECT_EQ(news(), Texts{});
+    EXPECT_EQ(notifications(), Texts{"false"});
+    EXPECT_EQ(notifications(), Texts{});
 }
 
 TEST_F(SubscriptionsTest, an_ended_subscription_is_silent) {
     const std::string id = subscribe(R"(["newHeads"])");
-    EXPECT_EQ(ask("eth_unsubscribe", "[" + id + "]"), "true");
+    EXPECT_EQ(request("eth_unsubscribe", "[" + id + "]"), "true");
     chain().mine({});
-    EXPECT_EQ(news(), Texts{});
-    EXPECT_EQ(ask("eth_unsubscribe", "[" + id + "]"),
+    EXPECT_EQ(notifications(), Texts{});
+    EXPECT_EQ(request("eth_unsubscribe", "[" + id + "]"),
               R"({"code":-32000,"message":"subscription not found"})");
 }
 
 TEST_F(SubscriptionsTest, connections_do_not_reach_into_each_other) {
     const std::string id = subscribe(R"(["newHeads"])");
     peer = std::make_shared<RecordingPeer>();
-    EXPECT_EQ(ask("eth_unsubscribe", "[" + id + "]"),
+    EXPECT_EQ(request("eth_unsubscribe", "[" + id + "]"),
               R"({"code":-32000,"message":"subscription not found"})");
 }
 
-TEST_F(SubscriptionsTest, refusals_name_the_cause) {
+TEST_F(SubscriptionsTest, errors_name_the_cause) {
     EXPECT_EQ(call("eth_subscribe", R"(["newHeads"])"), "error -32601 notifications not supported");
     EXPECT_EQ(subscribe(R"(["newUncles"])"),
               R"({"code":-32601,"message":"no \"newUncles\" subscription in eth namespace"})");

@@ -26,12 +26,12 @@ constexpr char FINAL[] =
     "not supported: committed blocks are final, so the chain cannot be rewound";
 constexpr char KEY_FILES[] =
     "not supported: this node signs only with key files; see personal_newAccount";
-constexpr char NOBODY_CALLED[] =
+constexpr char NO_ASYNC_SEND[] =
     "not supported: use eth_sendTransaction, which returns as soon as the transaction is stored "
     "durably";
 
 template <const char* REASON>
-constexpr Method refused(std::string_view name, std::string_view signature) {
+constexpr Method unsupported(std::string_view name, std::string_view signature) {
     return {.name = name,
             .signature = signature,
             .summary = "Is not supported and always returns error -32004 with the reason.",
@@ -45,29 +45,29 @@ constexpr Method refused(std::string_view name, std::string_view signature) {
 
 void add_unsupported_methods(std::vector<Method>& out) {
     const Method methods[] = {
-        refused<LEADER_MINTS>("miner_start", "[threads] -> error -32004"),
-        refused<LEADER_MINTS>("miner_stop", "-> error -32004"),
-        refused<MINER_FLAGS>("miner_setGasLimit", "gas -> error -32004"),
-        refused<NO_COINBASE>("miner_setEtherbase", "address -> error -32004"),
-        refused<NO_COINBASE>("miner_setExtra", "text -> error -32004"),
-        refused<PRICES>("miner_setGasPrice", "gasPrice -> error -32004"),
-        refused<LEADER_MINTS>("miner_setRecommitInterval", "milliseconds -> error -32004"),
-        refused<PORTS>("admin_startHTTP",
-                       "[host], [port], [cors], [apis], [vhosts] -> error -32004"),
-        refused<PORTS>("admin_startRPC",
-                       "[host], [port], [cors], [apis], [vhosts] -> error -32004"),
-        refused<PORTS>("admin_startWS", "[host], [port], [origins], [apis] -> error -32004"),
-        refused<PORTS>("admin_stopHTTP", "-> error -32004"),
-        refused<PORTS>("admin_stopRPC", "-> error -32004"),
-        refused<PORTS>("admin_stopWS", "-> error -32004"),
-        refused<FILES>("admin_exportChain", "file, [first], [last] -> error -32004"),
-        refused<FILES>("admin_importChain", "file -> error -32004"),
-        refused<FINAL>("debug_setHead", "block -> error -32004"),
-        refused<KEY_FILES>("personal_openWallet", "url, [password] -> error -32004"),
-        refused<KEY_FILES>("personal_deriveAccount", "url, path, [pin] -> error -32004"),
-        refused<KEY_FILES>("personal_initializeWallet", "url -> error -32004"),
-        refused<KEY_FILES>("personal_unpair", "url, pin -> error -32004"),
-        refused<NOBODY_CALLED>("eth_sendTransactionAsync", "transaction -> error -32004"),
+        unsupported<LEADER_MINTS>("miner_start", "[threads] -> error -32004"),
+        unsupported<LEADER_MINTS>("miner_stop", "-> error -32004"),
+        unsupported<MINER_FLAGS>("miner_setGasLimit", "gas -> error -32004"),
+        unsupported<NO_COINBASE>("miner_setEtherbase", "address -> error -32004"),
+        unsupported<NO_COINBASE>("miner_setExtra", "text -> error -32004"),
+        unsupported<PRICES>("miner_setGasPrice", "gasPrice -> error -32004"),
+        unsupported<LEADER_MINTS>("miner_setRecommitInterval", "milliseconds -> error -32004"),
+        unsupported<PORTS>("admin_startHTTP",
+                           "[host], [port], [cors], [apis], [vhosts] -> error -32004"),
+        unsupported<PORTS>("admin_startRPC",
+                           "[host], [port], [cors], [apis], [vhosts] -> error -32004"),
+        unsupported<PORTS>("admin_startWS", "[host], [port], [origins], [apis] -> error -32004"),
+        unsupported<PORTS>("admin_stopHTTP", "-> error -32004"),
+        unsupported<PORTS>("admin_stopRPC", "-> error -32004"),
+        unsupported<PORTS>("admin_stopWS", "-> error -32004"),
+        unsupported<FILES>("admin_exportChain", "file, [first], [last] -> error -32004"),
+        unsupported<FILES>("admin_importChain", "file -> error -32004"),
+        unsupported<FINAL>("debug_setHead", "block -> error -32004"),
+        unsupported<KEY_FILES>("personal_openWallet", "url, [password] -> error -32004"),
+        unsupported<KEY_FILES>("personal_deriveAccount", "url, path, [pin] -> error -32004"),
+        unsupported<KEY_FILES>("personal_initializeWallet", "url -> error -32004"),
+        unsupported<KEY_FILES>("personal_unpair", "url, pin -> error -32004"),
+        unsupported<NO_ASYNC_SEND>("eth_sendTransactionAsync", "transaction -> error -32004"),
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));
 }

@@ -27,7 +27,7 @@ std::string end(Writer out) {
 }
 
 /// The sender's account and the limits that apply to its transactions in the next block.
-struct Offer {
+struct NextBlockTerms {
     uint64_t nonce = 0;
     uint256 balance;
     uint64_t gas_limit = 0;
@@ -36,53 +36,53 @@ struct Offer {
     uint8_t acts = permission::ALL_ACTS;  ///< Bit mask of the actions that the sender is permitted.
 };
 
-Result<Offer, Error> offer_to(const chain::ChainView& view, const Address& sender) {
+Result<NextBlockTerms, Error> terms_for(const chain::ChainView& view, const Address& sender) {
     TRY(const auto at, find_state(view, {}));
     TRY(const auto found, available(at.state.account(sender)));
     const auto account = found.value_or(state::Account{});
     TRY(const uint8_t acts, next_acts(view, sender));
-    return Offer{.nonce = account.nonce,
-                 .balance = account.balance,
-                 .gas_limit = view.head()->block->header.gas_limit,
-                 .base_fee = next_base_fee(view),
-                 .rules = execution::rules_at(view.config(), view.head_number() + 1,
-                                              view.head()->block->header.timestamp),
-                 .acts = acts};
+    return NextBlockTerms{.nonce = account.nonce,
+                          .balance = account.balance,
+                          .gas_limit = view.head()->block->header.gas_limit,
+                          .base_fee = next_base_fee(view),
+                          .rules = execution::rules_at(view.config(), view.head_number() + 1,
+                                                       view.head()->block->header.timestamp),
+                          .acts = acts};
 }
 
 /// Returns why no block can include `tx` even when its nonce is next, or nothing if a block can.
 /// `what` is the subject with which the explanation starts.
-std::optional<Writer> find_obstacle(const types::Transaction& tx, const Offer& offer,
+std::optional<Writer> find_obstacle(const types::Transaction& tx, const NextBlockTerms& terms,
                                     const std::string& what) {
-    if (!permission::may_submit(tx, offer.acts)) {
+    if (!permission::may_submit(tx, terms.acts)) {
         return begin(
             "permission",
             fmt::format("{} is no longer allowed: its sender lacks the permission on this chain.",
                         what));
     }
-    if (tx.gas_limit > offer.gas_limit) {
+    if (tx.gas_limit > terms.gas_limit) {
         Writer out =
             begin("gasLimit", fmt::format("{} requests {} gas, but the block gas limit is {}.",
-                                          what, tx.gas_limit, offer.gas_limit));
+                                          what, tx.gas_limit, terms.gas_limit));
         out.member("gas", tx.gas_limit);
-        out.member("blockGasLimit", offer.gas_limit);
+        out.member("blockGasLimit", terms.gas_limit);
         return out;
     }
-    const uint256 cost = execution::cost_max(tx, offer.rules).value_or(~uint256{});
-    if (cost > offer.balance) {
+    const uint256 cost = execution::cost_max(tx, terms.rules).value_or(~uint256{});
+    if (cost > terms.balance) {
         Writer out =
             begin("funds", fmt::format("{} may cost up to {} wei, but its sender has only {}.",
-                                       what, cost.to_decimal(), offer.balance.to_decimal()));
+                                       what, cost.to_decimal(), terms.balance.to_decimal()));
         out.member("cost", cost);
-        out.member("balance", offer.balance);
+        out.member("balance", terms.balance);
         return out;
     }
-    if (tx.max_fee_per_gas < offer.base_fee) {
+    if (tx.max_fee_per_gas < terms.base_fee) {
         Writer out = begin(
             "price", fmt::format("{} offers {} wei per unit of gas, but the base fee is {}.", what,
-                                 tx.max_fee_per_gas.to_decimal(), offer.base_fee.to_decimal()));
+                                 tx.max_fee_per_gas.to_decimal(), terms.base_fee.to_decimal()));
         out.member("maxFeePerGas", tx.max_fee_per_gas);
-        out.member("baseFee", offer.base_fee);
+        out.member("baseFee", terms.base_fee);
         return out;
     }
     return std::nullopt;
@@ -94,8 +94,8 @@ using Entries = std::vector<txpool::PoolIndex::Entry>;
 /// first pooled transaction, or a problem with `tx` itself. `own` holds all pooled transactions of
 /// the sender, ordered by nonce.
 std::optional<Writer> find_own_cause(const RecoveredTransaction& tx, const Entries& own,
-                                     const Offer& offer) {
-    uint64_t next = offer.nonce;
+                                     const NextBlockTerms& terms) {
+    uint64_t next = terms.nonce;
     const RecoveredTransaction* first = nullptr;
     for (const auto& entry : own) {
         if (entry.tx->tx.nonce == next) {
@@ -112,7 +112,7 @@ std::optional<Writer> find_own_cause(const RecoveredTransaction& tx, const Entri
         return out;
     }
     if (first != nullptr && first->hash != tx.hash) {
-        auto obstacle = find_obstacle(first->tx, offer,
+        auto obstacle = find_obstacle(first->tx, terms,
                                       fmt::format("The transaction is waiting for an earlier one "
                                                   "from its sender, with nonce {}, which",
                                                   first->tx.nonce));
@@ -121,7 +121,7 @@ std::optional<Writer> find_own_cause(const RecoveredTransaction& tx, const Entri
             return obstacle;
         }
     }
-    return find_obstacle(tx.tx, offer, "The transaction");
+    return find_obstacle(tx.tx, terms, "The transaction");
 }
 
 /// Returns the cause when nothing is wrong with the transaction itself: no leader, a node that is
@@ -140,12 +140,12 @@ Writer find_common_cause(const Backend& backend) {
 }
 
 Outcome explain_pooled(const Context& context, const RecoveredTransaction& tx, const Entries& own) {
-    TRY(const Offer offer, offer_to(*context.view, tx.sender));
-    auto cause = find_own_cause(tx, own, offer);
+    TRY(const NextBlockTerms terms, terms_for(*context.view, tx.sender));
+    auto cause = find_own_cause(tx, own, terms);
     Writer out = cause ? *std::move(cause) : find_common_cause(context.backend);
     out.member("from", tx.sender);
     out.member("nonce", tx.tx.nonce);
-    out.member("nextNonce", offer.nonce);
+    out.member("nextNonce", terms.nonce);
     return end(std::move(out));
 }
 

@@ -17,11 +17,11 @@ class WhyPendingTest : public testing::RpcTest {
         restart({.modules = {"otento"}});
         backend.leader = std::string(128, 'a');
     }
-    std::string ask(const Hash& hash) {
+    std::string request(const Hash& hash) {
         return call("otento_whyPending", "[\"" + to_hex0x(hash) + "\"]");
     }
     std::string ask_pooled(const types::Transaction& tx) {
-        return ask(backend.add_to_pool(tx, RICH)->hash);
+        return request(backend.add_to_pool(tx, RICH)->hash);
     }
     /// Returns the `cause` field of a result.
     static std::string cause(const std::string& answer) { return member(answer, "cause"); }
@@ -31,7 +31,7 @@ TEST_F(WhyPendingTest, it_is_in_a_block) {
     const auto tx = transfer(0, RICH);
     chain().mine({tx});
     EXPECT_EQ(
-        ask(types::transaction_hash(tx)),
+        request(types::transaction_hash(tx)),
         R"({"cause":"mined","reason":"The transaction is in block 1.","blockNumber":"0x1","blockHash":")" +
             to_hex0x(chain().head()->hash) + "\"}");
 }
@@ -85,7 +85,7 @@ TEST_F(WhyPendingTest, one_before_it_is_stuck) {
     EXPECT_EQ(member(answer, "waitsFor"), '"' + to_hex0x(first->hash) + '"');
 }
 
-TEST_F(WhyPendingTest, nobody_leads) {
+TEST_F(WhyPendingTest, there_is_no_leader) {
     backend.leader.reset();
     EXPECT_EQ(cause(ask_pooled(transfer(0, RICH))), "\"noLeader\"");
 }
@@ -103,13 +103,13 @@ TEST_F(WhyPendingTest, nothing_holds_it_up) {
 
 TEST_F(WhyPendingTest, another_node_has_it) {
     backend.keeps_for = 3;
-    const std::string answer = ask(Hash{});
+    const std::string answer = request(Hash{});
     EXPECT_EQ(cause(answer), "\"otherPool\"");
     EXPECT_EQ(member(answer, "raftId"), "\"0x3\"");
 }
 
-TEST_F(WhyPendingTest, nobody_knows_it) {
-    EXPECT_EQ(cause(ask(Hash{})), "\"unknown\"");
+TEST_F(WhyPendingTest, the_transaction_is_unknown) {
+    EXPECT_EQ(cause(request(Hash{})), "\"unknown\"");
 }
 
 TEST_F(WhyPendingTest, what_cannot_be_read_is_not_unknown) {
@@ -117,7 +117,7 @@ TEST_F(WhyPendingTest, what_cannot_be_read_is_not_unknown) {
     chain().mine({tx});
     chain().mine({});
     chain().break_disk();
-    EXPECT_TRUE(ask(types::transaction_hash(tx)).starts_with("error 4444 "));
+    EXPECT_TRUE(request(types::transaction_hash(tx)).starts_with("error 4444 "));
 }
 
 }  // namespace

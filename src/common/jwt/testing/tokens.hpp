@@ -56,7 +56,7 @@ inline constexpr std::string_view ES256 =
     R"(AwMDM2MDB9.9ukGSpVSSo36vmvbj4j_p78xbG_rv3-w08loOPLDKyAUQBP06UUl_tTx-LfYNrH3PJBBD-za6o)"
     R"(OgZFGn4uI9Bw)";
 
-inline constexpr std::string_view ES256_OF_STRANGER =
+inline constexpr std::string_view ES256_OF_UNKNOWN_KEY =
     R"(eyJhbGciOiJFUzI1NiIsImtpZCI6ImUxIn0.eyJpc3MiOiJodHRwczovL2xvZ2luLmV4YW1wbGUiLCJzdWIiO)"
     R"(iJvcGVyYXRvciIsImF1ZCI6WyJ3YWxsZXQiLCJsZWRnZXIiXSwiaWF0IjoxODAwMDAwMDAwLCJleHAiOjE4MD)"
     R"(AwMDM2MDB9.9HaIHJehmfEpU5Dwi4R5zyFXFeReQzAtpha4bHlzcYXwASO0XQ5okCixDcqEHt-f4L9CKGAJeu)"

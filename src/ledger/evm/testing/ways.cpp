@@ -15,7 +15,7 @@ namespace {
 constexpr uint64_t NEVER = UINT64_MAX >> 20;
 
 /// Hashes a sequence of events into one number, so that sequences can be compared.
-class Trail {
+class EventHash {
   public:
     void add(uint64_t word) noexcept {
         value_ = (std::rotl(value_, 5) ^ word) * 0x9e3779b97f4a7c15;
@@ -39,59 +39,59 @@ class Trail {
 
 /// A host that records the EVM's calls in order, including checkpoints, rollbacks and the accesses
 /// that EIP-2929 prices.
-class WitnessHost final : public MemoryHost {
+class RecordingHost final : public MemoryHost {
   public:
-    Trail trail;
+    EventHash events;
 
     [[nodiscard]] CodeRef code(const Address& address) override {
-        trail.note('c', address);
+        events.note('c', address);
         return MemoryHost::code(address);
     }
     void touch(const Address& address) override {
-        trail.note('t', address);
+        events.note('t', address);
         MemoryHost::touch(address);
     }
     void create_contract(const Address& address) override {
-        trail.note('n', address);
+        events.note('n', address);
         MemoryHost::create_contract(address);
     }
     bool access_account(const Address& address) override {
-        trail.note('a', address);
+        events.note('a', address);
         return MemoryHost::access_account(address);
     }
     [[nodiscard]] StorageAccess touch_storage(const Address& address, const Hash& key) override {
-        trail.note('s', address, key);
+        events.note('s', address, key);
         return MemoryHost::touch_storage(address, key);
     }
     void set_storage(const Address& address, const Hash& key, const Hash& value) override {
-        trail.note('w', address, key, value);
+        events.note('w', address, key, value);
         MemoryHost::set_storage(address, key, value);
     }
     [[nodiscard]] size_t checkpoint() override {
-        trail.note('(');
+        events.note('(');
         return MemoryHost::checkpoint();
     }
     void rollback(size_t checkpoint) override {
-        trail.note(')', uint64_t{checkpoint});
+        events.note(')', uint64_t{checkpoint});
         MemoryHost::rollback(checkpoint);
     }
 };
 
 /// A tracer that records each call frame's arguments and results, and which opcodes ran.
-class FrameWitness final : public Tracer {
+class FrameRecorder final : public Tracer {
   public:
-    FrameWitness(bool wants_steps, std::bitset<256>& opcodes_run)
+    FrameRecorder(bool wants_steps, std::bitset<256>& opcodes_run)
         : wants_steps_(wants_steps), opcodes_run_(opcodes_run) {}
-    Trail trail;
+    EventHash events;
 
     void on_step(const TraceStep& step) override { opcodes_run_.set(step.op); }
 
     void on_enter(const TraceEnter& frame) override {
-        trail.note('(', static_cast<uint64_t>(frame.kind), static_cast<uint64_t>(frame.depth),
-                   frame.from, frame.to, frame.value.to_be(), frame.input, frame.gas);
+        events.note('(', static_cast<uint64_t>(frame.kind), static_cast<uint64_t>(frame.depth),
+                    frame.from, frame.to, frame.value.to_be(), frame.input, frame.gas);
     }
     void on_exit(const TraceExit& frame) override {
-        trail.note(')', static_cast<uint64_t>(frame.status), frame.output, frame.gas_used);
+        events.note(')', static_cast<uint64_t>(frame.status), frame.output, frame.gas_used);
     }
     [[nodiscard]] bool wants_steps() const override { return wants_steps_; }
 
@@ -106,8 +106,8 @@ struct Observed {
     int64_t refund = 0;
     Hash logs;
     Hash state;
-    uint64_t asked = 0;   ///< Hash of the calls made to the host.
-    uint64_t frames = 0;  ///< Hash of the traced call frames; 0 if there was no tracer.
+    uint64_t host_calls = 0;  ///< Hash of the calls made to the host.
+    uint64_t frames = 0;      ///< Hash of the traced call frames; 0 if there was no tracer.
 };
 
 /// Describes a scenario in enough detail to reproduce it.
@@ -141,7 +141,7 @@ std::string difference_of(const Observed& a, const Observed& b) {
     if (a.state != b.state) {
         return "state";
     }
-    if (a.asked != b.asked) {
+    if (a.host_calls != b.host_calls) {
         return "what the host was asked";
     }
     return a.frames != 0 && b.frames != 0 && a.frames != b.frames ? "frames" : "";
@@ -187,19 +187,19 @@ class Ways::Way {
             message.recipient = message.code_address = FIRST;
             message.input = scenario.input;
         }
-        std::optional<FrameWitness> witness;
+        std::optional<FrameRecorder> recorder;
         if (wants_steps_) {
-            witness.emplace(*wants_steps_, opcodes_run);
+            recorder.emplace(*wants_steps_, opcodes_run);
         }
-        evm_.set_tracer(witness ? &*witness : nullptr);
+        evm_.set_tracer(recorder ? &*recorder : nullptr);
         Observed out;
         out.result = evm_.execute(message);
         evm_.set_tracer(nullptr);
         out.refund = host_->refund();
         out.logs = host_->logs_hash();
         out.state = host_->digest();
-        out.asked = host_->trail.value();
-        out.frames = witness ? witness->trail.value() : 0;
+        out.host_calls = host_->events.value();
+        out.frames = recorder ? recorder->events.value() : 0;
         host_->end_transaction(fork_rules(scenario.rules.fork).state_clearing);
         return out;
     }
@@ -212,7 +212,7 @@ class Ways::Way {
     uint64_t translate_after_;
     /// Whether the tracer receives steps; empty if there is no tracer.
     std::optional<bool> wants_steps_;
-    std::optional<WitnessHost> host_;
+    std::optional<RecordingHost> host_;
     std::optional<CodeCache> cache_;
     Evm evm_;
 };

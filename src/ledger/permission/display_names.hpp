@@ -11,9 +11,9 @@
 namespace otento::permission {
 
 template <size_t N>
-[[nodiscard]] constexpr std::string_view word_of(const std::array<std::string_view, N>& words,
-                                                 uint64_t number) noexcept {
-    return number < N ? words[number] : "unknown";
+[[nodiscard]] constexpr std::string_view display_name(const std::array<std::string_view, N>& names,
+                                                      uint64_t number) noexcept {
+    return number < N ? names[number] : "unknown";
 }
 
 inline constexpr std::array<std::string_view, 6> ORGANISATION_STATES = {
@@ -42,9 +42,9 @@ inline constexpr std::array<std::string_view, 7> PROPOSALS = {"nothing",
                                                               "recovering a node",
                                                               "recovering an account"};
 
-[[nodiscard]] inline std::string_view access_word(PermissionRules::Model model,
+[[nodiscard]] inline std::string_view access_name(PermissionRules::Model model,
                                                   uint64_t access) noexcept {
-    return word_of(ACTS, acts_by(model, access).value_or(ACTS.size()));
+    return display_name(ACTS, acts_by(model, access).value_or(ACTS.size()));
 }
 
 }  // namespace otento::permission
