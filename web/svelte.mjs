@@ -6,7 +6,7 @@ import { transform } from 'esbuild';
 import { compile, compileModule } from 'svelte/compiler';
 
 /// Converts a Svelte warning or error to an esbuild message with its source location.
-const told = (file, source) => ({ message, start = null }) => ({
+const toMessage = (file, source) => ({ message, start = null }) => ({
     text: message,
     location: start ? { file, line: start.line, column: start.column, lineText: source.split('\n')[start.line - 1] } : null,
 });
@@ -21,9 +21,9 @@ export const svelte = (folder) => ({
                 const { js, warnings } = path.endsWith('.svelte')
                     ? compile(source, { filename, runes: true, css: 'external', discloseVersion: false })
                     : compileModule((await transform(source, { loader: 'ts', target: 'esnext' })).code, { filename });
-                return { contents: js.code, warnings: warnings.map(told(filename, source)) };
+                return { contents: js.code, warnings: warnings.map(toMessage(filename, source)) };
             } catch (error) {
-                return { errors: [told(filename, source)(error)] };
+                return { errors: [toMessage(filename, source)(error)] };
             }
         });
     },

@@ -2,7 +2,7 @@
     import { startAdding, adding } from './adding.svelte';
     import { startLive } from './node/live.svelte';
     import { messageOf } from './node/rpc';
-    import Away from './parts/Away.svelte';
+    import Unreachable from './parts/Unreachable.svelte';
     import Notice from './parts/Notice.svelte';
     import Top from './parts/Top.svelte';
     import { here } from './route.svelte';
@@ -82,7 +82,7 @@
     <p>The node serves this page itself. The page contacts no other server.</p>
     <p><a href="./licences.txt">Licences</a></p>
 </footer>
-<Away />
+<Unreachable />
 {#if over}<div class="drop" aria-hidden="true"><p>Drop the ABI here</p></div>{/if}
 {#if inspect && adding.current}
     {#key adding.current}<inspect.AbiDialog addition={adding.current} />{/key}

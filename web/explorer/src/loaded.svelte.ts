@@ -4,15 +4,15 @@ import { messageOf } from './node/rpc';
 export class Loaded<T> {
     value = $state.raw<T | undefined>(undefined);
     problem = $state('');
-    private asking = false;
+    private loading = false;
     private again = false;
 
     constructor(private readonly read: () => Promise<T>) {}
 
     load = async (): Promise<void> => {
         this.again = true;
-        if (this.asking) return;
-        this.asking = true;
+        if (this.loading) return;
+        this.loading = true;
         while (this.again) {
             this.again = false;
             try {
@@ -22,6 +22,6 @@ export class Loaded<T> {
                 this.problem = messageOf(error);
             }
         }
-        this.asking = false;
+        this.loading = false;
     };
 }

@@ -1,5 +1,5 @@
 // Resolves the text in the search field to a page of the explorer.
-import { askEach } from './node/rpc';
+import { requestEach } from './node/rpc';
 import { linkTo } from './route.svelte';
 
 export const ACCEPTED = 'a block number, a block hash, a transaction hash or an address';
@@ -17,7 +17,7 @@ export async function find(typed: string): Promise<string> {
     if (digits?.length === 40) return linkTo('address', `0x${digits}`);
     if (digits?.length === 64) {
         const hash = `0x${digits}`;
-        const [transaction, header] = await askEach([['eth_getTransactionByHash', hash], ['eth_getHeaderByHash', hash]]);
+        const [transaction, header] = await requestEach([['eth_getTransactionByHash', hash], ['eth_getHeaderByHash', hash]]);
         if (transaction && !(transaction instanceof Error)) return linkTo('tx', hash);
         if (header && !(header instanceof Error)) return linkTo('block', hash);
         throw new Error('This node has no block or transaction with this hash. A transaction that was just sent may take a moment to appear.');

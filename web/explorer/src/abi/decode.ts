@@ -1,7 +1,7 @@
 // Decodes call inputs, results, events and errors, using the saved ABIs and the built-in ones.
 import { Interface, type FunctionFragment, type ParamType, type Result } from 'ethers/abi';
 import type { Hex, Log } from '../node/types';
-import { keptFor } from './kept.svelte';
+import { savedFor } from './saved.svelte';
 import { KNOWN } from './known';
 
 /** One decoded value: plain text, an address to link to, or the elements of an array or struct. */
@@ -12,7 +12,7 @@ const made = new Map<string, Interface>();
 
 /** Returns the ABIs to try when decoding the calls and events of `address`, most likely first. */
 export function interfacesFor(address: Hex | null): Interface[] {
-    return [...keptFor(address).map(({ id, abi }) => {
+    return [...savedFor(address).map(({ id, abi }) => {
         if (!made.has(id)) made.set(id, new Interface(abi as never));
         return made.get(id)!;
     }), ...KNOWN];

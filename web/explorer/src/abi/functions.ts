@@ -3,13 +3,13 @@
 import type { FunctionFragment, Interface } from 'ethers/abi';
 import type { Hex } from '../node/types';
 import { interfacesFor } from './decode';
-import { shelf } from './kept.svelte';
+import { savedAbis } from './saved.svelte';
 
-export interface Offered { coder: Interface; fragment: FunctionFragment }
+export interface ContractFunction { coder: Interface; fragment: FunctionFragment }
 
-export function functionsOf(address: Hex, code: Hex): Offered[] {
-    const own = shelf.list.filter((entry) => entry.address === address).length;
-    const found = new Map<string, Offered>();
+export function functionsOf(address: Hex, code: Hex): ContractFunction[] {
+    const own = savedAbis.list.filter((entry) => entry.address === address).length;
+    const found = new Map<string, ContractFunction>();
     interfacesFor(address).forEach((coder, i) => coder.forEachFunction((fragment) => {
         const { selector } = fragment;
         if (!found.has(selector) && (i < own || code.includes(selector.slice(2)))) found.set(selector, { coder, fragment });
@@ -17,4 +17,4 @@ export function functionsOf(address: Hex, code: Hex): Offered[] {
     return [...found.values()];
 }
 
-export const reads = ({ fragment }: Offered) => fragment.constant;
+export const reads = ({ fragment }: ContractFunction) => fragment.constant;

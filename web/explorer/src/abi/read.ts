@@ -45,7 +45,7 @@ function nameIn(json: unknown, fileName: string): string {
 }
 
 function addressIn(json: unknown): string | null {
-    const known = [json, ...Object.values(object(object(json).networks))].map((place) => object(place).address);
+    const known = [json, ...Object.values(object(object(json).networks))].map((target) => object(target).address);
     return known.findLast((address): address is string => typeof address === 'string' && /^0x[0-9a-f]{40}$/i.test(address))
         ?.toLowerCase() ?? null;
 }

@@ -1,5 +1,5 @@
 // Explains why a call or a transaction failed.
-import { ask, RpcError } from '../node/rpc';
+import { request, RpcError } from '../node/rpc';
 import { hex, type Hex, type Transaction } from '../node/types';
 import { interfacesFor, valuesOf, type Value } from './decode';
 
@@ -43,7 +43,7 @@ export async function findReason({ from, to, value, input, gas, blockNumber }: T
     const number = Number(blockNumber);
     for (const block of [number, number - 1]) {
         try {
-            await ask('eth_call', call, hex(block));
+            await request('eth_call', call, hex(block));
         } catch (error) {
             return reasonOf(error, to);
         }

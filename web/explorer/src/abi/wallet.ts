@@ -1,5 +1,5 @@
 // Sends transactions through the browser's wallet (EIP-1193), if there is one.
-import { ask } from '../node/rpc';
+import { request } from '../node/rpc';
 import { hex, type Hex } from '../node/types';
 
 interface Provider { request(call: { method: string; params?: unknown[] }): Promise<unknown> }
@@ -12,7 +12,7 @@ export async function sendByWallet(to: Hex, data: Hex, value: bigint): Promise<H
     if (!provider) throw new Error('This browser has no wallet.');
     try {
         const [from] = await provider.request({ method: 'eth_requestAccounts' }) as Hex[];
-        const [here, there] = [await ask<Hex>('eth_chainId'), await provider.request({ method: 'eth_chainId' }) as Hex];
+        const [here, there] = [await request<Hex>('eth_chainId'), await provider.request({ method: 'eth_chainId' }) as Hex];
         if (BigInt(here) !== BigInt(there)) {
             throw new Error(`The wallet is on chain ${BigInt(there)}, this node on chain ${BigInt(here)}. ` +
                 `Add ${location.origin} to the wallet as a network.`);

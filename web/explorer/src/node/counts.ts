@@ -1,5 +1,5 @@
 // Fetches the transaction counts of blocks, a cheap way to find the blocks that are worth reading.
-import { askEach, type Call } from './rpc';
+import { requestEach, type Call } from './rpc';
 import { hex } from './types';
 
 /**
@@ -8,8 +8,8 @@ import { hex } from './types';
  */
 export async function countBack(top: number, length: number): Promise<[number: number, count: number][]> {
     const numbers = Array.from({ length: Math.min(length, top + 1) }, (_, i) => top - i);
-    const answers = await askEach(numbers.map((n): Call => ['eth_getBlockTransactionCountByNumber', hex(n)]));
-    const lacking = answers.findIndex((answer) => typeof answer !== 'string');
-    if (lacking === 0) throw answers[0] ?? new Error(`This node does not have block ${top}.`);
-    return numbers.slice(0, lacking < 0 ? numbers.length : lacking).map((n, i) => [n, Number(answers[i])]);
+    const responses = await requestEach(numbers.map((n): Call => ['eth_getBlockTransactionCountByNumber', hex(n)]));
+    const lacking = responses.findIndex((response) => typeof response !== 'string');
+    if (lacking === 0) throw responses[0] ?? new Error(`This node does not have block ${top}.`);
+    return numbers.slice(0, lacking < 0 ? numbers.length : lacking).map((n, i) => [n, Number(responses[i])]);
 }

@@ -1,12 +1,12 @@
 // The newest blocks and transactions, kept up to date for all views.
 import { countBack } from './counts';
-import { ask, askAll, messageOf, type Call } from './rpc';
+import { request, requestAll, messageOf, type Call } from './rpc';
 import { listen } from './socket';
 import { hex, type Hex, type Header, type Transaction } from './types';
 
 export const ROWS = 10;
-const FIRST_LOOK_BACK = 100;  // How many blocks to search for the initial list of transactions.
-const BREATH_MS = 1_000;  // Minimum interval between updates, so that the lists stay readable.
+const INITIAL_SCAN_BLOCKS = 100;  // How many blocks to search for the initial list of transactions.
+const UPDATE_INTERVAL_MS = 1_000;  // Minimum interval between updates, so that the lists stay readable.
 const POLL_MS = 3_000;
 
 export interface Row { number: number; header: Header; count: number }
@@ -33,23 +33,23 @@ let socketOpen = false;
  * transactions.
  */
 async function catchUp(): Promise<void> {
-    const top = Math.max(Number(await ask<Hex>('eth_blockNumber')), ...headers.keys());
+    const top = Math.max(Number(await request<Hex>('eth_blockNumber')), ...headers.keys());
     const first = live.blocks.length === 0 || top < (live.number ?? 0);
     if (!first && top === live.number) return;
     const known = new Map(first ? [] : live.blocks.map((row) => [row.number, row]));
-    const countOf = new Map(await countBack(top, Math.min(FIRST_LOOK_BACK, first ? FIRST_LOOK_BACK : top - live.number!)));
+    const countOf = new Map(await countBack(top, Math.min(INITIAL_SCAN_BLOCKS, first ? INITIAL_SCAN_BLOCKS : top - live.number!)));
 
-    const places: [number, number][] = [];  // Block number and index of each of the newest transactions.
+    const positions: [number, number][] = [];  // Block number and index of each of the newest transactions.
     for (const [n, count] of countOf) {
-        for (let i = count - 1; i >= 0 && places.length < ROWS; i--) places.push([n, i]);
+        for (let i = count - 1; i >= 0 && positions.length < ROWS; i--) positions.push([n, i]);
     }
     const shown = [...countOf.keys(), ...known.keys()].slice(0, ROWS);
-    const lacking = [...new Set([...shown.filter((n) => !known.has(n)), ...places.map(([n]) => n)])].filter((n) => !headers.has(n));
-    const answers = await askAll<unknown[]>(
+    const lacking = [...new Set([...shown.filter((n) => !known.has(n)), ...positions.map(([n]) => n)])].filter((n) => !headers.has(n));
+    const responses = await requestAll<unknown[]>(
         ...lacking.map((n): Call => ['eth_getHeaderByNumber', hex(n)]),
-        ...places.map(([n, i]): Call => ['eth_getTransactionByBlockNumberAndIndex', hex(n), hex(i)]));
-    lacking.forEach((n, i) => headers.set(n, answers[i] as Header));
-    const fresh = places.map(([n], i) => ({ ...answers[lacking.length + i] as Transaction, at: headers.get(n)! }));
+        ...positions.map(([n, i]): Call => ['eth_getTransactionByBlockNumberAndIndex', hex(n), hex(i)]));
+    lacking.forEach((n, i) => headers.set(n, responses[i] as Header));
+    const fresh = positions.map(([n], i) => ({ ...responses[lacking.length + i] as Transaction, at: headers.get(n)! }));
 
     live.blocks = shown.map((n) => known.get(n) ?? { number: n, header: headers.get(n)!, count: countOf.get(n)! });
     live.transactions = [...fresh, ...(first ? [] : live.transactions)].slice(0, ROWS);
@@ -73,7 +73,7 @@ async function refresh(): Promise<void> {
             live.problem = messageOf(error);
             wanted = socketOpen;  // Without a socket, the poll in startLive() retries.
         }
-        await new Promise((done) => { setTimeout(done, BREATH_MS); });
+        await new Promise((done) => { setTimeout(done, UPDATE_INTERVAL_MS); });
     }
     busy = false;
 }
@@ -86,7 +86,7 @@ export function startLive(): void {
         },
         head(header) {
             headers.set(Number(header.number), header);
-            if (headers.size > FIRST_LOOK_BACK) headers.delete(headers.keys().next().value!);
+            if (headers.size > INITIAL_SCAN_BLOCKS) headers.delete(headers.keys().next().value!);
             void refresh();
         },
         lost() {

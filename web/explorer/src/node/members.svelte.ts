@@ -1,5 +1,5 @@
 // The cluster's members, as the node reports them. The list is empty if the node does not serve it.
-import { beside } from './rpc';
+import { relativeUrl } from './rpc';
 import type { Member } from './types';
 
 const EVERY_MS = 2_000;
@@ -14,7 +14,7 @@ const newestOf = (list: Member[]) => Math.max(0, ...list.map((member) => member.
 
 async function read(): Promise<boolean> {
     try {
-        const response = await fetch(beside('members'), { signal: AbortSignal.timeout(5_000) });
+        const response = await fetch(relativeUrl('members'), { signal: AbortSignal.timeout(5_000) });
         if (response.status === 404) {
             members.list = [];
             return false;
@@ -33,8 +33,8 @@ export function watchMembers(): () => void {
     let timer: ReturnType<typeof setTimeout>;
     let ended = false;
     async function step() {
-        const goOn = document.hidden || await read();
-        if (goOn && !ended) timer = setTimeout(step, EVERY_MS);
+        const keepPolling = document.hidden || await read();
+        if (keepPolling && !ended) timer = setTimeout(step, EVERY_MS);
     }
     void step();
     return () => {

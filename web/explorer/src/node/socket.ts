@@ -1,5 +1,5 @@
 // A WebSocket subscription to new blocks that reconnects automatically.
-import { beside } from './rpc';
+import { relativeUrl } from './rpc';
 import type { Header } from './types';
 
 const FIRST_PAUSE_MS = 500;
@@ -16,7 +16,7 @@ export function listen(listener: Listener): void {
     let pause = FIRST_PAUSE_MS;
 
     function connect() {
-        const socket = new WebSocket(beside('.').replace(/^http/, 'ws'));
+        const socket = new WebSocket(relativeUrl('.').replace(/^http/, 'ws'));
         let ended = false;
         let silent = false;
         // Send a request periodically, because a dead connection can still look open after the computer has slept.

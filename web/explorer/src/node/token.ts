@@ -1,19 +1,19 @@
 // Fetches and caches the name, symbol, decimals and supply of ERC-20 tokens.
 import { ERC20 } from '../abi/known';
 import { printable, cut } from '../text/plain';
-import { askEach, type Call } from './rpc';
+import { requestEach, type Call } from './rpc';
 import type { Hex } from './types';
 
 export interface Token { name: string; symbol: string; decimals: number; supply: bigint }
 
-const ASKED = ['name', 'symbol', 'decimals', 'totalSupply'];
+const TOKEN_FUNCTIONS = ['name', 'symbol', 'decimals', 'totalSupply'];
 const known = new Map<Hex, Promise<Token | null>>();
 
 async function read(address: Hex): Promise<Token | null> {
-    const answers = await askEach(ASKED.map((name): Call =>
+    const responses = await requestEach(TOKEN_FUNCTIONS.map((name): Call =>
         ['eth_call', { to: address, data: ERC20.encodeFunctionData(name) }, 'latest']));
     try {
-        const [name, symbol, decimals, supply] = answers.map((answer, i) => ERC20.decodeFunctionResult(ASKED[i]!, answer as Hex)[0]);
+        const [name, symbol, decimals, supply] = responses.map((response, i) => ERC20.decodeFunctionResult(TOKEN_FUNCTIONS[i]!, response as Hex)[0]);
         return { name: cut(printable(name), 60), symbol: cut(printable(symbol), 12), decimals: Number(decimals), supply };
     } catch {
         return null;  // The contract is not a token, or lacks the optional metadata.

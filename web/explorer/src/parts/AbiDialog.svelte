@@ -1,7 +1,7 @@
 <script lang="ts">
     import { onMount, untrack } from 'svelte';
     import { endAdding, type Addition } from '../adding.svelte';
-    import { keep } from '../abi/kept.svelte';
+    import { saveAbi } from '../abi/saved.svelte';
     import { readAbi, type Found } from '../abi/read';
     import { messageOf } from '../node/rpc';
     import { tokenAt } from '../node/token';
@@ -60,14 +60,14 @@
             problem ||= 'Choose a file or paste an ABI first.';
             return;
         }
-        const place = address.trim().toLowerCase();
-        if (!everywhere && !/^0x[0-9a-f]{40}$/.test(place)) {
+        const target = address.trim().toLowerCase();
+        if (!everywhere && !/^0x[0-9a-f]{40}$/.test(target)) {
             problem = 'Write the address of the contract: 0x and 40 hexadecimal digits.';
             return;
         }
         try {
             const { abi, methods } = found;
-            keep({ name: name.trim() || 'Contract', address: everywhere ? null : place, abi, methods });
+            saveAbi({ name: name.trim() || 'Contract', address: everywhere ? null : target, abi, methods });
         } catch (error) {
             problem = messageOf(error);
             return;

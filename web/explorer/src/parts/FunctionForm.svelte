@@ -4,7 +4,7 @@
     import { decodeResult, type Value } from '../abi/decode';
     import { reasonOf, type Reason } from '../abi/revert';
     import { sendByWallet, wallet } from '../abi/wallet';
-    import { ask } from '../node/rpc';
+    import { request } from '../node/rpc';
     import type { Hex } from '../node/types';
     import { cut, printable } from '../text/plain';
     import Id from './Id.svelte';
@@ -15,24 +15,24 @@
     const uid = $props.id();
 
     const writes = $derived(!fragment.constant);
-    const WORTH = ParamType.from('uint256 wei');
-    const fields = $derived([...fragment.inputs, ...(fragment.payable ? [WORTH] : [])]);
+    const ETHER_VALUE = ParamType.from('uint256 wei');
+    const fields = $derived([...fragment.inputs, ...(fragment.payable ? [ETHER_VALUE] : [])]);
     const takes = $derived(fragment.inputs.map((input) => printable(input.name || input.type)).join(', '));
     let typed = $state<string[]>([]);
     let problems = $state<string[]>([]);
     let busy = $state(false);
     let result = $state.raw<Value[] | null>(null);
     let sent = $state<Hex | null>(null);
-    let refusal = $state.raw<Reason | null>(null);
+    let failure = $state.raw<Reason | null>(null);
 
     const labelOf = (param: ParamType, i: number) =>
-        param === WORTH ? 'Ether to send with it, in wei' : cut(printable(param.name), 100) || `value ${i + 1}`;
+        param === ETHER_VALUE ? 'Ether to send with it, in wei' : cut(printable(param.name), 100) || `value ${i + 1}`;
 
     function parse(): unknown[] | null {
         const values = fields.map((param, i) => {
             problems[i] = '';
             try {
-                return parseArgument(param, param === WORTH && !typed[i] ? '0' : typed[i] ?? '');
+                return parseArgument(param, param === ETHER_VALUE && !typed[i] ? '0' : typed[i] ?? '');
             } catch (error) {
                 problems[i] = (error as Error).message;
                 return null;
@@ -45,17 +45,17 @@
 
     async function submit(event: SubmitEvent) {
         event.preventDefault();
-        [result, sent, refusal] = [null, null, null];
+        [result, sent, failure] = [null, null, null];
         const values = parse();
         if (!values) return;
         busy = true;
         try {
-            const worth = fragment.payable ? values.pop() as bigint : 0n;
+            const wei = fragment.payable ? values.pop() as bigint : 0n;
             const data = coder.encodeFunctionData(fragment, values);
-            if (writes) sent = await sendByWallet(address, data, worth);
-            else result = decodeResult(coder, fragment, await ask<Hex>('eth_call', { to: address, data }, 'latest'));
+            if (writes) sent = await sendByWallet(address, data, wei);
+            else result = decodeResult(coder, fragment, await request<Hex>('eth_call', { to: address, data }, 'latest'));
         } catch (error) {
-            refusal = reasonOf(error, address);
+            failure = reasonOf(error, address);
         }
         busy = false;
     }
@@ -80,6 +80,6 @@
     <div class="outcome" role="status">
         {#if result}{#if result.length > 0}<Values values={result} />{:else}<p>The call succeeded and returned no value.</p>{/if}{/if}
         {#if sent}<p>Sent: <Id kind="tx" value={sent} full /></p>{/if}
-        {#if refusal}<p class="problem"><LongText text={refusal.text} /></p>{#if refusal.values}<Values values={refusal.values} />{/if}{/if}
+        {#if failure}<p class="problem"><LongText text={failure.text} /></p>{#if failure.values}<Values values={failure.values} />{/if}{/if}
     </div>
 </details>

@@ -1,7 +1,7 @@
 <script lang="ts">
     import { functionsOf, reads } from '../abi/functions';
     import { wallet } from '../abi/wallet';
-    import { shelf } from '../abi/kept.svelte';
+    import { savedAbis } from '../abi/saved.svelte';
     import FunctionForm from './FunctionForm.svelte';
     import Readings from './Readings.svelte';
 
@@ -11,7 +11,7 @@
     const plain = $derived(functions.filter((f) => reads(f) && f.fragment.inputs.length === 0));
     const asked = $derived(functions.filter((f) => reads(f) && f.fragment.inputs.length > 0));
     const writing = $derived(functions.filter((f) => !reads(f)));
-    const own = $derived(shelf.list.some((entry) => entry.address === address));
+    const own = $derived(savedAbis.list.some((entry) => entry.address === address));
 </script>
 
 <section class="panel functions">

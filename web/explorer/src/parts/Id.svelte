@@ -1,6 +1,6 @@
 <script lang="ts">
     // Shows a hash or an address as a link, in full or shortened. An address with a saved ABI shows that ABI's name.
-    import { nameOf } from '../abi/kept.svelte';
+    import { nameOf } from '../abi/saved.svelte';
     import { linkTo } from '../route.svelte';
     import { cut, printable, shorten } from '../text/plain';
     import Copy from './Copy.svelte';

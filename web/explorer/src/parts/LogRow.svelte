@@ -3,7 +3,7 @@
     import { decodeLog, movedBy } from '../abi/decode';
     import type { Log } from '../node/types';
     import { linkTo } from '../route.svelte';
-    import { whole } from '../text/numbers';
+    import { formatInteger } from '../text/numbers';
     import { cut, printable, shorten } from '../text/plain';
     import Amount from './Amount.svelte';
     import Id from './Id.svelte';
@@ -17,7 +17,7 @@
 <li class="row">
     <p>
         <span><a class="event" href={linkTo('tx', log.transactionHash)}>{event?.name ?? 'Unknown event'}</a> <Amount {log} {event} /></span>
-        <a href={linkTo('block', Number(log.blockNumber))}>block {whole(log.blockNumber)}</a>
+        <a href={linkTo('block', Number(log.blockNumber))}>block {formatInteger(log.blockNumber)}</a>
     </p>
     <p><span>
         {#each values as { name, text, address, parts }}

@@ -1,6 +1,6 @@
 <script lang="ts">
     import { members } from '../node/members.svelte';
-    import { whole } from '../text/numbers';
+    import { formatInteger } from '../text/numbers';
     import { cut, printable, shorten } from '../text/plain';
 
     const count = $derived(members.list.length);
@@ -8,7 +8,7 @@
 
     function progress(number: number | null): string {
         if (number === null) return 'unknown';
-        return number >= members.reached ? 'up to date' : `${whole(members.reached - number)} behind`;
+        return number >= members.reached ? 'up to date' : `${formatInteger(members.reached - number)} behind`;
     }
 </script>
 

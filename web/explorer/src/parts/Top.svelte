@@ -4,7 +4,7 @@
     import { messageOf } from '../node/rpc';
     import { here } from '../route.svelte';
     import { ACCEPTED, find } from '../search';
-    import { whole } from '../text/numbers';
+    import { formatInteger } from '../text/numbers';
 
     let typed = $state('');
     let problem = $state('');
@@ -51,6 +51,6 @@
     </nav>
     <a class="state {live.state}" href={live.number === null ? '#/' : `#/block/${live.number}`} title="The newest block">
         <span class="dot" aria-hidden="true"></span>
-        {#if live.number !== null}<span class="sr">Newest block </span>{whole(live.number)}{:else}connecting{/if}
+        {#if live.number !== null}<span class="sr">Newest block </span>{formatInteger(live.number)}{:else}connecting{/if}
     </a>
 </header>

@@ -1,5 +1,5 @@
 <script lang="ts">
-    import { methodOf } from '../abi/kept.svelte';
+    import { methodOf } from '../abi/saved.svelte';
     import type { Transaction } from '../node/types';
     import { ether } from '../text/numbers';
     import { cut } from '../text/plain';

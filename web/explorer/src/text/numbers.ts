@@ -1,7 +1,7 @@
 // Formats integers and token amounts exactly, with thousands separators.
 const grouped = (digits: string) => digits.replace(/\B(?=(\d{3})+$)/g, ',');
 
-export const whole = (value: number | bigint | string) => {
+export const formatInteger = (value: number | bigint | string) => {
     const text = BigInt(value).toString();
     return text.startsWith('-') ? `-${grouped(text.slice(1))}` : grouped(text);
 };
@@ -19,4 +19,4 @@ export function amount(value: bigint | string, decimals: number): string {
 
 export const ether = (value: bigint | string) => `${amount(value, 18)} ETH`;
 
-export const plural = (count: number, one: string, many = `${one}s`) => `${whole(count)} ${count === 1 ? one : many}`;
+export const plural = (count: number, one: string, many = `${one}s`) => `${formatInteger(count)} ${count === 1 ? one : many}`;

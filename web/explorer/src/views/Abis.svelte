@@ -1,6 +1,6 @@
 <script lang="ts">
     import { startAdding } from '../adding.svelte';
-    import { forget, shelf } from '../abi/kept.svelte';
+    import { removeAbi, savedAbis } from '../abi/saved.svelte';
     import { plural } from '../text/numbers';
     import { cut, printable } from '../text/plain';
 </script>
@@ -13,16 +13,16 @@
 </div>
 <p>An ABI describes a contract's functions and events. With an ABI, the explorer decodes inputs and events and lets you call the contract. To add one, drop its file on any page. ABIs stay in this browser: the node never sees them.</p>
 
-{#if shelf.list.length > 0}
+{#if savedAbis.list.length > 0}
     <section class="panel">
-        <h2>{plural(shelf.list.length, 'ABI')} saved</h2>
+        <h2>{plural(savedAbis.list.length, 'ABI')} saved</h2>
         <ul class="rows">
-            {#each shelf.list as { id, name, address, methods } (id)}
+            {#each savedAbis.list as { id, name, address, methods } (id)}
                 <li class="kept">
                     <bdi class="name">{cut(printable(name), 80)}</bdi>
                     <span class="muted">{plural(Object.keys(methods).length, 'function')}</span>
                     <span>{#if address}<a class="mono" href="#/address/{address}">{address}</a>{:else}every matching contract{/if}</span>
-                    <button type="button" onclick={() => forget(id)} aria-label="Remove {cut(printable(name), 80)}">Remove</button>
+                    <button type="button" onclick={() => removeAbi(id)} aria-label="Remove {cut(printable(name), 80)}">Remove</button>
                 </li>
             {/each}
         </ul>

@@ -1,8 +1,8 @@
 <script lang="ts">
     import { startAdding } from '../adding.svelte';
-    import { nameOf } from '../abi/kept.svelte';
+    import { nameOf } from '../abi/saved.svelte';
     import { live } from '../node/live.svelte';
-    import { askAll } from '../node/rpc';
+    import { requestAll } from '../node/rpc';
     import { tokenAt } from '../node/token';
     import type { Hex } from '../node/types';
     import { Loaded } from '../loaded.svelte';
@@ -10,13 +10,13 @@
     import Functions from '../parts/Functions.svelte';
     import Id from '../parts/Id.svelte';
     import Notice from '../parts/Notice.svelte';
-    import { amount, ether, plural, whole } from '../text/numbers';
+    import { amount, ether, plural, formatInteger } from '../text/numbers';
     import { cut, printable, shorten } from '../text/plain';
 
     let { address }: { address: string } = $props();
 
     const account = new Loaded(async () => {
-        const [balance, nonce, code] = await askAll<[Hex, Hex, Hex]>(
+        const [balance, nonce, code] = await requestAll<[Hex, Hex, Hex]>(
             ['eth_getBalance', address, 'latest'], ['eth_getTransactionCount', address, 'latest'], ['eth_getCode', address, 'latest']);
         return { balance, nonce, code, token: code === '0x' ? null : await tokenAt(address) };
     });
@@ -44,7 +44,7 @@
         <div><dt>Address</dt><dd><Id kind="address" value={address} full link={false} /></dd></div>
         <div><dt>Balance</dt><dd>{ether(found.balance)}</dd></div>
         {#if found.code === '0x' || delegate}
-            <div><dt>Nonce</dt><dd>{whole(found.nonce)}
+            <div><dt>Nonce</dt><dd>{formatInteger(found.nonce)}
                 <span class="muted">{Number(found.nonce) === 1 ? 'transaction' : 'transactions'} sent</span></dd></div>{/if}
         {#if delegate}<div><dt>Delegates to</dt><dd><Id kind="address" value={delegate} full /></dd></div>
         {:else if found.code !== '0x'}<div><dt>Code</dt><dd>{plural(found.code.length / 2 - 1, 'byte')}</dd></div>{/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
     import { live } from '../node/live.svelte';
-    import { ask, askAll, type Call } from '../node/rpc';
+    import { request, requestAll, type Call } from '../node/rpc';
     import { minterOf } from '../node/seal';
     import { hex, type Block, type Hex, type Transaction } from '../node/types';
     import { Loaded } from '../loaded.svelte';
@@ -9,7 +9,7 @@
     import Notice from '../parts/Notice.svelte';
     import Pager from '../parts/Pager.svelte';
     import TransactionRow from '../parts/TransactionRow.svelte';
-    import { plural, whole } from '../text/numbers';
+    import { plural, formatInteger } from '../text/numbers';
     import { shorten } from '../text/plain';
     import { timeOf } from '../../../shared/time';
 
@@ -18,11 +18,11 @@
     let page = $state(0);
 
     const byHash = $derived(id.startsWith('0x'));
-    const block = new Loaded(() => byHash ? ask<Block | null>('eth_getBlockByHash', id, false)
-        : ask<Block | null>('eth_getBlockByNumber', hex(Number(id)), false));
+    const block = new Loaded(() => byHash ? request<Block | null>('eth_getBlockByHash', id, false)
+        : request<Block | null>('eth_getBlockByNumber', hex(Number(id)), false));
     const transactions = new Loaded(async () => {
         const hashes: Hex[] = block.value?.transactions.slice(page * SIZE, (page + 1) * SIZE) ?? [];
-        return hashes.length === 0 ? [] : askAll<Transaction[]>(...hashes.map((hash): Call => ['eth_getTransactionByHash', hash]));
+        return hashes.length === 0 ? [] : requestAll<Transaction[]>(...hashes.map((hash): Call => ['eth_getTransactionByHash', hash]));
     });
 
     $effect(() => {
@@ -37,7 +37,7 @@
     const found = $derived(block.value);
     const number = $derived(found ? Number(found.number) : byHash ? null : Number(id));
     const minter = $derived(found ? minterOf(found.extraData) : null);
-    const title = $derived(number === null ? `Block ${shorten(id)}` : `Block ${whole(number)}`);
+    const title = $derived(number === null ? `Block ${shorten(id)}` : `Block ${formatInteger(number)}`);
 </script>
 
 <svelte:head><title>{title} · Otento</title></svelte:head>
@@ -56,7 +56,7 @@
     <dl class="facts">
         <div><dt>Minted</dt><dd><Ago time={timeOf(found)} full /></dd></div>
         {#if minter !== null}<div><dt>Minted by</dt><dd>member {minter}</dd></div>{/if}
-        <div><dt>Gas used</dt><dd>{whole(found.gasUsed)} <span class="muted">of {whole(found.gasLimit)}</span></dd></div>
+        <div><dt>Gas used</dt><dd>{formatInteger(found.gasUsed)} <span class="muted">of {formatInteger(found.gasLimit)}</span></dd></div>
         {#if found.size}<div><dt>Size</dt><dd>{plural(Number(found.size), 'byte')}</dd></div>{/if}
         <div><dt>Hash</dt><dd><Id kind="block" value={found.hash} full link={false} /></dd></div>
         {#if number}<div><dt>Parent</dt><dd><Id kind="block" value={found.parentHash} full /></dd></div>{/if}
@@ -78,7 +78,7 @@
     <Notice>
         {#if byHash}This node has no block with the hash <span class="mono">{id}</span>.
         {:else}There is no such block yet{#if live.number !== null}:
-            the newest is <a href="#/block/{live.number}">{whole(live.number)}</a>{/if}.
+            the newest is <a href="#/block/{live.number}">{formatInteger(live.number)}</a>{/if}.
             It appears here as soon as it is minted.{/if}
     </Notice>
 {/if}

@@ -5,7 +5,7 @@
     import Ago from '../../../shared/Ago.svelte';
     import Members from '../parts/Members.svelte';
     import TransactionRow from '../parts/TransactionRow.svelte';
-    import { plural, whole } from '../text/numbers';
+    import { plural, formatInteger } from '../text/numbers';
     import { timeOf } from '../../../shared/time';
 
     let pointed = $state(false);
@@ -31,7 +31,7 @@
 <svelte:head><title>Otento</title></svelte:head>
 
 <section class="newest">
-    <h1>{#if newest}<span class="label">Newest block</span> <a href="#/block/{newest.number}">{whole(newest.number)}</a>
+    <h1>{#if newest}<span class="label">Newest block</span> <a href="#/block/{newest.number}">{formatInteger(newest.number)}</a>
         {:else}<span class="label">Newest block</span> …{/if}</h1>
     <p>
         {#if newest}
@@ -56,7 +56,7 @@
         <ol class="rows">
             {#each shown.blocks as { number, header, count } (header.hash)}
                 <li class="row">
-                    <p><a href="#/block/{number}">{whole(number)}</a><span class="muted"><Ago time={timeOf(header)} /></span></p>
+                    <p><a href="#/block/{number}">{formatInteger(number)}</a><span class="muted"><Ago time={timeOf(header)} /></span></p>
                     <p class="muted"><span>{counted(count)}</span>
                         <span>{number === 0 ? 'genesis' : `member ${minterOf(header.extraData) ?? 'unknown'}`}</span></p>
                 </li>

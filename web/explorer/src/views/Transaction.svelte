@@ -2,7 +2,7 @@
     import { decodeInput } from '../abi/decode';
     import { findReason, type Reason } from '../abi/revert';
     import { live } from '../node/live.svelte';
-    import { ask, askAll } from '../node/rpc';
+    import { request, requestAll } from '../node/rpc';
     import type { Header, Receipt, Transaction } from '../node/types';
     import { Loaded } from '../loaded.svelte';
     import Ago from '../../../shared/Ago.svelte';
@@ -13,12 +13,12 @@
     import Notice from '../parts/Notice.svelte';
     import Pager from '../parts/Pager.svelte';
     import Values from '../parts/Values.svelte';
-    import { amount, ether, plural, whole } from '../text/numbers';
+    import { amount, ether, plural, formatInteger } from '../text/numbers';
     import { shorten } from '../text/plain';
     import { timeOf } from '../../../shared/time';
 
     const SIZE = 25;
-    const LOOK_AGAIN_MS = 2_000;
+    const POLL_INTERVAL_MS = 2_000;
     interface Found { transaction: Transaction | null; receipt: Receipt | null; header: Header | null }
 
     let { hash }: { hash: string } = $props();
@@ -26,9 +26,9 @@
     let reason = $state.raw<Reason | null>(null);
 
     const found = new Loaded<Found>(async () => {
-        const [transaction, receipt] = await askAll<[Transaction | null, Receipt | null]>(
+        const [transaction, receipt] = await requestAll<[Transaction | null, Receipt | null]>(
             ['eth_getTransactionByHash', hash], ['eth_getTransactionReceipt', hash]);
-        const header = transaction?.blockNumber && receipt ? await ask<Header>('eth_getHeaderByNumber', transaction.blockNumber) : null;
+        const header = transaction?.blockNumber && receipt ? await request<Header>('eth_getHeaderByNumber', transaction.blockNumber) : null;
         return { transaction, receipt, header };
     });
 
@@ -45,7 +45,7 @@
         void live.number;
         void found.load();
         // Poll, because a pending transaction can be dropped without a new block.
-        const timer = setInterval(found.load, LOOK_AGAIN_MS);
+        const timer = setInterval(found.load, POLL_INTERVAL_MS);
         return () => clearInterval(timer);
     });
     $effect(() => {
@@ -72,7 +72,7 @@
     <dl class="facts">
         <div><dt>Hash</dt><dd><Id kind="tx" value={t.hash} full link={false} /></dd></div>
         <div><dt>Block</dt><dd>
-            {#if header}<a href="#/block/{Number(header.number)}">{whole(header.number)}</a>
+            {#if header}<a href="#/block/{Number(header.number)}">{formatInteger(header.number)}</a>
             {:else}<span class="muted">none yet; this page updates automatically</span>{/if}</dd></div>
         {#if header}<div><dt>Time</dt><dd><Ago time={timeOf(header)} full /></dd></div>{/if}
         <div><dt>From</dt><dd><Id kind="address" value={t.from} full /></dd></div>
@@ -84,9 +84,9 @@
         </dd></div>
         <div><dt>Value</dt><dd>{ether(t.value)}</dd></div>
         <div><dt>Gas used</dt><dd>
-            {#if receipt}{whole(receipt.gasUsed)} <span class="muted">of {whole(t.gas)}, {price}</span>
-            {:else}<span class="muted">none yet, at most {whole(t.gas)}, {price}</span>{/if}</dd></div>
-        <div><dt>Nonce</dt><dd>{whole(t.nonce)}</dd></div>
+            {#if receipt}{formatInteger(receipt.gasUsed)} <span class="muted">of {formatInteger(t.gas)}, {price}</span>
+            {:else}<span class="muted">none yet, at most {formatInteger(t.gas)}, {price}</span>{/if}</dd></div>
+        <div><dt>Nonce</dt><dd>{formatInteger(t.nonce)}</dd></div>
     </dl>
     <Input {call} input={t.input} to={t.to} />
     {#if receipt}

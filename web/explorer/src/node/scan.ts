@@ -2,7 +2,7 @@
 // transactions by address.
 import { getCreateAddress } from 'ethers/address';
 import { countBack } from './counts';
-import { askAll, type Call } from './rpc';
+import { requestAll, type Call } from './rpc';
 import { hex, type Block, type Header, type Hex, type Log, type Transaction } from './types';
 
 const BLOCKS = 200;  // Number of blocks scanned per step.
@@ -31,7 +31,7 @@ function groups(blocks: [number: number, count: number][]): number[][] {
     return found;
 }
 
-export class Walk {
+export class AddressScan {
     transactions: Seen[] = [];
     logs: Log[] = [];
     next: number;  // The newest block that has not been scanned yet.
@@ -44,26 +44,26 @@ export class Walk {
      * Scans until it has found enough results or has taken STEPS steps. It calls `report` after each step, and stops
      * early if `left` returns true.
      */
-    async goOn(tell: () => void, left: () => boolean): Promise<void> {
+    async scanMore(report: () => void, left: () => boolean): Promise<void> {
         const [transactions, logs] = [this.transactions.length, this.logs.length];
         for (let step = 0; step < STEPS && this.next >= 0; step++) {
-            await this.step(tell, left);
+            await this.step(report, left);
             if (left() || this.transactions.length - transactions >= ENOUGH || this.logs.length - logs >= ENOUGH) return;
         }
     }
 
-    private async step(tell: () => void, left: () => boolean): Promise<void> {
+    private async step(report: () => void, left: () => boolean): Promise<void> {
         const blocks = await countBack(this.next, BLOCKS);
         for (const group of groups(blocks)) {
             if (left()) return;
             const range = { fromBlock: hex(group.at(-1)!), toBlock: hex(group[0]!) };
             const topic = `0x${this.address.slice(2).padStart(64, '0')}`;
-            const [own, first, second, ...whole] = await askAll<[Log[], Log[], Log[], ...Block<Transaction>[]]>(
+            const [own, first, second, ...fullBlocks] = await requestAll<[Log[], Log[], Log[], ...Block<Transaction>[]]>(
                 ['eth_getLogs', { ...range, address: this.address }],
                 ['eth_getLogs', { ...range, topics: [null, topic] }],
                 ['eth_getLogs', { ...range, topics: [null, null, topic] }],
                 ...group.map((n): Call => ['eth_getBlockByNumber', hex(n), true]));
-            for (const { transactions, ...at } of whole) {
+            for (const { transactions, ...at } of fullBlocks) {
                 const found = transactions.filter((transaction) => concerns(transaction, this.address)).reverse();
                 this.transactions.push(...found.map((transaction) => ({ transaction, at })));
             }
@@ -71,9 +71,9 @@ export class Walk {
             this.logs.push(...[...logs.values()].sort((a, b) =>
                 Number(b.blockNumber) - Number(a.blockNumber) || Number(b.logIndex) - Number(a.logIndex)));
             this.next = group.at(-1)! - 1;
-            tell();
+            report();
         }
         this.next = blocks.at(-1)![0] - 1;
-        tell();
+        report();
     }
 }
