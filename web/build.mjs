@@ -12,8 +12,10 @@ if (!out) {
 
 /// Escapes one byte for a C++ string literal. A three-digit octal escape cannot run into the next character, and a
 /// question mark could start a trigraph.
-const escaped = (byte) => byte >= 0x20 && byte < 0x7f && !'"\\?'.includes(String.fromCharCode(byte))
-    ? String.fromCharCode(byte) : `\\${byte.toString(8).padStart(3, '0')}`;
+const escaped = (byte) =>
+    byte >= 0x20 && byte < 0x7f && !'"\\?'.includes(String.fromCharCode(byte))
+        ? String.fromCharCode(byte)
+        : `\\${byte.toString(8).padStart(3, '0')}`;
 
 function literal(bytes) {
     const lines = [];
@@ -35,10 +37,14 @@ std::span<const net::PageFile> page_files() noexcept;
 
 std::span<const net::PageFile> page_files() noexcept {
     static constexpr net::PageFile FILES[] = {
-${files.map((file) => `    {${text(file.path)}, ${text(file.type)},
+${files
+    .map(
+        (file) => `    {${text(file.path)}, ${text(file.type)},
      {
 ${literal(file.gzip)},
-     ${file.gzip.length}}},`).join('\n')}
+     ${file.gzip.length}}},`,
+    )
+    .join('\n')}
     };
     return FILES;
 }
@@ -47,7 +53,11 @@ ${literal(file.gzip)},
 `;
 
 let old = '';
-try { old = readFileSync(out, 'utf8'); } catch { /* The file does not exist yet. */ }
-if (old !== source) writeFileSync(out, source);  // Leaving an unchanged file alone avoids recompiling it.
+try {
+    old = readFileSync(out, 'utf8');
+} catch {
+    /* The file does not exist yet. */
+}
+if (old !== source) writeFileSync(out, source); // Leaving an unchanged file alone avoids recompiling it.
 const size = files.reduce((sum, file) => sum + file.gzip.length, 0);
 console.log(`${files.length} files of the page, ${(size / 1000).toFixed(0)} kB gzipped`);

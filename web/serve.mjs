@@ -14,20 +14,32 @@ const HEADERS = {
 };
 
 /// Rewrites Host and Origin for the backend, which accepts a WebSocket only from its own origin.
-const headersFor = (target, headers) => ({ ...headers, host: target.host, ...(headers.origin ? { origin: target.origin } : {}) });
+const headersFor = (target, headers) => ({
+    ...headers,
+    host: target.host,
+    ...(headers.origin ? { origin: target.origin } : {}),
+});
 
 function proxyRequest(target, from, to) {
-    const onward = request(target, { path: from.url, method: from.method, headers: headersFor(target, from.headers) }, (response) => {
-        to.writeHead(response.statusCode, response.headers);
-        response.pipe(to);
-    });
-    onward.on('error', () => to.writeHead(502, { 'content-type': 'text/plain' }).end('the backend is not responding\n'));
+    const onward = request(
+        target,
+        { path: from.url, method: from.method, headers: headersFor(target, from.headers) },
+        (response) => {
+            to.writeHead(response.statusCode, response.headers);
+            response.pipe(to);
+        },
+    );
+    onward.on('error', () =>
+        to.writeHead(502, { 'content-type': 'text/plain' }).end('the backend is not responding\n'),
+    );
     from.pipe(onward);
 }
 
 function proxySocket(target, from, socket, head) {
     const onward = connect(Number(target.port), target.hostname, () => {
-        const headers = Object.entries(headersFor(target, from.headers)).map(([name, value]) => `${name}: ${value}\r\n`).join('');
+        const headers = Object.entries(headersFor(target, from.headers))
+            .map(([name, value]) => `${name}: ${value}\r\n`)
+            .join('');
         onward.write(`GET ${from.url} HTTP/1.1\r\n${headers}\r\n`);
         onward.write(head);
         onward.pipe(socket).pipe(onward);
@@ -48,7 +60,9 @@ export async function serve(page, rpc) {
         else proxyRequest(target, from, to);
     });
     server.on('upgrade', (from, socket, head) => proxySocket(target, from, socket, head));
-    await new Promise((done) => { server.listen(0, '127.0.0.1', () => done(null)); });
+    await new Promise((done) => {
+        server.listen(0, '127.0.0.1', () => done(null));
+    });
     const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
     return {
         url: `http://127.0.0.1:${port}/`,

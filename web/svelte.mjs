@@ -6,10 +6,14 @@ import { transform } from 'esbuild';
 import { compile, compileModule } from 'svelte/compiler';
 
 /// Converts a Svelte warning or error to an esbuild message with its source location.
-const toMessage = (file, source) => ({ message, start = null }) => ({
-    text: message,
-    location: start ? { file, line: start.line, column: start.column, lineText: source.split('\n')[start.line - 1] } : null,
-});
+const toMessage =
+    (file, source) =>
+    ({ message, start = null }) => ({
+        text: message,
+        location: start
+            ? { file, line: start.line, column: start.column, lineText: source.split('\n')[start.line - 1] }
+            : null,
+    });
 
 export const svelte = (folder) => ({
     name: 'svelte',

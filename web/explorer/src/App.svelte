@@ -56,7 +56,13 @@
     }
 </script>
 
-<svelte:window ondragover={dragover} ondrop={drop} ondragleave={(event) => { if (!event.relatedTarget) over = false; }} />
+<svelte:window
+    ondragover={dragover}
+    ondrop={drop}
+    ondragleave={(event) => {
+        if (!event.relatedTarget) over = false;
+    }}
+/>
 
 <Top />
 <main bind:this={main} tabindex="-1">
@@ -65,7 +71,9 @@
             <Home />
         {:else if here.route.view === 'unknown'}
             <h1>Page not found</h1>
-            <Notice>This URL is not a page of the explorer. Search above, or go to <a href="#/">the newest blocks</a>.</Notice>
+            <Notice>
+                This URL is not a page of the explorer. Search above, or go to <a href="#/">the newest blocks</a>.
+            </Notice>
         {:else if inspect}
             {#if here.route.view === 'block'}<inspect.Block id={here.route.value} />
             {:else if here.route.view === 'tx'}<inspect.Transaction hash={here.route.value} />

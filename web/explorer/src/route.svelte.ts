@@ -1,6 +1,9 @@
 // The current route, parsed from the URL fragment after the #.
 export type View = 'home' | 'block' | 'tx' | 'address' | 'abis' | 'organisations' | 'unknown';
-export interface Route { view: View; value: string }
+export interface Route {
+    view: View;
+    value: string;
+}
 
 const WITH_VALUE: Record<string, RegExp> = {
     block: /^(\d{1,15}|0x[0-9a-f]{64})$/i,
@@ -21,6 +24,8 @@ class Here {
 }
 
 export const here = new Here();
-addEventListener('hashchange', () => { here.route = parse(location.hash); });
+addEventListener('hashchange', () => {
+    here.route = parse(location.hash);
+});
 
 export const linkTo = (view: View, value: string | number) => `#/${view}/${value}`;

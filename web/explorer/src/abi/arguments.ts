@@ -14,7 +14,9 @@ export function hintOf(param: ParamType): string {
 
 /** Parses a JSON list, keeping every digit of large numbers and allowing addresses without quotes. */
 function parseList(text: string, hint: string): unknown {
-    const quoted = text.replace(/"(?:[^"\\]|\\.)*"|0x[0-9a-fA-F]*|-?\d[\d.eE+]*/g, (token) => token.startsWith('"') ? token : `"${token}"`);
+    const quoted = text.replace(/"(?:[^"\\]|\\.)*"|0x[0-9a-fA-F]*|-?\d[\d.eE+]*/g, (token) =>
+        token.startsWith('"') ? token : `"${token}"`,
+    );
     try {
         return JSON.parse(quoted);
     } catch {
@@ -34,17 +36,23 @@ function parseInteger(type: string, text: string): bigint {
     const signed = type.startsWith('int');
     const most = 2n ** (signed ? bits - 1n : bits) - 1n;
     if (value > most || value < (signed ? -most - 1n : 0n)) {
-        throw new Error(value < 0n && !signed ? 'The value cannot be negative.' : `That is too large for ${type}: the maximum is ${most}.`);
+        throw new Error(
+            value < 0n && !signed
+                ? 'The value cannot be negative.'
+                : `That is too large for ${type}: the maximum is ${most}.`,
+        );
     }
     return value;
 }
 
 function parseBytes(type: string, text: string): string {
     const value = text.trim();
-    if (!/^0x([0-9a-f]{2})*$/i.test(value)) throw new Error('Write bytes as 0x and an even number of hexadecimal digits.');
+    if (!/^0x([0-9a-f]{2})*$/i.test(value))
+        throw new Error('Write bytes as 0x and an even number of hexadecimal digits.');
     const length = Number(/\d+$/.exec(type)?.[0] ?? 0);
     const given = value.length / 2 - 1;
-    if (length && given !== length) throw new Error(`${type} takes ${length} bytes, not ${given}: 0x and ${2 * length} digits.`);
+    if (length && given !== length)
+        throw new Error(`${type} takes ${length} bytes, not ${given}: 0x and ${2 * length} digits.`);
     return value;
 }
 
@@ -69,8 +77,11 @@ function fit(param: ParamType, value: unknown): unknown {
     }
     if (baseType === 'tuple') {
         const parts = param.components!;
-        const list = Array.isArray(value) ? value
-            : typeof value === 'object' && value !== null ? parts.map((part) => (value as Record<string, unknown>)[part.name]) : [];
+        const list = Array.isArray(value)
+            ? value
+            : typeof value === 'object' && value !== null
+              ? parts.map((part) => (value as Record<string, unknown>)[part.name])
+              : [];
         if (list.length !== parts.length || list.includes(undefined)) {
             throw new Error(`Write its ${parts.length} values as ${hintOf(param)}.`);
         }

@@ -5,17 +5,30 @@ import { savedFor } from './saved.svelte';
 import { KNOWN } from './known';
 
 /** One decoded value: plain text, an address to link to, or the elements of an array or struct. */
-export interface Value { name: string; type: string; text?: string; address?: Hex; parts?: Value[] }
-export interface Decoded { name: string; signature: string; values: Value[] }
+export interface Value {
+    name: string;
+    type: string;
+    text?: string;
+    address?: Hex;
+    parts?: Value[];
+}
+export interface Decoded {
+    name: string;
+    signature: string;
+    values: Value[];
+}
 
 const made = new Map<string, Interface>();
 
 /** Returns the ABIs to try when decoding the calls and events of `address`, most likely first. */
 export function interfacesFor(address: Hex | null): Interface[] {
-    return [...savedFor(address).map(({ id, abi }) => {
-        if (!made.has(id)) made.set(id, new Interface(abi as never));
-        return made.get(id)!;
-    }), ...KNOWN];
+    return [
+        ...savedFor(address).map(({ id, abi }) => {
+            if (!made.has(id)) made.set(id, new Interface(abi as never));
+            return made.get(id)!;
+        }),
+        ...KNOWN,
+    ];
 }
 
 function valueOf(param: ParamType, value: unknown, name = param.name): Value {
@@ -24,7 +37,11 @@ function valueOf(param: ParamType, value: unknown, name = param.name): Value {
         return { name, type, parts: each(value as Result, (_, i) => [param.arrayChildren!, `[${i}]`]) };
     }
     if (param.baseType === 'tuple') {
-        return { name, type, parts: each(value as Result, (_, i) => [param.components![i]!, param.components![i]!.name || `[${i}]`]) };
+        return {
+            name,
+            type,
+            parts: each(value as Result, (_, i) => [param.components![i]!, param.components![i]!.name || `[${i}]`]),
+        };
     }
     if (param.baseType === 'address') return { name, type, address: String(value).toLowerCase() };
     return { name, type, text: String(value) };
@@ -54,34 +71,43 @@ function first<T>(interfaces: Interface[], attempt: (coder: Interface) => T | nu
         try {
             const found = attempt(coder);
             if (found) return found;
-        } catch { /* The data does not fit that ABI. */ }
+        } catch {
+            /* The data does not fit that ABI. */
+        }
     }
     return null;
 }
 
-export const decodeInput = (to: Hex | null, input: Hex): Decoded | null => input.length < 10 ? null :
-    first(interfacesFor(to), (coder) => {
-        const fragment = coder.getFunction(input.slice(0, 10));
-        return fragment && {
-            name: fragment.name,
-            signature: fragment.format('sighash'),
-            values: valuesOf(fragment.inputs, coder.decodeFunctionData(fragment, input)),
-        };
-    });
+export const decodeInput = (to: Hex | null, input: Hex): Decoded | null =>
+    input.length < 10
+        ? null
+        : first(interfacesFor(to), (coder) => {
+              const fragment = coder.getFunction(input.slice(0, 10));
+              return (
+                  fragment && {
+                      name: fragment.name,
+                      signature: fragment.format('sighash'),
+                      values: valuesOf(fragment.inputs, coder.decodeFunctionData(fragment, input)),
+                  }
+              );
+          });
 
-export const decodeLog = ({ address, topics, data }: Log): Decoded | null => topics.length === 0 ? null :
-    first(interfacesFor(address), (coder) => {
-        const fragment = coder.getEvent(topics[0]!);
-        if (!fragment || fragment.inputs.filter((input) => input.indexed).length !== topics.length - 1) return null;
-        const result = coder.decodeEventLog(fragment, data, topics);
-        // For an indexed string or array, the log contains only its hash.
-        const values = each(result, (_, i) => [fragment.inputs[i]!, fragment.inputs[i]!.name]).map((value, i) => {
-            const item: unknown = value.text === '[object Object]' || value.parts ? result[i] : null;
-            const hash = item !== null && typeof item === 'object' && 'hash' in item ? String(item.hash) : null;
-            return hash ? { name: value.name, type: `${value.type}, its hash`, text: hash } : value;
-        });
-        return { name: fragment.name, signature: fragment.format('sighash'), values };
-    });
+export const decodeLog = ({ address, topics, data }: Log): Decoded | null =>
+    topics.length === 0
+        ? null
+        : first(interfacesFor(address), (coder) => {
+              const fragment = coder.getEvent(topics[0]!);
+              if (!fragment || fragment.inputs.filter((input) => input.indexed).length !== topics.length - 1)
+                  return null;
+              const result = coder.decodeEventLog(fragment, data, topics);
+              // For an indexed string or array, the log contains only its hash.
+              const values = each(result, (_, i) => [fragment.inputs[i]!, fragment.inputs[i]!.name]).map((value, i) => {
+                  const item: unknown = value.text === '[object Object]' || value.parts ? result[i] : null;
+                  const hash = item !== null && typeof item === 'object' && 'hash' in item ? String(item.hash) : null;
+                  return hash ? { name: value.name, type: `${value.type}, its hash`, text: hash } : value;
+              });
+              return { name: fragment.name, signature: fragment.format('sighash'), values };
+          });
 
 const MOVING = ['Transfer(address,address,uint256)', 'Approval(address,address,uint256)'];
 
@@ -90,11 +116,13 @@ const MOVING = ['Transfer(address,address,uint256)', 'Approval(address,address,u
  * names but carry a token ID.
  */
 export const movedBy = (log: Log, event: Decoded | null): string | null =>
-    event && MOVING.includes(event.signature) && log.topics.length === 3 ? event.values[2]?.text ?? null : null;
+    event && MOVING.includes(event.signature) && log.topics.length === 3 ? (event.values[2]?.text ?? null) : null;
 
 export function decodeResult(coder: Interface, fragment: FunctionFragment, data: Hex): Value[] {
     if (data === '0x' && fragment.outputs.length > 0) {
-        throw new Error('The contract returned no data: it does not have this function, or the ABI belongs to another contract.');
+        throw new Error(
+            'The contract returned no data: it does not have this function, or the ABI belongs to another contract.',
+        );
     }
     try {
         return valuesOf(fragment.outputs, coder.decodeFunctionResult(fragment, data));

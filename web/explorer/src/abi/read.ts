@@ -3,16 +3,16 @@ import { Fragment, FunctionFragment } from 'ethers/abi';
 
 export interface Found {
     name: string;
-    address: string | null;  // The deployment address, if the artifact records one.
+    address: string | null; // The deployment address, if the artifact records one.
     abi: object[];
     methods: Record<string, string>;
     functions: number;
     events: number;
-    skipped: number;  // Number of entries that are not valid ABI fragments.
+    skipped: number; // Number of entries that are not valid ABI fragments.
 }
 
 type Json = Record<string, unknown>;
-const object = (value: unknown): Json => typeof value === 'object' && value !== null ? value as Json : {};
+const object = (value: unknown): Json => (typeof value === 'object' && value !== null ? (value as Json) : {});
 
 function parse(text: string): unknown {
     const trimmed = text.replace(/^\ufeff/, '').trim();
@@ -21,14 +21,17 @@ function parse(text: string): unknown {
         return JSON.parse(trimmed);
     } catch (error) {
         const source = /^\s*(\/\/|\/\*|pragma|contract|import)/.test(trimmed);
-        throw new Error(source ? 'That is source code. The compiler writes the ABI as JSON, often into a folder artifacts, out or build.'
-            : `That is not JSON: ${(error as Error).message}`);
+        throw new Error(
+            source
+                ? 'That is source code. The compiler writes the ABI as JSON, often into a folder artifacts, out or build.'
+                : `That is not JSON: ${(error as Error).message}`,
+        );
     }
 }
 
 function entriesOf(json: unknown): unknown[] {
     const { abi, output } = object(json);
-    const found = Array.isArray(json) ? json : abi ?? object(output).abi;
+    const found = Array.isArray(json) ? json : (abi ?? object(output).abi);
     const list = typeof found === 'string' ? parse(found) : found;
     if (!Array.isArray(list)) {
         throw new Error('No ABI was found. An ABI is a JSON array, or the "abi" of a file that a compiler wrote.');
@@ -46,8 +49,11 @@ function nameIn(json: unknown, fileName: string): string {
 
 function addressIn(json: unknown): string | null {
     const known = [json, ...Object.values(object(object(json).networks))].map((target) => object(target).address);
-    return known.findLast((address): address is string => typeof address === 'string' && /^0x[0-9a-f]{40}$/i.test(address))
-        ?.toLowerCase() ?? null;
+    return (
+        known
+            .findLast((address): address is string => typeof address === 'string' && /^0x[0-9a-f]{40}$/i.test(address))
+            ?.toLowerCase() ?? null
+    );
 }
 
 export function readAbi(text: string, fileName = ''): Found {

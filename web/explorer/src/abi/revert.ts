@@ -3,12 +3,21 @@ import { request, RpcError } from '../node/rpc';
 import { hex, type Hex, type Transaction } from '../node/types';
 import { interfacesFor, valuesOf, type Value } from './decode';
 
-export interface Reason { text: string; values?: Value[] }
+export interface Reason {
+    text: string;
+    values?: Value[];
+}
 
 const PANICS: Record<string, string> = {
-    1: 'an assertion failed', 17: 'arithmetic overflow or underflow', 18: 'a division by zero',
-    33: 'an invalid enum value', 34: 'incorrectly encoded data in storage', 49: 'pop() on an empty array',
-    50: 'an index beyond the end of an array', 65: 'too much memory was allocated', 81: 'a call to an uninitialised function variable',
+    1: 'an assertion failed',
+    17: 'arithmetic overflow or underflow',
+    18: 'a division by zero',
+    33: 'an invalid enum value',
+    34: 'incorrectly encoded data in storage',
+    49: 'pop() on an empty array',
+    50: 'an index beyond the end of an array',
+    65: 'too much memory was allocated',
+    81: 'a call to an uninitialised function variable',
 };
 
 function explain(to: Hex | null, data: Hex): Reason {
@@ -16,13 +25,16 @@ function explain(to: Hex | null, data: Hex): Reason {
         try {
             const error = coder.parseError(data);
             if (!error) continue;
-            if (error.signature === 'Error(string)') return { text: String(error.args[0]) || 'The contract gave an empty reason.' };
+            if (error.signature === 'Error(string)')
+                return { text: String(error.args[0]) || 'The contract gave an empty reason.' };
             if (error.signature === 'Panic(uint256)') {
                 const code = String(error.args[0]);
                 return { text: `Panic ${code}: ${PANICS[code] ?? 'unknown panic code'}` };
             }
             return { text: error.name, values: valuesOf(error.fragment.inputs, error.args) };
-        } catch { /* Another ABI may fit. */ }
+        } catch {
+            /* Another ABI may fit. */
+        }
     }
     return { text: `A custom error that is not in any saved ABI: ${data}` };
 }
@@ -31,7 +43,9 @@ function explain(to: Hex | null, data: Hex): Reason {
 export function reasonOf(error: unknown, to: Hex | null): Reason {
     if (!(error instanceof RpcError)) return { text: error instanceof Error ? error.message : String(error) };
     if (typeof error.data === 'string' && error.data.length >= 10) return explain(to, error.data);
-    return { text: error.message === 'execution reverted' ? 'The contract reverted without giving a reason.' : error.message };
+    return {
+        text: error.message === 'execution reverted' ? 'The contract reverted without giving a reason.' : error.message,
+    };
 }
 
 /**
@@ -48,5 +62,7 @@ export async function findReason({ from, to, value, input, gas, blockNumber }: T
             return reasonOf(error, to);
         }
     }
-    return { text: 'The transaction succeeds when replayed alone, so other transactions in the same block made it fail.' };
+    return {
+        text: 'The transaction succeeds when replayed alone, so other transactions in the same block made it fail.',
+    };
 }

@@ -8,18 +8,22 @@ export interface SavedAbi {
     name: string;
     address: string | null;
     abi: object[];
-    methods: Record<string, string>;  // Function names by selector.
+    methods: Record<string, string>; // Function names by selector.
 }
 
-const isSavedAbi = (entry: Partial<SavedAbi> | null): entry is SavedAbi => typeof entry?.id === 'string' && typeof entry.name === 'string' &&
-    Array.isArray(entry.abi) && typeof entry.methods === 'object' && (entry.address === null || typeof entry.address === 'string');
+const isSavedAbi = (entry: Partial<SavedAbi> | null): entry is SavedAbi =>
+    typeof entry?.id === 'string' &&
+    typeof entry.name === 'string' &&
+    Array.isArray(entry.abi) &&
+    typeof entry.methods === 'object' &&
+    (entry.address === null || typeof entry.address === 'string');
 
 function load(): SavedAbi[] {
     try {
         const list: unknown = JSON.parse(localStorage.getItem(STORE) ?? '[]');
         return Array.isArray(list) ? list.filter(isSavedAbi) : [];
     } catch {
-        return [];  // Local storage is disabled or holds invalid data.
+        return []; // Local storage is disabled or holds invalid data.
     }
 }
 
@@ -28,14 +32,18 @@ class SavedAbis {
 }
 
 export const savedAbis = new SavedAbis();
-addEventListener('storage', (event) => { if (event.key === STORE) savedAbis.list = load(); });
+addEventListener('storage', (event) => {
+    if (event.key === STORE) savedAbis.list = load();
+});
 
 function store(list: SavedAbi[]) {
     try {
         localStorage.setItem(STORE, JSON.stringify(list));
     } catch {
-        throw new Error('The ABI could not be saved: the browser storage is full or disabled. ' +
-            'Remove ABIs that you no longer need.');
+        throw new Error(
+            'The ABI could not be saved: the browser storage is full or disabled. ' +
+                'Remove ABIs that you no longer need.',
+        );
     }
     savedAbis.list = list;
 }
@@ -54,7 +62,8 @@ export const savedFor = (address: string | null): SavedAbi[] => [
     ...savedAbis.list.filter((entry) => entry.address === null),
 ];
 
-export const nameOf = (address: string) => savedAbis.list.find((entry) => entry.address === address.toLowerCase())?.name ?? null;
+export const nameOf = (address: string) =>
+    savedAbis.list.find((entry) => entry.address === address.toLowerCase())?.name ?? null;
 
 /**
  * Returns the name of the function that a transaction calls, or its selector if the name is unknown. Returns null for a
@@ -64,5 +73,9 @@ export function methodOf(to: string | null, input: string): string | null {
     if (to === null) return 'new contract';
     if (input.length < 10) return null;
     const selector = input.slice(0, 10);
-    return savedFor(to).find((entry) => Object.hasOwn(entry.methods, selector))?.methods[selector] ?? COMMON[selector] ?? selector;
+    return (
+        savedFor(to).find((entry) => Object.hasOwn(entry.methods, selector))?.methods[selector] ??
+        COMMON[selector] ??
+        selector
+    );
 }

@@ -24,7 +24,9 @@ async function read(): Promise<boolean> {
             members.reached = newestOf(members.list.length > 0 ? members.list : list);
             members.list = list;
         }
-    } catch { /* Keep the last list; the page already shows that the node is unreachable. */ }
+    } catch {
+        /* Keep the last list; the page already shows that the node is unreachable. */
+    }
     return true;
 }
 
@@ -33,7 +35,7 @@ export function watchMembers(): () => void {
     let timer: ReturnType<typeof setTimeout>;
     let ended = false;
     async function step() {
-        const keepPolling = document.hidden || await read();
+        const keepPolling = document.hidden || (await read());
         if (keepPolling && !ended) timer = setTimeout(step, EVERY_MS);
     }
     void step();

@@ -5,15 +5,20 @@ import { countBack } from './counts';
 import { requestAll, type Call } from './rpc';
 import { hex, type Block, type Header, type Hex, type Log, type Transaction } from './types';
 
-const BLOCKS = 200;  // Number of blocks scanned per step.
-const TRANSACTIONS = 2_000;  // Target number of transactions per request; blocks are not split.
+const BLOCKS = 200; // Number of blocks scanned per step.
+const TRANSACTIONS = 2_000; // Target number of transactions per request; blocks are not split.
 const ENOUGH = 25;
 const STEPS = 10;
 
-export interface Seen { transaction: Transaction; at: Header }
+export interface Seen {
+    transaction: Transaction;
+    at: Header;
+}
 
 const concerns = ({ from, to, nonce }: Transaction, address: Hex) =>
-    from === address || to === address || (to === null && getCreateAddress({ from, nonce: Number(nonce) }).toLowerCase() === address);
+    from === address ||
+    to === address ||
+    (to === null && getCreateAddress({ from, nonce: Number(nonce) }).toLowerCase() === address);
 
 /** Groups block numbers so that each group has about TRANSACTIONS transactions at most. Empty blocks are left out. */
 function groups(blocks: [number: number, count: number][]): number[][] {
@@ -34,9 +39,12 @@ function groups(blocks: [number: number, count: number][]): number[][] {
 export class AddressScan {
     transactions: Seen[] = [];
     logs: Log[] = [];
-    next: number;  // The newest block that has not been scanned yet.
+    next: number; // The newest block that has not been scanned yet.
 
-    constructor(readonly address: Hex, readonly top: number) {
+    constructor(
+        readonly address: Hex,
+        readonly top: number,
+    ) {
         this.next = top;
     }
 
@@ -48,7 +56,8 @@ export class AddressScan {
         const [transactions, logs] = [this.transactions.length, this.logs.length];
         for (let step = 0; step < STEPS && this.next >= 0; step++) {
             await this.step(report, left);
-            if (left() || this.transactions.length - transactions >= ENOUGH || this.logs.length - logs >= ENOUGH) return;
+            if (left() || this.transactions.length - transactions >= ENOUGH || this.logs.length - logs >= ENOUGH)
+                return;
         }
     }
 
@@ -58,18 +67,26 @@ export class AddressScan {
             if (left()) return;
             const range = { fromBlock: hex(group.at(-1)!), toBlock: hex(group[0]!) };
             const topic = `0x${this.address.slice(2).padStart(64, '0')}`;
-            const [own, first, second, ...fullBlocks] = await requestAll<[Log[], Log[], Log[], ...Block<Transaction>[]]>(
+            const [own, first, second, ...fullBlocks] = await requestAll<
+                [Log[], Log[], Log[], ...Block<Transaction>[]]
+            >(
                 ['eth_getLogs', { ...range, address: this.address }],
                 ['eth_getLogs', { ...range, topics: [null, topic] }],
                 ['eth_getLogs', { ...range, topics: [null, null, topic] }],
-                ...group.map((n): Call => ['eth_getBlockByNumber', hex(n), true]));
+                ...group.map((n): Call => ['eth_getBlockByNumber', hex(n), true]),
+            );
             for (const { transactions, ...at } of fullBlocks) {
                 const found = transactions.filter((transaction) => concerns(transaction, this.address)).reverse();
                 this.transactions.push(...found.map((transaction) => ({ transaction, at })));
             }
-            const logs = new Map([...own, ...first, ...second].map((log) => [`${log.blockNumber} ${log.logIndex}`, log]));
-            this.logs.push(...[...logs.values()].sort((a, b) =>
-                Number(b.blockNumber) - Number(a.blockNumber) || Number(b.logIndex) - Number(a.logIndex)));
+            const logs = new Map(
+                [...own, ...first, ...second].map((log) => [`${log.blockNumber} ${log.logIndex}`, log]),
+            );
+            this.logs.push(
+                ...[...logs.values()].sort(
+                    (a, b) => Number(b.blockNumber) - Number(a.blockNumber) || Number(b.logIndex) - Number(a.logIndex),
+                ),
+            );
             this.next = group.at(-1)! - 1;
             report();
         }

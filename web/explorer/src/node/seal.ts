@@ -26,7 +26,11 @@ export function minterOf(extraData: Hex): number | null {
     const classic = text.startsWith(VANITY);
     const bytes = (classic ? text.slice(VANITY.length) : text).match(/../g)?.map((pair) => parseInt(pair, 16)) ?? [];
     const list = items(bytes);
-    const id = classic && list.length === 2 ? parseInt(String.fromCharCode(...list[0]!), 16)
-        : list.length === 5 ? list[1]!.reduce((sum, byte) => 256 * sum + byte, 0) : NaN;
+    const id =
+        classic && list.length === 2
+            ? parseInt(String.fromCharCode(...list[0]!), 16)
+            : list.length === 5
+              ? list[1]!.reduce((sum, byte) => 256 * sum + byte, 0)
+              : NaN;
     return Number.isSafeInteger(id) ? id : null;
 }

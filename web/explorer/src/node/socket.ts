@@ -22,7 +22,8 @@ export function listen(listener: Listener): void {
         // Send a request periodically, because a dead connection can still look open after the computer has slept.
         const heartbeat = setInterval(() => {
             if (silent) end();
-            else if (socket.readyState === WebSocket.OPEN) socket.send(JSON.stringify({ jsonrpc: '2.0', id: 2, method: 'eth_chainId' }));
+            else if (socket.readyState === WebSocket.OPEN)
+                socket.send(JSON.stringify({ jsonrpc: '2.0', id: 2, method: 'eth_chainId' }));
             silent = true;
         }, HEARTBEAT_MS);
 
@@ -36,7 +37,8 @@ export function listen(listener: Listener): void {
             pause = Math.min(2 * pause, LONGEST_PAUSE_MS);
         }
 
-        socket.onopen = () => socket.send(JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'eth_subscribe', params: ['newHeads'] }));
+        socket.onopen = () =>
+            socket.send(JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'eth_subscribe', params: ['newHeads'] }));
         socket.onclose = end;
         socket.onmessage = ({ data }) => {
             if (ended) return;

@@ -59,7 +59,10 @@ export interface Member {
     number: number | null;
 }
 
-interface OfOrganisation { orgId: string; state: string }
+interface OfOrganisation {
+    orgId: string;
+    state: string;
+}
 
 /** The result of otento_permissions. */
 export interface Permissions {

@@ -9,11 +9,11 @@
     import { printable, shorten } from '../text/plain';
 
     const props: { addition: Addition } = $props();
-    const addition = untrack(() => props.addition);  // Keep this value even after the page moves on to the next dialog.
+    const addition = untrack(() => props.addition); // Keep this value even after the page moves on to the next dialog.
 
     const LARGEST = 50_000_000;
     let dialog: HTMLDialogElement | undefined;
-    let tokenName = '';  // A token's own name is a better default than the artifact's.
+    let tokenName = ''; // A token's own name is a better default than the artifact's.
     let waiting = $state.raw(addition.files);
     let text = $state('');
     let name = $state('');
@@ -24,7 +24,7 @@
 
     onMount(async () => {
         dialog?.showModal();
-        tokenName = addition.address ? (await tokenAt(addition.address).catch(() => null))?.name ?? '' : '';
+        tokenName = addition.address ? ((await tokenAt(addition.address).catch(() => null))?.name ?? '') : '';
         await nextFile();
     });
 
@@ -40,7 +40,7 @@
     }
 
     function choose(event: Event & { currentTarget: HTMLInputElement }) {
-        waiting = [...event.currentTarget.files ?? []];
+        waiting = [...(event.currentTarget.files ?? [])];
         void nextFile();
     }
 
@@ -82,11 +82,19 @@
     }
 </script>
 
-<dialog bind:this={dialog} oncancel={(event) => { if (event.target === dialog) close(); }} onclose={close}
-    aria-labelledby="abi-title">
+<dialog
+    bind:this={dialog}
+    oncancel={(event) => {
+        if (event.target === dialog) close();
+    }}
+    onclose={close}
+    aria-labelledby="abi-title"
+>
     <form onsubmit={submit} novalidate>
         <h2 id="abi-title">Add an ABI</h2>
-        <p class="muted">Choose a JSON ABI or an artifact from Hardhat, Foundry or Truffle. It is saved only in this browser.</p>
+        <p class="muted">
+            Choose a JSON ABI or an artifact from Hardhat, Foundry or Truffle. It is saved only in this browser.
+        </p>
         <div class="field">
             <label for="abi-file">File</label>
             <input id="abi-file" type="file" accept=".json,.abi,.txt" onchange={choose} />
@@ -94,26 +102,47 @@
         {#if !found}
             <div class="field">
                 <label for="abi-text">Or paste it</label>
-                <textarea id="abi-text" rows="5" spellcheck="false" placeholder={'[{"type":"function","name":…'} bind:value={text}
-                    oninput={() => { if (text.trim()) read(text); else problem = ''; }}></textarea>
+                <textarea
+                    id="abi-text"
+                    rows="5"
+                    spellcheck="false"
+                    placeholder={'[{"type":"function","name":…'}
+                    bind:value={text}
+                    oninput={() => {
+                        if (text.trim()) read(text);
+                        else problem = '';
+                    }}></textarea>
             </div>
         {:else}
-            <p class="summary">{plural(found.functions, 'function')} and {plural(found.events, 'event')}{#if found.skipped > 0};
-                {plural(found.skipped, 'entry', 'entries')} skipped as invalid{/if}.</p>
+            <p class="summary">
+                {plural(found.functions, 'function')} and {plural(found.events, 'event')}{#if found.skipped > 0};
+                    {plural(found.skipped, 'entry', 'entries')} skipped as invalid{/if}.
+            </p>
             <div class="field">
                 <label for="abi-name">Name</label>
                 <input id="abi-name" type="text" maxlength="100" autocomplete="off" bind:value={name} />
             </div>
             <fieldset>
                 <legend>Use it for</legend>
-                <label><input type="radio" bind:group={everywhere} value={false} />
-                    {addition.address ? `this contract, ${shorten(addition.address)}` : 'one contract'}</label>
+                <label>
+                    <input type="radio" bind:group={everywhere} value={false} />
+                    {addition.address ? `this contract, ${shorten(addition.address)}` : 'one contract'}
+                </label>
                 <label><input type="radio" bind:group={everywhere} value={true} /> every matching contract</label>
             </fieldset>
             {#if !everywhere && !addition.address}
-                <div class="field"><label for="abi-address">Contract address</label>
-                    <input id="abi-address" type="text" class="mono" placeholder="0x…" autocomplete="off" spellcheck="false"
-                        bind:value={address} /></div>
+                <div class="field">
+                    <label for="abi-address">Contract address</label>
+                    <input
+                        id="abi-address"
+                        type="text"
+                        class="mono"
+                        placeholder="0x…"
+                        autocomplete="off"
+                        spellcheck="false"
+                        bind:value={address}
+                    />
+                </div>
             {/if}
         {/if}
         <p class="problem" role="alert">{problem}</p>

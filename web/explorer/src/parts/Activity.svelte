@@ -20,7 +20,9 @@
     let page = $state(0);
     let logPage = $state(0);
 
-    const report = () => { seen = { transactions: [...scan.transactions], logs: [...scan.logs], next: scan.next, top: scan.top }; };
+    const report = () => {
+        seen = { transactions: [...scan.transactions], logs: [...scan.logs], next: scan.next, top: scan.top };
+    };
 
     async function scanMore() {
         scanning = true;
@@ -42,7 +44,9 @@
 
     onMount(() => {
         void begin();
-        return () => { left = true; };
+        return () => {
+            left = true;
+        };
     });
 
     const newer = $derived(seen && live.number !== null ? live.number - seen.top : 0);
@@ -58,8 +62,12 @@
                 {:else}Scanned {plural(scanned, 'block')}, back to {formatInteger(seen.next + 1)}.{/if}
             </p>
             <div class="buttons">
-                {#if newer > 0}<button type="button" onclick={begin} disabled={scanning}>Scan {plural(newer, 'newer block')}</button>{/if}
-                {#if seen.next >= 0}<button type="button" onclick={scanMore} disabled={scanning}>Scan older blocks</button>{/if}
+                {#if newer > 0}<button type="button" onclick={begin} disabled={scanning}>
+                        Scan {plural(newer, 'newer block')}
+                    </button>{/if}
+                {#if seen.next >= 0}<button type="button" onclick={scanMore} disabled={scanning}>
+                        Scan older blocks
+                    </button>{/if}
             </div>
             <progress max={seen.top + 1} value={scanned} aria-label="Blocks scanned"></progress>
         </div>
@@ -82,10 +90,12 @@
                     <ol class="rows">
                         {#each seen.logs.slice(logPage * SIZE, (logPage + 1) * SIZE) as log (`${log.blockNumber} ${log.logIndex}`)}
                             <LogRow {log} />
-                            {/each}
+                        {/each}
                     </ol>
                     <Pager bind:page={logPage} size={SIZE} count={seen.logs.length} what="events" />
-                {:else if !scanning}<p class="empty">No events from or about this address in the scanned blocks.</p>{/if}
+                {:else if !scanning}<p class="empty">
+                        No events from or about this address in the scanned blocks.
+                    </p>{/if}
             </section>
         </div>
     </section>

@@ -10,7 +10,15 @@
     let token = $state.raw<Token | null>(null);
 
     $effect(() => {
-        if (moved) tokenAt(log.address).then((found) => { token = found; }, () => { /* The raw amount is shown anyway. */ });
+        if (moved)
+            tokenAt(log.address).then(
+                (found) => {
+                    token = found;
+                },
+                () => {
+                    /* The raw amount is shown anyway. */
+                },
+            );
     });
 </script>
 

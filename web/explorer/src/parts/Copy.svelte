@@ -6,7 +6,9 @@
         if (navigator.clipboard) await navigator.clipboard.writeText(text);
         else copyOldWay();
         copied = true;
-        setTimeout(() => { copied = false; }, 1500);
+        setTimeout(() => {
+            copied = false;
+        }, 1500);
     }
 
     /** Copies without the Clipboard API, which browsers offer only over HTTPS or on localhost. */
@@ -20,7 +22,13 @@
     }
 </script>
 
-<button type="button" class="copy" onclick={copy} aria-label={copied ? `Copied the ${what}` : `Copy the ${what}`} title="Copy">
+<button
+    type="button"
+    class="copy"
+    onclick={copy}
+    aria-label={copied ? `Copied the ${what}` : `Copy the ${what}`}
+    title="Copy"
+>
     <svg viewBox="0 0 16 16" aria-hidden="true">
         {#if copied}<path d="M3 8.5l3.5 3.5L13 4.5" />{:else}<path d="M5.5 5.5h8v8h-8zM10.5 5.5v-3h-8v8h3" />{/if}
     </svg>

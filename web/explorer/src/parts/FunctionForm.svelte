@@ -32,7 +32,7 @@
         const values = fields.map((param, i) => {
             problems[i] = '';
             try {
-                return parseArgument(param, param === ETHER_VALUE && !typed[i] ? '0' : typed[i] ?? '');
+                return parseArgument(param, param === ETHER_VALUE && !typed[i] ? '0' : (typed[i] ?? ''));
             } catch (error) {
                 problems[i] = (error as Error).message;
                 return null;
@@ -50,10 +50,11 @@
         if (!values) return;
         busy = true;
         try {
-            const wei = fragment.payable ? values.pop() as bigint : 0n;
+            const wei = fragment.payable ? (values.pop() as bigint) : 0n;
             const data = coder.encodeFunctionData(fragment, values);
             if (writes) sent = await sendByWallet(address, data, wei);
-            else result = decodeResult(coder, fragment, await request<Hex>('eth_call', { to: address, data }, 'latest'));
+            else
+                result = decodeResult(coder, fragment, await request<Hex>('eth_call', { to: address, data }, 'latest'));
         } catch (error) {
             failure = reasonOf(error, address);
         }
@@ -67,19 +68,32 @@
         {#each fields as param, i}
             <div class="field">
                 <label for="{uid}-{i}"><bdi>{labelOf(param, i)}</bdi> <span class="type">{param.type}</span></label>
-                <input id="{uid}-{i}" type="text" bind:value={typed[i]} placeholder={hintOf(param)} autocomplete="off"
-                    autocapitalize="off" spellcheck="false"
-                    aria-invalid={Boolean(problems[i])} aria-describedby="{uid}-{i}-problem" />
+                <input
+                    id="{uid}-{i}"
+                    type="text"
+                    bind:value={typed[i]}
+                    placeholder={hintOf(param)}
+                    autocomplete="off"
+                    autocapitalize="off"
+                    spellcheck="false"
+                    aria-invalid={Boolean(problems[i])}
+                    aria-describedby="{uid}-{i}-problem"
+                />
                 <p class="problem" id="{uid}-{i}-problem">{problems[i] ?? ''}</p>
             </div>
         {/each}
         {#if !writes}<button type="submit" disabled={busy}>Call</button>
-        {:else if wallet()}<button type="submit" disabled={busy}>{busy ? 'Waiting for the wallet…' : 'Send with the wallet'}</button>
+        {:else if wallet()}<button type="submit" disabled={busy}>
+                {busy ? 'Waiting for the wallet…' : 'Send with the wallet'}
+            </button>
         {:else}<button type="submit" disabled>No wallet in this browser</button>{/if}
     </form>
     <div class="outcome" role="status">
-        {#if result}{#if result.length > 0}<Values values={result} />{:else}<p>The call succeeded and returned no value.</p>{/if}{/if}
+        {#if result}{#if result.length > 0}<Values values={result} />{:else}<p>
+                    The call succeeded and returned no value.
+                </p>{/if}{/if}
         {#if sent}<p>Sent: <Id kind="tx" value={sent} full /></p>{/if}
-        {#if failure}<p class="problem"><LongText text={failure.text} /></p>{#if failure.values}<Values values={failure.values} />{/if}{/if}
+        {#if failure}<p class="problem"><LongText text={failure.text} /></p>
+            {#if failure.values}<Values values={failure.values} />{/if}{/if}
     </div>
 </details>

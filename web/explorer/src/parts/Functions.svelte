@@ -18,10 +18,12 @@
     <h2>Contract</h2>
     {#if !own}
         <p class="empty">
-            {functions.length > 0 ? 'These functions are known without an ABI.' : 'The functions of this contract are unknown.'}
-            <button type="button" class="link" onclick={add}>Add its ABI</button>, or drop the file anywhere on this page,
-            to see and use all of them.
-            </p>
+            {functions.length > 0
+                ? 'These functions are known without an ABI.'
+                : 'The functions of this contract are unknown.'}
+            <button type="button" class="link" onclick={add}>Add its ABI</button>, or drop the file anywhere on this
+            page, to see and use all of them.
+        </p>
     {/if}
     {#if plain.length > 0}<Readings {address} functions={plain} />{/if}
     {#if asked.length > 0}

@@ -5,7 +5,12 @@
     import { cut, printable, shorten } from '../text/plain';
     import Copy from './Copy.svelte';
 
-    interface Props { kind: 'block' | 'tx' | 'address'; value: string; full?: boolean; link?: boolean }
+    interface Props {
+        kind: 'block' | 'tx' | 'address';
+        value: string;
+        full?: boolean;
+        link?: boolean;
+    }
     let { kind, value, full = false, link = true }: Props = $props();
     const name = $derived(kind === 'address' && link ? nameOf(value) : null);
     const WHAT = { block: 'hash of the block', tx: 'hash of the transaction', address: 'address' };
@@ -17,6 +22,8 @@
 {/snippet}
 
 <span class={['id', { full }]}>
-    {#if link}<a href={linkTo(kind, value)} title={full ? undefined : value}>{@render text()}</a>{:else}{@render text()}{/if}
+    {#if link}<a href={linkTo(kind, value)} title={full ? undefined : value}>
+            {@render text()}
+        </a>{:else}{@render text()}{/if}
     {#if full}<Copy text={value} what={WHAT[kind]} />{/if}
 </span>

@@ -12,13 +12,19 @@
 
 {#if bytes > 0}
     <section class="panel input">
-        <h2>Input {#if call}<span class="mono muted">{call.signature}</span>{/if}</h2>
+        <h2>
+            Input {#if call}<span class="mono muted">{call.signature}</span>{/if}
+        </h2>
         {#if call}
-            {#if call.values.length > 0}<Values values={call.values} />{:else}<p class="empty">This function takes no arguments.</p>{/if}
+            {#if call.values.length > 0}<Values values={call.values} />{:else}<p class="empty">
+                    This function takes no arguments.
+                </p>{/if}
         {:else if to}
-            <p class="empty">No saved ABI can decode this call.
-                <button type="button" class="link" onclick={() => startAdding(to)}>Add the ABI</button> of the contract,
-                or drop its file anywhere on this page.</p>
+            <p class="empty">
+                No saved ABI can decode this call.
+                <button type="button" class="link" onclick={() => startAdding(to)}>Add the ABI</button> of the contract, or
+                drop its file anywhere on this page.
+            </p>
         {:else}<p class="empty">The input is the new contract's code and its constructor arguments.</p>{/if}
         <details>
             <summary>{plural(bytes, 'byte')} of raw input</summary>

@@ -16,15 +16,22 @@
 
 <li class="row">
     <p>
-        <span><a class="event" href={linkTo('tx', log.transactionHash)}>{event?.name ?? 'Unknown event'}</a> <Amount {log} {event} /></span>
+        <span>
+            <a class="event" href={linkTo('tx', log.transactionHash)}>{event?.name ?? 'Unknown event'}</a>
+            <Amount {log} {event} />
+        </span>
         <a href={linkTo('block', Number(log.blockNumber))}>block {formatInteger(log.blockNumber)}</a>
     </p>
-    <p><span>
-        {#each values as { name, text, address, parts }}
-            <span class="muted"><bdi>{cut(printable(name), 20)}</bdi></span>
-            {#if address}<Id kind="address" value={address} />{:else}<bdi>{parts ? '[…]' : cut(printable(text ?? ''), 40)}</bdi>{/if}{' '}
-        {:else}
-            <span class="mono muted">{shorten(log.topics[0] ?? log.data, 18, 8)}</span>
-        {/each}
-    </span></p>
+    <p>
+        <span>
+            {#each values as { name, text, address, parts }}
+                <span class="muted"><bdi>{cut(printable(name), 20)}</bdi></span>
+                {#if address}<Id kind="address" value={address} />{:else}<bdi>
+                        {parts ? '[…]' : cut(printable(text ?? ''), 40)}
+                    </bdi>{/if}{' '}
+            {:else}
+                <span class="mono muted">{shorten(log.topics[0] ?? log.data, 18, 8)}</span>
+            {/each}
+        </span>
+    </p>
 </li>

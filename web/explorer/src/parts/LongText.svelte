@@ -9,5 +9,13 @@
 
 <bdi class={['text', { mono }]}>{printable(text.slice(0, limit))}{text.length > limit ? '…' : ''}</bdi>
 {#if text.length > limit}
-    <button type="button" class="link" onclick={() => { limit *= 20; }}>Show more of {plural(text.length, 'character')}</button>
+    <button
+        type="button"
+        class="link"
+        onclick={() => {
+            limit *= 20;
+        }}
+    >
+        Show more of {plural(text.length, 'character')}
+    </button>
 {/if}

@@ -16,7 +16,9 @@
         try {
             if (response instanceof Error) throw response;
             const values = decodeResult(coder, fragment, String(response));
-            return values.length === 1 ? { ...values[0]!, name } : { name, type: `${values.length} values`, parts: values };
+            return values.length === 1
+                ? { ...values[0]!, name }
+                : { name, type: `${values.length} values`, parts: values };
         } catch (error) {
             return { name, type: 'error', text: reasonOf(error, address).text };
         }
@@ -24,7 +26,9 @@
 
     const readings = new Loaded(async () => {
         const asked = functions;
-        const responses = await requestEach(asked.map(({ fragment }): Call => ['eth_call', { to: address, data: fragment.selector }, 'latest']));
+        const responses = await requestEach(
+            asked.map(({ fragment }): Call => ['eth_call', { to: address, data: fragment.selector }, 'latest']),
+        );
         return asked.map((f, i) => read(f, responses[i]));
     });
     $effect(() => {

@@ -15,7 +15,10 @@
 <dl class="values">
     {#each values.slice(0, limit) as { name, type, text, address, parts }}
         <div class={{ deep: parts && parts.length > 0 }}>
-            <dt>{#if name}<bdi>{cut(printable(name), 100)}</bdi> {/if}<span class="type">{type}</span></dt>
+            <dt>
+                {#if name}<bdi>{cut(printable(name), 100)}</bdi>
+                {/if}<span class="type">{type}</span>
+            </dt>
             <dd>
                 {#if parts && parts.length > 0}<Values values={parts} />
                 {:else if parts}<span class="muted">empty</span>
@@ -27,5 +30,12 @@
     {/each}
 </dl>
 {#if values.length > limit}
-    <button type="button" onclick={() => { limit += 10 * STEP; }}>Show more of {plural(values.length, 'value')}</button>
+    <button
+        type="button"
+        onclick={() => {
+            limit += 10 * STEP;
+        }}
+    >
+        Show more of {plural(values.length, 'value')}
+    </button>
 {/if}

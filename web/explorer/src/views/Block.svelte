@@ -18,15 +18,20 @@
     let page = $state(0);
 
     const byHash = $derived(id.startsWith('0x'));
-    const block = new Loaded(() => byHash ? request<Block | null>('eth_getBlockByHash', id, false)
-        : request<Block | null>('eth_getBlockByNumber', hex(Number(id)), false));
+    const block = new Loaded(() =>
+        byHash
+            ? request<Block | null>('eth_getBlockByHash', id, false)
+            : request<Block | null>('eth_getBlockByNumber', hex(Number(id)), false),
+    );
     const transactions = new Loaded(async () => {
         const hashes: Hex[] = block.value?.transactions.slice(page * SIZE, (page + 1) * SIZE) ?? [];
-        return hashes.length === 0 ? [] : requestAll<Transaction[]>(...hashes.map((hash): Call => ['eth_getTransactionByHash', hash]));
+        return hashes.length === 0
+            ? []
+            : requestAll<Transaction[]>(...hashes.map((hash): Call => ['eth_getTransactionByHash', hash]));
     });
 
     $effect(() => {
-        void live.number;  // Retry at every new block until the requested one exists.
+        void live.number; // Retry at every new block until the requested one exists.
         if (!block.value) void block.load();
     });
     $effect(() => {
@@ -54,20 +59,45 @@
 
 {#if found}
     <dl class="facts">
-        <div><dt>Minted</dt><dd><Ago time={timeOf(found)} full /></dd></div>
-        {#if minter !== null}<div><dt>Minted by</dt><dd>member {minter}</dd></div>{/if}
-        <div><dt>Gas used</dt><dd>{formatInteger(found.gasUsed)} <span class="muted">of {formatInteger(found.gasLimit)}</span></dd></div>
-        {#if found.size}<div><dt>Size</dt><dd>{plural(Number(found.size), 'byte')}</dd></div>{/if}
-        <div><dt>Hash</dt><dd><Id kind="block" value={found.hash} full link={false} /></dd></div>
-        {#if number}<div><dt>Parent</dt><dd><Id kind="block" value={found.parentHash} full /></dd></div>{/if}
+        <div>
+            <dt>Minted</dt>
+            <dd><Ago time={timeOf(found)} full /></dd>
+        </div>
+        {#if minter !== null}<div>
+                <dt>Minted by</dt>
+                <dd>member {minter}</dd>
+            </div>{/if}
+        <div>
+            <dt>Gas used</dt>
+            <dd>{formatInteger(found.gasUsed)} <span class="muted">of {formatInteger(found.gasLimit)}</span></dd>
+        </div>
+        {#if found.size}<div>
+                <dt>Size</dt>
+                <dd>{plural(Number(found.size), 'byte')}</dd>
+            </div>{/if}
+        <div>
+            <dt>Hash</dt>
+            <dd><Id kind="block" value={found.hash} full link={false} /></dd>
+        </div>
+        {#if number}<div>
+                <dt>Parent</dt>
+                <dd><Id kind="block" value={found.parentHash} full /></dd>
+            </div>{/if}
     </dl>
     <section class="panel">
-        <h2>{found.transactions.length === 0 ? 'No transactions' : plural(found.transactions.length, 'transaction')}</h2>
+        <h2>
+            {found.transactions.length === 0 ? 'No transactions' : plural(found.transactions.length, 'transaction')}
+        </h2>
         {#if found.transactions.length === 0}
-            <p class="empty">{number === 0 ? 'The genesis block sets the first balances; it has no transactions.'
-                : 'Empty blocks are created for clients that wait for several confirmations.'}</p>
+            <p class="empty">
+                {number === 0
+                    ? 'The genesis block sets the first balances; it has no transactions.'
+                    : 'Empty blocks are created for clients that wait for several confirmations.'}
+            </p>
         {:else if transactions.value}
-            <ol class="rows">{#each transactions.value as transaction (transaction.hash)}<TransactionRow {transaction} />{/each}</ol>
+            <ol class="rows">
+                {#each transactions.value as transaction (transaction.hash)}<TransactionRow {transaction} />{/each}
+            </ol>
             <Pager bind:page size={SIZE} count={found.transactions.length} what="transactions" />
         {/if}
         {#if transactions.problem}<Notice retry={transactions.load}>{transactions.problem}</Notice>{/if}
@@ -77,8 +107,8 @@
 {:else if found === null}
     <Notice>
         {#if byHash}This node has no block with the hash <span class="mono">{id}</span>.
-        {:else}There is no such block yet{#if live.number !== null}:
-            the newest is <a href="#/block/{live.number}">{formatInteger(live.number)}</a>{/if}.
-            It appears here as soon as it is minted.{/if}
+        {:else}There is no such block yet{#if live.number !== null}: the newest is <a href="#/block/{live.number}">
+                    {formatInteger(live.number)}
+                </a>{/if}. It appears here as soon as it is minted.{/if}
     </Notice>
 {/if}

@@ -19,7 +19,11 @@
 
     const SIZE = 25;
     const POLL_INTERVAL_MS = 2_000;
-    interface Found { transaction: Transaction | null; receipt: Receipt | null; header: Header | null }
+    interface Found {
+        transaction: Transaction | null;
+        receipt: Receipt | null;
+        header: Header | null;
+    }
 
     let { hash }: { hash: string } = $props();
     let page = $state(0);
@@ -27,8 +31,13 @@
 
     const found = new Loaded<Found>(async () => {
         const [transaction, receipt] = await requestAll<[Transaction | null, Receipt | null]>(
-            ['eth_getTransactionByHash', hash], ['eth_getTransactionReceipt', hash]);
-        const header = transaction?.blockNumber && receipt ? await request<Header>('eth_getHeaderByNumber', transaction.blockNumber) : null;
+            ['eth_getTransactionByHash', hash],
+            ['eth_getTransactionReceipt', hash],
+        );
+        const header =
+            transaction?.blockNumber && receipt
+                ? await request<Header>('eth_getHeaderByNumber', transaction.blockNumber)
+                : null;
         return { transaction, receipt, header };
     });
 
@@ -49,7 +58,10 @@
         return () => clearInterval(timer);
     });
     $effect(() => {
-        if (failed && t) findReason(t).then((known) => { reason = known; });
+        if (failed && t)
+            findReason(t).then((known) => {
+                reason = known;
+            });
     });
 </script>
 
@@ -65,28 +77,58 @@
 {#if t}
     {#if failed}
         <div class="notice alarm">
-            <p><strong>Why it failed:</strong> {#if reason}<LongText text={reason.text} />{:else}replaying the transaction…{/if}</p>
+            <p>
+                <strong>Why it failed:</strong>
+                {#if reason}<LongText text={reason.text} />{:else}replaying the transaction…{/if}
+            </p>
             {#if reason?.values}<Values values={reason.values} />{/if}
         </div>
     {/if}
     <dl class="facts">
-        <div><dt>Hash</dt><dd><Id kind="tx" value={t.hash} full link={false} /></dd></div>
-        <div><dt>Block</dt><dd>
-            {#if header}<a href="#/block/{Number(header.number)}">{formatInteger(header.number)}</a>
-            {:else}<span class="muted">none yet; this page updates automatically</span>{/if}</dd></div>
-        {#if header}<div><dt>Time</dt><dd><Ago time={timeOf(header)} full /></dd></div>{/if}
-        <div><dt>From</dt><dd><Id kind="address" value={t.from} full /></dd></div>
-        <div><dt>To</dt><dd>
-            {#if t.to}<Id kind="address" value={t.to} full />
-            {:else if receipt?.contractAddress}<Id kind="address" value={receipt.contractAddress} full />
-                <span class="muted">the new contract</span>
-            {:else}a new contract{/if}
-        </dd></div>
-        <div><dt>Value</dt><dd>{ether(t.value)}</dd></div>
-        <div><dt>Gas used</dt><dd>
-            {#if receipt}{formatInteger(receipt.gasUsed)} <span class="muted">of {formatInteger(t.gas)}, {price}</span>
-            {:else}<span class="muted">none yet, at most {formatInteger(t.gas)}, {price}</span>{/if}</dd></div>
-        <div><dt>Nonce</dt><dd>{formatInteger(t.nonce)}</dd></div>
+        <div>
+            <dt>Hash</dt>
+            <dd><Id kind="tx" value={t.hash} full link={false} /></dd>
+        </div>
+        <div>
+            <dt>Block</dt>
+            <dd>
+                {#if header}<a href="#/block/{Number(header.number)}">{formatInteger(header.number)}</a>
+                {:else}<span class="muted">none yet; this page updates automatically</span>{/if}
+            </dd>
+        </div>
+        {#if header}<div>
+                <dt>Time</dt>
+                <dd><Ago time={timeOf(header)} full /></dd>
+            </div>{/if}
+        <div>
+            <dt>From</dt>
+            <dd><Id kind="address" value={t.from} full /></dd>
+        </div>
+        <div>
+            <dt>To</dt>
+            <dd>
+                {#if t.to}<Id kind="address" value={t.to} full />
+                {:else if receipt?.contractAddress}<Id kind="address" value={receipt.contractAddress} full />
+                    <span class="muted">the new contract</span>
+                {:else}a new contract{/if}
+            </dd>
+        </div>
+        <div>
+            <dt>Value</dt>
+            <dd>{ether(t.value)}</dd>
+        </div>
+        <div>
+            <dt>Gas used</dt>
+            <dd>
+                {#if receipt}{formatInteger(receipt.gasUsed)}
+                    <span class="muted">of {formatInteger(t.gas)}, {price}</span>
+                {:else}<span class="muted">none yet, at most {formatInteger(t.gas)}, {price}</span>{/if}
+            </dd>
+        </div>
+        <div>
+            <dt>Nonce</dt>
+            <dd>{formatInteger(t.nonce)}</dd>
+        </div>
     </dl>
     <Input {call} input={t.input} to={t.to} />
     {#if receipt}
@@ -94,16 +136,23 @@
             <h2>{receipt.logs.length === 0 ? 'No events' : plural(receipt.logs.length, 'event')}</h2>
             {#if receipt.logs.length > 0}
                 <ol class="logs">
-                    {#each receipt.logs.slice(page * SIZE, (page + 1) * SIZE) as log (log.logIndex)}<LogEntry {log} />{/each}
-                    </ol>
+                    {#each receipt.logs.slice(page * SIZE, (page + 1) * SIZE) as log (log.logIndex)}<LogEntry
+                            {log}
+                        />{/each}
+                </ol>
                 <Pager bind:page size={SIZE} count={receipt.logs.length} what="events" />
             {:else}
-                <p class="empty">{failed ? 'A failed transaction emits no events.' : 'This transaction emitted no events.'}</p>
+                <p class="empty">
+                    {failed ? 'A failed transaction emits no events.' : 'This transaction emitted no events.'}
+                </p>
             {/if}
         </section>
     {/if}
 {:else if found.problem}
     <Notice retry={found.load}>{found.problem}</Notice>
 {:else if t === null}
-    <Notice>This node has no transaction with the hash <span class="mono">{hash}</span>. A transaction that was just sent may take a moment to appear. This page updates automatically.</Notice>
+    <Notice>
+        This node has no transaction with the hash <span class="mono">{hash}</span>. A transaction that was just sent
+        may take a moment to appear. This page updates automatically.
+    </Notice>
 {/if}
