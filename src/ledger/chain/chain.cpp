@@ -56,11 +56,10 @@ constexpr size_t TX_OVERHEAD_BYTES = 5;          // String header of a typed tra
 }
 
 [[nodiscard]] Err<ChainFailure> failure(const database::StoreError& error) {
-    if (error.code == database::StoreError::locked) {
-        return failure(ChainError::in_use, error.text);
-    }
     const bool corrupt = error.code == database::StoreError::corrupt;
-    return failure(corrupt ? ChainError::corrupt : ChainError::storage, error.text);
+    const bool locked = error.code == database::StoreError::locked;
+    const ChainError other = locked ? ChainError::in_use : ChainError::storage;
+    return failure(corrupt ? ChainError::corrupt : other, error.text);
 }
 
 [[nodiscard]] Err<ChainFailure> failure(state::StoreError error) {
@@ -303,8 +302,7 @@ Result<void, ChainFailure> Chain::Impl::load(const ChainOptions& options,
     const uint64_t number = head_record->number;
     TRY(auto block, checked_read(*source, source->blocks.block(number)));
     if (!block || block->hash != head_record->hash) {
-        return failure(ChainError::corrupt,
-                       fmt::format("head block {} is missing or has the wrong hash", number));
+        return failure(ChainError::corrupt, fmt::format("invalid head block {}", number));
     }
     if (state->number() != number || state->state_root() != block->block->header.state_root) {
         return failure(ChainError::corrupt,
@@ -357,16 +355,14 @@ Result<void, ChainFailure> Chain::Impl::prove_hashes() const {
     uint64_t number = head->block->header.number;
     // The members confirm only the head's hash. This check ties the state root to that hash.
     if (types::header_hash(head->block->header) != head->hash) {
-        return failure(ChainError::corrupt,
-                       fmt::format("the header of block {} does not match its hash", number));
+        return failure(ChainError::corrupt, fmt::format("invalid header of block {}", number));
     }
     Hash expected = head->block->header.parent_hash;
     for (size_t known = recent_hashes_.size(); known > 1; --known) {
         const auto header = source->blocks.header(--number);
         if (!header || !*header || types::header_hash(**header) != expected ||
             recent_hashes_[known - 2] != expected) {
-            return failure(ChainError::corrupt,
-                           fmt::format("the header of block {} does not match its hash", number));
+            return failure(ChainError::corrupt, fmt::format("invalid header of block {}", number));
         }
         expected = (*header)->parent_hash;
     }

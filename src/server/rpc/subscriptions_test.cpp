@@ -114,10 +114,10 @@ TEST_F(SubscriptionsTest, pending_transactions_are_those_that_came_later) {
     chain().mine({sent});
     static_cast<void>(subscribe(R"(["newPendingTransactions",true])"));
     backend.arrivals.push_back(types::transaction_hash(sent));
-    const auto sent = notifications();
-    ASSERT_EQ(sent.size(), 2U);
-    EXPECT_EQ(std::ranges::count_if(sent, [](const auto& text) { return text.starts_with('{'); }),
-              1);
+    const auto received = notifications();
+    ASSERT_EQ(received.size(), 2U);
+    EXPECT_EQ(
+        std::ranges::count_if(received, [](const auto& text) { return text.starts_with('{'); }), 1);
 }
 
 TEST_F(SubscriptionsTest, changes_of_members_and_of_being_in_sync) {

@@ -135,7 +135,7 @@ std::string trace(const std::string& tracer, Value test) {
     }
     jsonrpc::Writer out;
     if (const auto done = replay.trace(*factory, out); !done) {
-        return std::string(execution::to_string(done.error().refusal));
+        return std::string(execution::to_string(done.error().rejection));
     }
     return out.take();
 }
