@@ -426,10 +426,12 @@ void add_ledger(std::vector<Flag>& out, NodeOptions& o) {
              "only on this node's disk"},
             {{"miner.gaslimit", "Eth.MinerGasCeil", "Eth.Miner.GasCeil"},
              {number, o.gas_limit_ceiling},
-             "Upper bound towards which the leader adjusts the block gas limit"},
+             "Block gas limit towards which the leader adjusts new blocks; on a GoQuorum chain, "
+             "the upper bound of that limit"},
             {{"miner.gastarget", "targetgaslimit", "Eth.MinerGasFloor", "Eth.Miner.GasFloor"},
              {number, o.gas_limit_floor},
-             "Lower bound towards which the leader adjusts the block gas limit"},
+             "Lower bound of the block gas limit on a GoQuorum chain; on other chains, the target "
+             "if --miner.gaslimit is not set"},
             {{"history"},
              {number, o.history_blocks},
              "Number of recent blocks whose state is kept; 0 keeps the state of every block"},
