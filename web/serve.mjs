@@ -1,4 +1,5 @@
-// Serves the page on a free port of this machine and passes everything else on to its server: one origin, as in the product.
+// A development server. It serves a page on a free loopback port and proxies all other requests to the backend, so that
+// both share one origin as in production.
 import { createServer, request } from 'node:http';
 import { connect } from 'node:net';
 import { fileURLToPath } from 'node:url';
@@ -12,21 +13,33 @@ const HEADERS = {
     'x-content-type-options': 'nosniff',
 };
 
-/// The node takes a page's WebSocket only if the page is its own.
-const asFor = (target, headers) => ({ ...headers, host: target.host, ...(headers.origin ? { origin: target.origin } : {}) });
+/// Rewrites Host and Origin for the backend, which accepts a WebSocket only from its own origin.
+const headersFor = (target, headers) => ({
+    ...headers,
+    host: target.host,
+    ...(headers.origin ? { origin: target.origin } : {}),
+});
 
-function passOn(target, from, to) {
-    const onward = request(target, { path: from.url, method: from.method, headers: asFor(target, from.headers) }, (answer) => {
-        to.writeHead(answer.statusCode, answer.headers);
-        answer.pipe(to);
-    });
-    onward.on('error', () => to.writeHead(502, { 'content-type': 'text/plain' }).end('the node does not answer\n'));
+function proxyRequest(target, from, to) {
+    const onward = request(
+        target,
+        { path: from.url, method: from.method, headers: headersFor(target, from.headers) },
+        (response) => {
+            to.writeHead(response.statusCode, response.headers);
+            response.pipe(to);
+        },
+    );
+    onward.on('error', () =>
+        to.writeHead(502, { 'content-type': 'text/plain' }).end('the backend is not responding\n'),
+    );
     from.pipe(onward);
 }
 
-function passOnSocket(target, from, socket, head) {
+function proxySocket(target, from, socket, head) {
     const onward = connect(Number(target.port), target.hostname, () => {
-        const headers = Object.entries(asFor(target, from.headers)).map(([name, value]) => `${name}: ${value}\r\n`).join('');
+        const headers = Object.entries(headersFor(target, from.headers))
+            .map(([name, value]) => `${name}: ${value}\r\n`)
+            .join('');
         onward.write(`GET ${from.url} HTTP/1.1\r\n${headers}\r\n`);
         onward.write(head);
         onward.pipe(socket).pipe(onward);
@@ -37,17 +50,19 @@ function passOnSocket(target, from, socket, head) {
     socket.on('close', () => onward.destroy());
 }
 
-/// The address of the page, and a function that ends it.
+/// Starts serving `page` in front of the backend at `rpc`. Returns the page's URL and a function that stops the server.
 export async function serve(page, rpc) {
     const target = new URL(rpc);
     const files = new Map((await bundle(page)).map((file) => [file.path, file]));
     const server = createServer((from, to) => {
         const file = from.method === 'GET' ? files.get(from.url.split('?')[0]) : undefined;
         if (file) to.writeHead(200, { ...HEADERS, 'content-type': file.type }).end(file.gzip);
-        else passOn(target, from, to);
+        else proxyRequest(target, from, to);
     });
-    server.on('upgrade', (from, socket, head) => passOnSocket(target, from, socket, head));
-    await new Promise((done) => { server.listen(0, '127.0.0.1', () => done(null)); });
+    server.on('upgrade', (from, socket, head) => proxySocket(target, from, socket, head));
+    await new Promise((done) => {
+        server.listen(0, '127.0.0.1', () => done(null));
+    });
     const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
     return {
         url: `http://127.0.0.1:${port}/`,

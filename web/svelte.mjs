@@ -1,15 +1,19 @@
-// Lets esbuild read .svelte files and .svelte.ts modules. esbuild-svelte does so too, but hands on source maps with the
-// paths of this machine in them, from which esbuild takes the names of variables: the same sources gave other bytes elsewhere.
+// An esbuild plugin for .svelte files and .svelte.ts modules. esbuild-svelte is not used because its source maps
+// contain local paths, from which esbuild derives variable names, so builds would differ between machines.
 import { readFile } from 'node:fs/promises';
 import { relative } from 'node:path';
 import { transform } from 'esbuild';
 import { compile, compileModule } from 'svelte/compiler';
 
-/// A message of Svelte's as esbuild prints it, with its place.
-const told = (file, source) => ({ message, start = null }) => ({
-    text: message,
-    location: start ? { file, line: start.line, column: start.column, lineText: source.split('\n')[start.line - 1] } : null,
-});
+/// Converts a Svelte warning or error to an esbuild message with its source location.
+const toMessage =
+    (file, source) =>
+    ({ message, start = null }) => ({
+        text: message,
+        location: start
+            ? { file, line: start.line, column: start.column, lineText: source.split('\n')[start.line - 1] }
+            : null,
+    });
 
 export const svelte = (folder) => ({
     name: 'svelte',
@@ -21,9 +25,9 @@ export const svelte = (folder) => ({
                 const { js, warnings } = path.endsWith('.svelte')
                     ? compile(source, { filename, runes: true, css: 'external', discloseVersion: false })
                     : compileModule((await transform(source, { loader: 'ts', target: 'esnext' })).code, { filename });
-                return { contents: js.code, warnings: warnings.map(told(filename, source)) };
+                return { contents: js.code, warnings: warnings.map(toMessage(filename, source)) };
             } catch (error) {
-                return { errors: [told(filename, source)(error)] };
+                return { errors: [toMessage(filename, source)(error)] };
             }
         });
     },

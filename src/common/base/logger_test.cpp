@@ -1,5 +1,5 @@
-// What a reader of the log file gets to see. The logger is one for the process, so each test adds a
-// file of its own to it.
+// Tests the contents of the log file. The logger is global to the process, so each test adds its
+// own file to it.
 #include <common/base/logger.hpp>
 
 #include <gtest/gtest.h>
@@ -45,7 +45,7 @@ class LogFile {
 };
 
 std::string utc_now() {
-    // Not std::time(), which may lag behind the clock of the log.
+    // std::time() is avoided because it can lag behind the logger's clock.
     const std::time_t now = std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
     std::tm parts{};
     ::gmtime_r(&now, &parts);
@@ -55,7 +55,7 @@ std::string utc_now() {
 }
 
 TEST(Logger, file_has_utc_wherever_the_machine_is) {
-    ::setenv("TZ", "XYZ-9", 1);  // Nine hours ahead.
+    ::setenv("TZ", "XYZ-9", 1);  // A time zone nine hours ahead of UTC.
     ::tzset();
     const LogFile file;
     const std::string before = utc_now();
@@ -69,7 +69,7 @@ TEST(Logger, file_has_utc_wherever_the_machine_is) {
     EXPECT_TRUE(lines[0].ends_with("Z info [test] here")) << lines[0];
 }
 
-TEST(Logger, text_of_others_makes_no_line_and_no_control_character) {
+TEST(Logger, untrusted_text_cannot_add_lines_or_control_characters) {
     const LogFile file;
     warn("test", "member at {} is gone",
          "n3\x1b[31m\r\n2026-12-18T00:00:00.000Z error [ledger] forged");
@@ -81,7 +81,7 @@ TEST(Logger, text_of_others_makes_no_line_and_no_control_character) {
         << lines[0];
 }
 
-TEST(Logger, file_that_cannot_be_opened_is_told) {
+TEST(Logger, a_file_that_cannot_be_opened_is_reported) {
     EXPECT_FALSE(add_file("/proc/none/x.log"));
 }
 

@@ -78,7 +78,8 @@ std::vector<std::string_view> names_of(const Flag& flag) {
     return out;
 }
 
-/// Those that take a word behind them. Flags of all subcommands: a name means the same everywhere.
+/// Returns the names of all flags that take a value. Flags of every subcommand are included,
+/// because a name takes a value either everywhere or nowhere.
 std::vector<std::string_view> valued_names(std::span<const Flag> flags) {
     std::vector<std::string_view> out;
     for (const Flag& flag : flags) {
@@ -89,7 +90,7 @@ std::vector<std::string_view> valued_names(std::span<const Flag> flags) {
     return out;
 }
 
-/// What may stand next: subcommands, or the second words of one. Their summary comes along.
+/// A completion candidate: a subcommand, or the second word of one, with its summary.
 struct Name {
     std::string word;
     std::string_view summary;
@@ -97,8 +98,8 @@ struct Name {
 std::vector<Name> next_names(const Program& program, const Command& command) {
     std::vector<Name> out;
     for (const Command* each : subcommands_of(program, command)) {
-        const size_t behind = command.name.empty() ? 0 : command.name.size() + 1;
-        const std::string_view rest = each->name.substr(behind);
+        const size_t offset = command.name.empty() ? 0 : command.name.size() + 1;
+        const std::string_view rest = each->name.substr(offset);
         const std::string_view word = rest.substr(0, rest.find(' '));
         if (out.empty() || out.back().word != word) {
             out.push_back({.word = std::string(word),
@@ -108,7 +109,7 @@ std::vector<Name> next_names(const Program& program, const Command& command) {
     return out;
 }
 
-/// Commands that have further words: "account|bench".
+/// Returns the commands that have subcommands of their own, as a shell pattern: "account|bench".
 std::string groups_of(const Program& program) {
     std::vector<std::string_view> out;
     for (const Command& command : program.commands) {
@@ -167,7 +168,7 @@ std::string bash_completion(const Program& program, std::span<const Flag> flags)
         for (const Name& name : next_names(program, command)) {
             names.push_back(name.word);
         }
-        if (!command.refusal.empty() && names.empty()) {
+        if (!command.rejection.empty() && names.empty()) {
             continue;
         }
         const std::string own = command.name.empty() ? "" : bash_flags(flags, command);
@@ -186,7 +187,7 @@ std::string zsh_completion(const Program& program, std::span<const Flag> flags) 
         for (const Name& name : next_names(program, command)) {
             names += fmt::format("    '{}:{}'\n", name.word, quoted(name.summary, ":\\"));
         }
-        if (!command.refusal.empty() && names.empty()) {
+        if (!command.rejection.empty() && names.empty()) {
             continue;
         }
         const std::string own = command.name.empty() ? "" : zsh_flags(flags, command);

@@ -10,13 +10,15 @@ namespace {
 constexpr size_t WIDTH = 80;
 constexpr size_t TEXT_COLUMN = 32;
 
-/// Each character takes a column; all but the first byte of one are 10xxxxxx.
+/// Returns the display width of UTF-8 text, counting one column per character. Continuation bytes
+/// (10xxxxxx) do not count.
 size_t columns(std::string_view text) {
     return static_cast<size_t>(std::ranges::count_if(
         text, [](char c) { return (static_cast<uint8_t>(c) & 0xc0) != 0x80; }));
 }
 
-/// `head`, and beside it `text` from column `indent` on; below it if there is no room.
+/// Formats `head` followed by `text`, which is wrapped and indented to column `indent`. The text
+/// starts on a new line if `head` is too wide.
 std::string row(std::string head, std::string_view text, size_t indent) {
     size_t at = columns(head);
     if (at != 0 && at >= indent) {
@@ -85,7 +87,7 @@ std::vector<const Command*> subcommands_of(const Program& program, const Command
     std::vector<const Command*> out;
     for (const Command& each : program.commands) {
         if (each.name.size() > begin.size() && each.name.starts_with(begin) &&
-            each.refusal.empty()) {
+            each.rejection.empty()) {
             out.push_back(&each);
         }
     }
@@ -108,8 +110,8 @@ std::string usage(const Program& program, const Command& command) {
 
 std::string help_text(const Program& program, std::span<const Flag> flags, const Command& command) {
     const auto subcommands = subcommands_of(program, command);
-    if (!command.refusal.empty() && subcommands.empty()) {
-        return row({}, fmt::format("{} {}: {}", program.name, command.name, command.refusal), 0);
+    if (!command.rejection.empty() && subcommands.empty()) {
+        return row({}, fmt::format("{} {}: {}", program.name, command.name, command.rejection), 0);
     }
     constexpr std::string_view USAGE = "usage:";
     std::string out = row(std::string(USAGE), usage(program, command), USAGE.size() + 1);
@@ -133,12 +135,12 @@ std::string help_text(const Program& program, std::span<const Flag> flags, const
         }
         out += row(entry_of(*flag));
     }
-    if (!command.name.empty() && command.takes_program_flags && command.refusal.empty()) {
-        out += '\n' + row({},
-                          fmt::format("The flags of '{0}' are understood, too; '{0} --help' lists "
-                                      "them.",
-                                      program.name),
-                          0);
+    if (!command.name.empty() && command.takes_program_flags && command.rejection.empty()) {
+        out +=
+            '\n' + row({},
+                       fmt::format("The flags of '{0}' are also accepted; '{0} --help' lists them.",
+                                   program.name),
+                       0);
     }
     return out;
 }

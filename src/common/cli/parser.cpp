@@ -12,9 +12,9 @@
 namespace otento::cli {
 namespace {
 
-/// One flag as written.
-struct Written {
-    std::string source;  ///< "--rpcport"
+/// One flag and its value as the user wrote them.
+struct RawFlag {
+    std::string source;  ///< The flag with its dashes, such as "--rpcport".
     std::string name;
     std::string value;
     bool has_value = false;
@@ -22,14 +22,16 @@ struct Written {
 };
 
 struct Scanned {
-    std::vector<Written> flags;
+    std::vector<RawFlag> flags;
     std::vector<std::string> positional;
     bool help = false;
     bool version = false;
-    std::string problem = {};  ///< The first one; nobody who asks for help hears of it.
+    /// The first error found. It is not reported if the user asks for help.
+    std::string first_error = {};
 };
 
-/// A word that begins with a dash, of whatever kind an editor made of it, and a name behind it.
+/// Returns true if `word` is a dash followed by a name. Typographic dashes that editors substitute
+/// count as dashes.
 bool begins_flag(std::string_view word) {
     const std::string plain = narrowed(trimmed(word));
     const size_t name = plain.find_first_not_of('-');
@@ -37,17 +39,18 @@ bool begins_flag(std::string_view word) {
            std::string_view("= \t").find(plain[name]) == std::string_view::npos;
 }
 
-/// Takes a word apart: `--name`, `--name=value`, and `--name value` in one word, as lists of
-/// arguments in YAML often have it.
-Written take_apart(std::string_view word) {
+/// Splits one argument into a flag name and a value. Accepts `--name`, `--name=value`, and `--name
+/// value` in a single argument, which is common in YAML argument lists.
+RawFlag split_flag(std::string_view word) {
     word = trimmed(word);
     constexpr std::string_view WIDE_EQUALS = "＝";
     const size_t wide = word.find(WIDE_EQUALS);
     const size_t end = std::min({word.find_first_of("= \t"), wide, word.size()});
-    Written out;
+    RawFlag out;
     const std::string name = narrowed(word.substr(0, end));
     out.name = name.substr(name.find_first_not_of('-'));
-    out.name.front() = lower(out.name.front());  // Or it would be that of a key (is_flag).
+    // A capital first letter would mark a settings-file key; see is_flag().
+    out.name.front() = lower(out.name.front());
     out.source = printable(word.substr(0, end));
     if (end != word.size()) {
         out.value = word.substr(end + (end == wide ? WIDE_EQUALS.size() : 1));
@@ -56,11 +59,11 @@ Written take_apart(std::string_view word) {
     return out;
 }
 
-bool asks_for_help(std::string_view name) {
+bool is_help_flag(std::string_view name) {
     return name == "help" || name == "h";
 }
 
-bool asks_for_version(std::string_view name) {
+bool is_version_flag(std::string_view name) {
     return name == "version" || name == "v";
 }
 
@@ -69,8 +72,8 @@ class Parser {
     Parser(const Program& program, std::span<const Flag> flags)
         : program_(program), flags_(flags) {}
 
-    /// Separates flags from other words. Which words are values depends on the kind of a flag
-    /// alone, so that the subcommand may stand anywhere.
+    /// Separates flags from positional arguments. Only a flag's kind decides whether the next word
+    /// is its value, so the subcommand may appear anywhere.
     Scanned scan(std::span<const std::string> words) const {
         Scanned out;
         for (size_t i = 0; i < words.size(); ++i) {
@@ -81,13 +84,15 @@ class Parser {
                 break;
             }
             if (word.empty()) {
-                continue;  // An unset variable in quotes.
+                continue;  // Typically an unset shell variable in quotes.
             }
             if (trimmed(word).empty()) {
-                complain(out, fmt::format("unexpected argument \"{}\": the script has line ends of "
-                                          "Windows, and the flags of its next lines are not read; "
-                                          "save it with those of Unix",
-                                          printable(word)));
+                record_error(
+                    out,
+                    fmt::format(
+                        "unexpected argument \"{}\": the script has Windows line endings, so the "
+                        "flags on its following lines are lost; save it with Unix line endings",
+                        printable(word)));
             } else if (!begins_flag(word)) {
                 out.positional.emplace_back(word);
             } else {
@@ -97,7 +102,8 @@ class Parser {
         return out;
     }
 
-    /// The subcommand that the first words name, which are taken away. Null: they name none.
+    /// Removes the subcommand's name from the start of `words` and returns the subcommand. Returns
+    /// null if `words` does not start with one.
     const Command* take_command(std::vector<std::string>& words) const {
         for (size_t count = std::min<size_t>(2, words.size()); count != 0; --count) {
             std::string name;
@@ -117,7 +123,7 @@ class Parser {
         return nullptr;
     }
 
-    Result<const Flag*, std::string> find(const Written& written, const Command& command) const {
+    Result<const Flag*, std::string> find(const RawFlag& written, const Command& command) const {
         const Flag* flag = find_flag(flags_, written.name, command);
         if (flag != nullptr && belongs_to(*flag, command)) {
             return flag;
@@ -132,9 +138,9 @@ class Parser {
         return Err(near.empty() ? message : fmt::format("{}; did you mean --{}?", message, near));
     }
 
-    /// As many words as the command has arguments. Where the table has a row of that name it says
-    /// what becomes of the word; all others are files, addresses and endpoints, and cleaned as
-    /// paths are.
+    /// Checks the number of positional arguments and stores them. An argument with a row of the
+    /// same name in the flag table is stored by that row. All others are files, addresses or
+    /// endpoints, and are normalised like paths.
     Result<void, std::string> take_arguments(Arguments& out) const {
         const std::string_view synopsis = out.command->arguments;
         std::vector<std::string_view> names;
@@ -173,9 +179,9 @@ class Parser {
     }
 
   private:
-    static void complain(Scanned& out, std::string problem) {
-        if (out.problem.empty()) {
-            out.problem = std::move(problem);
+    static void record_error(Scanned& out, std::string first_error) {
+        if (out.first_error.empty()) {
+            out.first_error = std::move(first_error);
         }
     }
 
@@ -183,8 +189,8 @@ class Parser {
         if (!begins_flag(word)) {
             return false;
         }
-        const std::string name = take_apart(word).name;
-        return asks_for_help(name) || asks_for_version(name) || any_flag(name) != nullptr;
+        const std::string name = split_flag(word).name;
+        return is_help_flag(name) || is_version_flag(name) || any_flag(name) != nullptr;
     }
 
     const Flag* any_flag(std::string_view name) const {
@@ -192,12 +198,12 @@ class Parser {
     }
 
     void take_flag(std::span<const std::string> words, size_t& at, Scanned& out) const {
-        Written written = take_apart(words[at]);
-        if (asks_for_help(written.name)) {
+        RawFlag written = split_flag(words[at]);
+        if (is_help_flag(written.name)) {
             out.help = true;
             return;
         }
-        if (asks_for_version(written.name)) {
+        if (is_version_flag(written.name)) {
             out.version = true;
             return;
         }
@@ -208,19 +214,19 @@ class Parser {
         out.flags.push_back(std::move(written));
     }
 
-    /// The value that stands in the words behind `at`, which moves on.
+    /// Reads the flag's value from the words after index `at`, and advances `at` past it.
     void take_value(std::span<const std::string> words, size_t& at, ValueKind kind,
-                    Written& written, Scanned& out) const {
+                    RawFlag& written, Scanned& out) const {
         if (at + 1 < words.size() && words[at + 1] == "=") {
             ++at;  // `--flag = value`
         }
         if (at + 1 == words.size() || is_known(words[at + 1])) {
-            std::string problem =
+            std::string first_error =
                 fmt::format("flag needs an argument: {} {}", written.source, placeholder(kind));
             if (at + 1 < words.size()) {
-                problem += fmt::format("; {} is a flag", printable(trimmed(words[at + 1])));
+                first_error += fmt::format("; {} is a flag", printable(trimmed(words[at + 1])));
             }
-            complain(out, std::move(problem));
+            record_error(out, std::move(first_error));
             return;
         }
         written.value = words[++at];
@@ -245,8 +251,8 @@ class Parser {
         const std::string text = printable(word);
         if (word == "true" || word == "false") {
             return fmt::format(
-                "unexpected argument \"{0}\": a switch takes its value behind an "
-                "equals sign, as in --flag={0}",
+                "unexpected argument \"{0}\": give a boolean flag its value with an equals sign, "
+                "as in --flag={0}",
                 text);
         }
         if (!command.name.empty() || program_.commands.size() == 1) {
@@ -265,37 +271,37 @@ class Parser {
     std::span<const Flag> flags_;
 };
 
-/// What a switch without a word, or with a quoted word too many, comes to.
-Result<std::string, std::string> value_of(const Written& written) {
+/// Returns the flag's value, or "true" for a boolean flag without one. Fails if several flags were
+/// quoted together as one argument.
+Result<std::string, std::string> value_of(const RawFlag& written) {
     if (!written.has_value) {
         return std::string("true");
     }
     if (written.flag->value.kind == ValueKind::toggle && begins_flag(written.value)) {
-        return Err(
-            fmt::format("{} and \"{}\" stand in one word: take away the quotes around "
-                        "several flags",
-                        written.source, printable(written.value)));
+        return Err(fmt::format(
+            "{} and \"{}\" were passed as one argument: remove the quotes around the flags",
+            written.source, printable(written.value)));
     }
     return written.value;
 }
 
-/// Of a flag given twice the last one counts; two different values are worth a word.
-void note_repetition(const Written& written, const std::string& value, const std::string& before,
+/// Adds a warning if a flag is given twice with different values. The last value is used.
+void note_repetition(const RawFlag& written, const std::string& value, const std::string& before,
                      std::vector<std::string>& notices) {
     const Flag& flag = *written.flag;
     if (flag.value.adds || flag.is_file || !flag.value.store || before == value) {
         return;
     }
     notices.push_back(flag.secret
-                          ? fmt::format("{} is given twice: the last one counts", written.source)
-                          : fmt::format("{} is given twice: \"{}\" counts, \"{}\" does not",
+                          ? fmt::format("{} is given twice: using the last value", written.source)
+                          : fmt::format("{} is given twice: using \"{}\" and ignoring \"{}\"",
                                         written.source, printable(value), printable(before)));
 }
 
-Result<void, std::string> apply_all(const std::vector<Written>& flags,
+Result<void, std::string> apply_all(const std::vector<RawFlag>& flags,
                                     std::vector<std::string>& notices) {
     std::map<const Flag*, std::string> values;
-    for (const Written& written : flags) {
+    for (const RawFlag& written : flags) {
         TRY(const auto value, value_of(written));
         TRY_VOID(apply_flag(*written.flag, written.source, value, notices));
         const auto [before, first] = values.try_emplace(written.flag, value);
@@ -305,7 +311,7 @@ Result<void, std::string> apply_all(const std::vector<Written>& flags,
         }
         if (written.flag->value.kind == ValueKind::path && trimmed(value).empty()) {
             notices.push_back(fmt::format(
-                "{}: its value is empty; is a variable of the script not set?", written.source));
+                "{}: the value is empty; check whether a shell variable is unset", written.source));
         }
     }
     return {};
@@ -323,7 +329,7 @@ Result<void, std::string> parse(const Program& program, std::span<const Flag> fl
     const Command* named = parser.take_command(out.positional);
     if (named != nullptr && named->name == "help") {
         out.help = true;
-        named = parser.take_command(out.positional);  // What help is wanted about.
+        named = parser.take_command(out.positional);  // The subcommand to show help for.
     }
     if (named != nullptr) {
         out.command = named;
@@ -331,21 +337,22 @@ Result<void, std::string> parse(const Program& program, std::span<const Flag> fl
     } else if (out.command == nullptr) {
         out.command = &program.commands.front();
     }
-    for (Written& written : scanned.flags) {
+    for (RawFlag& written : scanned.flags) {
         TRY(written.flag, parser.find(written, *out.command));
     }
     if (out.help || out.version) {
-        return {};  // Whoever asks for help is not told off for a value.
+        return {};  // Invalid values are not reported when the user asks for help or the version.
     }
-    if (!scanned.problem.empty()) {
-        return Err(std::move(scanned.problem));
+    if (!scanned.first_error.empty()) {
+        return Err(std::move(scanned.first_error));
     }
-    if (!out.command->refusal.empty()) {
-        return Err(fmt::format("{} {}: {}", program.name, out.command->name, out.command->refusal));
+    if (!out.command->rejection.empty()) {
+        return Err(
+            fmt::format("{} {}: {}", program.name, out.command->name, out.command->rejection));
     }
-    // The files first, whatever the order, so that flags win over them.
-    const auto is_file = [](const Written& written) { return written.flag->is_file; };
-    std::vector<Written> files_first;
+    // Apply settings files first, wherever they appear, so that flags override them.
+    const auto is_file = [](const RawFlag& written) { return written.flag->is_file; };
+    std::vector<RawFlag> files_first;
     std::ranges::copy_if(scanned.flags, std::back_inserter(files_first), is_file);
     std::ranges::remove_copy_if(scanned.flags, std::back_inserter(files_first), is_file);
     TRY_VOID(apply_all(files_first, out.notices));
@@ -359,19 +366,19 @@ Result<void, std::string> apply_flag(const Flag& flag, std::string_view source,
                                : fmt::format("invalid value \"{}\" for {}: {}", printable(value),
                                              source, why));
     };
-    if (flag.value.store || !flag.refusal.empty()) {
+    if (flag.value.store || !flag.rejection.empty()) {
         auto clean = clean_value(flag.value.kind, value);
         if (!clean) {
             return invalid(clean.error());
         }
         const bool wanted = !clean->text.empty() && clean->text != "false";
-        if (!flag.refusal.empty()) {
+        if (!flag.rejection.empty()) {
             return wanted ? Result<void, std::string>(
-                                Err(fmt::format("{} is not supported: {}", source, flag.refusal)))
+                                Err(fmt::format("{} is not supported: {}", source, flag.rejection)))
                           : Result<void, std::string>();
         }
         if (Wrong wrong = flag.value.store(clean->text)) {
-            // What is wrong with a file names the file.
+            // An error from a settings file already names the file.
             return flag.is_file ? Err(*std::move(wrong)) : invalid(*wrong);
         }
         if (!clean->notice.empty()) {

@@ -17,17 +17,17 @@
 namespace otento::cli {
 namespace {
 
-struct KindWords {
+struct KindDescription {
     std::string_view placeholder;
     std::string_view wanted;
 };
 
-constexpr KindWords words_of(ValueKind kind) noexcept {
+constexpr KindDescription description_of(ValueKind kind) noexcept {
     switch (kind) {
         case ValueKind::toggle:
             return {"", "true or false"};
         case ValueKind::text:
-            return {"TEXT", "a text"};
+            return {"TEXT", "text"};
         case ValueKind::script:
             return {"SCRIPT", "a script"};
         case ValueKind::word:
@@ -80,7 +80,8 @@ std::string lowered(std::string text) {
     return text;
 }
 
-/// Without the spaces and quotes around it: those of env files, YAML and doubled quoting.
+/// Returns `text` without surrounding spaces and quotes, which env files, YAML and double quoting
+/// often leave behind.
 std::string_view bare(std::string_view text) noexcept {
     for (;;) {
         text = trimmed(text);
@@ -96,9 +97,9 @@ std::string_view bare(std::string_view text) noexcept {
     }
 }
 
-/// The ASCII character that stands for another one; the character itself if none does, 0 for one
-/// that is not seen at all.
-constexpr char32_t ascii_twin(char32_t code) noexcept {
+/// Returns the ASCII equivalent of a character, the character itself if it has none, or 0 if it is
+/// invisible.
+constexpr char32_t ascii_equivalent(char32_t code) noexcept {
     if (code >= 0xff01 && code <= 0xff5e) {
         return code - 0xfee0;  // Full-width forms.
     }
@@ -110,7 +111,7 @@ constexpr char32_t ascii_twin(char32_t code) noexcept {
         case 0x202f:
         case 0x3000:
             return ' ';
-        case 0x2212:  // Minus.
+        case 0x2212:  // The Unicode minus sign.
             return '-';
         case 0x2018:
         case 0x2019:
@@ -147,8 +148,8 @@ bool exists(const std::string& path) {
     return !path.empty() && std::filesystem::exists(path, error);
 }
 
-/// `~/` and `$NAME`, as geth reads them in every path: a shell leaves them alone behind an equals
-/// sign or within quotes.
+/// Expands `~/` and `$NAME` in a path, as geth does. Shells do not expand them after an equals sign
+/// or inside quotes.
 Result<std::string, std::string> expanded(std::string_view path) {
     std::string out;
     if (path == "~" || path.starts_with("~/")) {
@@ -194,18 +195,20 @@ Result<CleanValue, std::string> clean_path(std::string_view typed) {
     if (text.starts_with(FILE_SCHEME)) {
         text.remove_prefix(FILE_SCHEME.size());
     }
-    const bool is_url = text.find("://") != std::string_view::npos;  // Of a node, as an argument.
+    // A positional argument may be a node's URL.
+    const bool is_url = text.find("://") != std::string_view::npos;
     auto meant = is_url ? Result<std::string, std::string>(std::string(text)) : expanded(text);
     const bool changed = !meant || *meant != typed;
     if ((changed || has_control(typed)) && exists(as_typed)) {
-        // Whoever has run on it for years goes on to do so.
+        // Keep the odd path, because an existing installation may already store its data there.
         return CleanValue{
             .text = as_typed,
-            .notice = changed
-                          ? fmt::format("{} exists under this very name and is taken; rename "
-                                        "it, and repair the script or file that the name is from",
-                                        in_quotes(typed))
-                          : std::string()};
+            .notice =
+                changed
+                    ? fmt::format("{} exists under exactly this name, so it is used unchanged; "
+                                  "rename it and correct the script or file that supplies the name",
+                                  in_quotes(typed))
+                    : std::string()};
     }
     if (!meant) {
         return Err(std::move(meant).error());
@@ -219,8 +222,8 @@ Result<CleanValue, std::string> clean_path(std::string_view typed) {
 // --- Hosts and numbers
 
 Result<CleanValue, std::string> clean_host(std::string_view typed) {
-    const std::string whole = lowered(narrowed(bare(typed)));
-    std::string_view host = whole;
+    const std::string normalised = lowered(narrowed(bare(typed)));
+    std::string_view host = normalised;
     if (const size_t scheme = host.find("://"); scheme != std::string_view::npos) {
         host.remove_prefix(scheme + 3);
         host = host.substr(0, host.find('/'));
@@ -235,13 +238,13 @@ Result<CleanValue, std::string> clean_host(std::string_view typed) {
         host = host.substr(0, host.find(':'));
     }
     if (port.size() > 1) {
-        return Err(
-            fmt::format("must be a host without port, {}: the port has a flag of its own", host));
+        return Err(fmt::format(
+            "must be a host without a port, such as {}; set the port with its own flag", host));
     }
     if (host == "*") {
-        return Err(std::string("must be 0.0.0.0 for all addresses"));
+        return Err(std::string("must be 0.0.0.0 to listen on all addresses"));
     }
-    constexpr size_t HOST_BYTES_MAX = 253;  // RFC 1035
+    constexpr size_t HOST_BYTES_MAX = 253;  // The maximum length of a domain name (RFC 1035).
     const auto fits = [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') ||
                static_cast<uint8_t>(c) >= 0x80 ||
@@ -252,7 +255,7 @@ Result<CleanValue, std::string> clean_host(std::string_view typed) {
             std::string("must be a host name or IP address, such as node1.example or 10.0.0.1"));
     };
     if (!std::ranges::all_of(host, fits) || host.size() > HOST_BYTES_MAX ||
-        (host.empty() && !whole.empty())) {
+        (host.empty() && !normalised.empty())) {
         return wrong();
     }
     const std::string text(host);
@@ -268,24 +271,25 @@ Result<CleanValue, std::string> clean_host(std::string_view typed) {
     return CleanValue{text};
 }
 
-/// Digits without the marks that people put between thousands; empty if that is not what it is.
+/// Returns the digits of a number written with thousands separators, or an empty string if `text`
+/// is not such a number.
 std::string without_separators(std::string_view text) {
     std::string digits;
-    size_t behind = 0;  // Digits since the last mark.
+    size_t group_digits = 0;  // Number of digits since the last separator.
     bool marked = false;
     for (const char c : text) {
         if (c >= '0' && c <= '9') {
             digits += c;
-            ++behind;
-        } else if (std::string_view(",.'_ ").find(c) != std::string_view::npos && behind != 0 &&
-                   (!marked || behind == 3)) {
+            ++group_digits;
+        } else if (std::string_view(",.'_ ").find(c) != std::string_view::npos &&
+                   group_digits != 0 && (!marked || group_digits == 3)) {
             marked = true;
-            behind = 0;
+            group_digits = 0;
         } else {
             return {};
         }
     }
-    return marked && behind == 3 ? digits : std::string();
+    return marked && group_digits == 3 ? digits : std::string();
 }
 
 Result<CleanValue, std::string> clean_number(std::string_view typed, ValueKind kind) {
@@ -295,8 +299,9 @@ Result<CleanValue, std::string> clean_number(std::string_view typed, ValueKind k
     }
     const size_t colon = text.rfind(':');
     if (kind == ValueKind::port && colon != std::string::npos) {
-        return Err(fmt::format("must be a port without host, {}: the host has a flag of its own",
-                               text.substr(colon + 1)));
+        return Err(
+            fmt::format("must be a port without a host, such as {}; set the host with its own flag",
+                        text.substr(colon + 1)));
     }
     const bool has_decimals =
         kind == ValueKind::decimal || kind == ValueKind::ether || kind == ValueKind::seconds;
@@ -306,7 +311,7 @@ Result<CleanValue, std::string> clean_number(std::string_view typed, ValueKind k
     return CleanValue{std::move(text)};
 }
 
-/// Times, sizes and amounts: "1 h 30 m" and "2 GB" are written with spaces, too.
+/// Normalises a duration, size or amount. These may contain spaces, as in "1 h 30 m" or "2 GB".
 Result<CleanValue, std::string> clean_amount(std::string_view typed, ValueKind kind) {
     std::string text = narrowed(typed);
     std::erase(text, ' ');
@@ -315,8 +320,8 @@ Result<CleanValue, std::string> clean_amount(std::string_view typed, ValueKind k
 
 // --- Lists
 
-/// Between commas and semicolons, and spaces if these cannot be part of an item; brackets and
-/// quotes of a list in YAML or JSON dropped.
+/// Splits a list at commas and, if `spaces_separate` is set, at semicolons and white space. Removes
+/// the brackets and quotes of a YAML or JSON list.
 std::vector<std::string> items_of(std::string_view text, bool spaces_separate) {
     text = bare(text);
     if (text.starts_with('[') && text.ends_with(']')) {
@@ -383,7 +388,7 @@ Result<CleanValue, std::string> clean_toggle(std::string_view typed) {
 }  // namespace
 
 std::string_view placeholder(ValueKind kind) noexcept {
-    return words_of(kind).placeholder;
+    return description_of(kind).placeholder;
 }
 
 Result<std::string, std::string> in_unit(ValueKind kind, std::string_view text) {
@@ -398,7 +403,7 @@ Result<std::string, std::string> in_unit(ValueKind kind, std::string_view text) 
                           : kind == ValueKind::megabytes ? 1U << 20
                                                          : 1;
     if (!count || (kind == ValueKind::megabytes && *count < unit)) {
-        return Err(fmt::format("must be {}", words_of(kind).wanted));
+        return Err(fmt::format("must be {}", description_of(kind).wanted));
     }
     return std::to_string(*count / unit);
 }
@@ -422,7 +427,7 @@ std::string narrowed(std::string_view text) {
     std::string out;
     while (!text.empty()) {
         const auto [code, size] = first_character(text);
-        const char32_t twin = ascii_twin(code);
+        const char32_t twin = ascii_equivalent(code);
         if (size == 0 || twin >= 0x80) {
             out += text.substr(0, std::max<size_t>(size, 1));
         } else if (twin != 0 || code == 0) {

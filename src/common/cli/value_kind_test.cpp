@@ -8,13 +8,13 @@
 namespace otento::cli {
 namespace {
 
-/// The cleaned value, or "error: " and the reason.
+/// Returns the normalised value, or "error: " followed by the reason.
 std::string clean(ValueKind kind, std::string_view typed) {
     const auto cleaned = clean_value(kind, typed);
     return cleaned ? cleaned->text : "error: " + cleaned.error();
 }
 
-TEST(ValueKind, what_came_along_by_accident_is_dropped_from_every_kind) {
+TEST(ValueKind, stray_spaces_and_quotes_are_removed_from_every_kind) {
     struct Case {
         ValueKind kind;
         std::string_view meant;
@@ -50,7 +50,7 @@ TEST(ValueKind, full_width_characters_are_ascii_where_only_ascii_means_something
     EXPECT_EQ(clean(ValueKind::text, "第１号"), "第１号");
 }
 
-TEST(ValueKind, case_means_nothing_but_in_names_of_people) {
+TEST(ValueKind, case_is_ignored_except_in_free_text) {
     EXPECT_EQ(clean(ValueKind::words, "ETH,Net"), "eth,net");
     EXPECT_EQ(clean(ValueKind::host, "Node1.EXAMPLE"), "node1.example");
     EXPECT_EQ(clean(ValueKind::toggle, "YES"), "true");
@@ -60,7 +60,7 @@ TEST(ValueKind, case_means_nothing_but_in_names_of_people) {
     EXPECT_EQ(clean(ValueKind::text, "Node"), "Node");
 }
 
-TEST(ValueKind, lists_come_with_the_marks_of_yaml_and_json) {
+TEST(ValueKind, lists_accept_yaml_and_json_punctuation) {
     EXPECT_EQ(clean(ValueKind::words, R"(["eth", "net","raft"])"), "eth,net,raft");
     EXPECT_EQ(clean(ValueKind::words, "eth net;raft,,"), "eth,net,raft");
     EXPECT_EQ(clean(ValueKind::words, ""), "");
@@ -74,18 +74,19 @@ TEST(ValueKind, a_host_is_a_name_or_an_address) {
     }
     EXPECT_EQ(clean(ValueKind::host, "[::1]"), "::1");
     EXPECT_EQ(clean(ValueKind::host, "http://127.0.0.1/"), "127.0.0.1");
-    EXPECT_EQ(clean(ValueKind::host, "127.0.0.1:21000"),
-              "error: must be a host without port, 127.0.0.1: the port has a flag of its own");
+    EXPECT_EQ(
+        clean(ValueKind::host, "127.0.0.1:21000"),
+        "error: must be a host without a port, such as 127.0.0.1; set the port with its own flag");
     EXPECT_EQ(clean(ValueKind::host, "https://[::1]:8545/x"),
-              "error: must be a host without port, ::1: the port has a flag of its own");
-    EXPECT_EQ(clean(ValueKind::host, "*"), "error: must be 0.0.0.0 for all addresses");
+              "error: must be a host without a port, such as ::1; set the port with its own flag");
+    EXPECT_EQ(clean(ValueKind::host, "*"), "error: must be 0.0.0.0 to listen on all addresses");
     for (const std::string_view none :
          {"a b", "a/b", "user@host", "256.1.1.1", "1.2.3.4.5", "1:2:3", "a,b", "a\x1b[2J", "://"}) {
         EXPECT_TRUE(clean(ValueKind::host, none).starts_with("error: ")) << none;
     }
 }
 
-TEST(ValueKind, separators_in_numbers_are_refused_with_the_number) {
+TEST(ValueKind, thousands_separators_are_rejected_with_the_plain_number) {
     EXPECT_EQ(clean(ValueKind::port, "21,000"),
               "error: must be a number without separators: 21000");
     for (const std::string_view typed :
@@ -100,10 +101,10 @@ TEST(ValueKind, separators_in_numbers_are_refused_with_the_number) {
     EXPECT_EQ(clean(ValueKind::seconds, "0.125"), "0.125");
     EXPECT_EQ(clean(ValueKind::port, ":8545"), "8545");
     EXPECT_EQ(clean(ValueKind::port, "0.0.0.0:8545"),
-              "error: must be a port without host, 8545: the host has a flag of its own");
+              "error: must be a port without a host, such as 8545; set the host with its own flag");
 }
 
-TEST(ValueKind, accounts_are_addresses_or_places) {
+TEST(ValueKind, accounts_are_addresses_or_keystore_indexes) {
     const std::string address = "0xed9d02e382b34818e88b88a309c7fe71e65f419d";
     EXPECT_EQ(clean(ValueKind::accounts, "0, 1," + address), "0,1," + address);
     EXPECT_EQ(clean(ValueKind::accounts, address.substr(2)), address.substr(2));
@@ -131,7 +132,7 @@ TEST(ValueKind, paths_are_read_as_geth_reads_them) {
     EXPECT_EQ(clean(ValueKind::path, "no-such/a\nb"), "error: must not contain control characters");
 }
 
-TEST(ValueKind, a_path_that_exists_as_it_was_typed_is_taken_so) {
+TEST(ValueKind, a_path_that_exists_as_typed_is_kept_unchanged) {
     std::string folder = std::filesystem::temp_directory_path() / "otento_cli_XXXXXX";
     ASSERT_NE(::mkdtemp(folder.data()), nullptr);
     const std::string odd = folder + "/data\r";
@@ -141,7 +142,7 @@ TEST(ValueKind, a_path_that_exists_as_it_was_typed_is_taken_so) {
     std::filesystem::remove_all(folder);
     ASSERT_TRUE(taken);
     EXPECT_EQ(taken->text, odd);
-    EXPECT_NE(taken->notice.find("data\\r\" exists under this very name"), std::string::npos);
+    EXPECT_NE(taken->notice.find("data\\r\" exists under exactly this name"), std::string::npos);
     EXPECT_EQ(taken->notice.find('\r'), std::string::npos);
 }
 

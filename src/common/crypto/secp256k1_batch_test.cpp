@@ -1,4 +1,5 @@
-// True hints pass, and no others; whatever they say, the keys are those of libsecp256k1.
+// Tests that only correct recovery hints are accepted, and that the recovered keys match
+// libsecp256k1 whatever the hints claim.
 #include <common/crypto/secp256k1_batch.hpp>
 
 #include <common/base/random.hpp>
@@ -26,7 +27,8 @@ class Hints : public ::testing::Test {
             GTEST_SKIP() << "no BMI2 and ADX here";
         }
     }
-    /// By the keys 1, 2, …, whose points meet each other and the base point in sums.
+    /// Creates `count` signatures with the private keys 1, 2, and so on. Their points coincide with
+    /// each other and with the base point in sums, which exercises edge cases.
     void make(size_t count, size_t signers) {
         in.resize(count);
         for (size_t i = 0; i < count; ++i) {
@@ -53,7 +55,7 @@ class Hints : public ::testing::Test {
     }
 };
 
-TEST_F(Hints, true_ones_spare_every_recovery) {
+TEST_F(Hints, correct_hints_avoid_every_recovery) {
     for (const size_t count : {128U, 333U, 1000U}) {
         for (const size_t signers : {1U, 20U, 1000U}) {
             make(count, signers);
@@ -69,7 +71,7 @@ TEST_F(Hints, the_same_signature_may_come_again_and_again) {
     EXPECT_EQ(spared(), 200U);
 }
 
-TEST_F(Hints, missing_ones_are_made) {
+TEST_F(Hints, missing_hints_are_computed) {
     make(200, 7);
     const auto all = hints;
     hints[0] = hints[77] = hints[199] = std::nullopt;
@@ -81,7 +83,7 @@ TEST_F(Hints, missing_ones_are_made) {
     EXPECT_FALSE(hints[77]);
 }
 
-TEST_F(Hints, one_false_thing_among_many_is_noticed) {
+TEST_F(Hints, one_wrong_hint_among_many_is_detected) {
     using Lie = std::function<void(SignedHash&, RecoveryHint&)>;
     const std::map<std::string, Lie> lies{
         {"another key", [](auto&, auto& hint) { hint.key = *public_key(uint256{999}.to_be()); }},
@@ -98,17 +100,17 @@ TEST_F(Hints, one_false_thing_among_many_is_noticed) {
         {"s of n", [](auto& one, auto&) { one.signature.s = SECP256K1_N; }},
     };
     for (const auto& [name, lie] : lies) {
-        for (const size_t place : {0U, 67U, 129U}) {
+        for (const size_t position : {0U, 67U, 129U}) {
             make(130, 5);
-            lie(in[place], *hints[place]);
-            EXPECT_EQ(spared(), 0U) << name << " at " << place;
+            lie(in[position], *hints[position]);
+            EXPECT_EQ(spared(), 0U) << name << " at " << position;
             EXPECT_TRUE(verify_batch(in, hints)) << name << ": it is not handed on";
         }
     }
 }
 
-/// Without weights of their own the two errors would add up to nothing.
-TEST_F(Hints, two_false_ones_do_not_cancel) {
+/// The two errors would cancel if each signature did not get its own random weight.
+TEST_F(Hints, two_wrong_hints_do_not_cancel) {
     make(5, 5);
     in.assign(2, SignedHash(in[4]));
     hints.assign(2, MaybeHint(hints[4]));
@@ -118,7 +120,8 @@ TEST_F(Hints, two_false_ones_do_not_cancel) {
     EXPECT_FALSE(verify_batch(in, hints));
 }
 
-/// With a hash of zero and s = r the key is R itself, and there is a point whose x is 1.
+/// With a zero hash and s = r, the public key equals R. The test also uses the curve point with x =
+/// 1.
 TEST_F(Hints, numbers_beyond_their_modulus_are_refused_although_the_equation_holds) {
     in = {{.hash = {}, .signature = {.r = 1, .s = 1}}};
     const PublicKey key = *recover_by_library(in[0].hash, in[0].signature);
@@ -132,7 +135,8 @@ TEST_F(Hints, numbers_beyond_their_modulus_are_refused_although_the_equation_hol
     EXPECT_FALSE(verify_batch(in, hints));
 }
 
-/// Likewise: the formulas would cancel any pair of numbers against itself.
+/// When the key equals R, the formulas would cancel any pair of coordinates, so the curve check
+/// must reject it.
 TEST_F(Hints, points_off_the_curve_are_refused) {
     in = {{.hash = {}, .signature = {.r = 1, .s = 1}}};
     hints = {RecoveryHint{}};
@@ -146,7 +150,7 @@ TEST_F(Hints, points_off_the_curve_are_refused) {
 TEST_F(Hints, sums_of_products_are_those_of_the_library) {
     size_t infinite = 0;
     for (size_t round = 0; round < 1500; ++round) {
-        // Few small points and factors, so that they double and cancel; or many of any width.
+        // Use either a few small points and factors, which double and cancel, or many of any size.
         const bool small = round >= 12;
         std::vector<Term> terms(small ? random.below(6) : round * 200);
         uint256 total;

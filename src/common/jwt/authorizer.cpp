@@ -9,11 +9,13 @@
 namespace otento::jwt {
 namespace {
 
-/// What clocks may differ by, and how long a token without an end is fresh, as geth has it.
+/// The allowed clock skew, and the lifetime of a token without an expiry time. geth uses the same
+/// value.
 constexpr int64_t LEEWAY_S = 60;
-/// Whoever sends unknown key names must not send us to the provider each time.
+/// Minimum interval between key reloads, so that tokens with unknown key IDs cannot trigger a
+/// request to the provider each time.
 constexpr uint64_t READ_AGAIN_AFTER_NS = 60 * NS_PER_SECOND;
-/// Keys that a provider has withdrawn are forgotten after that time.
+/// Keys are reloaded at this age, so that keys that the provider has revoked stop working.
 constexpr uint64_t KEYS_AGE_MAX_NS = 3'600 * NS_PER_SECOND;
 constexpr std::string_view SCHEME = "bearer ";
 
@@ -24,16 +26,17 @@ Authorizer::Authorizer(KeySource source, Rules rules, const Clock& clock)
     read_keys();
 }
 
-std::string Authorizer::trouble() const {
-    return known_.with([](const Known& known) { return known.trouble; });
+std::string Authorizer::key_error() const {
+    return known_.with([](const Known& known) { return known.key_error; });
 }
 
-/// The old ones go on to count while there are no new ones: a provider may be away.
+/// Loads the keys from the source. If that fails, the previous keys stay in use, because the
+/// provider may be down temporarily.
 void Authorizer::read_keys() {
     known_.with([now_ns = clock_.monotonic_ns()](Known& known) { known.read_at_ns = now_ns; });
     auto keys = source_();
     known_.with([&keys](Known& known) {
-        known.trouble = keys ? std::string() : keys.error();
+        known.key_error = keys ? std::string() : keys.error();
         if (keys) {
             known.keys = *std::move(keys);
         }
@@ -47,39 +50,41 @@ bool Authorizer::read_keys_again() {
         return false;
     }
     read_keys();
-    if (const std::string problem = trouble(); !problem.empty()) {
-        logger::warn("rpc", "Keys of tokens not read reason=\"{}\"", problem);
+    if (const std::string problem = key_error(); !problem.empty()) {
+        logger::warn("rpc", "Could not reload the keys that verify tokens reason=\"{}\"", problem);
     }
     return true;
 }
 
-Keys::Answer Authorizer::check(const Token& token) const {
+Keys::Verdict Authorizer::check(const Token& token) const {
     const auto keys = known_.with([](const Known& known) { return known.keys; });
-    return keys ? keys->check(token) : Keys::Answer::unknown_key;
+    return keys ? keys->check(token) : Keys::Verdict::unknown_key;
 }
 
-std::string Authorizer::refusal_of(const Claims& claims) const {
+std::string Authorizer::rejection_of(const Claims& claims) const {
     const auto now_s = static_cast<int64_t>(clock_.unix_ns() / NS_PER_SECOND);
     if (claims.expires_at && *claims.expires_at < now_s - LEEWAY_S) {
         return "the token has expired";
     }
     if (std::max(claims.issued_at.value_or(0), claims.not_before.value_or(0)) > now_s + LEEWAY_S) {
-        return "the token is of the future: compare the clocks";
+        return "the token is not valid yet: check that the clocks of the client and the server "
+               "agree";
     }
     if (!claims.expires_at && claims.issued_at.value_or(0) < now_s - LEEWAY_S) {
-        return "the token is stale: one without 'exp' needs an 'iat' of the last 60 seconds";
+        return "the token is stale: a token without an 'exp' claim needs an 'iat' claim from the "
+               "last 60 seconds";
     }
     if (!rules_.issuer.empty() && claims.issuer != rules_.issuer) {
-        return "the token is of another issuer";
+        return "the token has the wrong issuer ('iss' claim)";
     }
     if (!rules_.audience.empty() &&
         std::ranges::find(claims.audience, rules_.audience) == claims.audience.end()) {
-        return "the token is made for another audience";
+        return "the token has the wrong audience ('aud' claim)";
     }
     return {};
 }
 
-std::string Authorizer::refusal(std::string_view authorization) {
+std::string Authorizer::rejection(std::string_view authorization) {
     if (authorization.size() < SCHEME.size() ||
         !equal_ignoring_case(authorization.substr(0, SCHEME.size()), SCHEME)) {
         return "missing token: send 'Authorization: Bearer TOKEN'";
@@ -92,19 +97,19 @@ std::string Authorizer::refusal(std::string_view authorization) {
     if (clock_.monotonic_ns() - read_at_ns > KEYS_AGE_MAX_NS) {
         read_keys_again();
     }
-    Keys::Answer answer = check(*token);
-    if (answer == Keys::Answer::unknown_key && read_keys_again()) {
-        answer = check(*token);
+    Keys::Verdict verdict = check(*token);
+    if (verdict == Keys::Verdict::unknown_key && read_keys_again()) {
+        verdict = check(*token);
     }
-    switch (answer) {
-        case Keys::Answer::good:
-            return refusal_of(token->claims);
-        case Keys::Answer::forged:
-            return "the token's signature is not of its key";
-        case Keys::Answer::unknown_key:
+    switch (verdict) {
+        case Keys::Verdict::good:
+            return rejection_of(token->claims);
+        case Keys::Verdict::forged:
+            return "the token's signature is invalid";
+        case Keys::Verdict::unknown_key:
             break;
     }
-    return "the token is signed with a key that is not known here";
+    return "the token is signed with an unknown key";
 }
 
 }  // namespace otento::jwt

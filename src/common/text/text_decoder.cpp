@@ -11,9 +11,10 @@ namespace otento::text {
 namespace {
 
 constexpr size_t CHARACTER_BYTES_MAX = 4;
-constexpr std::string_view ZERO_BYTES = "a zero byte: the file is damaged, or no text";
+constexpr std::string_view ZERO_BYTES =
+    "found a zero byte: the file is damaged or is not a text file";
 
-/// Eight characters of ASCII, none of them zero.
+/// Returns true if the eight bytes at `bytes` are all ASCII and none is zero.
 bool is_plain(const char* bytes) noexcept {
     constexpr uint64_t ONES = 0x0101010101010101;
     constexpr uint64_t HIGH = 0x8080808080808080;
@@ -68,7 +69,8 @@ bool TextDecoder::feed(std::string_view bytes, bool last, std::string& out) {
         } else if (starts_with("\xfe\xff")) {
             encoding_ = Encoding::utf16_big;
         } else if (bytes.size() >= 2 && (bytes[0] == 0) != (bytes[1] == 0)) {
-            // No text in UTF-8 has a zero byte, and files of UTF-16 begin with ASCII.
+            // UTF-8 text has no zero bytes, and UTF-16 files normally start with an ASCII
+            // character, which has one.
             encoding_ = bytes[0] == 0 ? Encoding::utf16_big : Encoding::utf16_little;
         } else {
             encoding_ = Encoding::utf8;
@@ -77,7 +79,7 @@ bool TextDecoder::feed(std::string_view bytes, bool last, std::string& out) {
     const size_t taken =
         encoding_ == Encoding::utf8 ? take_utf8(bytes, last, out) : take_utf16(bytes, last, out);
     rest_ = bytes.substr(taken);
-    return trouble_.empty();
+    return error_.empty();
 }
 
 size_t TextDecoder::take_utf8(std::string_view bytes, bool last, std::string& out) {
@@ -92,14 +94,14 @@ size_t TextDecoder::take_utf8(std::string_view bytes, bool last, std::string& ou
             if (!last && bytes.size() - at < CHARACTER_BYTES_MAX) {
                 break;
             }
-            trouble_ = fmt::format(
-                "no UTF-8 text (byte 0x{:02x}): the file is in another encoding, such as Shift_JIS "
-                "or Windows-1252, or no text at all; save it as UTF-8",
+            error_ = fmt::format(
+                "invalid UTF-8 (byte 0x{:02x}): the file is in another encoding, such as Shift_JIS "
+                "or Windows-1252, or is not a text file; save it as UTF-8",
                 static_cast<uint8_t>(bytes[at]));
             break;
         }
         if (character.code == 0) {
-            trouble_ = ZERO_BYTES;
+            error_ = ZERO_BYTES;
             break;
         }
         at += character.size;
@@ -130,14 +132,14 @@ size_t TextDecoder::take_utf16(std::string_view bytes, bool last, std::string& o
             size = 4;
         }
         if (code == 0 || (code >= 0xd800 && code < 0xe000)) {
-            trouble_ = code == 0 ? ZERO_BYTES : "damaged UTF-16 text; save the file as UTF-8";
+            error_ = code == 0 ? ZERO_BYTES : "damaged UTF-16 text; save the file as UTF-8";
             break;
         }
         append_utf8(text, code);
         at += size;
     }
-    if (last && at < bytes.size() && trouble_.empty()) {
-        trouble_ = "UTF-16 text that ends within a character; save the file as UTF-8";
+    if (last && at < bytes.size() && error_.empty()) {
+        error_ = "the UTF-16 text ends in the middle of a character; save the file as UTF-8";
     }
     append_lines(text, out);
     return at;

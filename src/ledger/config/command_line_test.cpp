@@ -10,7 +10,7 @@
 namespace otento::config {
 namespace {
 
-/// The line split at spaces, as a shell would.
+/// Splits `line` at spaces, as a shell would, and parses it.
 Result<CommandLine, Error> parse_line(const std::string& line) {
     std::vector<std::string> args;
     std::istringstream in(line);
@@ -51,7 +51,7 @@ TEST(CommandLine, start_line_of_a_quorum_node) {
     EXPECT_EQ(options.unlock, (std::vector<std::string>{"0", "1"}));
     EXPECT_TRUE(options.permissioned);
     EXPECT_TRUE(line->positional.empty());
-    // One line for each flag that means something else now: nodiscover, syncmode, nousb.
+    // There is one notice for each ignored flag: nodiscover, syncmode and nousb.
     EXPECT_EQ(line->notices.size(), 3u);
 }
 
@@ -79,34 +79,33 @@ TEST(CommandLine, switches_take_no_second_word) {
     EXPECT_TRUE(line->options.http.enabled);
     EXPECT_FALSE(line->options.emit_checkpoints);
     EXPECT_EQ(line->positional, (std::vector<std::string>{"no", "--rpcport", "1"}));
-    EXPECT_EQ(
-        line_error("--rpc false"),
-        "unexpected argument \"false\": a switch takes its value behind an equals sign, as in "
-        "--flag=false");
+    EXPECT_EQ(line_error("--rpc false"),
+              "unexpected argument \"false\": give a boolean flag its value with an equals sign, "
+              "as in --flag=false");
 }
 
-TEST(CommandLine, later_flags_win_and_two_values_are_worth_a_word) {
+TEST(CommandLine, later_flags_win_and_conflicting_values_give_a_notice) {
     const auto line = parse_line("--rpcport 1 --http.port 2 --http --http --join a:1 --join b:2");
     ASSERT_TRUE(line);
     EXPECT_EQ(line->options.http.port, 2);
     EXPECT_EQ(line->options.join, (std::vector<std::string>{"a:1", "b:2"}));
-    EXPECT_EQ(line->notices,
-              std::vector<std::string>{"--http.port is given twice: \"2\" counts, \"1\" does not"});
+    EXPECT_EQ(line->notices, std::vector<std::string>{
+                                 "--http.port is given twice: using \"2\" and ignoring \"1\""});
 }
 
-TEST(CommandLine, a_port_that_no_browser_asks_is_worth_a_word) {
+TEST(CommandLine, a_port_that_browsers_block_gives_a_notice) {
     const auto line = parse_line("--http.port 10080 --ws.port 10081");
     ASSERT_TRUE(line);
     ASSERT_EQ(line->notices.size(), 1U);
     EXPECT_TRUE(line->notices[0].starts_with("--http.port 10080: browsers")) << line->notices[0];
 }
 
-TEST(CommandLine, secrets_are_repeated_by_no_message) {
+TEST(CommandLine, messages_never_contain_secrets) {
     const auto line = parse_line("--join-token first --join-token second");
     ASSERT_TRUE(line);
     EXPECT_EQ(line->options.join_token, "second");
     EXPECT_EQ(line->notices,
-              std::vector<std::string>{"--join-token is given twice: the last one counts"});
+              std::vector<std::string>{"--join-token is given twice: using the last value"});
     const std::vector<std::string> words{"--accept-join-token", "sec\x1bret"};
     EXPECT_EQ(parse_command_line(words).error().message,
               "invalid value for --accept-join-token: must not contain control characters");
@@ -145,11 +144,12 @@ TEST(CommandLine, wrong_values_name_the_flag) {
               "invalid value \"maybe\" for --rpc: must be true or false");
     EXPECT_EQ(line_error("--networkid 1"),
               "invalid value \"1\" for --networkid: Cannot have chain id or network id as 1.");
-    EXPECT_EQ(line_error("--raft=false"),
-              "invalid value \"false\" for --raft: must be true: Raft is the only consensus there "
-              "is");
+    EXPECT_EQ(
+        line_error("--raft=false"),
+        "invalid value \"false\" for --raft: must be true: Raft cannot be disabled with this flag");
     EXPECT_EQ(line_error("--testnet"),
-              "--testnet is not supported: this is a private ledger; give it a genesis file");
+              "--testnet is not supported: Otento runs private networks only; initialise it with "
+              "your own genesis file");
 }
 
 TEST(CommandLine, file_is_read_first_wherever_its_flag_stands) {
@@ -163,7 +163,7 @@ TEST(CommandLine, file_is_read_first_wherever_its_flag_stands) {
     EXPECT_FALSE(parse_line("--config " + folder.path() + "/absent"));
 }
 
-/// Words as they are handed over, whatever is in them.
+/// Parses `words` exactly as given, without splitting them at spaces.
 Result<CommandLine, Error> parse_words(const std::vector<std::string>& words) {
     return parse_command_line(words);
 }
@@ -181,19 +181,19 @@ TEST(CommandLine, words_of_windows_scripts_are_understood_wherever_they_stand) {
     EXPECT_TRUE(line->notices.empty());
 }
 
-TEST(CommandLine, an_empty_path_is_worth_a_word) {
+TEST(CommandLine, an_empty_path_gives_a_notice) {
     const auto line = parse_words({"--datadir", "", "--http.corsdomain", ""});
     ASSERT_TRUE(line) << line.error().message;
     EXPECT_EQ(line->notices,
               std::vector<std::string>{
-                  "--datadir: its value is empty; is a variable of the script not set?"});
+                  "--datadir: the value is empty; check whether a shell variable is unset"});
 }
 
 TEST(CommandLine, a_line_that_windows_cut_off_does_not_start) {
     const auto line = parse_words({"--datadir", "d", "--http", "\r"});
     ASSERT_FALSE(line);
     EXPECT_TRUE(line.error().message.starts_with(
-        "unexpected argument \"\\r\": the script has line ends of Windows"));
+        "unexpected argument \"\\r\": the script has Windows line endings"));
 }
 
 TEST(CommandLine, flags_are_understood_as_documents_and_lists_write_them) {
@@ -211,11 +211,11 @@ TEST(CommandLine, flags_are_understood_as_documents_and_lists_write_them) {
     EXPECT_EQ(line->options.cache_mb, 2048u);
     EXPECT_TRUE(line->positional.empty());
     EXPECT_EQ(parse_words({"--http --http.port 1"}).error().message,
-              "--http and \"--http.port 1\" stand in one word: take away the quotes around several "
-              "flags");
+              "--http and \"--http.port 1\" were passed as one argument: remove the quotes around "
+              "the flags");
 }
 
-TEST(CommandLine, a_subcommand_stands_before_between_or_behind_flags) {
+TEST(CommandLine, a_subcommand_may_come_before_between_or_after_flags) {
     for (const char* text : {"import --rules q1818 --datadir D a b",
                              "--rules q1818 import a b "
                              "--datadir D",
@@ -234,7 +234,7 @@ TEST(CommandLine, a_subcommand_stands_before_between_or_behind_flags) {
     EXPECT_EQ(parse_command_line(endpoint, "attach")->command, find_subcommand("attach"));
 }
 
-TEST(CommandLine, a_flag_of_another_subcommand_says_whose_it_is) {
+TEST(CommandLine, a_flag_of_another_subcommand_names_that_subcommand) {
     EXPECT_EQ(line_error("--rules auto"),
               "unknown flag --rules for 'otento'; it belongs to 'otento import'");
     EXPECT_EQ(line_error("devnet --http"),
@@ -243,7 +243,7 @@ TEST(CommandLine, a_flag_of_another_subcommand_says_whose_it_is) {
     EXPECT_EQ(line_error("follow --polll 5"), "unknown flag --polll; did you mean --poll?");
 }
 
-TEST(CommandLine, members_of_a_development_cluster_have_whole_ports) {
+TEST(CommandLine, devnet_members_need_valid_ports) {
     const auto line = parse_line("devnet --dir no-such --node 127.0.0.1:1:2 --node [::1]:3:4");
     ASSERT_TRUE(line) << line.error().message;
     ASSERT_EQ(line->tool.members.size(), 2u);
@@ -266,12 +266,13 @@ TEST(CommandLine, members_of_a_development_cluster_have_whole_ports) {
               "invalid value \"127.0.0.1:5\" for --node: must be HOST:P2PPORT:RAFTPORT");
 }
 
-TEST(CommandLine, what_geth_does_by_a_subcommand_has_its_place_named) {
-    EXPECT_EQ(line_error("dumpconfig"),
-              "otento dumpconfig: not supported; --config reads the file that geth dumps");
+TEST(CommandLine, unsupported_geth_subcommands_name_the_alternative) {
+    EXPECT_EQ(
+        line_error("dumpconfig"),
+        "otento dumpconfig: not supported; --config can read a file written by 'geth dumpconfig'");
     EXPECT_EQ(line_error("--datadir D account"),
-              "otento account: needs to know what to do: account new, account list, account import "
-              "or account update");
+              "otento account: needs a subcommand: account new, account list, account import or "
+              "account update");
     EXPECT_EQ(parse_line("--datadir D account new")->command, find_subcommand("account new"));
 }
 
@@ -287,7 +288,7 @@ TEST(CommandLine, arguments_may_be_numbers_of_blocks_or_files) {
               (std::vector<std::string>{"a", "b,c"}));
 }
 
-TEST(CommandLine, help_and_version_are_heard_whatever_else_is_wrong_with_the_values) {
+TEST(CommandLine, help_and_version_work_despite_invalid_values) {
     EXPECT_TRUE(parse_line("import --help --rules")->help);
     EXPECT_TRUE(parse_line("--http.port x --multitenancy -h")->help);
     EXPECT_TRUE(parse_line("--version")->version);

@@ -22,7 +22,7 @@ TEST(Flags, every_flag_does_or_says_something_and_nobody_has_two_of_a_name) {
     std::map<std::string_view, bool> toggles;
     for (const Flag& flag : flags) {
         const bool is_toggle = flag.value.kind == cli::ValueKind::toggle;
-        EXPECT_TRUE(flag.value.store || !flag.notice.empty() || !flag.refusal.empty())
+        EXPECT_TRUE(flag.value.store || !flag.notice.empty() || !flag.rejection.empty())
             << flag.names.front();
         for (const auto name : flag.names) {
             EXPECT_EQ(find(flags, name)->value.kind == cli::ValueKind::toggle, is_toggle)
@@ -50,11 +50,35 @@ TEST(Flags, the_nearest_name_is_one_that_the_subcommand_knows) {
     EXPECT_EQ(nearest("xqzwvkyjjj"), "");
 }
 
+TEST(Flags, renamed_flags_work_under_both_names) {
+    for (const auto& [failed, reject] : {std::pair{"--members.failed", "--removed.reject"},
+                                         std::pair{"--members.gone", "--removed.refuse"}}) {
+        const auto line = parse_command_line(std::vector<std::string>{failed, "2,5", reject});
+        ASSERT_TRUE(line) << line.error().message;
+        EXPECT_EQ(line->options.members_failed, (std::vector<uint64_t>{2, 5})) << failed;
+        EXPECT_TRUE(line->options.removed_rejects) << reject;
+        EXPECT_TRUE(line->notices.empty());
+    }
+    const std::string help = help_text(*find_subcommand(""));
+    EXPECT_NE(help.find("  --members.failed, --members.gone "), std::string::npos);
+    EXPECT_NE(help.find("  --removed.reject, --removed.refuse"), std::string::npos);
+}
+
+TEST(Flags, renamed_flags_work_under_both_names_as_toml_keys) {
+    for (const char* const toml : {"[members]\nfailed = [2, 5]\n[removed]\nreject = true\n",
+                                   "[members]\ngone = [2, 5]\n[removed]\nrefuse = true\n"}) {
+        CommandLine line;
+        ASSERT_TRUE(apply_toml(line, toml)) << toml;
+        EXPECT_EQ(line.options.members_failed, (std::vector<uint64_t>{2, 5})) << toml;
+        EXPECT_TRUE(line.options.removed_rejects) << toml;
+    }
+}
+
 TEST(Flags, help_lists_what_does_something) {
     const std::string all = help_text(*find_subcommand(""));
     EXPECT_NE(all.find("  --http, --rpc "), std::string::npos);
     EXPECT_NE(all.find("  --raftport PORT "), std::string::npos);
-    EXPECT_NE(all.find("Raft port (default: 50400)"), std::string::npos);
+    EXPECT_NE(all.find("TCP port for Raft traffic (default: 50400)"), std::string::npos);
     EXPECT_EQ(all.find("Node."), std::string::npos) << "keys of a file are no flags";
     EXPECT_EQ(all.find("--ptm.url"), std::string::npos);
     EXPECT_NE(help_text(*find_subcommand("import")).find("  --rules WORD "), std::string::npos);
@@ -65,11 +89,11 @@ TEST(Flags, help_has_every_subcommand_and_fits_a_terminal) {
     for (const cli::Command& command : program().commands) {
         const std::string help = help_text(command);
         EXPECT_TRUE(help.starts_with(
-            command.refusal.empty() || !command.arguments.empty() ? "usage: otento" : "otento"));
-        const bool leads_on = !command.refusal.empty() && !command.arguments.empty();
+            command.rejection.empty() || !command.arguments.empty() ? "usage: otento" : "otento"));
+        const bool leads_on = !command.rejection.empty() && !command.arguments.empty();
         if (!command.name.empty() && !leads_on) {
             EXPECT_EQ(all.find(fmt::format("\n  {} ", command.name)) != std::string::npos,
-                      command.refusal.empty())
+                      command.rejection.empty())
                 << command.name;
         }
         for (size_t at = 0; at < help.size();) {

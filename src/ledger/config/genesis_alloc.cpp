@@ -16,7 +16,7 @@ Result<void, Error> read_storage(const JsonInput& storage, std::map<Hash, Hash>&
         const auto key = parse_slot(slot.key());
         const auto word = slot.is_string() ? parse_slot(slot.text()) : std::nullopt;
         if (!key || !word) {
-            return Err(slot.error("want keys and values of up to 32 bytes in hex" +
+            return Err(slot.error("storage keys and values must be at most 32 bytes in hex" +
                                   spelling_hint(key ? slot.text() : slot.key())));
         }
         out.insert_or_assign(*key, *word);
@@ -32,7 +32,7 @@ Result<void, Error> GenesisAllocReader::read(const JsonInput& accounts) {
         Address address;
         size_t position;
         types::GenesisAccount account;
-        JsonInput place;
+        JsonInput source;
     };
     std::vector<Entry> entries;
     entries.reserve(accounts.size());
@@ -45,7 +45,8 @@ Result<void, Error> GenesisAllocReader::read(const JsonInput& accounts) {
         TRY(auto account, read_account(entry));
         entries.push_back({*address, entries.size(), std::move(account), entry});
     }
-    // In order, neighbours go the same way through the tree: half the time for a million accounts.
+    // Inserting in sorted order halves the time for a million accounts, because consecutive
+    // insertions touch the same map nodes.
     std::ranges::sort(entries, [](const Entry& a, const Entry& b) {
         return std::tie(a.address, a.position) < std::tie(b.address, b.position);
     });
@@ -53,9 +54,10 @@ Result<void, Error> GenesisAllocReader::read(const JsonInput& accounts) {
     for (Entry& entry : entries) {
         const size_t before = accounts_.size();
         next = std::next(accounts_.insert_or_assign(next, entry.address, std::move(entry.account)));
-        if (accounts_.size() == before && !told_of_doubles_) {
-            told_of_doubles_ = true;
-            notices_.add(entry.place, "the address stands in alloc twice; the last entry counts");
+        if (accounts_.size() == before && !warned_of_duplicate_) {
+            warned_of_duplicate_ = true;
+            notices_.add(entry.source,
+                         "this address appears twice in alloc; the last entry is used");
         }
     }
     return {};

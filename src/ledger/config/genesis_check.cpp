@@ -1,4 +1,4 @@
-// What a genesis document says that no node of ours can run.
+// Rejects genesis configurations that Otento cannot run.
 #include <ledger/config/genesis.hpp>
 #include <ledger/config/genesis_forks.hpp>
 
@@ -14,11 +14,11 @@ Result<void, Error> validate_genesis(const types::Genesis& genesis, bool public_
             return {};
         }
         return Err(
-            Error{"config: a genesis of Ethereum's public clients; a GoQuorum chain needs "
-                  "\"isQuorum\": true in config, a new chain \"otento\": {}"});
+            Error{"config: this genesis file is for a public Ethereum client; add \"isQuorum\": "
+                  "true to config for a GoQuorum chain, or \"otento\": {} for a new chain"});
     }
     if (config.chain_id == 0 && !classic) {
-        return Err(Error{"config.chainId: a new chain needs one above 0"});
+        return Err(Error{"config.chainId: must be above 0 for a new chain"});
     }
     if (config.chain_id == 1 && classic) {
         return Err(Error{"config.chainId: Cannot have chain id or network id as 1."});
@@ -26,26 +26,28 @@ Result<void, Error> validate_genesis(const types::Genesis& genesis, bool public_
     const ForkField* before = nullptr;
     for (const auto& fork : fork_fields()) {
         const auto at = config.forks.*fork.field;
-        // GoQuorum of 1.8.18 has Constantinople without Petersburg, and Petersburg may be left out
-        // before it. Up to 21.1 nobody checked the order: old files have no Homestead, and EIP-155
-        // where they like.
-        const bool free_place = classic && (fork.field == &types::ForkSchedule::homestead_block ||
-                                            fork.field == &types::ForkSchedule::eip155_block);
+        // GoQuorum based on geth 1.8.18 has Constantinople without Petersburg, so Petersburg is
+        // optional. GoQuorum did not check the fork order up to 21.1, so old files may lack
+        // Homestead and schedule EIP-155 at any block.
+        const bool any_order = classic && (fork.field == &types::ForkSchedule::homestead_block ||
+                                           fork.field == &types::ForkSchedule::eip155_block);
         const bool optional = fork.field == &types::ForkSchedule::petersburg_block;
-        if (free_place) {
+        if (any_order) {
             continue;
         }
         if (classic && at && (fork.by_time || fork.name == "london" || fork.name == "paris")) {
-            return Err(Error{
-                fmt::format("config.{}: the rules of a GoQuorum chain end at Berlin; a new chain "
-                            "needs \"otento\": {{}} in config",
-                            fork.key)});
+            return Err(
+                Error{fmt::format("config.{}: GoQuorum chains support no fork after Berlin; for a "
+                                  "new chain, add \"otento\": {{}} to config",
+                                  fork.key)});
         }
         if (at && before != nullptr) {
             const auto earlier = config.forks.*before->field;
             if (!earlier || (before->by_time == fork.by_time && *earlier > *at)) {
-                return Err(Error{fmt::format("config.{}: the fork before it ({}) is {}", fork.key,
-                                             before->key, earlier ? "later" : "not scheduled")});
+                return Err(
+                    Error{fmt::format("config.{}: forks must be scheduled in order, but the "
+                                      "preceding fork ({}) is {}",
+                                      fork.key, before->key, earlier ? "later" : "not scheduled")});
             }
         }
         if (at || !optional) {

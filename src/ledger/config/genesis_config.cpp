@@ -20,8 +20,8 @@ constexpr uint64_t KIB = 1024;
 constexpr uint64_t DEFAULT_CODE_SIZE = 24 * KIB;
 constexpr std::string_view CODE_SIZE_BOUNDS = "Genesis max code size must be between 24 and 128";
 
-/// Keys of `config` that other nodes know and that change nothing here.
-constexpr std::string_view KEYS_WITHOUT_MEANING[] = {
+/// Keys of `config` that other clients use and that Otento accepts without a warning.
+constexpr std::string_view IGNORED_KEYS[] = {
     "eip150Hash",
     "muirGlacierBlock",
     "yoloV3Block",
@@ -46,15 +46,16 @@ std::string lowered(std::string_view text) {
     return out;
 }
 
-/// `bpo1Time` and its successors: forks that change nothing but blob limits (EIP-7892).
+/// Returns true for `bpo1Time` and its successors, the forks that change only blob limits
+/// (EIP-7892).
 bool is_blob_fork_time(std::string_view key) {
     const std::string name = lowered(key);
     return name.size() == 8 && name.starts_with("bpo") && name[3] >= '1' && name[3] <= '9' &&
            name.ends_with("time");
 }
 
-/// GoQuorum ends at Berlin, whatever its version.
-bool is_behind_berlin(const ForkField& fork) noexcept {
+/// Returns true if `fork` comes after Berlin, the last fork that any GoQuorum version supports.
+bool is_after_berlin(const ForkField& fork) noexcept {
     return fork.by_time || fork.name == "london" || fork.name == "paris";
 }
 
@@ -62,10 +63,11 @@ bool is(const JsonInput& member, std::string_view key) noexcept {
     return equal_ignoring_case(member.key(), key);
 }
 
-/// Nothing between quotes is no height: a fork would be active from block 0 on.
-Result<uint64_t, Error> height_of(const JsonInput& field) {
+/// Parses a block number or time. Rejects an empty string, which would otherwise mean 0 and
+/// activate a fork at genesis.
+Result<uint64_t, Error> activation_of(const JsonInput& field) {
     if (field.is_string() && field.text().empty()) {
-        return Err(field.error("want a number, got \"\""));
+        return Err(field.error("expected a number, got \"\""));
     }
     return number64_of(field);
 }
@@ -73,7 +75,8 @@ Result<uint64_t, Error> height_of(const JsonInput& field) {
 Result<uint64_t, Error> kib_of(const JsonInput& field, std::string_view bounds, uint64_t low) {
     TRY(const auto kib, number64_of(field));
     if (kib == 0) {
-        return low == 32 ? 64 * KIB : low * KIB;  // GoQuorum's defaults for "not given".
+        // GoQuorum treats 0 as unset and uses these defaults.
+        return low == 32 ? 64 * KIB : low * KIB;
     }
     if (kib < low || kib > 128) {
         return Err(field.error(bounds));
@@ -96,7 +99,7 @@ Result<void, Error> GenesisConfigReader::read(const JsonInput& config) {
 Result<void, Error> GenesisConfigReader::read_field(const JsonInput& field) {
     if (is(field, "chainId")) {
         have_chain_id_ = true;
-        TRY(config_.chain_id, height_of(field));
+        TRY(config_.chain_id, activation_of(field));
         return {};
     }
     if (is(field, "otento")) {
@@ -110,18 +113,18 @@ Result<void, Error> GenesisConfigReader::read_field(const JsonInput& field) {
     }
     read_ethereum_field(field);
     TRY(const bool known, read_quorum_field(field));
-    if (!known && std::ranges::none_of(KEYS_WITHOUT_MEANING,
-                                       [&](std::string_view key) { return is(field, key); })) {
+    if (!known &&
+        std::ranges::none_of(IGNORED_KEYS, [&](std::string_view key) { return is(field, key); })) {
         notices_.add(field, "unknown key, ignored");
     }
     return {};
 }
 
-/// Forks by number or time; false for a key of another kind.
+/// Reads `field` if it belongs to the fork schedule. Returns false for any other key.
 Result<bool, Error> GenesisConfigReader::read_schedule(const JsonInput& field) {
     for (const ForkField& fork : fork_fields()) {
         if (is(field, fork.key)) {
-            TRY(config_.forks.*fork.field, height_of(field));
+            TRY(config_.forks.*fork.field, activation_of(field));
             if (fork.by_time) {
                 times_[std::string(fork.name)] = *(config_.forks.*fork.field);
             }
@@ -130,7 +133,7 @@ Result<bool, Error> GenesisConfigReader::read_schedule(const JsonInput& field) {
     }
     if (is_blob_fork_time(field.key())) {
         const std::string_view key = field.key();
-        TRY(times_[lowered(key.substr(0, key.size() - 4))], height_of(field));
+        TRY(times_[lowered(key.substr(0, key.size() - 4))], activation_of(field));
     } else if (is(field, "terminalTotalDifficulty")) {
         TRY(const auto total, number_of(field));
         have_total_difficulty_ = true;
@@ -138,7 +141,7 @@ Result<bool, Error> GenesisConfigReader::read_schedule(const JsonInput& field) {
     } else if (is(field, "blobSchedule")) {
         TRY_VOID(read_blob_schedule(field));
     } else if (is(field, "daoForkBlock")) {
-        TRY(dao_fork_, height_of(field));
+        TRY(dao_fork_, activation_of(field));
     } else if (is(field, "daoForkSupport")) {
         TRY(dao_fork_supported_, boolean_of(field));
     } else if (is(field, "ewasmBlock")) {
@@ -149,7 +152,7 @@ Result<bool, Error> GenesisConfigReader::read_schedule(const JsonInput& field) {
     return true;
 }
 
-/// Of KEYS_WITHOUT_MEANING those that mean something on Ethereum's own chains.
+/// Reads `field` if it is one of the IGNORED_KEYS that matter on public Ethereum chains.
 void GenesisConfigReader::read_ethereum_field(const JsonInput& field) {
     types::EthereumOptions& ethereum = config_.ethereum;
     if (std::ranges::any_of(BOMB_FORK_KEYS, [&](std::string_view key) { return is(field, key); })) {
@@ -163,15 +166,15 @@ void GenesisConfigReader::read_ethereum_field(const JsonInput& field) {
     }
 }
 
-/// False for a key of another kind.
+/// Reads `field` if it is one of GoQuorum's own keys. Returns false for any other key.
 Result<bool, Error> GenesisConfigReader::read_quorum_field(const JsonInput& field) {
     if (is(field, "isQuorum")) {
         TRY(const bool is_quorum, boolean_of(field));
         have_is_quorum_ = true;
         if (!is_quorum) {
-            return Err(field.error(
-                "false is not supported: a Raft chain of GoQuorum has true, a new chain has "
-                "config.otento"));
+            return Err(
+                field.error("false is not supported: use true for a GoQuorum Raft chain, or use "
+                            "config.otento for a new chain"));
         }
     } else if (is(field, "txnSizeLimit")) {
         TRY(config_.tx_size_max,
@@ -180,13 +183,13 @@ Result<bool, Error> GenesisConfigReader::read_quorum_field(const JsonInput& fiel
     } else if (is(field, "maxCodeSize")) {
         TRY(config_.code_size_max, kib_of(field, CODE_SIZE_BOUNDS, 24));
     } else if (is(field, "maxCodeSizeChangeBlock")) {
-        TRY(code_size_change_, height_of(field));
+        TRY(code_size_change_, activation_of(field));
     } else if (is(field, "maxCodeSizeConfig")) {
         TRY_VOID(read_code_sizes(field));
     } else if (is(field, "enableGasPriceBlock")) {
-        TRY(config_.classic.gas_price_block, height_of(field));
+        TRY(config_.classic.gas_price_block, activation_of(field));
     } else if (is(field, "qip714Block")) {
-        TRY(config_.classic.permission_block, height_of(field));
+        TRY(config_.classic.permission_block, activation_of(field));
     } else if (is(field, "transitions")) {
         TRY_VOID(read_transitions(field));
     } else {
@@ -195,7 +198,8 @@ Result<bool, Error> GenesisConfigReader::read_quorum_field(const JsonInput& fiel
     return true;
 }
 
-/// GoQuorum 2.6 and later: ascending list of {block, size}; wins over maxCodeSize.
+/// Reads maxCodeSizeConfig (GoQuorum 2.6 and later), an ascending list of {block, size} that
+/// overrides maxCodeSize.
 Result<void, Error> GenesisConfigReader::read_code_sizes(const JsonInput& list) {
     TRY_VOID(list.want(JsonKind::array));
     for (const JsonInput entry : list) {
@@ -203,20 +207,21 @@ Result<void, Error> GenesisConfigReader::read_code_sizes(const JsonInput& list) 
         types::CodeSizeStep step{.bytes_max = DEFAULT_CODE_SIZE};
         for (const JsonInput member : entry) {
             if (is(member, "block")) {
-                TRY(step.block, height_of(member));
+                TRY(step.block, activation_of(member));
             } else if (is(member, "size")) {
                 TRY(step.bytes_max, kib_of(member, CODE_SIZE_BOUNDS, 24));
             }
         }
         if (!code_sizes_.empty() && step.block <= code_sizes_.back().block) {
-            return Err(entry.error("blocks must ascend"));
+            return Err(entry.error("block numbers must be in ascending order"));
         }
         code_sizes_.push_back(step);
     }
     return {};
 }
 
-/// GoQuorum 22.4 and later: what changes at a height. Only two things concern blocks.
+/// Reads `transitions` (GoQuorum 22.4 and later), a list of rule changes by block number. Only
+/// contractsizelimit and gasPriceEnabled affect blocks.
 Result<void, Error> GenesisConfigReader::read_transitions(const JsonInput& list) {
     TRY_VOID(list.want(JsonKind::array));
     for (const JsonInput entry : list) {
@@ -226,7 +231,7 @@ Result<void, Error> GenesisConfigReader::read_transitions(const JsonInput& list)
         bool gas_price = false;
         for (const JsonInput member : entry) {
             if (is(member, "block")) {
-                TRY(block, height_of(member));
+                TRY(block, activation_of(member));
             } else if (is(member, "contractsizelimit")) {
                 TRY(code_size, kib_of(member, CODE_SIZE_BOUNDS, 24));
             } else if (is(member, "gasPriceEnabled")) {
@@ -243,7 +248,8 @@ Result<void, Error> GenesisConfigReader::read_transitions(const JsonInput& list)
     return {};
 }
 
-/// EIP-7840: limits by name of the fork that brings them; its time stands in `<name>Time`.
+/// Reads blobSchedule (EIP-7840), the blob limits by fork name. The `<name>Time` key gives each
+/// fork's activation time.
 Result<void, Error> GenesisConfigReader::read_blob_schedule(const JsonInput& schedule) {
     TRY_VOID(schedule.want(JsonKind::object));
     for (const JsonInput entry : schedule) {
@@ -269,60 +275,61 @@ Result<void, Error> GenesisConfigReader::read_blob_schedule(const JsonInput& sch
 Result<void, Error> GenesisConfigReader::read_otento(const JsonInput& otento) {
     TRY_VOID(otento.want(JsonKind::object));
     types::ClassicOptions& classic = config_.classic;
-    bool says_who_pays = false;
+    bool sets_gas_policy = false;
     for (const JsonInput field : otento) {
-        says_who_pays = says_who_pays || is(field, "freeGas") || is(field, "feeMarket");
+        sets_gas_policy = sets_gas_policy || is(field, "freeGas") || is(field, "feeMarket");
         if (is(field, "feeMarket")) {
             TRY(config_.fee_market, boolean_of(field));
         } else if (is(field, "freeGas")) {
             TRY(config_.free_gas, boolean_of(field));
         } else if (is(field, "transactionGasLimit")) {
-            TRY(config_.tx_gas_max, height_of(field));
+            TRY(config_.tx_gas_max, activation_of(field));
             if (config_.tx_gas_max < types::TX_GAS_MIN) {
-                return Err(field.error("too low: a transfer alone takes 21000"));
+                return Err(field.error("must be at least 21000, the gas of a plain transfer"));
             }
         } else if (is(field, "permissions")) {
             TRY(auto rules, read_permissions(field));
             config_.permissions = std::make_shared<const types::PermissionRules>(std::move(rules));
         } else if (is(field, "switchBlock")) {
-            TRY(classic.switch_block, height_of(field));
+            TRY(classic.switch_block, activation_of(field));
             have_classic_ = true;
             if (classic.switch_block == 0) {
-                return Err(field.error("must be above 0: leave it out for a new chain"));
+                return Err(field.error("must be above 0; omit it for a new chain"));
             }
         } else if (is(field, "quorumUpgradeBlock")) {
             have_classic_ = true;
             classic.upgrade_known = true;
             if (!field.is_null()) {
-                TRY(classic.upgrade_block, height_of(field));
+                TRY(classic.upgrade_block, activation_of(field));
             }
         } else if (is(field, "fork")) {
             TRY_VOID(field.want(JsonKind::string));
             newest_fork_ = field.text();
             ForkSchedule probe;
             if (!activate_all(probe, newest_fork_)) {
-                return Err(field.error(fmt::format("\"{}\" is not a fork we know", newest_fork_)));
+                return Err(field.error(fmt::format("unknown fork \"{}\"", newest_fork_)));
             }
         } else {
             return Err(field.error("unknown key"));
         }
     }
     if (config_.free_gas && config_.fee_market) {
-        return Err(otento.error("freeGas and feeMarket exclude each other: leave one of them out"));
+        return Err(otento.error("freeGas and feeMarket cannot both be true: remove one of them"));
     }
     if (config_.permissions && have_classic_) {
-        return Err(otento.error(
-            "permissions are for a new ledger: a chain that came from GoQuorum has its contracts "
-            "named in permission-config.json"));
+        return Err(
+            otento.error("permissions can be set here only for a new chain; a chain migrated from "
+                         "GoQuorum lists its contracts in permission-config.json"));
     }
     const bool has_own_blocks = !have_classic_ || classic.switch_block.has_value();
-    if (has_own_blocks && !says_who_pays) {
-        notices_.add(otento, "accounts pay for gas; \"freeGas\": true makes it free");
+    if (has_own_blocks && !sets_gas_policy) {
+        notices_.add(otento, "accounts must pay for gas; set \"freeGas\": true to make gas free");
     }
     return {};
 }
 
-/// Ethereum's own chains have what no GoQuorum chain has: London or a merge.
+/// Determines the rule set. A public Ethereum chain is recognised by the London fork or the merge,
+/// which no GoQuorum chain has.
 RuleSet GenesisConfigReader::rule_set() const {
     if (have_otento_) {
         return have_classic_ ? RuleSet::classic : RuleSet::otento;
@@ -331,7 +338,7 @@ RuleSet GenesisConfigReader::rule_set() const {
     return ethereum && !have_is_quorum_ ? RuleSet::ethereum : RuleSet::classic;
 }
 
-/// Names whose time is scheduled, by ascending time.
+/// Returns the blob limits of the forks that have an activation time, earliest first.
 std::vector<types::BlobParams> GenesisConfigReader::blob_schedule() const {
     std::vector<types::BlobParams> out;
     for (auto [name, params] : blobs_) {
@@ -346,7 +353,7 @@ std::vector<types::BlobParams> GenesisConfigReader::blob_schedule() const {
     return out;
 }
 
-/// One schedule of code sizes from the keys of all versions
+/// Merges the code size keys of all GoQuorum versions into one schedule
 /// (docs/reference/goquorum-blocks.md#code-size-limit).
 void GenesisConfigReader::settle_code_sizes() {
     if (code_sizes_.empty() && code_size_change_.value_or(0) != 0) {
@@ -356,7 +363,8 @@ void GenesisConfigReader::settle_code_sizes() {
         config_.code_size_max = DEFAULT_CODE_SIZE;
     }
     code_sizes_.insert(code_sizes_.end(), transition_sizes_.begin(), transition_sizes_.end());
-    std::multimap<uint64_t, types::CodeSizeStep> by_block;  // Equal ones stay in order.
+    // Steps with the same block number keep their order.
+    std::multimap<uint64_t, types::CodeSizeStep> by_block;
     for (const types::CodeSizeStep& step : code_sizes_) {
         by_block.emplace(step.block, step);
     }
@@ -369,7 +377,8 @@ void GenesisConfigReader::settle_code_sizes() {
     }
 }
 
-/// Chains with keys that only GoQuorum 2.6 and later read ran under it from there on at the latest.
+/// Infers the block from which GoQuorum 2.6 or later ran the chain, unless the file states it. That
+/// is no later than the first fork that only those versions support.
 void GenesisConfigReader::settle_upgrade() {
     types::ClassicOptions& classic = config_.classic;
     if (classic.upgrade_known) {
@@ -383,15 +392,16 @@ void GenesisConfigReader::settle_upgrade() {
     }
 }
 
-/// GoQuorum's own tools write londonBlock and its successors into Raft genesis files; no version of
-/// it reads them (docs/reference/goquorum-blocks.md#fork-schedule).
-void GenesisConfigReader::forget_later_forks(const JsonInput& config) {
+/// Drops London and later forks from a GoQuorum chain. GoQuorum's tools write them into Raft
+/// genesis files, but no GoQuorum version reads them
+/// (docs/reference/goquorum-blocks.md#fork-schedule).
+void GenesisConfigReader::drop_later_forks(const JsonInput& config) {
     for (const ForkField& fork : fork_fields()) {
-        if (is_behind_berlin(fork) && config_.forks.*fork.field) {
+        if (is_after_berlin(fork) && config_.forks.*fork.field) {
             config_.forks.*fork.field = std::nullopt;
             times_.erase(std::string(fork.name));
             notices_.add(config.find(fork.key).value_or(config),
-                         "ignored, as GoQuorum does not know it: its chains go on under Berlin");
+                         "ignored, as in GoQuorum: a GoQuorum chain stays on the Berlin rules");
         }
     }
     merged_at_genesis_ = false;
@@ -408,9 +418,9 @@ Result<void, Error> GenesisConfigReader::settle_classic(const JsonInput& config)
     if (dao_fork_supported_ && dao_fork_.value_or(0) != 0) {
         return Err(config.find("daoForkBlock")
                        .value_or(config)
-                       .error("moving the DAO's balances is not supported"));
+                       .error("the DAO fork's transfer of balances is not supported"));
     }
-    forget_later_forks(config);
+    drop_later_forks(config);
     settle_upgrade();
     if (config_.classic.switch_block) {
         const bool known = activate_all(config_.classic.switch_forks,
@@ -422,9 +432,9 @@ Result<void, Error> GenesisConfigReader::settle_classic(const JsonInput& config)
 
 Result<types::ChainConfig, Error> GenesisConfigReader::finish(const JsonInput& config) {
     if (!have_chain_id_) {
-        return Err(config.error(
-            "chainId is missing: name the id that the network's transactions are signed for (0 if "
-            "a GoQuorum chain never had one)"));
+        return Err(
+            config.error("chainId is missing: set the chain ID that the network's transactions are "
+                         "signed for, or 0 for a GoQuorum chain that never had one"));
     }
     config_.rule_set = rule_set();
     if (config_.rule_set != RuleSet::ethereum) {

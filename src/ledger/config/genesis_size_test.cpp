@@ -1,4 +1,4 @@
-// Many accounts: whole, without them, and wrong in the middle.
+// Tests genesis files with many accounts: reading them, skipping them and locating an invalid one.
 #include <common/text/testing/temporary_folder.hpp>
 #include <common/text/text_file.hpp>
 #include <ledger/config/genesis.hpp>
@@ -9,7 +9,7 @@
 namespace otento::config {
 namespace {
 
-constexpr size_t ACCOUNTS = 5'000;  // Several times what is handed over at once.
+constexpr size_t ACCOUNTS = 5'000;  // Enough for several batches of accounts.
 
 std::string document(size_t wrong = ACCOUNTS) {
     std::string out =
@@ -21,7 +21,7 @@ std::string document(size_t wrong = ACCOUNTS) {
     return out + "}, \"timestamp\": \"0x7\"}\n";
 }
 
-TEST(GenesisSize, accounts_are_the_same_in_pieces) {
+TEST(GenesisSize, accounts_read_in_batches_are_unchanged) {
     const text::testing::TemporaryFolder folder;
     const std::string path = folder.path() + "/genesis.json";
     ASSERT_TRUE(text::write_text_file(path, document(), false));
@@ -57,8 +57,8 @@ TEST(GenesisSize, one_wrong_account_among_many_is_named) {
         << genesis.error().message;
 }
 
-TEST(GenesisSize, a_comma_between_accounts_is_neither_missing_nor_too_many) {
-    // Each account is long enough to be handed over alone: every comma is one between two parts.
+TEST(GenesisSize, comma_errors_at_batch_boundaries_are_detected) {
+    // Each account fills a batch, so every comma falls on a batch boundary.
     std::string good =
         "{\"config\": {\"chainId\": 5, \"otento\": {}}, \"gasLimit\": 1, \"alloc\": {";
     for (int i = 1; i <= 4; ++i) {
@@ -80,11 +80,11 @@ TEST(GenesisSize, a_comma_between_accounts_is_neither_missing_nor_too_many) {
         EXPECT_TRUE(refused(text, "expected a comma")) << comma;
         text[comma] = ',';
         text.insert(comma, ",");
-        EXPECT_TRUE(refused(text, "a comma too many")) << comma;
+        EXPECT_TRUE(refused(text, "unexpected comma")) << comma;
     }
     std::string text = good;
     text.insert(text.size() - 3, ",");
-    EXPECT_TRUE(refused(text, "a comma too many"));
+    EXPECT_TRUE(refused(text, "unexpected comma"));
 }
 
 }  // namespace

@@ -11,7 +11,8 @@
 namespace otento::config {
 namespace {
 
-constexpr size_t NAME_BYTES_MAX = 80;  ///< Of a name in a path: a storage key fits.
+/// Maximum length of a key shown in a path. A storage key fits.
+constexpr size_t NAME_BYTES_MAX = 80;
 
 bool is_digit(char c) noexcept {
     return c >= '0' && c <= '9';
@@ -21,33 +22,33 @@ bool is_word(char c) noexcept {
     return is_digit(c) || (lower(c) >= 'a' && lower(c) <= 'z') || c == '_' || c == '$';
 }
 
-/// What a number or a word ends before; all that is no ASCII among it.
+/// Returns true if `c` ends a number or a keyword. Every non-ASCII byte does.
 bool ends_token(char c) noexcept {
     return static_cast<uint8_t>(c) >= 0x80 ||
            std::string_view(" \t\r\n,:[]{}\"").find(c) != std::string_view::npos;
 }
 
-/// Reads by the grammar of RFC 8259. Functions return false where the walk ends: at the target or a
-/// fault.
-class Walk {
+/// Scans JSON text by the grammar of RFC 8259. Its methods return false when the scan stops at the
+/// target offset or at a syntax error.
+class JsonScanner {
   public:
-    Walk(std::string_view text, size_t target) : text_(text), target_(target) {}
+    JsonScanner(std::string_view text, size_t target) : text_(text), target_(target) {}
 
     JsonPosition go() {
         skip_space();
         if (at_end() && target_ > at_) {
-            return {.offset = 0, .path = {}, .fault = "there is nothing in it"};
+            return {.offset = 0, .path = {}, .fault = "the file is empty"};
         }
         if (value(1)) {
             skip_space();
             if (!at_end()) {
                 (void)wrong(at_, peek() == '}' || peek() == ']'
-                                     ? fmt::format("a '{}' too many", peek())
-                                     : comment().value_or("something stands behind the end: " +
+                                     ? fmt::format("unmatched '{}'", peek())
+                                     : comment().value_or("unexpected text after the JSON value: " +
                                                           describe_character(rest())));
             }
         }
-        return std::move(place_);
+        return std::move(position_);
     }
 
   private:
@@ -60,25 +61,25 @@ class Walk {
     }
 
     [[nodiscard]] bool wrong(size_t offset, std::string why) {
-        place_.offset = offset;
-        place_.fault = std::move(why);
+        position_.offset = offset;
+        position_.fault = std::move(why);
         return false;
     }
 
     [[nodiscard]] std::optional<std::string> comment() const {
         const bool found = rest().starts_with("//") || rest().starts_with("/*") || peek() == '#';
-        return found
-                   ? std::optional<std::string>("a comment, which JSON does not know: take it out")
-                   : std::nullopt;
+        return found ? std::optional<std::string>("JSON does not allow comments: remove this one")
+                     : std::nullopt;
     }
 
-    /// Something else stands where `wanted` must.
+    /// Records a syntax error that says `wanted` was expected at the current position. Always
+    /// returns false.
     [[nodiscard]] bool want(const std::string& wanted) {
         if (at_end()) {
             return wrong(at_, fmt::format("the text ends here: expected {}", wanted));
         }
         if (peek() == ',') {
-            return wrong(at_, "a comma too many");
+            return wrong(at_, "unexpected comma");
         }
         if (const auto found = comment()) {
             return wrong(at_, *found);
@@ -94,7 +95,7 @@ class Walk {
     bool value(size_t depth) {
         skip_space();
         if (at_ >= target_) {
-            place_.offset = at_;
+            position_.offset = at_;
             return false;
         }
         if (depth > JSON_DEPTH_MAX) {
@@ -112,7 +113,7 @@ class Walk {
         }
     }
 
-    /// A number, true, false or null.
+    /// Scans a number, true, false or null.
     bool scalar() {
         const size_t end = static_cast<size_t>(
             std::find_if(text_.begin() + static_cast<ptrdiff_t>(at_), text_.end(), ends_token) -
@@ -121,10 +122,9 @@ class Walk {
         const char first = token.empty() ? '\0' : token.front();
         if (first == '-' || is_digit(first)) {
             if (!number(token)) {
-                return wrong(at_,
-                             fmt::format("{} is not a number as JSON writes it: put it in quotes",
-                                         token.substr(0, NAME_BYTES_MAX)) +
-                                 spelling_hint(token));
+                return wrong(at_, fmt::format("{} is not a valid JSON number: put it in quotes",
+                                              token.substr(0, NAME_BYTES_MAX)) +
+                                      spelling_hint(token));
             }
         } else if (token != "true" && token != "false" && token != "null") {
             for (const std::string_view word : {"true", "false", "null"}) {
@@ -161,15 +161,14 @@ class Walk {
         const size_t begin = at_++;
         for (; !at_end() && peek() != '"'; ++at_) {
             if (peek() == '\n' || peek() == '\r') {
-                return wrong(begin, "the closing quote is missing in this line");
+                return wrong(begin, "the closing quote is missing on this line");
             }
             if (static_cast<uint8_t>(peek()) < 0x20) {
                 return wrong(at_, describe_character(rest()) +
-                                      " within quotes must be written \\t or "
-                                      "\\u00..");
+                                      " inside a string must be escaped as \\t or \\u00XX");
             }
             if (peek() == '\\' && !escape()) {
-                return wrong(at_, "a backslash within quotes must be written \\\\");
+                return wrong(at_, "a backslash inside a string must be escaped as \\\\");
             }
         }
         if (at_end()) {
@@ -179,7 +178,8 @@ class Walk {
         return true;
     }
 
-    /// Leaves `at_` at the last character of a good escape.
+    /// Scans an escape sequence. If it is valid, returns true and leaves `at_` on its last
+    /// character.
     bool escape() noexcept {
         const char kind = at_ + 1 < text_.size() ? text_[at_ + 1] : '\0';
         if (kind != 'u') {
@@ -199,7 +199,7 @@ class Walk {
         return true;
     }
 
-    /// Of `\uXXXX` at an offset; -1 if there is none.
+    /// Returns the value of the `\uXXXX` escape at offset `at`, or -1 if there is none.
     [[nodiscard]] int code_unit(size_t at) const noexcept {
         if (at + 6 > text_.size() || text_.substr(at, 2) != "\\u") {
             return -1;
@@ -215,8 +215,8 @@ class Walk {
         return out;
     }
 
-    /// Behind a value of an object or list: true if another one follows, else `at_` is behind the
-    /// end or the walk has ended.
+    /// What follows a value in an object or list: another value, the closing bracket, or a syntax
+    /// error that stops the scan.
     enum class Next { another, closed, stop };
     Next next(char close) {
         const size_t end = at_;
@@ -227,7 +227,8 @@ class Walk {
         }
         if (peek() != ',') {
             const std::string wanted = fmt::format("a comma or '{}'", close);
-            // A missing comma is missing at the end of its line, not where the next one begins.
+            // Report a missing comma right after the previous value, not at the start of the next
+            // one.
             const bool plain = peek() == '"' || peek() == '{' || peek() == '[' || is_digit(peek());
             (void)(plain ? wrong(end, "expected " + wanted) : want(wanted));
             return Next::stop;
@@ -235,7 +236,7 @@ class Walk {
         ++at_;
         skip_space();
         if (peek() == close) {
-            (void)wrong(at_, fmt::format("a comma too many before this '{}'", close));
+            (void)wrong(at_, fmt::format("unexpected comma before '{}'", close));
             return Next::stop;
         }
         return Next::another;
@@ -248,7 +249,7 @@ class Walk {
             ++at_;
             return true;
         }
-        const size_t outer = place_.path.size();
+        const size_t outer = position_.path.size();
         while (true) {
             skip_space();
             if (peek() != '"') {
@@ -258,8 +259,8 @@ class Walk {
             if (!string()) {
                 return false;
             }
-            place_.path += outer == 0 ? "" : ".";
-            place_.path += text_.substr(begin, std::min(at_ - 1 - begin, NAME_BYTES_MAX));
+            position_.path += outer == 0 ? "" : ".";
+            position_.path += text_.substr(begin, std::min(at_ - 1 - begin, NAME_BYTES_MAX));
             skip_space();
             if (peek() != ':') {
                 return want("a colon");
@@ -272,7 +273,7 @@ class Walk {
             if (what == Next::stop) {
                 return false;
             }
-            place_.path.resize(outer);
+            position_.path.resize(outer);
             if (what == Next::closed) {
                 return true;
             }
@@ -286,9 +287,9 @@ class Walk {
             ++at_;
             return true;
         }
-        const size_t outer = place_.path.size();
+        const size_t outer = position_.path.size();
         for (size_t i = 0;; ++i) {
-            place_.path += outer == 0 ? fmt::format("entry {}", i + 1) : fmt::format("[{}]", i);
+            position_.path += outer == 0 ? fmt::format("entry {}", i + 1) : fmt::format("[{}]", i);
             if (!value(depth + 1)) {
                 return false;
             }
@@ -296,7 +297,7 @@ class Walk {
             if (what == Next::stop) {
                 return false;
             }
-            place_.path.resize(outer);
+            position_.path.resize(outer);
             if (what == Next::closed) {
                 return true;
             }
@@ -306,13 +307,13 @@ class Walk {
     std::string_view text_;
     size_t target_;
     size_t at_ = 0;
-    JsonPosition place_;
+    JsonPosition position_;
 };
 
 }  // namespace
 
 JsonPosition find_position(std::string_view text, size_t offset) {
-    return Walk(text, offset).go();
+    return JsonScanner(text, offset).go();
 }
 
 }  // namespace otento::config

@@ -18,7 +18,7 @@ struct ContractField {
     Address PermissionRules::* address;
 };
 constexpr ContractField CONTRACTS[] = {
-    {"upgrdableAddress", &PermissionRules::upgradable},  // As GoQuorum spells it.
+    {"upgrdableAddress", &PermissionRules::upgradable},  // The misspelling is GoQuorum's.
     {"interfaceAddress", &PermissionRules::facade},
     {"implAddress", &PermissionRules::implementation},
     {"nodeMgrAddress", &PermissionRules::nodes},
@@ -45,7 +45,8 @@ constexpr LimitField LIMITS[] = {
     {"subOrgDepth", &PermissionRules::depth},
 };
 
-/// Of our own contracts, from here on in the order above.
+/// The address of Otento's first permission contract. The others follow consecutively, in the order
+/// of CONTRACTS.
 constexpr uint64_t OWN_ADDRESSES = 0x07e7'7000;
 
 Result<void, Error> read_nodes(const JsonInput& list, PermissionRules& out) {
@@ -64,7 +65,8 @@ Result<void, Error> read_nodes(const JsonInput& list, PermissionRules& out) {
     return {};
 }
 
-/// What both documents can have; what is not there stays as it is.
+/// Reads the keys that the genesis file and permission-config.json share. A missing key leaves its
+/// field in `out` unchanged.
 Result<void, Error> read_fields(const JsonInput& value, PermissionRules& out) {
     TRY_VOID(value.want(JsonKind::object));
     for (const ContractField& field : CONTRACTS) {
@@ -102,7 +104,7 @@ Result<void, Error> read_fields(const JsonInput& value, PermissionRules& out) {
 
 }  // namespace
 
-bool names_an_organisation(std::string_view text) {
+bool is_organisation_name(std::string_view text) {
     return !text.empty() && std::ranges::all_of(text, [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
                c == '_' || c == '-';
@@ -117,13 +119,14 @@ Result<PermissionRules, Error> read_permissions(const JsonInput& value) {
     out.admin_role = "ADMIN";
     out.organisation_role = "ORGADMIN";
     TRY_VOID(read_fields(value, out));
-    if (!names_an_organisation(out.admin_organisation)) {
+    if (!is_organisation_name(out.admin_organisation)) {
         return Err(
-            value.error("want \"nwAdminOrg\", the name of the network administrators' "
-                        "organisation: letters, digits, - and _"));
+            value.error("\"nwAdminOrg\" must be the name of the network administrators' "
+                        "organisation, using only letters, digits, - and _"));
     }
     if (out.first_administrators.empty()) {
-        return Err(value.error("want \"accounts\", the addresses of the first administrators"));
+        return Err(value.error(
+            "\"accounts\" must list the address of at least one initial administrator"));
     }
     if (out.admin_role == out.organisation_role) {
         return Err(value.error("nwAdminRole and orgAdminRole must differ"));
@@ -170,32 +173,32 @@ Result<PermissionRules, Error> load_permission_config(const std::string& path) {
     TRY(const JsonDocument document, read_json_file(path));
     const JsonInput root = document.root();
     PermissionRules out;
-    out.breadth = out.depth = 0;  // They have to be there.
+    out.breadth = out.depth = 0;  // This file must set both limits, so there are no defaults.
     TRY_VOID(read_fields(root, out));
-    // In GoQuorum's words, which its users search for.
-    const auto refuse = [&](std::string_view what) {
+    // These messages are GoQuorum's, so that its users can search for them.
+    const auto reject = [&](std::string_view what) {
         return Err(
             root.error(fmt::format("{} in permission-config.json. Network cannot boot up", what)));
     };
     if (const auto model = root.find("permissionModel"); model && !model->text().empty()) {
         if (model->text() != "v1" && model->text() != "v2") {
-            return refuse("invalid permissions model type passed");
+            return reject("invalid permissions model type passed");
         }
         out.model = model->text() == "v1" ? PermissionRules::Model::v1 : PermissionRules::Model::v2;
     } else {
-        out.model = PermissionRules::Model::v1;  // There was no other before 21.1.
+        out.model = PermissionRules::Model::v1;  // GoQuorum had only this model before 21.1.
     }
     if (out.first_administrators.empty()) {
-        return refuse("no accounts given");
+        return reject("no accounts given");
     }
     if (out.breadth == 0 || out.depth == 0) {
-        return refuse("sub org breadth depth not passed");
+        return reject("sub org breadth depth not passed");
     }
     const auto is_missing = [&](const ContractField& field) {
         return (out.*field.address) == Address{};
     };
     if (std::ranges::any_of(CONTRACTS, is_missing)) {
-        return refuse("missing contract addresses");
+        return reject("missing contract addresses");
     }
     return out;
 }

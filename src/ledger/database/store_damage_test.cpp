@@ -1,4 +1,4 @@
-// Bytes of the key-value store that change on the disk.
+// Tests how the store reports files that are corrupted on disk.
 #include <ledger/database/key_value_store.hpp>
 
 #include <cluster/storage/testing/temporary_directory.hpp>
@@ -40,7 +40,7 @@ class StoreDamageTest : public ::testing::Test {
         EXPECT_TRUE(opened) << opened.error().text;
         return *std::move(opened);
     }
-    /// The table with most bytes, which is that of FIRST.
+    /// Returns the path of the largest table file, which belongs to the column FIRST.
     [[nodiscard]] std::string largest_table() const {
         std::string out;
         uint64_t most = 0;
@@ -59,7 +59,7 @@ class StoreDamageTest : public ::testing::Test {
     }
 };
 
-TEST_F(StoreDamageTest, a_record_that_cannot_be_read_is_no_absent_one) {
+TEST_F(StoreDamageTest, an_unreadable_record_is_not_reported_as_missing) {
     damage_first_bytes();
     const auto store = open();
     const auto read = store->get(FIRST, key(0));
@@ -79,7 +79,7 @@ TEST_F(StoreDamageTest, a_record_that_cannot_be_read_is_no_absent_one) {
     EXPECT_FALSE(store->verify());
 }
 
-TEST_F(StoreDamageTest, what_is_met_while_files_are_merged_is_told_by_a_commit) {
+TEST_F(StoreDamageTest, damage_found_by_a_compaction_is_reported_by_a_commit) {
     damage_first_bytes();
     const auto store = open();
     const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(120);
@@ -88,7 +88,7 @@ TEST_F(StoreDamageTest, what_is_met_while_files_are_merged_is_told_by_a_commit) 
         WriteBatch batch = store->batch();
         batch.put(FIRST, key(0), Bytes(500, 1));
         written = store->commit(batch);
-        written = written ? store->flush() : written;  // Enough files are merged.
+        written = written ? store->flush() : written;  // Enough flushes trigger a compaction.
     }
     ASSERT_FALSE(written);
     EXPECT_EQ(written.error().code, StoreError::corrupt) << written.error().text;
@@ -130,7 +130,7 @@ TEST_F(StoreDamageTest, what_is_left_can_be_read_without_a_change) {
     EXPECT_EQ(files(), before);
 }
 
-TEST_F(StoreDamageTest, a_whole_store_says_so) {
+TEST_F(StoreDamageTest, an_intact_store_passes_verification) {
     const auto store = open();
     EXPECT_TRUE(store->verify());
     store->report_damage(SECOND, key(1), "makes no sense");

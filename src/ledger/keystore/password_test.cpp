@@ -47,7 +47,7 @@ TEST_F(PasswordTest, is_what_was_typed_however_the_file_was_saved) {
 }
 
 TEST_F(PasswordTest, opens_keys_that_others_made_with_the_bytes_of_the_file) {
-    // geth takes a mark, UTF-16 and any code page for part of the password.
+    // geth treats a byte-order mark and the bytes of any encoding as part of the password.
     const std::pair<std::string, std::string> FILES[] = {
         {"\xef\xbb\xbfsecret\r\n", "\xef\xbb\xbfsecret"},
         {"p\xe4ss\r\n", "p\xe4ss"},
@@ -62,7 +62,7 @@ TEST_F(PasswordTest, opens_keys_that_others_made_with_the_bytes_of_the_file) {
     }
 }
 
-TEST_F(PasswordTest, what_cannot_be_seen_in_the_file_is_told) {
+TEST_F(PasswordTest, invisible_mistakes_in_a_password_get_a_hint) {
     const auto refuse = [](std::string_view) {
         return Result<int, std::string>(Err(std::string(WRONG_PASSWORD)));
     };
@@ -77,8 +77,8 @@ TEST_F(PasswordTest, what_cannot_be_seen_in_the_file_is_told) {
 TEST_F(PasswordTest, a_new_key_needs_a_password_that_can_be_typed_again) {
     const Password password = read("p\xe4ss\n").at(0);  // Windows-1252
     EXPECT_FALSE(password.text);
-    EXPECT_TRUE(password.why_no_text.starts_with(path + ": line 1: no UTF-8 text (byte 0xe4)"));
-    EXPECT_NE(read_passwords(folder.path()).error().find("is a folder, not a file"),
+    EXPECT_TRUE(password.why_no_text.starts_with(path + ": line 1: invalid UTF-8 (byte 0xe4)"));
+    EXPECT_NE(read_passwords(folder.path()).error().find("is a directory, not a file"),
               std::string::npos);
 }
 

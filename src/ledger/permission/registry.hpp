@@ -1,5 +1,5 @@
-// What the permission contracts of a ledger hold, read out of their storage: GoQuorum's of both
-// models and ours lie alike (contracts/permission,
+// Reads the records of a chain's permission contracts directly from their storage. Otento's
+// contracts and both GoQuorum models use the same layout (contracts/permission,
 // docs/reference/permission-contracts.md#stored-records).
 #pragma once
 
@@ -13,15 +13,17 @@ namespace otento::permission {
 
 using types::PermissionRules;
 
-/// Numbers of a status are those of docs/reference/permission-contracts.md#status-codes.
+/// An organisation or sub-organisation. docs/reference/permission-contracts.md#status-codes lists
+/// the `status` values of all records.
 struct Organisation {
-    std::string full_id;  ///< "ACME.SALES" of a part.
+    std::string full_id;  ///< The dotted path, such as "ACME.SALES" for a sub-organisation.
     std::string id;
     std::string parent;
-    std::string whole;  ///< That it is part of; itself if it is nobody's.
+    /// The top-level organisation that contains this one, or this one itself.
+    std::string ultimate_parent;
     uint64_t level = 0;
     uint64_t status = 0;
-    std::vector<std::string> parts{};
+    std::vector<std::string> sub_organisations{};
 };
 
 struct Role {
@@ -33,7 +35,7 @@ struct Role {
     bool is_active = false;
 };
 
-struct Holder {
+struct AccountRecord {
     Address address;
     std::string organisation;
     std::string role;
@@ -42,15 +44,15 @@ struct Holder {
 };
 
 struct Node {
-    std::string key;  ///< 128 hexadecimal digits.
+    std::string key;  ///< The node's public key as 128 hexadecimal digits.
     std::string url;
     std::string organisation;
     uint64_t status = 0;
 };
 
-/// What waits for the network's administrators.
+/// The change that is waiting for the votes of the network administrators.
 struct Proposal {
-    uint64_t kind = 0;  ///< 0: nothing.
+    uint64_t kind = 0;  ///< The type of change; 0 if none is pending.
     std::string organisation;
     std::string node;
     Address account;
@@ -58,40 +60,47 @@ struct Proposal {
     uint64_t voters = 0;
 };
 
-constexpr uint64_t APPROVED = 2;  ///< Of organisations, nodes and accounts alike.
+constexpr uint64_t APPROVED = 2;  ///< The status of an approved organisation, node or account.
 
-/// One owner; rules and state outlive it.
+/// Reads the permission records at one state. It is not thread-safe, and the rules and the state
+/// must outlive it.
 class Registry {
   public:
-    static constexpr uint64_t RECORDS_MAX = 1'000'000;  ///< Of a kind, in one answer.
+    /// Maximum number of records that one list returns.
+    static constexpr uint64_t RECORDS_MAX = 1'000'000;
 
     Registry(const PermissionRules& rules, const state::StateView& state);
 
     [[nodiscard]] std::vector<Organisation> organisations() const;
     [[nodiscard]] std::vector<Role> roles() const;
-    [[nodiscard]] std::vector<Holder> accounts() const;
+    [[nodiscard]] std::vector<AccountRecord> accounts() const;
     [[nodiscard]] std::vector<Node> nodes() const;
     [[nodiscard]] Proposal proposal() const;
 
-    /// Nobody is entered yet: the contracts wait for their first administrators.
+    /// Returns true if the contracts have no accounts yet, because the first administrators have
+    /// not been added.
     [[nodiscard]] bool is_empty() const;
-    /// Empty if nobody knows it.
-    [[nodiscard]] std::optional<Holder> account(const Address& address) const;
-    /// Whether it and the whole that it is part of may go on; `whole` is told then.
-    [[nodiscard]] bool is_active(const std::string& organisation, std::string& whole) const;
-    /// The active one of that name in the organisation, else in the whole.
+    /// Returns the record of the account at `address`, or nothing if it has none.
+    [[nodiscard]] std::optional<AccountRecord> account(const Address& address) const;
+    /// Returns true if `organisation` and its top-level organisation are both approved and not
+    /// suspended. In that case, stores the top-level organisation's name in `ultimate_parent`.
+    [[nodiscard]] bool is_active(const std::string& organisation,
+                                 std::string& ultimate_parent) const;
+    /// Returns the active role `name` of `organisation`, or else that of its top-level organisation
+    /// `ultimate_parent`. Returns nothing if neither has it.
     [[nodiscard]] std::optional<Role> role(const std::string& name, const std::string& organisation,
-                                           const std::string& whole) const;
-    /// By the node's key: approved, and nothing since.
+                                           const std::string& ultimate_parent) const;
+    /// Returns true if the node with this public key currently has the status "approved".
     [[nodiscard]] bool is_approved_node(std::string_view key) const;
 
   private:
-    [[nodiscard]] Organisation organisation_at(const uint256& place) const;
-    [[nodiscard]] Role role_at(const uint256& place) const;
-    [[nodiscard]] Holder account_at(const uint256& place) const;
-    [[nodiscard]] Node node_at(const uint256& place) const;
-    /// From 1 on; 0: there is none.
-    [[nodiscard]] uint256 place_of(const std::string& organisation) const;
+    [[nodiscard]] Organisation organisation_at(const uint256& position) const;
+    [[nodiscard]] Role role_at(const uint256& position) const;
+    [[nodiscard]] AccountRecord account_at(const uint256& position) const;
+    [[nodiscard]] Node node_at(const uint256& position) const;
+    /// Returns the organisation's position in the contract's list, counting from 1, or 0 if it does
+    /// not exist.
+    [[nodiscard]] uint256 position_of(const std::string& organisation) const;
 
     const PermissionRules& rules_;
     const Slots organisations_;

@@ -16,12 +16,13 @@ namespace {
 using permission::Argument;
 using types::PermissionRules;
 
-constexpr uint64_t GAS = 100'000'000;  // Of one call; nobody pays for it.
+constexpr uint64_t GAS = 100'000'000;  // Gas limit of each setup call. No account pays for it.
 
-/// A ledger that has the contracts alone, as their constructors would leave them.
-class Room {
+/// An in-memory state that holds only the permission contracts, as their constructors would leave
+/// them, on which the setup calls run.
+class SetupState {
   public:
-    explicit Room(const PermissionRules& rules) : rules_(rules) {
+    explicit SetupState(const PermissionRules& rules) : rules_(rules) {
         const Address& above = rules.upgradable;
         put("PermissionsUpgradable", above, {Address{}, rules.implementation, rules.facade});
         put("PermissionsInterface", rules.facade, {rules.implementation, above});
@@ -42,13 +43,13 @@ class Room {
         request.tx.gas_limit = GAS;
         request.tx.data = permission::encode_call(function, arguments);
         execution::Rules rules;
-        rules.evm.fork = evm::Fork::byzantium;  // What the contracts are compiled for.
+        rules.evm.fork = evm::Fork::byzantium;  // The contracts are compiled for this fork.
         execution::BlockContext block;
         block.gas_limit = GAS;
         const auto done = execution::call(changes, rules, block, request);
         if (!done || done->status != evm::Status::success) {
             return Err(
-                fmt::format("the permission contracts refuse {}: {}", function,
+                fmt::format("the permission contracts rejected the setup call {}: {}", function,
                             done ? execution::revert_reason(done->output)
                                        .value_or(std::string(execution::failure_text(done->status)))
                                  : std::string(to_string(done.error()))));
@@ -60,7 +61,7 @@ class Room {
     [[nodiscard]] const state::MemoryState& world() const noexcept { return world_; }
 
   private:
-    /// @param variables  By slot.
+    /// Deploys `contract` at `address`, with `variables` in its first storage slots.
     void put(std::string_view contract, const Address& address,
              const std::vector<Address>& variables) {
         std::map<Hash, Hash> storage;
@@ -87,21 +88,22 @@ Result<void, std::string> write_contracts(types::Genesis& genesis) {
         there != genesis.alloc.end() && !there->second.code.empty()) {
         return {};
     }
-    Room room(rules);
-    TRY_VOID(room.call("setPolicy(string,string,string)",
-                       {rules.admin_organisation, rules.admin_role, rules.organisation_role}));
-    TRY_VOID(room.call("init(uint256,uint256)", {uint256{rules.breadth}, uint256{rules.depth}}));
+    SetupState setup(rules);
+    TRY_VOID(setup.call("setPolicy(string,string,string)",
+                        {rules.admin_organisation, rules.admin_role, rules.organisation_role}));
+    TRY_VOID(setup.call("init(uint256,uint256)", {uint256{rules.breadth}, uint256{rules.depth}}));
     for (const PermissionRules::FirstNode& node : rules.first_nodes) {
-        TRY_VOID(room.call("addAdminNode(string,string,uint16,uint16)",
-                           {node.key, node.host, uint256{node.p2p_port}, uint256{node.raft_port}}));
+        TRY_VOID(
+            setup.call("addAdminNode(string,string,uint16,uint16)",
+                       {node.key, node.host, uint256{node.p2p_port}, uint256{node.raft_port}}));
     }
     for (const Address& account : rules.first_administrators) {
-        TRY_VOID(room.call("addAdminAccount(address)", {uint256::from(account)}));
+        TRY_VOID(setup.call("addAdminAccount(address)", {uint256::from(account)}));
     }
-    TRY_VOID(room.call("updateNetworkBootStatus()", {}));
-    for (const auto& [address, account] : room.world().accounts()) {
+    TRY_VOID(setup.call("updateNetworkBootStatus()", {}));
+    for (const auto& [address, account] : setup.world().accounts()) {
         if (account.code->empty()) {
-            continue;  // Whoever made the calls.
+            continue;  // Skip the account that made the setup calls.
         }
         types::GenesisAccount& written = genesis.alloc[address];
         written.nonce = account.nonce;

@@ -78,7 +78,7 @@ TEST_F(PermissionGenesis, gives_each_access_what_it_allows) {
                        {uint256::from(account(30 + access)), "ACME", role}),
                   "");
         EXPECT_EQ(this->acts(account(30 + access)), acts) << "access " << access;
-        // The contract says the same: tools that ask it are not told otherwise.
+        // The contract's own check must agree, because tools query it.
         const struct {
             permission::Act act;
             Address to;
@@ -109,7 +109,7 @@ TEST_F(PermissionGenesis, gives_each_access_what_it_allows) {
     expect(7, CALL | DEPLOY);
 }
 
-TEST_F(PermissionGenesis, stops_a_suspended_organisation_with_its_parts) {
+TEST_F(PermissionGenesis, stops_a_suspended_organisation_and_its_sub_organisations) {
     ASSERT_EQ(add_org(account(1), "SUN", '2', 20), "");
     approve_org(account(1), "SUN", '2', 20);
     approve_org(account(2), "SUN", '2', 20);

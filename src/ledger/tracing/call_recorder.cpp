@@ -11,7 +11,7 @@ using evm::Status;
 
 namespace {
 
-/// What a frame takes in an answer, beside its data.
+/// Approximate size of one frame in the JSON response, excluding its input and output.
 constexpr size_t FRAME_BYTES = 400;
 
 uint8_t op_of(CallKind kind) noexcept {
@@ -36,7 +36,7 @@ bool is_creation(uint8_t op) noexcept {
     return op == evm::OP_CREATE || op == evm::OP_CREATE2;
 }
 
-/// Of a frame that failed no log stands, nor any of the frames below it.
+/// Removes the logs of every failed frame and of all frames below it.
 void drop_failed_logs(CallFrame& frame, bool parent_failed) {
     const bool failed = parent_failed || !frame.error.empty();
     if (failed) {
@@ -50,15 +50,16 @@ void drop_failed_logs(CallFrame& frame, bool parent_failed) {
 }  // namespace
 
 void CallRecorder::begin() {
-    // Here and not in on_enter(): a transaction may run nothing, as GoQuorum's private ones do.
-    const types::Transaction& tx = scene_.tx;
+    // Create the root frame here and not in on_enter(), because a transaction may execute nothing,
+    // as GoQuorum's private transactions do.
+    const types::Transaction& tx = trace_.tx;
     Open& root = open_.emplace_back();
     root.frame.op = tx.to ? evm::OP_CALL : evm::OP_CREATE;
-    root.frame.from = scene_.from;
+    root.frame.from = trace_.from;
     root.frame.to = tx.to;
     root.frame.value = tx.value;
     root.frame.gas = tx.gas_limit;
-    if (scene_.guard.take(FRAME_BYTES + 2 * tx.data.size())) {
+    if (trace_.guard.take(FRAME_BYTES + 2 * tx.data.size())) {
         root.frame.input = tx.data;
     }
 }
@@ -72,7 +73,7 @@ void CallRecorder::end(const TxResult& result) {
 }
 
 void CallRecorder::on_fault(const evm::TraceStep& step, Status status) {
-    fault_ = fault_text(step, status, scene_.rules.fork());
+    fault_ = fault_text(step, status, trace_.rules.fork());
 }
 
 void CallRecorder::on_enter(const evm::TraceEnter& frame) {
@@ -85,7 +86,7 @@ void CallRecorder::on_enter(const evm::TraceEnter& frame) {
         root.is_precompile = frame.is_precompile;
         return;
     }
-    if (options_.top_only || !scene_.guard.take(FRAME_BYTES + 2 * frame.input.size())) {
+    if (options_.top_only || !trace_.guard.take(FRAME_BYTES + 2 * frame.input.size())) {
         return;
     }
     const Address caller = open_.back().account;
@@ -125,7 +126,7 @@ void CallRecorder::finish(Open& open, const evm::TraceExit& exit) {
     CallFrame& frame = open.frame;
     frame.gas_used = exit.gas_used;
     const bool reverted = exit.status == Status::revert;
-    if ((reverted || exit.status == Status::success) && scene_.guard.take(2 * exit.output.size())) {
+    if ((reverted || exit.status == Status::success) && trace_.guard.take(2 * exit.output.size())) {
         frame.output = to_bytes(exit.output);
     }
     if (exit.status == Status::success) {
@@ -148,14 +149,15 @@ std::string CallRecorder::failure_of(const Open& open, Status status) {
         return precompile_fault_text(*open.frame.to, open.frame.input);
     }
     if (status == Status::out_of_gas && is_creation(open.frame.op)) {
-        return "contract creation code storage out of gas";  // No opcode failed.
+        // No opcode failed, so storing the code ran out of gas.
+        return "contract creation code storage out of gas";
     }
     return std::string(execution::failure_text(status));
 }
 
 void CallRecorder::on_self_destruct(const Address& account, const Address& beneficiary,
                                     const uint256& balance, int /*depth*/) {
-    if (options_.top_only || !scene_.guard.take(FRAME_BYTES)) {
+    if (options_.top_only || !trace_.guard.take(FRAME_BYTES)) {
         return;
     }
     CallFrame& frame = open_.back().frame.calls.emplace_back();
@@ -168,15 +170,15 @@ void CallRecorder::on_self_destruct(const Address& account, const Address& benef
 void CallRecorder::on_log(const Address& address, std::span<const Hash> topics, BytesView data,
                           int depth) {
     if (!options_.logs || (options_.top_only && depth > 0) ||
-        !scene_.guard.take(FRAME_BYTES + 2 * data.size())) {
+        !trace_.guard.take(FRAME_BYTES + 2 * data.size())) {
         return;
     }
-    const uint64_t first = scene_.place != nullptr ? scene_.place->first_log_index : 0;
+    const uint64_t first = trace_.position != nullptr ? trace_.position->first_log_index : 0;
     CallFrame& frame = open_.back().frame;
     frame.logs.push_back({.address = address,
                           .topics = {topics.begin(), topics.end()},
                           .data = to_bytes(data),
-                          .index = first + scene_.state.logs().size(),
+                          .index = first + trace_.state.logs().size(),
                           .position = frame.calls.size()});
 }
 

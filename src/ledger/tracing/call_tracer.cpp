@@ -20,7 +20,7 @@ void write_log(Writer& out, const CallLog& log) {
     out.end_object();
 }
 
-/// In geth's order of members.
+/// Writes a frame and its sub-calls as JSON, with the members in geth's order.
 void write_frame(Writer& out, const CallFrame& frame) {
     out.begin_object();
     out.member("from", frame.from);
@@ -72,8 +72,8 @@ MadeFactory call_tracer(const Options& options) {
     CallRecorderOptions chosen;
     TRY(chosen.top_only, read_switch(options, "onlyTopCall"));
     TRY(chosen.logs, read_switch(options, "withLog"));
-    return Factory([chosen](const Scene& scene) -> std::unique_ptr<Tracer> {
-        return std::make_unique<CallTracer>(scene, chosen);
+    return Factory([chosen](const TraceContext& trace) -> std::unique_ptr<Tracer> {
+        return std::make_unique<CallTracer>(trace, chosen);
     });
 }
 

@@ -1,4 +1,4 @@
-// geth's muxTracer: several tracers in one run.
+// geth's muxTracer, which runs several tracers in one execution.
 #include <ledger/tracing/tracers.hpp>
 
 #include <map>
@@ -8,9 +8,9 @@ namespace {
 
 class MuxTracer final : public Tracer {
   public:
-    MuxTracer(const Scene& scene, const std::map<std::string, Factory>& factories) {
+    MuxTracer(const TraceContext& trace, const std::map<std::string, Factory>& factories) {
         for (const auto& [name, make] : factories) {
-            tracers_.emplace(name, make(scene));
+            tracers_.emplace(name, make(trace));
         }
     }
 
@@ -72,14 +72,15 @@ MadeFactory mux_tracer(const Options& options) {
             const std::string name(at.key());
             auto factory = find_tracer(name, chosen.is_null() ? Options{} : Options{chosen});
             if (!factory || name.empty()) {
-                return Err(jsonrpc::Cause{factory ? "a tracer without name" : factory.error()});
+                return Err(jsonrpc::Cause{factory ? "muxTracer: a tracer name must not be empty"
+                                                  : factory.error()});
             }
             factories.emplace(name, *std::move(factory));
         }
     }
     return Factory(
-        [factories = std::move(factories)](const Scene& scene) -> std::unique_ptr<Tracer> {
-            return std::make_unique<MuxTracer>(scene, factories);
+        [factories = std::move(factories)](const TraceContext& trace) -> std::unique_ptr<Tracer> {
+            return std::make_unique<MuxTracer>(trace, factories);
         });
 }
 

@@ -1,4 +1,4 @@
-// geth's noopTracer: runs the transaction and says nothing.
+// geth's noopTracer, which executes the transaction and returns an empty object.
 #include <ledger/tracing/tracers.hpp>
 
 namespace otento::tracing {
@@ -12,8 +12,9 @@ class NoopTracer final : public Tracer {
 }  // namespace
 
 MadeFactory noop_tracer(const Options& /*options*/) {
-    return Factory(
-        [](const Scene&) -> std::unique_ptr<Tracer> { return std::make_unique<NoopTracer>(); });
+    return Factory([](const TraceContext&) -> std::unique_ptr<Tracer> {
+        return std::make_unique<NoopTracer>();
+    });
 }
 
 }  // namespace otento::tracing

@@ -1,5 +1,5 @@
-// geth's prestateTracer: the accounts that a transaction needs, as they were before it; in diff
-// mode what it changes in them, before and after.
+// geth's prestateTracer, which returns the accounts that a transaction uses, as they were before
+// it. In diff mode it returns the changed values, before and after.
 #include <ledger/evm/opcodes.hpp>
 #include <ledger/tracing/tracers.hpp>
 
@@ -10,7 +10,8 @@
 namespace otento::tracing {
 namespace {
 
-/// What an account takes in an answer, beside code and storage, and a slot.
+/// Approximate size of an account in the JSON response, excluding its code and storage. SLOT_BYTES
+/// is the size of one storage slot.
 constexpr size_t ACCOUNT_BYTES = 250;
 constexpr size_t SLOT_BYTES = 140;
 
@@ -21,7 +22,7 @@ struct Account {
     std::optional<Hash> code_hash;
     uint64_t nonce = 0;
     std::map<Hash, Hash> storage;
-    bool empty = false;  ///< There was none, or nothing in it.
+    bool empty = false;  ///< True if the account did not exist or was empty.
 };
 using Accounts = std::map<Address, Account>;
 
@@ -62,24 +63,24 @@ void write_accounts(Writer& out, const Accounts& accounts) {
 
 class PrestateTracer final : public Tracer {
   public:
-    PrestateTracer(const Scene& scene, const PrestateSettings& settings)
-        : scene_(scene), settings_(settings) {}
+    PrestateTracer(const TraceContext& trace, const PrestateSettings& settings)
+        : trace_(trace), settings_(settings) {}
 
     void begin() override {
-        look_up(scene_.from);
-        look_up(scene_.block.coinbase);
-        if (scene_.tx.to) {
-            look_up_callee(*scene_.tx.to);
+        look_up(trace_.from);
+        look_up(trace_.block.coinbase);
+        if (trace_.tx.to) {
+            look_up_callee(*trace_.tx.to);
         }
-        for (const auto& authorization : scene_.tx.authorization_list) {
+        for (const auto& authorization : trace_.tx.authorization_list) {
             if (const auto authority = types::recover_authority(authorization)) {
                 look_up(*authority);
             }
         }
     }
 
-    /// The outermost recipient is known; what this very transaction delegates it to was no part of
-    /// the state before.
+    /// Records the callee. At the top level, it does not follow a delegation, because one set by
+    /// this transaction is not part of the prestate.
     void on_enter(const evm::TraceEnter& frame) override {
         if (frame.depth != 0) {
             look_up_callee(frame.to);
@@ -135,7 +136,7 @@ class PrestateTracer final : public Tracer {
 
   private:
     [[nodiscard]] Account read(const Address& address) const {
-        state::State& state = scene_.state;
+        state::State& state = trace_.state;
         Account out;
         out.balance = state.balance(address);
         out.nonce = state.nonce(address);
@@ -157,16 +158,16 @@ class PrestateTracer final : public Tracer {
             account.code = nullptr;
         }
         const size_t code_size = account.code != nullptr ? account.code->size() : 0;
-        if (scene_.guard.take(ACCOUNT_BYTES + 2 * code_size)) {
+        if (trace_.guard.take(ACCOUNT_BYTES + 2 * code_size)) {
             before_.emplace(address, std::move(account));
         }
     }
 
-    /// As well the account whose code runs in its place (EIP-7702).
+    /// Records the account at `address`, and the account that it delegates to under EIP-7702.
     void look_up_callee(const Address& address) {
         look_up(address);
-        if (scene_.rules.at_least(evm::Fork::prague)) {
-            const state::Code code = scene_.state.code(address);
+        if (trace_.rules.at_least(evm::Fork::prague)) {
+            const state::Code code = trace_.state.code(address);
             if (const auto target = crypto::delegation_target(*code.bytes)) {
                 look_up(*target);
             }
@@ -177,16 +178,17 @@ class PrestateTracer final : public Tracer {
         look_up(address);
         const auto account = before_.find(address);
         if (settings_.storage && account != before_.end() &&
-            !account->second.storage.contains(key) && scene_.guard.take(SLOT_BYTES)) {
-            account->second.storage.emplace(key, scene_.state.storage(address, key));
+            !account->second.storage.contains(key) && trace_.guard.take(SLOT_BYTES)) {
+            account->second.storage.emplace(key, trace_.state.storage(address, key));
         }
     }
 
-    /// Leaves what has changed. An account that is gone stays as it was, and is in `before_` only.
+    /// Computes the diff, keeping only the accounts that changed. A deleted account appears only in
+    /// `before_`, with all its recorded fields.
     void compare() {
         for (auto at = before_.begin(); at != before_.end();) {
             auto& [address, before] = *at;
-            if (!scene_.state.exists(address)) {
+            if (!trace_.state.exists(address)) {
                 ++at;
                 continue;
             }
@@ -200,7 +202,8 @@ class PrestateTracer final : public Tracer {
         }
     }
 
-    /// Drops slots from `before` that are as they were, or were zero.
+    /// Returns the account's changed fields, and removes the slots that are unchanged or were zero
+    /// from `before`.
     [[nodiscard]] Account changes_of(const Address& address, Account& before) const {
         const Account now = read(address);
         Account out;
@@ -211,13 +214,13 @@ class PrestateTracer final : public Tracer {
             out.nonce = now.nonce;
         }
         if (now.code_hash != before.code_hash) {
-            const state::Code code = scene_.state.code(address);
+            const state::Code code = trace_.state.code(address);
             out.code_hash = code.hash;
             out.code = settings_.code ? code.bytes : nullptr;
         }
         std::erase_if(before.storage, [&](const auto& slot) {
             const auto& [key, value] = slot;
-            const Hash current = scene_.state.storage(address, key);
+            const Hash current = trace_.state.storage(address, key);
             if (current != value && !current.is_zero()) {
                 out.storage.emplace(key, current);
             }
@@ -226,7 +229,7 @@ class PrestateTracer final : public Tracer {
         return out;
     }
 
-    const Scene& scene_;
+    const TraceContext& trace_;
     const PrestateSettings settings_;
     Accounts before_;
     Accounts after_;
@@ -245,8 +248,8 @@ MadeFactory prestate_tracer(const Options& options) {
     }
     settings.code = !no_code;
     settings.storage = !no_storage;
-    return Factory([settings](const Scene& scene) -> std::unique_ptr<Tracer> {
-        return std::make_unique<PrestateTracer>(scene, settings);
+    return Factory([settings](const TraceContext& trace) -> std::unique_ptr<Tracer> {
+        return std::make_unique<PrestateTracer>(trace, settings);
     });
 }
 

@@ -18,7 +18,8 @@ constexpr Entry TRACERS[] = {
     {"muxTracer", mux_tracer},         {"noopTracer", noop_tracer},
 };
 
-/// Tracers in JavaScript come as their whole text.
+/// Returns the error message for an unknown tracer. It truncates the name, because a JavaScript
+/// tracer passes its entire source as the name.
 std::string unknown(std::string_view name) {
     constexpr size_t SHOWN_MAX = 40;
     std::string known;
@@ -26,8 +27,9 @@ std::string unknown(std::string_view name) {
         known += known.empty() ? "" : ", ";
         known += entry.name;
     }
-    return fmt::format("tracer \"{}{}\" is not available: there are {}; JavaScript is not run",
-                       name.substr(0, SHOWN_MAX), name.size() > SHOWN_MAX ? "…" : "", known);
+    return fmt::format(
+        "tracer \"{}{}\" is not available: choose one of {}; JavaScript tracers are not supported",
+        name.substr(0, SHOWN_MAX), name.size() > SHOWN_MAX ? "…" : "", known);
 }
 
 }  // namespace

@@ -7,7 +7,7 @@
 namespace otento::txpool {
 namespace {
 
-std::string_view words(PoolError error) noexcept {
+std::string_view message_of(PoolError error) noexcept {
     switch (error) {
         case PoolError::already_known:
             return "already known";
@@ -16,9 +16,9 @@ std::string_view words(PoolError error) noexcept {
         case PoolError::replacement_underpriced:
             return "replacement transaction underpriced";
         case PoolError::replacement_early:
-            return "replacement transaction underpriced: where gas is free, a transaction can be "
-                   "replaced once it has waited for 10 seconds; it waits as long as an earlier "
-                   "nonce of its account is missing";
+            return "replacement transaction underpriced: on a chain with free gas, a transaction "
+                   "can be replaced only after it has waited in the pool for 10 seconds, for "
+                   "example because an earlier nonce is missing";
         case PoolError::oversized:
             return "oversized data";
         case PoolError::pool_full:
@@ -26,42 +26,44 @@ std::string_view words(PoolError error) noexcept {
         case PoolError::account_limit:
             return "account limit exceeded";
     }
-    return "transaction refused";
+    return "transaction rejected";
 }
 
-std::string words(const Closed& closed) {
+std::string message_of(const Closed& closed) {
     switch (closed.why) {
-        case Closed::Why::outside:
+        case Closed::Why::not_member:
             return closed.detail;
-        case Closed::Why::alone:
-            return "this node reaches no other member, and a transaction that only one machine has "
-                   "could be lost with it: send it to another node";
-        case Closed::Why::crowded:
-            return "too many transactions wait for another member to write them down: try again "
-                   "when the members reach each other";
+        case Closed::Why::no_peers:
+            return "this node reaches no other member, so it cannot store a second copy of the "
+                   "transaction: send it to another node";
+        case Closed::Why::copy_backlog:
+            return "too many transactions are waiting for another member to store a copy: retry "
+                   "when the members can reach each other";
         case Closed::Why::unwritable:
             return fmt::format(
-                "this node cannot write transactions down ({}): send it to another one",
+                "this node cannot write transactions to disk ({}): send the transaction to another "
+                "node",
                 closed.detail);
         case Closed::Why::unreadable:
-            return "this node cannot read its state just now: send it to another one";
+            return "this node cannot read its state at the moment: send the transaction to another "
+                   "node";
         case Closed::Why::shutting_down:
             return "the node is shutting down";
     }
-    return "the node takes no transactions";
+    return "the node is not accepting transactions";
 }
 
 }  // namespace
 
-std::string to_string(const Rejection& refusal) {
+std::string to_string(const Rejection& rejection) {
     return std::visit(
         Overloaded{
             [](types::TxDecodeError error) { return std::string(types::to_string(error)); },
             [](TxError error) { return std::string(execution::to_string(error)); },
-            [](PoolError error) { return std::string(words(error)); },
-            [](const Closed& closed) { return words(closed); },
+            [](PoolError error) { return std::string(message_of(error)); },
+            [](const Closed& closed) { return message_of(closed); },
         },
-        refusal);
+        rejection);
 }
 
 }  // namespace otento::txpool

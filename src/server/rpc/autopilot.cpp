@@ -1,5 +1,5 @@
-// otento_autopilot, otento_setAutopilot, otento_reportGone: what the ledger does about its members
-// by itself, and what it has to be told for that.
+// Implements otento_autopilot, otento_setAutopilot and otento_reportGone, which show and control
+// automatic membership management.
 #include <common/jsonrpc/decode.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/method.hpp>
@@ -11,7 +11,7 @@ using autopilot::Settings;
 using jsonrpc::Value;
 
 constexpr std::string_view NO_MEMBER =
-    "nobody pilots here: this node is no member of a cluster, or etcd orders its blocks";
+    "autopilot is not available: this node is not a cluster member, or etcd orders its blocks";
 
 void write_settings(Writer& out, const Settings& settings) {
     out.key("enabled").boolean(settings.enabled);
@@ -41,7 +41,7 @@ void write_record(Writer& out, const autopilot::Record& record, uint64_t now_ms)
 Result<void, Error> otento_autopilot(Context& context, const Params&, Writer& out) {
     const auto view = context.backend.autopilot();
     if (!view) {
-        return Err(server_error(std::string(NO_MEMBER)));
+        return Err(coded_error(error_codes::AUTOPILOT_UNAVAILABLE, std::string(NO_MEMBER)));
     }
     out.begin_object();
     write_settings(out, view->settings);
@@ -75,7 +75,7 @@ Result<void, Error> otento_autopilot(Context& context, const Params&, Writer& ou
     return {};
 }
 
-struct Wish {
+struct SettingsUpdate {
     std::optional<bool> enabled{};
     std::optional<uint64_t> voters_min{};
     std::optional<uint64_t> voters_max{};
@@ -83,14 +83,14 @@ struct Wish {
     std::optional<uint64_t> forget_after_seconds{};
 };
 
-Result<Wish, jsonrpc::Cause> decode_wish(Value value) {
+Result<SettingsUpdate, jsonrpc::Cause> decode_settings_update(Value value) {
     const std::string wanted =
         R"(want an object such as {"enabled": true, "minVoters": 3, "maxVoters": 5, )"
         R"("stableSeconds": 10, "forgetAfterSeconds": 0})";
     if (!value.is_object()) {
         return jsonrpc::cause(wanted);
     }
-    Wish out;
+    SettingsUpdate out;
     for (auto member = value.begin(); member != value.end(); ++member) {
         const std::string_view key = member.key();
         if (key == "enabled") {
@@ -106,21 +106,22 @@ Result<Wish, jsonrpc::Cause> decode_wish(Value value) {
         if (number == nullptr) {
             return jsonrpc::cause("unknown setting \"" + std::string(key) + "\": " + wanted);
         }
-        TRY(*number, jsonrpc::decode_number64(*member, std::string(key) + ": want a number"));
+        TRY(*number, jsonrpc::decode_number64(*member, std::string(key) + ": expected a number"));
     }
     return out;
 }
 
-Settings changed(Settings settings, const Wish& wish) {
-    constexpr uint64_t SECONDS_MAX = 10'000'000'000;  // Three hundred years.
-    settings.enabled = wish.enabled.value_or(settings.enabled);
-    settings.voters_min = wish.voters_min.value_or(settings.voters_min);
-    settings.voters_max = wish.voters_max.value_or(settings.voters_max);
-    if (wish.stable_seconds) {
-        settings.stable_ms = std::min(*wish.stable_seconds, SECONDS_MAX) * 1000;
+Settings changed(Settings settings, const SettingsUpdate& update) {
+    // About 300 years; prevents overflow in milliseconds.
+    constexpr uint64_t SECONDS_MAX = 10'000'000'000;
+    settings.enabled = update.enabled.value_or(settings.enabled);
+    settings.voters_min = update.voters_min.value_or(settings.voters_min);
+    settings.voters_max = update.voters_max.value_or(settings.voters_max);
+    if (update.stable_seconds) {
+        settings.stable_ms = std::min(*update.stable_seconds, SECONDS_MAX) * 1000;
     }
-    if (wish.forget_after_seconds) {
-        settings.forget_after_ms = std::min(*wish.forget_after_seconds, SECONDS_MAX) * 1000;
+    if (update.forget_after_seconds) {
+        settings.forget_after_ms = std::min(*update.forget_after_seconds, SECONDS_MAX) * 1000;
     }
     return settings;
 }
@@ -129,18 +130,20 @@ void change(Context& context, MembershipCall call, Reply reply, std::string resu
     context.backend.change_membership(
         std::move(call),
         [reply = std::move(reply), result = std::move(result)](const MembershipAnswer& answer) {
-            reply(answer.done ? Outcome(result) : Outcome(Err(server_error(answer.error))));
+            reply(answer.done ? Outcome(result) : Outcome(Err(membership_error(answer.error))));
         });
 }
 
 void otento_set_autopilot(Context& context, const Params& params, Reply reply) {
-    const auto wish = params.required(0, decode_wish);
+    const auto update = params.required(0, decode_settings_update);
     const auto view = context.backend.autopilot();
-    if (!wish || !view) {
-        reply(Err(!wish ? wish.error() : server_error(std::string(NO_MEMBER))));
+    if (!update || !view) {
+        reply(Err(!update
+                      ? update.error()
+                      : coded_error(error_codes::AUTOPILOT_UNAVAILABLE, std::string(NO_MEMBER))));
         return;
     }
-    const Settings settings = changed(view->settings, *wish);
+    const Settings settings = changed(view->settings, *update);
     Writer result;
     result.begin_object();
     write_settings(result, settings);
@@ -149,7 +152,7 @@ void otento_set_autopilot(Context& context, const Params& params, Reply reply) {
            std::move(reply), result.take());
 }
 
-void otento_report_gone(Context& context, const Params& params, Reply reply) {
+void otento_report_failed(Context& context, const Params& params, Reply reply) {
     const auto id = params.required(0, jsonrpc::decode_raft_id);
     if (!id) {
         reply(Err(id.error()));
@@ -163,15 +166,21 @@ void otento_report_gone(Context& context, const Params& params, Reply reply) {
 
 void add_autopilot_methods(std::vector<Method>& out) {
     out.push_back({.name = "otento_autopilot",
-                   .signature = "-> what the ledger sees of its members and does about them",
+                   .signature = "-> settings, member health and decisions",
+                   .summary = "Returns the autopilot's settings, its view of each member's health, "
+                              "and its next and recent membership decisions.",
                    .sync = otento_autopilot});
     out.push_back({.name = "otento_setAutopilot",
-                   .signature = "settings -> all settings, once the members have agreed",
+                   .signature = "settings -> all settings after the change",
+                   .summary = "Changes the given autopilot settings for the entire cluster and "
+                              "returns all settings once the change is committed.",
                    .async = otento_set_autopilot,
                    .changes_cluster = true});
     out.push_back({.name = "otento_reportGone",
-                   .signature = "raft ID -> true; that node and its disk have gone for good",
-                   .async = otento_report_gone,
+                   .signature = "raft ID -> true",
+                   .summary = "Reports that a member and its disk have failed permanently, so that "
+                              "the autopilot can replace it.",
+                   .async = otento_report_failed,
                    .changes_cluster = true});
 }
 

@@ -1,4 +1,4 @@
-// debug_getModifiedAccountsBy*: whose accounts some blocks have changed.
+// Implements debug_getModifiedAccountsBy*, which list the accounts that a range of blocks changed.
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
 #include <ledger/execution/block_executor.hpp>
@@ -10,10 +10,11 @@ namespace otento::rpc {
 namespace {
 
 using Answer = Result<void, Error>;
-/// By the hashes of their addresses: the order of geth, which walks the trie.
+/// Changed addresses, keyed by their hashes. This gives the same order as geth, which walks the
+/// state trie.
 using Changed = std::map<Hash, Address>;
 
-/// What a block changes, found out by running it again.
+/// Returns the state changes of a block by executing it again.
 Result<state::StateDiff, Error> diff_of(const chain::ChainView& view,
                                         const chain::ExecutedBlock& executed) {
     const types::Block& block = *executed.block;
@@ -33,12 +34,13 @@ Result<state::StateDiff, Error> diff_of(const chain::ChainView& view,
                                 block.ommers);
                         }));
     if (!outcome) {
-        return Err(server_error(fmt::format("block {} does not run again", block.header.number)));
+        return Err(server_error(fmt::format(
+            "block {} could not be executed again to find its changes", block.header.number)));
     }
     return std::move(outcome->diff);
 }
 
-/// The blocks `first` to `last`.
+/// Writes the addresses of the accounts changed by blocks `first` to `last`, inclusive.
 Answer write_changed(const Context& context, uint64_t first, uint64_t last, Writer& out) {
     Changed changed;
     for (uint64_t number = first; number <= last; ++number) {
@@ -67,7 +69,8 @@ Answer write_changed(const Context& context, uint64_t first, uint64_t last, Writ
     return {};
 }
 
-/// From the state after `start` to that after `end`; without an end, what block `start` changed.
+/// Writes the accounts that changed after block `start` up to and including block `end`. Without
+/// `end`, writes those that block `start` changed.
 Answer write_range(const Context& context, uint64_t start, std::optional<uint64_t> end,
                    Writer& out) {
     if (end && start >= *end) {
@@ -108,10 +111,14 @@ void add_modified_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "debug_getModifiedAccountsByNumber",
          .signature = "number, [endNumber] -> addresses",
+         .summary = "Lists the accounts changed by one block, or by the blocks after the first "
+                    "number up to and including the second.",
          .sync = debug_get_modified_accounts_by_number,
          .slow = true},
         {.name = "debug_getModifiedAccountsByHash",
          .signature = "blockHash, [endHash] -> addresses",
+         .summary = "Lists the accounts changed by one block, or by the blocks after the first "
+                    "hash up to and including the second.",
          .sync = debug_get_modified_accounts_by_hash,
          .slow = true},
     };

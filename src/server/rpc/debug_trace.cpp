@@ -1,4 +1,4 @@
-// debug_trace*: old transactions and calls, run once more under a tracer.
+// Implements the debug_trace* methods, which execute past transactions or new calls under a tracer.
 #include <common/base/hex.hpp>
 #include <ledger/tracing/replay.hpp>
 #include <server/rpc/call_scene.hpp>
@@ -35,22 +35,24 @@ Error no_trace(const tracing::Failure& failure, const Context& context) {
         case End::deadline:
             return timed_out();
         case End::too_large:
-            return {.code = jsonrpc::LIMIT_EXCEEDED,
-                    .message = fmt::format(
-                        "the trace is larger than {} bytes, which is the limit: ask for less, with "
-                        "\"disableStack\", \"limit\", or a tracer such as callTracer",
-                        context.options.trace_bytes_max)};
+            return coded_error(
+                error_codes::TRACE_TOO_LARGE,
+                fmt::format("the trace is larger than the limit of {} bytes: reduce it with "
+                            "\"disableStack\", \"limit\", or a tracer such as callTracer",
+                            context.options.trace_bytes_max),
+                jsonrpc::LIMIT_EXCEEDED);
         case End::abandoned:
             return server_error("the client closed the connection");
     }
-    return server_error(fmt::format("tracing failed: {}", execution::to_string(failure.refusal)));
+    return server_error(fmt::format("tracing failed: {}", execution::to_string(failure.rejection)));
 }
 
 Answer finish(const Traced& traced, const Context& context) {
     return traced ? Answer{} : Answer{Err(no_trace(traced.error(), context))};
 }
 
-/// What `use(replay)` comes to on the state before a block.
+/// Calls `use` with a Replay that starts from the state before `block`, and converts any failure to
+/// a JSON-RPC error.
 template <typename Use>
 Answer replay(const Context& context, const PastBlock& block, tracing::Guard& guard, Use&& use) {
     TRY(const auto traced,
@@ -105,14 +107,15 @@ Error block_not_found(const BlockParam& param) {
                             : fmt::format("block #{} not found", param.number));
 }
 
-Error pending_refused() {
+Error pending_unsupported() {
     return server_error("tracing on top of pending is not supported");
 }
 
-/// Never null.
+/// Returns the block to trace, which is never null. Fails for the pending block or an unknown
+/// block.
 Result<BlockPtr, Error> traced_block(const Context& context, const BlockParam& param) {
     if (param.tag == BlockParam::Tag::pending) {
-        return Err(pending_refused());
+        return Err(pending_unsupported());
     }
     TRY(auto block, find_block(*context.view, param));
     if (block == nullptr) {
@@ -135,7 +138,7 @@ Answer debug_trace_block_by_hash(Context& context, const Params& params, Writer&
     return trace_block(context, past(*block), config, out);
 }
 
-/// A block that need not be in the chain; its parent must.
+/// Traces an RLP-encoded block. The block need not be in the chain, but its parent must be.
 Answer debug_trace_block(Context& context, const Params& params, Writer& out) {
     TRY(auto encoded, params.required(0, jsonrpc::decode_data));
     TRY(const auto config, trace_config(params, 1));
@@ -164,7 +167,7 @@ Answer debug_trace_call(Context& context, const Params& params, Writer& out) {
     TRY(const auto param, params.required(1, jsonrpc::decode_block));
     TRY(const auto config, call_trace_config(params, 2));
     if (param.tag == BlockParam::Tag::pending) {
-        return Err(pending_refused());
+        return Err(pending_unsupported());
     }
     TRY(const auto scene, make_scene(context, param, config.state, config.block));
     const uint64_t gas = call_gas(context, call.gas);
@@ -200,22 +203,31 @@ void add_trace_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "debug_traceTransaction",
          .signature = "transactionHash, [config] -> trace",
+         .summary = "Executes a past transaction again and returns its trace.",
          .sync = debug_trace_transaction,
          .slow = true},
         {.name = "debug_traceBlockByNumber",
          .signature = "block, [config] -> trace of each transaction",
+         .summary = "Executes the block with the given number again and returns a trace of each "
+                    "transaction.",
          .sync = debug_trace_block_by_number,
          .slow = true},
         {.name = "debug_traceBlockByHash",
          .signature = "blockHash, [config] -> trace of each transaction",
+         .summary = "Executes the block with the given hash again and returns a trace of each "
+                    "transaction.",
          .sync = debug_trace_block_by_hash,
          .slow = true},
         {.name = "debug_traceBlock",
          .signature = "RLP, [config] -> trace of each transaction",
+         .summary = "Executes an RLP-encoded block on its parent's state and returns a trace of "
+                    "each transaction.",
          .sync = debug_trace_block,
          .slow = true},
         {.name = "debug_traceCall",
          .signature = "call, block, [config] -> trace",
+         .summary =
+             "Executes a call on the state of a block, without changing it, and returns its trace.",
          .sync = debug_trace_call,
          .slow = true},
     };

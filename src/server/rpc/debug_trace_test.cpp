@@ -1,5 +1,5 @@
-// debug_trace* on our own rules: parameters, limits and errors. What the tracers say is compared
-// with geth's answers in tracer_vectors_test.cpp.
+// Tests the parameters, limits and errors of debug_trace* on an Otento chain.
+// tracer_vectors_test.cpp compares the tracers' output with geth's.
 #include <server/rpc/testing/fixture.hpp>
 
 #include <gtest/gtest.h>
@@ -10,7 +10,7 @@ namespace {
 using testing::member;
 using testing::quoted;
 
-/// A string's own characters.
+/// Returns the string member `key` of `json`, without quotes.
 std::string text_member(const std::string& json, std::string_view key) {
     std::string out = member(json, key);
     std::erase(out, '"');
@@ -75,7 +75,7 @@ TEST_F(DebugTraceTest, a_call_is_traced_on_the_state_that_is_asked_for) {
     EXPECT_EQ(traced("\"pending\"", ""), "error -32000 tracing on top of pending is not supported");
 }
 
-TEST_F(DebugTraceTest, what_cannot_be_traced_is_refused_with_the_cause) {
+TEST_F(DebugTraceTest, untraceable_requests_are_rejected_with_the_cause) {
     const std::string unknown = quoted(Hash{{1}});
     EXPECT_EQ(call("debug_traceTransaction", "[" + unknown + "]"),
               "error -32000 transaction not found");
@@ -84,14 +84,16 @@ TEST_F(DebugTraceTest, what_cannot_be_traced_is_refused_with_the_cause) {
               "error -32000 genesis is not traceable");
     const std::string script =
         call("debug_traceTransaction", "[" + hash(0) + R"(,{"tracer":"{data: [], fault: ..."}])");
-    EXPECT_NE(script.find("JavaScript is not run"), std::string::npos) << script;
+    EXPECT_NE(script.find("JavaScript tracers are not supported"), std::string::npos) << script;
     EXPECT_NE(script.find("callTracer"), std::string::npos) << "what there is instead";
 }
 
-TEST_F(DebugTraceTest, the_size_of_an_answer_is_limited) {
+TEST_F(DebugTraceTest, the_size_of_a_response_is_limited) {
     serve({.trace_bytes_max = 300});
     const std::string answer = call("debug_traceTransaction", "[" + hash(0) + "]");
-    EXPECT_TRUE(answer.starts_with("error -32005 the trace is larger than 300 bytes")) << answer;
+    EXPECT_TRUE(answer.starts_with("error -32005 the trace is larger than the limit of 300 bytes"))
+        << answer;
+    EXPECT_EQ(last_error_code, "TRACE_TOO_LARGE");
     EXPECT_EQ(member(call("debug_traceTransaction", "[" + hash(0) + R"(,{"limit":1}])"), "failed"),
               "false");
 }

@@ -1,4 +1,5 @@
-// The OpenRPC document against the table of methods, and the table against what methods do.
+// Checks the OpenRPC document against the method table, and the table against the methods'
+// behaviour.
 #include <server/rpc/testing/fixture.hpp>
 
 #include <gtest/gtest.h>
@@ -34,6 +35,20 @@ TEST_F(DiscoverTest, the_document_lists_what_is_served) {
     EXPECT_EQ(listed, expected);
 }
 
+TEST_F(DiscoverTest, every_method_has_a_summary_of_one_sentence) {
+    const auto document = jsonrpc::parse(call("rpc.discover"));
+    ASSERT_TRUE(document);
+    const auto methods = *document->root().find("methods");
+    for (const auto method : methods) {
+        const std::string name(method.find("name")->text());
+        const std::string summary(method.find("summary")->text());
+        ASSERT_FALSE(summary.empty()) << name;
+        EXPECT_TRUE(summary.front() >= 'A' && summary.front() <= 'Z') << name;
+        EXPECT_TRUE(summary.ends_with('.')) << name;
+        EXPECT_EQ(summary.find(". "), std::string::npos) << name;
+    }
+}
+
 TEST_F(DiscoverTest, modules_that_are_off_are_not_listed) {
     restart({.modules = {"net"}});
     const std::string document = call("rpc.discover");
@@ -58,8 +73,9 @@ TEST_F(DiscoverTest, parameters_have_names_and_kinds) {
     ADD_FAILURE() << "eth_getStorageAt is not listed";
 }
 
-/// Whoever writes a method writes its signature beside it; this tells when the two differ.
-TEST_F(DiscoverTest, methods_want_what_their_signatures_say) {
+/// Signatures are written by hand, so this test checks that each one matches the parameters that
+/// its method accepts.
+TEST_F(DiscoverTest, methods_accept_the_parameters_in_their_signatures) {
     const auto document = jsonrpc::parse(call("rpc.discover"));
     ASSERT_TRUE(document);
     const auto methods = *document->root().find("methods");
@@ -71,7 +87,7 @@ TEST_F(DiscoverTest, methods_want_what_their_signatures_say) {
         const std::string answer = call(name);
         if (answer.starts_with("error -32004 ") ||
             answer == "error -32601 notifications not supported") {
-            continue;  // Whatever it is asked.
+            continue;  // These methods fail regardless of their parameters.
         }
         EXPECT_EQ(answer == "error -32602 missing value for required argument 0", wants_one)
             << name << ": " << answer;

@@ -19,8 +19,14 @@ using jsonrpc::Request;
 namespace {
 
 // These tell of the dispatcher itself.
-constexpr Method MODULES_METHOD = {.name = "rpc_modules", .signature = "-> modules with methods"};
-constexpr Method DISCOVER_METHOD = {.name = "rpc.discover", .signature = "-> this document"};
+constexpr Method MODULES_METHOD = {
+    .name = "rpc_modules",
+    .signature = "-> enabled namespaces and their versions",
+    .summary = "Lists the JSON-RPC namespaces that this endpoint serves."};
+constexpr Method DISCOVER_METHOD = {
+    .name = "rpc.discover",
+    .signature = "-> OpenRPC document",
+    .summary = "Returns an OpenRPC document that describes the methods of this endpoint."};
 
 Error method_not_found(std::string_view name) {
     return {.code = jsonrpc::METHOD_NOT_FOUND,
@@ -151,7 +157,7 @@ class Run : public std::enable_shared_from_this<Run> {
         }
         if (dispatcher_.options_.refusal) {
             if (std::string reason = dispatcher_.options_.refusal(); !reason.empty()) {
-                return Error{.code = jsonrpc::SERVER_ERROR, .message = std::move(reason)};
+                return coded_error(error_codes::NODE_NOT_SERVING, std::move(reason));
             }
         }
         if (bytes_.load(std::memory_order_relaxed) > dispatcher_.options_.batch_bytes_max) {

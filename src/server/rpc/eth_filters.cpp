@@ -1,4 +1,4 @@
-// eth_newFilter and its kin, for clients that poll.
+// Implements eth_newFilter and the related methods for clients that poll.
 #include <server/rpc/errors.hpp>
 #include <server/rpc/filters.hpp>
 #include <server/rpc/log_filter.hpp>
@@ -88,7 +88,7 @@ Result<uint64_t, Error> write_changes(const Context& context, const Filter& filt
         case Filter::Kind::logs:
             return write_new_logs(context, filter, out);
         case Filter::Kind::blocks:
-            context.confirmations.head_asked();
+            context.confirmations.on_head_request();
             return write_new_blocks(context, filter, out);
         case Filter::Kind::pending_transactions:
             break;
@@ -96,7 +96,8 @@ Result<uint64_t, Error> write_changes(const Context& context, const Filter& filt
     return write_arrivals(context, filter, out);
 }
 
-/// What could not be shown stays new: the place moves on only with an answer.
+/// Returns what is new since the filter's last poll. The filter's position advances only on
+/// success, so a failed poll loses nothing.
 Answer eth_get_filter_changes(Context& context, const Params& params, Writer& out) {
     TRY(const auto id, params.required(0, jsonrpc::decode_text));
     const auto filter = context.filters.find(id);
@@ -128,21 +129,35 @@ Answer eth_uninstall_filter(Context& context, const Params& params, Writer& out)
 
 void add_filter_methods(std::vector<Method>& out) {
     const Method methods[] = {
-        {.name = "eth_newFilter", .signature = "filter -> id", .sync = eth_new_filter},
-        {.name = "eth_newBlockFilter", .signature = "-> id", .sync = eth_new_block_filter},
+        {.name = "eth_newFilter",
+         .signature = "filter -> id",
+         .summary = "Creates a filter for new logs, to be polled with eth_getFilterChanges, and "
+                    "returns its ID.",
+         .sync = eth_new_filter},
+        {.name = "eth_newBlockFilter",
+         .signature = "-> id",
+         .summary = "Creates a filter for new blocks, to be polled with eth_getFilterChanges, and "
+                    "returns its ID.",
+         .sync = eth_new_block_filter},
         {.name = "eth_newPendingTransactionFilter",
          .signature = "[full] -> id",
+         .summary = "Creates a filter for transactions that enter this node's pool, to be polled "
+                    "with eth_getFilterChanges, and returns its ID.",
          .sync = eth_new_pending_transaction_filter},
         {.name = "eth_getFilterChanges",
-         .signature = "id -> what is new since the last time",
+         .signature = "id -> new logs, block hashes or transactions",
+         .summary = "Returns the logs, blocks or transactions that a filter has matched since it "
+                    "was last polled.",
          .sync = eth_get_filter_changes,
          .slow = true},
         {.name = "eth_getFilterLogs",
          .signature = "id -> logs",
+         .summary = "Returns all logs that match a log filter in its block range.",
          .sync = eth_get_filter_logs,
          .slow = true},
         {.name = "eth_uninstallFilter",
-         .signature = "id -> whether there was one",
+         .signature = "id -> whether the filter existed",
+         .summary = "Removes a filter and returns whether it existed.",
          .sync = eth_uninstall_filter},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));

@@ -20,14 +20,14 @@ void eth_send_raw_transaction(Context& context, const Params& params, Reply repl
 }
 
 Result<uint64_t, jsonrpc::Cause> decode_milliseconds(jsonrpc::Value value) {
-    return jsonrpc::decode_number64(value, "want a number of milliseconds");
+    return jsonrpc::decode_number64(value, "expected a number of milliseconds");
 }
 
 Error not_in_time(const Hash& hash) {
     return {.code = jsonrpc::SYNC_TIMEOUT,
             .message =
-                "The transaction was added to the transaction pool but wasn't processed in "
-                "time: ask for its receipt later; otento_whyPending tells what it waits for",
+                "The transaction was added to the transaction pool but wasn't processed in time: "
+                "request its receipt later, or call otento_whyPending to see why it is pending",
             .data = '"' + to_hex0x(hash) + '"'};
 }
 
@@ -81,9 +81,12 @@ void add_send_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "eth_sendRawTransaction",
          .signature = "data -> transaction hash",
+         .summary = "Submits a signed transaction and returns its hash once it is stored durably.",
          .async = eth_send_raw_transaction},
         {.name = "eth_sendRawTransactionSync",
-         .signature = "data, [milliseconds] -> receipt; error 4 with the hash if it takes longer",
+         .signature = "data, [milliseconds] -> receipt",
+         .summary = "Submits a signed transaction and returns its receipt once it is in a block, "
+                    "or error 4 with its hash after the timeout (EIP-7966).",
          .async = eth_send_raw_transaction_sync},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));

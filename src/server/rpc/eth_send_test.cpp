@@ -1,4 +1,4 @@
-// eth_sendRawTransactionSync: EIP-7966 with geth's codes.
+// Tests eth_sendRawTransactionSync (EIP-7966), which uses geth's error codes.
 #include <common/base/hex.hpp>
 #include <server/rpc/testing/fixture.hpp>
 
@@ -13,7 +13,7 @@ using testing::transfer;
 class SendSyncTest : public testing::RpcTest {
   protected:
     SendSyncTest() { restart({}); }
-    /// The answer is in `answer` once there is one.
+    /// Sends the transaction. The response is stored in `answer` when it arrives.
     void send(const std::string& timeout = "") {
         const std::string raw = to_hex0x(types::encode_transaction(tx));
         dispatcher->handle(
@@ -29,7 +29,7 @@ class SendSyncTest : public testing::RpcTest {
     std::string answer;
 };
 
-TEST_F(SendSyncTest, answers_with_the_receipt_when_a_block_has_it) {
+TEST_F(SendSyncTest, returns_the_receipt_when_a_block_has_the_transaction) {
     send();
     EXPECT_EQ(answer, "");
     ASSERT_EQ(backend.awaited.size(), 1u);
@@ -49,7 +49,7 @@ TEST_F(SendSyncTest, ends_with_error_4_and_the_hash) {
     EXPECT_EQ(member(error, "data"), '"' + to_hex0x(types::transaction_hash(tx)) + '"');
 }
 
-TEST_F(SendSyncTest, waits_for_20_seconds_or_as_told_but_never_over_a_minute) {
+TEST_F(SendSyncTest, waits_20_seconds_or_as_requested_up_to_a_minute) {
     send();
     EXPECT_EQ(patience_ms(), 20'000u);
     send(",0");
@@ -61,7 +61,8 @@ TEST_F(SendSyncTest, waits_for_20_seconds_or_as_told_but_never_over_a_minute) {
     send(",600000");
     EXPECT_EQ(patience_ms(), 60'000u);
     send(",true");
-    EXPECT_NE(answer.find("invalid argument 1: want a number of milliseconds"), std::string::npos);
+    EXPECT_NE(answer.find("invalid argument 1: expected a number of milliseconds"),
+              std::string::npos);
 }
 
 TEST_F(SendSyncTest, a_second_call_waits_for_the_same_transaction) {
@@ -71,7 +72,7 @@ TEST_F(SendSyncTest, a_second_call_waits_for_the_same_transaction) {
     EXPECT_EQ(backend.awaited.size(), 1u);
 }
 
-TEST_F(SendSyncTest, a_refused_transaction_is_not_waited_for) {
+TEST_F(SendSyncTest, a_rejected_transaction_is_not_waited_for) {
     backend.refusal = "nonce too low";
     send();
     EXPECT_NE(answer.find(R"("code":-32000,"message":"nonce too low")"), std::string::npos);

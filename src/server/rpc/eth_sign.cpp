@@ -85,7 +85,7 @@ Result<types::Transaction, Error> find_described(const Context& context,
         }
     }
     return Err(
-        server_error("transaction not found: none in the pool has this sender, nonce, "
+        server_error("transaction not found: no transaction in the pool has this sender, nonce, "
                      "recipient, value and data"));
 }
 
@@ -123,30 +123,41 @@ void add_sign_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "eth_accounts",
          .signature = "-> accounts of this node",
+         .summary = "Lists the accounts in this node's keystore.",
          .sync = list_accounts,
          .slow = true},
         {.name = "eth_sign",
          .signature = "address, data -> signature of a message",
+         .summary = "Signs a message (EIP-191) with an unlocked account of this node.",
          .sync = eth_sign,
          .slow = true},
         {.name = "eth_signTransaction",
-         .signature = "transaction -> its bytes, signed",
+         .signature = "transaction -> signed transaction",
+         .summary = "Signs a transaction with an unlocked account of this node and returns it "
+                    "without submitting it.",
          .sync = eth_sign_transaction,
          .slow = true},
         {.name = "eth_sendTransaction",
          .signature = "transaction -> transaction hash",
+         .summary = "Signs a transaction with an unlocked account of this node, submits it and "
+                    "returns its hash.",
          .async = eth_send_transaction,
          .slow = true},
         {.name = "eth_fillTransaction",
-         .signature = "transaction -> its bytes with nonce, gas and price, not signed",
+         .signature = "transaction -> unsigned transaction with nonce, gas and price",
+         .summary = "Fills in a transaction's missing nonce, gas limit and price, and returns it "
+                    "unsigned.",
          .sync = eth_fill_transaction,
          .slow = true},
         {.name = "eth_pendingTransactions",
          .signature = "-> transactions in the pool from accounts of this node",
+         .summary = "Lists the transactions in the pool that were sent from this node's accounts.",
          .sync = eth_pending_transactions,
          .slow = true},
         {.name = "eth_resend",
-         .signature = "transaction, [gasPrice], [gas] -> hash of what takes its place",
+         .signature = "transaction, [gasPrice], [gas] -> hash of the replacement",
+         .summary = "Replaces a pooled transaction from one of this node's accounts with one that "
+                    "has a new gas price or gas limit.",
          .async = eth_resend,
          .slow = true},
     };

@@ -1,5 +1,5 @@
-// eth_simulateV1 and eth_getProof on our own rules. What the standard's chains answer is compared
-// in round_trip_test.cpp.
+// Tests eth_simulateV1 and eth_getProof on an Otento chain. round_trip_test.cpp compares the
+// responses for the standard's test chains.
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
 #include <ledger/state/record.hpp>
@@ -20,7 +20,7 @@ class SimulateTest : public testing::RpcTest {
     std::string simulate(const std::string& blocks, const std::string& more = "") {
         return call("eth_simulateV1", "[{\"blockStateCalls\":[" + blocks + "]" + more + "}]");
     }
-    /// Element `index` of a JSON array.
+    /// Returns element `index` of a JSON array.
     static std::string element(const std::string& json, size_t index) {
         const auto document = jsonrpc::parse(json);
         EXPECT_TRUE(document && document->root().is_array()) << json;
@@ -54,7 +54,7 @@ TEST_F(SimulateTest, blocks_follow_on_the_head_and_on_each_other) {
     EXPECT_EQ(element(blocks, 3), "absent");
 }
 
-TEST_F(SimulateTest, blocks_carry_the_time_that_this_node_tells) {
+TEST_F(SimulateTest, blocks_use_this_nodes_time_unit) {
     backend.nanos = 5;
     const std::string first = element(simulate("{}"), 0);
     EXPECT_EQ(member(first, "timestampNanos"), "\"0x5\"");
@@ -244,7 +244,7 @@ TEST_F(ProofTest, of_absent_accounts_show_that_they_are_absent) {
     EXPECT_EQ(member(text, "storageProof"), R"([{"key":"0x0","value":"0x0","proof":[]}])");
 }
 
-TEST_F(ProofTest, refusals_say_why) {
+TEST_F(ProofTest, errors_give_the_reason) {
     const std::string reader = quoted(testing::READER);
     EXPECT_EQ(call("eth_getProof", "[" + reader + "]"),
               "error -32602 missing value for required argument 1");

@@ -38,7 +38,7 @@ void notice_comparison(Context& context, const Address& address, uint64_t number
         now ? now->state.account(address)
             : Result<std::optional<state::Account>, chain::ReadFault>(std::nullopt);
     if (account && *account && (*account)->nonce != nonce) {
-        context.confirmations.depth_asked(head);
+        context.confirmations.on_history_request(head);
     }
 }
 
@@ -232,22 +232,34 @@ Answer eth_get_proof(Context& context, const Params& params, Writer& out) {
 
 void add_state_methods(std::vector<Method>& out) {
     const Method methods[] = {
-        {.name = "eth_getBalance", .signature = "address, [block] -> wei", .sync = eth_get_balance},
+        {.name = "eth_getBalance",
+         .signature = "address, [block] -> wei",
+         .summary = "Returns an account's balance in wei.",
+         .sync = eth_get_balance},
         {.name = "eth_getTransactionCount",
          .signature = "address, [block] -> next nonce",
+         .summary = "Returns the nonce that an account's next transaction must have.",
          .sync = eth_get_transaction_count},
-        {.name = "eth_getCode", .signature = "address, [block] -> code", .sync = eth_get_code},
+        {.name = "eth_getCode",
+         .signature = "address, [block] -> code",
+         .summary = "Returns the contract code at an address.",
+         .sync = eth_get_code},
         {.name = "eth_getStorageAt",
          .signature = "address, slot, [block] -> 32 bytes",
+         .summary = "Returns the value of one storage slot of a contract.",
          .sync = eth_get_storage_at},
         {.name = "eth_getStorageValues",
          .signature = "slotsByAddress, [block] -> values by address",
+         .summary = "Returns the values of several storage slots of several contracts.",
          .sync = eth_get_storage_values},
         {.name = "eth_storageRoot",
          .signature = "address, [block] -> root of its storage trie",
+         .summary = "Returns the root hash of an account's storage trie.",
          .sync = eth_storage_root},
         {.name = "eth_getProof",
-         .signature = "address, slots, [block] -> account with the trie nodes that prove it",
+         .signature = "address, slots, [block] -> account with Merkle proofs",
+         .summary = "Returns an account and some of its storage slots with their Merkle proofs "
+                    "(EIP-1186).",
          .sync = eth_get_proof,
          .slow = true},
     };

@@ -7,14 +7,14 @@
 namespace otento::rpc {
 namespace {
 
-constexpr uint64_t PATIENCE_MS = 5'000;
+constexpr uint64_t CATCH_UP_TIMEOUT_MS = 5'000;
 
 Result<void, std::string> take(Freshness& out, std::string_view name, std::string_view value) {
     if (name == "min-block" || name == "minBlock") {
         const char* const end = value.data() + value.size();
         const auto [rest, problem] = std::from_chars(value.data(), end, out.min_block);
         if (problem != std::errc() || rest != end) {
-            return Err(fmt::format("{}: not the number of a block\n", name));
+            return Err(fmt::format("{}: must be a block number\n", name));
         }
     } else if (name == "fresh") {
         if (value != "true" && value != "false" && value != "1" && value != "0") {
@@ -50,17 +50,18 @@ void await_freshness(Backend& backend, const Freshness& wanted,
         done({});
         return;
     }
-    // A block that some member has shown to a client is committed: whoever has everything has it.
-    backend.catch_up(PATIENCE_MS, [&backend, wanted, done = std::move(done)](bool fresh) {
+    // Any block that a client has seen on another member is committed, so catching up with the
+    // commit index is enough to get it.
+    backend.catch_up(CATCH_UP_TIMEOUT_MS, [&backend, wanted, done = std::move(done)](bool fresh) {
         const uint64_t head = backend.view()->head_number();
         if (!fresh) {
             done(
-                fmt::format("this node could not catch up with the cluster within {} s, it has "
-                            "block {}: ask another one",
-                            PATIENCE_MS / 1000, head));
+                fmt::format("this node could not catch up with the cluster within {} s and is at "
+                            "block {}: send the request to another node",
+                            CATCH_UP_TIMEOUT_MS / 1000, head));
         } else if (head < wanted.min_block) {
-            done(fmt::format("there is no block {} yet, the newest one is {}", wanted.min_block,
-                             head));
+            done(fmt::format("block {} does not exist yet; the newest block is {}",
+                             wanted.min_block, head));
         } else {
             done({});
         }

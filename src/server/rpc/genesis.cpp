@@ -1,5 +1,5 @@
-// otento_genesis: the genesis document that this node was made with, for those who make another one
-// of the same ledger.
+// Implements otento_genesis, which returns this node's genesis file so that another node of the
+// same chain can be initialised.
 #include <common/text/text_file.hpp>
 #include <ledger/config/datadir.hpp>
 #include <server/rpc/errors.hpp>
@@ -10,12 +10,13 @@
 namespace otento::rpc {
 namespace {
 
-/// A document may have millions of accounts.
-constexpr size_t PIECE_BYTES = size_t{4} << 20;
+/// Maximum number of bytes per response. A genesis file can hold millions of accounts, so it is
+/// returned in chunks.
+constexpr size_t CHUNK_BYTES = size_t{4} << 20;
 constexpr size_t DOCUMENT_BYTES_MAX = size_t{1} << 30;
 
 Result<uint64_t, jsonrpc::Cause> decode_offset(jsonrpc::Value value) {
-    return jsonrpc::decode_number64(value, "want a number of bytes");
+    return jsonrpc::decode_number64(value, "expected an offset in bytes");
 }
 
 Result<void, Error> otento_genesis(Context& context, const Params& params, Writer& out) {
@@ -23,14 +24,15 @@ Result<void, Error> otento_genesis(Context& context, const Params& params, Write
     const config::Datadir datadir{.root = context.backend.node_info().datadir};
     const auto document = text::read_file_bytes(datadir.genesis(), DOCUMENT_BYTES_MAX);
     if (!document) {
-        return Err(server_error(
-            "this node has no genesis document in its data directory: it was started with "
-            "--genesis, and 'otento init' has never been run"));
+        return Err(
+            coded_error(error_codes::GENESIS_FILE_MISSING,
+                        "this node has no genesis file in its data directory: it was started with "
+                        "--genesis and was never initialised with 'otento init'"));
     }
     const size_t offset = std::min<uint64_t>(given.value_or(0), document->size());
     out.begin_object();
     out.key("size").number(document->size());
-    out.key("data").data(bytes_of(std::string_view(*document).substr(offset, PIECE_BYTES)));
+    out.key("data").data(bytes_of(std::string_view(*document).substr(offset, CHUNK_BYTES)));
     out.end_object();
     return {};
 }
@@ -39,7 +41,9 @@ Result<void, Error> otento_genesis(Context& context, const Params& params, Write
 
 void add_genesis_methods(std::vector<Method>& out) {
     out.push_back({.name = "otento_genesis",
-                   .signature = "[offset] -> {size, data}: the genesis document, 4 MiB at a time",
+                   .signature = "[offset] -> {size, data}",
+                   .summary = "Returns the size of this node's genesis file and up to 4 MiB of it, "
+                              "starting at the given byte offset.",
                    .sync = otento_genesis,
                    .slow = true});
 }

@@ -1,4 +1,4 @@
-// otento_members: who belongs to the cluster, and what changes there.
+// Implements otento_members, which lists the cluster's members and can wait for them to change.
 #include <common/jsonrpc/decode.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/member_waits.hpp>
@@ -7,28 +7,28 @@
 namespace otento::rpc {
 namespace {
 
-struct Wanted {
+struct MembersRequest {
     std::string after;
     uint64_t wait_ms = 0;
 };
 
-Result<Wanted, jsonrpc::Cause> decode_wanted(jsonrpc::Value value) {
+Result<MembersRequest, jsonrpc::Cause> decode_members_request(jsonrpc::Value value) {
     if (!value.is_object()) {
         return Err(
-            jsonrpc::Cause{"want an object such as {\"after\": REVISION, \"waitMs\": 20000}"});
+            jsonrpc::Cause{"expected an object such as {\"after\": REVISION, \"waitMs\": 20000}"});
     }
-    Wanted out;
+    MembersRequest out;
     if (const auto after = value.find("after"); after && !after->is_null()) {
         TRY(out.after, jsonrpc::decode_text(*after));
     }
     if (const auto wait = value.find("waitMs"); wait && !wait->is_null()) {
-        TRY(out.wait_ms, jsonrpc::decode_number64(*wait, "want milliseconds"));
+        TRY(out.wait_ms, jsonrpc::decode_number64(*wait, "expected a number of milliseconds"));
     }
     return out;
 }
 
 void otento_members(Context& context, const Params& params, Reply reply) {
-    const auto wanted = params.optional(0, decode_wanted);
+    const auto wanted = params.optional(0, decode_members_request);
     if (!wanted) {
         reply(Err(wanted.error()));
         return;
@@ -36,7 +36,7 @@ void otento_members(Context& context, const Params& params, Reply reply) {
     const auto answer = [reply = std::move(reply)](const MemberView& view) {
         reply("{\"revision\":\"" + view.revision + "\",\"members\":" + view.members + "}");
     };
-    const Wanted how = wanted->value_or(Wanted{});
+    const MembersRequest how = wanted->value_or(MembersRequest{});
     if (how.after.empty()) {
         answer(view_members(context.backend));
         return;
@@ -44,7 +44,8 @@ void otento_members(Context& context, const Params& params, Reply reply) {
     const uint64_t wait_ms = std::min(how.wait_ms == 0 ? WAIT_MS_MAX : how.wait_ms, WAIT_MS_MAX);
     const uint64_t deadline_ns = context.clock.monotonic_ns() + wait_ms * 1'000'000;
     if (!context.member_waits.add(how.after, deadline_ns, answer)) {
-        answer(view_members(context.backend));  // Too many wait: this one has to ask again.
+        // Too many clients are waiting, so this one must poll again.
+        answer(view_members(context.backend));
     }
 }
 
@@ -52,8 +53,10 @@ void otento_members(Context& context, const Params& params, Reply reply) {
 
 void add_member_methods(std::vector<Method>& out) {
     out.push_back({.name = "otento_members",
-                   .signature = "[change] -> revision and members; {after: revision, waitMs} waits "
-                                "until they are others",
+                   .signature = "[change] -> revision and members",
+                   .summary =
+                       "Returns the cluster's members and a revision; given {after: revision, "
+                       "waitMs}, it first waits up to 25 seconds for them to change.",
                    .async = otento_members});
 }
 

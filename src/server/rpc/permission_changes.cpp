@@ -1,6 +1,7 @@
-// quorumPermission_*: what changes organisations, roles, accounts and nodes
-// (docs/reference/permission-contracts.md#rpc-methods). Each is a transaction to the contracts,
-// signed by an account of this node, and is answered once a block has it, with what came of it.
+// Implements the quorumPermission_* methods that change organisations, roles, accounts and nodes
+// (docs/reference/permission-contracts.md#rpc-methods). Each sends a transaction to the permission
+// contracts, signed by one of this node's accounts, and returns the outcome once the transaction is
+// in a block.
 #include <common/base/hex.hpp>
 #include <ledger/config/enode.hpp>
 #include <ledger/permission/call_data.hpp>
@@ -23,71 +24,93 @@ enum class ParameterKind : char {
     node = 'n',
     address = 'a',
     number = 'u',
-    truth = 'b',
+    boolean = 'b',
 };
 
 struct Change {
     std::string_view method;
     std::string_view signature;
-    std::string_view function;  ///< Of the contract.
-    std::string_view kinds;     ///< Of the parameters, by ParameterKind.
-    bool swapped = false;       ///< The contract takes the second one first.
-    bool of_known = false;      ///< The account, which comes first, must have a role.
+    std::string_view summary;
+    std::string_view function;  ///< Name of the contract function to call.
+    std::string_view kinds;     ///< One ParameterKind character for each RPC parameter.
+    /// If true, the contract takes the first two parameters in reverse order.
+    bool swapped = false;
+    /// If true, the first parameter is an account that must already have a role.
+    bool needs_known_account = false;
 };
 
-/// GoQuorum's. An estimate would be too low: what votes write depends on the time of their block.
+/// GoQuorum's gas limit for permission transactions. An estimate could be too low, because what a
+/// vote writes depends on its block's timestamp.
 constexpr uint64_t DEFAULT_GAS = 4'712'384;
 constexpr char DONE[] = "\"Action completed successfully\"";
 
 constexpr Change CHANGES[] = {
-    {"quorumPermission_addOrg", "organisation, enode, account, [sender] -> done", "addOrg", "tna"},
-    {"quorumPermission_approveOrg", "organisation, enode, account, [sender] -> done", "approveOrg",
-     "tna"},
+    {"quorumPermission_addOrg", "organisation, enode, account, [sender] -> done",
+     "Proposes a new organisation with its first node and administrator account.", "addOrg", "tna"},
+    {"quorumPermission_approveOrg", "organisation, enode, account, [sender] -> done",
+     "Votes, as a network administrator, to approve a proposed organisation.", "approveOrg", "tna"},
     {"quorumPermission_updateOrgStatus", "organisation, action, [sender] -> done",
+     "Proposes to suspend an organisation (action 1) or to reactivate it (action 2).",
      "updateOrgStatus", "tu"},
     {"quorumPermission_approveOrgStatus", "organisation, action, [sender] -> done",
+     "Votes, as a network administrator, to approve a proposed suspension or reactivation of an "
+     "organisation.",
      "approveOrgStatus", "tu"},
     {"quorumPermission_assignAdminRole", "organisation, account, role, [sender] -> done",
+     "Proposes to make an account a network administrator or the administrator of an organisation.",
      "assignAdminRole", "tat"},
     {"quorumPermission_approveAdminRole", "organisation, account, [sender] -> done",
-     "approveAdminRole", "ta"},
+     "Votes, as a network administrator, to approve a proposed administrator.", "approveAdminRole",
+     "ta"},
     {"quorumPermission_recoverBlackListedNode", "organisation, enode, [sender] -> done",
-     "startBlacklistedNodeRecovery", "tn"},
+     "Proposes to restore a blacklisted node.", "startBlacklistedNodeRecovery", "tn"},
     {"quorumPermission_approveBlackListedNodeRecovery", "organisation, enode, [sender] -> done",
+     "Votes, as a network administrator, to restore a blacklisted node.",
      "approveBlacklistedNodeRecovery", "tn"},
     {"quorumPermission_recoverBlackListedAccount", "organisation, account, [sender] -> done",
-     "startBlacklistedAccountRecovery", "ta"},
+     "Proposes to restore a blacklisted account.", "startBlacklistedAccountRecovery", "ta"},
     {"quorumPermission_approveBlackListedAccountRecovery",
-     "organisation, account, [sender] -> done", "approveBlacklistedAccountRecovery", "ta"},
-    {"quorumPermission_addSubOrg", "parent, organisation, enode, [sender] -> done", "addSubOrg",
-     "ttn"},
-    {"quorumPermission_addNode", "organisation, enode, [sender] -> done", "addNode", "tn"},
+     "organisation, account, [sender] -> done",
+     "Votes, as a network administrator, to restore a blacklisted account.",
+     "approveBlacklistedAccountRecovery", "ta"},
+    {"quorumPermission_addSubOrg", "parent, organisation, enode, [sender] -> done",
+     "Creates a sub-organisation, optionally with a node.", "addSubOrg", "ttn"},
+    {"quorumPermission_addNode", "organisation, enode, [sender] -> done",
+     "Adds a node to an organisation.", "addNode", "tn"},
     {"quorumPermission_updateNodeStatus", "organisation, enode, action, [sender] -> done",
+     "Deactivates (action 1), reactivates (action 2) or blacklists (action 3) a node of an "
+     "organisation.",
      "updateNodeStatus", "tnu"},
     {"quorumPermission_addNewRole",
-     "organisation, role, access, isVoter, isAdmin, [sender] -> done", "addNewRole", "ttubb", true},
-    {"quorumPermission_removeRole", "organisation, role, [sender] -> done", "removeRole", "tt",
-     true},
+     "organisation, role, access, isVoter, isAdmin, [sender] -> done",
+     "Creates a role with the given access level in an organisation.", "addNewRole", "ttubb", true},
+    {"quorumPermission_removeRole", "organisation, role, [sender] -> done",
+     "Removes a role from an organisation.", "removeRole", "tt", true},
     {"quorumPermission_addAccountToOrg", "account, organisation, role, [sender] -> done",
-     "assignAccountRole", "att"},
+     "Adds an account to an organisation with the given role.", "assignAccountRole", "att"},
     {"quorumPermission_changeAccountRole", "account, organisation, role, [sender] -> done",
-     "assignAccountRole", "att", false, true},
+     "Gives an account of an organisation a different role.", "assignAccountRole", "att", false,
+     true},
     {"quorumPermission_updateAccountStatus", "organisation, account, action, [sender] -> done",
+     "Suspends (action 1), reactivates (action 2) or blacklists (action 3) an account of an "
+     "organisation.",
      "updateAccountStatus", "tau"},
-    {"quorumPermission_withdrawPendingOp", "[sender] -> done; what waits for approval is given up",
-     "withdrawPendingOp", ""},
+    {"quorumPermission_withdrawPendingOp", "[sender] -> done",
+     "Withdraws the proposal that is waiting for approval.", "withdrawPendingOp", ""},
 };
 
-/// Libraries send these as text, too.
+/// Parses an action or access code. Some libraries send it as a one-digit string instead of a
+/// number.
 Result<uint64_t, jsonrpc::Cause> decode_code(jsonrpc::Value value) {
     const std::string_view text = value.text();
     if (value.is_string() && text.size() == 1 && text[0] >= '0' && text[0] <= '9') {
         return static_cast<uint64_t>(text[0] - '0');
     }
-    return jsonrpc::decode_number64(value, "want a number");
+    return jsonrpc::decode_number64(value, "expected a number");
 }
 
-/// Arguments with their types; a node is four of them since v2.
+/// The arguments of a contract call with their Solidity types. In the v2 contracts, a node takes
+/// four arguments.
 struct Arguments {
     std::vector<Argument> values;
     std::vector<std::string_view> types;
@@ -96,7 +119,7 @@ struct Arguments {
         types.push_back(type);
         values.push_back(std::move(value));
     }
-    /// "string,uint256"
+    /// Returns the argument types as a comma-separated list, such as "string,uint256".
     [[nodiscard]] std::string signature() const {
         std::string out;
         for (const std::string_view type : types) {
@@ -151,9 +174,9 @@ Result<Bytes, Error> call_data(const Change& change, const Params& params,
                 out.add("uint256", uint256{number});
                 break;
             }
-            case ParameterKind::truth: {
-                TRY(const auto truth, params.required(i, jsonrpc::decode_bool));
-                out.add("bool", uint256{truth ? 1u : 0u});
+            case ParameterKind::boolean: {
+                TRY(const auto boolean, params.required(i, jsonrpc::decode_bool));
+                out.add("bool", uint256{boolean ? 1u : 0u});
                 break;
             }
         }
@@ -166,26 +189,28 @@ Result<Bytes, Error> call_data(const Change& change, const Params& params,
                                    out.values);
 }
 
-/// The transaction, with what its sender says of it.
+/// Returns the JSON parameters for eth_sendTransaction, using the gas, gas price and nonce that the
+/// client supplied, if any.
 std::string describe(const Address& from, const Address& to, const Bytes& data,
-                     const jsonrpc::CallObject& wishes) {
+                     const jsonrpc::CallObject& tx_options) {
     Writer out;
     out.begin_array().begin_object();
     out.member("from", from);
     out.member("to", to);
     out.member("input", data);
-    out.member("gas", wishes.gas.value_or(DEFAULT_GAS));
-    if (wishes.gas_price) {
-        out.member("gasPrice", *wishes.gas_price);
+    out.member("gas", tx_options.gas.value_or(DEFAULT_GAS));
+    if (tx_options.gas_price) {
+        out.member("gasPrice", *tx_options.gas_price);
     }
-    if (wishes.nonce) {
-        out.member("nonce", *wishes.nonce);
+    if (tx_options.nonce) {
+        out.member("nonce", *tx_options.nonce);
     }
     return out.end_object().end_array().take();
 }
 
-/// Runs it once without consequences: what the contracts would refuse is never sent.
-Result<void, Error> try_out(const Context& context, const Params& params) {
+/// Executes the transaction as a dry run, so that a transaction that the contracts would reject is
+/// never sent.
+Result<void, Error> dry_run(const Context& context, const Params& params) {
     TRY(auto call, params.required(0, jsonrpc::decode_call));
     TRY(const auto scene, make_scene(context, jsonrpc::BlockParam{}));
     const uint64_t gas = call_gas(context, call.gas);
@@ -204,24 +229,28 @@ Result<void, Error> try_out(const Context& context, const Params& params) {
     return {};
 }
 
-/// What has become of it.
+/// Returns the RPC result for a submitted permission transaction: success, or an error if it
+/// reverted or is not in a block yet.
 Outcome outcome_of(const Backend& backend, const Hash& hash) {
     const auto view = backend.view();
     TRY(const auto mined, find_mined(*view, hash));
     if (!mined) {
-        return Err(server_error(fmt::format(
-            "no block has the transaction {} yet: ask for its receipt later", to_hex0x(hash))));
+        return Err(coded_error(
+            error_codes::PERMISSION_CHANGE_PENDING,
+            fmt::format("the transaction {} is not in a block yet: request its receipt later",
+                        to_hex0x(hash))));
     }
-    // Something else came first: what was allowed a moment ago is not any more.
+    // The transaction can fail despite the dry run if another transaction changed the permissions
+    // first.
     return mined->block->receipts[mined->index].success
                ? Outcome(DONE)
-               : Err(server_error(fmt::format("failed to execute permissions action: the "
-                                              "contracts refused the transaction {}",
+               : Err(server_error(fmt::format("failed to execute permissions action: the contracts "
+                                              "rejected the transaction {}",
                                               to_hex0x(hash))));
 }
 
-/// The accounts that may have been meant: the one that is named, or those that are unlocked, as
-/// some libraries name none.
+/// Returns the candidate senders: the `named` account, or all unlocked accounts if none is named,
+/// as with some client libraries.
 Result<std::vector<Address>, Error> senders_of(const Context& context,
                                                const std::optional<Address>& named) {
     const keystore::Accounts& keys = context.backend.local_accounts().keys;
@@ -234,12 +263,14 @@ Result<std::vector<Address>, Error> senders_of(const Context& context,
     if (!out.empty()) {
         return out;
     }
-    return Err(server_error(named ? "Invalid account id"
-                                  : "Invalid account id: no account of this node is unlocked, and "
-                                    "none is named as {\"from\": ADDRESS} behind the others"));
+    return Err(server_error(named
+                                ? "Invalid account id"
+                                : "Invalid account id: no account of this node is unlocked; unlock "
+                                  "one and pass {\"from\": ADDRESS} as the last parameter"));
 }
 
-/// The transaction, by the first sender of whom the contracts would take it.
+/// Builds the transaction for `change`, using the first candidate sender for which the dry run
+/// succeeds.
 Result<jsonrpc::Document, Error> prepare(const Context& context, const Change& change,
                                          const Params& params) {
     const auto contracts = permission_rules(context);
@@ -247,7 +278,7 @@ Result<jsonrpc::Document, Error> prepare(const Context& context, const Change& c
     TRY(const Bytes data, call_data(change, params, model));
     TRY(const auto given, params.optional(change.kinds.size(), jsonrpc::decode_call));
     TRY(const PermissionRules* rules, contracts);
-    if (change.of_known) {
+    if (change.needs_known_account) {
         TRY(const auto account, params.required(0, jsonrpc::decode_address));
         TRY(const bool known, read_registry(context, *rules, [&](const auto& registry) {
                 return registry.account(account).has_value();
@@ -256,23 +287,23 @@ Result<jsonrpc::Document, Error> prepare(const Context& context, const Change& c
             return Err(server_error("Account does not exists"));
         }
     }
-    const auto wishes = given.value_or(jsonrpc::CallObject{});
-    TRY(const auto senders, senders_of(context, wishes.from));
-    std::optional<Error> refusal;
+    const auto tx_options = given.value_or(jsonrpc::CallObject{});
+    TRY(const auto senders, senders_of(context, tx_options.from));
+    std::optional<Error> rejection;
     for (const Address& from : senders) {
-        auto document = jsonrpc::parse(describe(from, rules->facade, data, wishes));
+        auto document = jsonrpc::parse(describe(from, rules->facade, data, tx_options));
         ASSERT(document.has_value());
-        auto tried = try_out(context, Params(document->root()));
+        auto tried = dry_run(context, Params(document->root()));
         if (tried) {
             return *std::move(document);
         }
-        refusal = refusal ? refusal : std::move(tried).error();
+        rejection = rejection ? rejection : std::move(tried).error();
     }
-    return Err(*refusal);
+    return Err(*rejection);
 }
 
 template <size_t WHICH>
-void carry_out(Context& context, const Params& params, Reply reply) {
+void run_change(Context& context, const Params& params, Reply reply) {
     const auto document = prepare(context, CHANGES[WHICH], params);
     if (!document) {
         reply(Err(document.error()));
@@ -299,7 +330,8 @@ template <size_t... I>
 void add_all(std::vector<Method>& out, std::index_sequence<I...>) {
     (out.push_back({.name = CHANGES[I].method,
                     .signature = CHANGES[I].signature,
-                    .async = carry_out<I>,
+                    .summary = CHANGES[I].summary,
+                    .async = run_change<I>,
                     .slow = true,
                     .changes_cluster = true}),
      ...);

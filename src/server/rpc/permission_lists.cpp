@@ -1,9 +1,9 @@
-// quorumPermission_*: organisations, roles, accounts and nodes as the ledger has them, in
-// GoQuorum's shapes (docs/reference/permission-contracts.md#rpc-methods); otento_permissions: all
-// at once, with what waits for approval.
+// Implements the quorumPermission_* methods that list organisations, roles, accounts and nodes in
+// GoQuorum's format (docs/reference/permission-contracts.md#rpc-methods), and otento_permissions,
+// which returns all of them with the pending proposal.
 #include <common/base/hex.hpp>
 #include <ledger/permission/admission.hpp>
-#include <ledger/permission/words.hpp>
+#include <ledger/permission/display_names.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/fill.hpp>
 #include <server/rpc/permissions.hpp>
@@ -28,9 +28,9 @@ void write_fields(Writer& out, const permission::Organisation& one) {
     out.key("fullOrgId").string(one.full_id);
     out.key("orgId").string(one.id);
     out.key("parentOrgId").string(one.parent);
-    out.key("ultimateParent").string(one.whole);
+    out.key("ultimateParent").string(one.ultimate_parent);
     out.key("level").number(one.level);
-    write_texts(out.key("subOrgList"), one.parts);
+    write_texts(out.key("subOrgList"), one.sub_organisations);
     out.key("status").number(one.status);
 }
 
@@ -43,7 +43,7 @@ void write_fields(Writer& out, const permission::Role& one) {
     out.key("active").boolean(one.is_active);
 }
 
-void write_fields(Writer& out, const permission::Holder& one) {
+void write_fields(Writer& out, const permission::AccountRecord& one) {
     out.key("acctId").data(one.address);
     out.key("orgId").string(one.organisation);
     out.key("roleId").string(one.role);
@@ -68,28 +68,29 @@ void write_list(Writer& out, const std::vector<T>& list) {
     out.end_array();
 }
 
-/// The same for people: with what the numbers mean.
+/// Writes `list` under `key`, adding to each entry a field `name` that spells out its numeric
+/// status or access level.
 template <typename T>
-void write_told(Writer& out, std::string_view key, const std::vector<T>& list,
-                std::string_view name, const auto& word_of) {
+void write_described(Writer& out, std::string_view key, const std::vector<T>& list,
+                     std::string_view name, const auto& display_name) {
     out.key(key).begin_array();
     for (const T& one : list) {
         out.begin_object();
         write_fields(out, one);
-        out.key(name).string(word_of(one));
+        out.key(name).string(display_name(one));
         out.end_object();
     }
     out.end_array();
 }
 
-/// Which call approves of what waits.
-void write_approval(Writer& out, const permission::Proposal& waits,
+/// Writes the RPC method and parameters that approve the pending proposal.
+void write_approval(Writer& out, const permission::Proposal& proposal,
                     const std::vector<permission::Node>& nodes) {
     const auto node = std::ranges::find_if(nodes, [&](const permission::Node& one) {
-        return !waits.node.empty() && (one.key == waits.node || one.url == waits.node);
+        return !proposal.node.empty() && (one.key == proposal.node || one.url == proposal.node);
     });
-    const std::string url = node == nodes.end() ? waits.node : node->url;
-    const std::string account = to_hex0x(waits.account);
+    const std::string url = node == nodes.end() ? proposal.node : node->url;
+    const std::string account = to_hex0x(proposal.account);
     struct Approval {
         std::string_view method;
         std::vector<std::string> texts;
@@ -97,14 +98,14 @@ void write_approval(Writer& out, const permission::Proposal& waits,
     };
     const Approval approvals[] = {
         {"", {}},
-        {"approveOrg", {waits.organisation, url, account}},
-        {"approveOrgStatus", {waits.organisation}, 1},
-        {"approveOrgStatus", {waits.organisation}, 2},
-        {"approveAdminRole", {waits.organisation, account}},
-        {"approveBlackListedNodeRecovery", {waits.organisation, url}},
-        {"approveBlackListedAccountRecovery", {waits.organisation, account}},
+        {"approveOrg", {proposal.organisation, url, account}},
+        {"approveOrgStatus", {proposal.organisation}, 1},
+        {"approveOrgStatus", {proposal.organisation}, 2},
+        {"approveAdminRole", {proposal.organisation, account}},
+        {"approveBlackListedNodeRecovery", {proposal.organisation, url}},
+        {"approveBlackListedAccountRecovery", {proposal.organisation, account}},
     };
-    const Approval& approval = approvals[waits.kind < std::size(approvals) ? waits.kind : 0];
+    const Approval& approval = approvals[proposal.kind < std::size(approvals) ? proposal.kind : 0];
     out.key("method").string(approval.method);
     out.key("params").begin_array();
     for (const std::string& text : approval.texts) {
@@ -117,7 +118,7 @@ void write_approval(Writer& out, const permission::Proposal& waits,
 }
 
 template <auto LIST>
-Answer answer_list(Context& context, const Params&, Writer& out) {
+Answer list_records(Context& context, const Params&, Writer& out) {
     TRY(const PermissionRules* rules, permission_rules(context));
     TRY(const auto list, read_registry(context, *rules, [](const Registry& registry) {
             return (registry.*LIST)();
@@ -126,7 +127,8 @@ Answer answer_list(Context& context, const Params&, Writer& out) {
     return {};
 }
 
-/// Those of one organisation; null instead of an empty list, as there.
+/// Writes the entries of `list` that belong to `organisation`. Like GoQuorum, writes null instead
+/// of an empty list.
 template <typename T>
 void write_own(Writer& out, std::string_view key, std::vector<T> list,
                const std::string& organisation) {
@@ -141,7 +143,7 @@ Answer get_org_details(Context& context, const Params& params, Writer& out) {
     struct All {
         std::vector<permission::Organisation> organisations;
         std::vector<permission::Role> roles;
-        std::vector<permission::Holder> accounts;
+        std::vector<permission::AccountRecord> accounts;
         std::vector<permission::Node> nodes;
     };
     TRY(auto all, read_registry(context, *rules, [](const Registry& registry) {
@@ -158,7 +160,8 @@ Answer get_org_details(Context& context, const Params& params, Writer& out) {
     write_own(out, "roleList", std::move(all.roles), wanted);
     write_own(out, "acctList", std::move(all.accounts), wanted);
     out.key("subOrgList");
-    found->parts.empty() ? static_cast<void>(out.null()) : write_texts(out, found->parts);
+    found->sub_organisations.empty() ? static_cast<void>(out.null())
+                                     : write_texts(out, found->sub_organisations);
     out.end_object();
     return {};
 }
@@ -178,7 +181,8 @@ Answer transaction_allowed(Context& context, const Params& params, Writer& out) 
     return {};
 }
 
-/// By the key alone: nodes of ours prove it, wherever they are.
+/// Implements quorumPermission_connectionAllowed. Only the node key is checked, because Otento
+/// authenticates peers by key and not by address.
 Answer connection_allowed(Context& context, const Params& params, Writer& out) {
     TRY(const auto key, params.required(0, jsonrpc::decode_text));
     TRY(const PermissionRules* rules, permission_rules(context));
@@ -189,7 +193,7 @@ Answer connection_allowed(Context& context, const Params& params, Writer& out) {
     return {};
 }
 
-/// Null where nobody needs any permission.
+/// Implements otento_permissions. The result is null if the chain has no permission contracts.
 Answer otento_permissions(Context& context, const Params&, Writer& out) {
     const auto rules = permission_rules(context);
     if (!rules) {
@@ -200,30 +204,31 @@ Answer otento_permissions(Context& context, const Params&, Writer& out) {
         const auto nodes = registry.nodes();
         out.begin_object();
         out.key("administrators").string((*rules)->admin_organisation);
-        write_told(out, "organisations", registry.organisations(), "state", [](const auto& one) {
-            return permission::word_of(permission::ORGANISATION_STATES, one.status);
+        write_described(
+            out, "organisations", registry.organisations(), "state", [](const auto& one) {
+                return permission::display_name(permission::ORGANISATION_STATES, one.status);
+            });
+        write_described(out, "roles", registry.roles(), "allows", [&](const auto& one) {
+            return permission::access_name((*rules)->model, one.access);
         });
-        write_told(out, "roles", registry.roles(), "allows", [&](const auto& one) {
-            return permission::access_word((*rules)->model, one.access);
+        write_described(out, "accounts", registry.accounts(), "state", [](const auto& one) {
+            return permission::display_name(permission::ACCOUNT_STATES, one.status);
         });
-        write_told(out, "accounts", registry.accounts(), "state", [](const auto& one) {
-            return permission::word_of(permission::ACCOUNT_STATES, one.status);
+        write_described(out, "nodes", nodes, "state", [](const auto& one) {
+            return permission::display_name(permission::NODE_STATES, one.status);
         });
-        write_told(out, "nodes", nodes, "state", [](const auto& one) {
-            return permission::word_of(permission::NODE_STATES, one.status);
-        });
-        const permission::Proposal waits = registry.proposal();
+        const permission::Proposal proposal = registry.proposal();
         out.key("pending");
-        if (waits.kind == 0) {
+        if (proposal.kind == 0) {
             out.null();
         } else {
             out.begin_object();
-            out.key("kind").number(waits.kind);
-            out.key("what").string(permission::word_of(permission::PROPOSALS, waits.kind));
-            out.key("orgId").string(waits.organisation);
-            out.key("votes").number(waits.votes);
-            out.key("voters").number(waits.voters);
-            write_approval(out, waits, nodes);
+            out.key("kind").number(proposal.kind);
+            out.key("what").string(permission::display_name(permission::PROPOSALS, proposal.kind));
+            out.key("orgId").string(proposal.organisation);
+            out.key("votes").number(proposal.votes);
+            out.key("voters").number(proposal.voters);
+            write_approval(out, proposal, nodes);
             out.end_object();
         }
         out.end_object();
@@ -237,9 +242,10 @@ Answer otento_permissions(Context& context, const Params&, Writer& out) {
 Result<const PermissionRules*, Error> permission_rules(const Context& context) {
     const auto& rules = context.view->config().permissions;
     if (!rules) {
-        return Err(Error{.code = jsonrpc::METHOD_NOT_FOUND,
-                         .message = "quorumPermission is not available: this ledger has no "
-                                    "permission contracts"});
+        return Err(
+            coded_error(error_codes::PERMISSIONS_NOT_CONFIGURED,
+                        "quorumPermission is not available: this chain has no permission contracts",
+                        jsonrpc::METHOD_NOT_FOUND));
     }
     return rules.get();
 }
@@ -259,34 +265,43 @@ void add_permission_list_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "quorumPermission_orgList",
          .signature = "-> organisations",
-         .sync = answer_list<&Registry::organisations>,
+         .summary = "Lists all organisations with their status.",
+         .sync = list_records<&Registry::organisations>,
          .slow = true},
         {.name = "quorumPermission_roleList",
          .signature = "-> roles",
-         .sync = answer_list<&Registry::roles>,
+         .summary = "Lists the roles of all organisations.",
+         .sync = list_records<&Registry::roles>,
          .slow = true},
         {.name = "quorumPermission_acctList",
          .signature = "-> accounts that have a role",
-         .sync = answer_list<&Registry::accounts>,
+         .summary = "Lists the accounts that have a role.",
+         .sync = list_records<&Registry::accounts>,
          .slow = true},
         {.name = "quorumPermission_nodeList",
          .signature = "-> nodes of the organisations",
-         .sync = answer_list<&Registry::nodes>,
+         .summary = "Lists the nodes of all organisations.",
+         .sync = list_records<&Registry::nodes>,
          .slow = true},
         {.name = "quorumPermission_getOrgDetails",
-         .signature = "organisation -> its nodes, roles, accounts and parts",
+         .signature = "organisation -> its nodes, roles, accounts and sub-organisations",
+         .summary = "Returns the nodes, roles, accounts and sub-organisations of one organisation.",
          .sync = get_org_details,
          .slow = true},
         {.name = "quorumPermission_transactionAllowed",
          .signature = "call -> whether its sender may send it",
+         .summary = "Returns whether a transaction's sender is permitted to send it.",
          .sync = transaction_allowed},
         {.name = "quorumPermission_connectionAllowed",
          .signature = "node id, [host], [port], [raftPort] -> whether it may connect",
+         .summary = "Returns whether the node with the given public key is permitted to connect; "
+                    "the host and ports are ignored.",
          .sync = connection_allowed,
          .slow = true},
         {.name = "otento_permissions",
-         .signature = "-> organisations, roles, accounts, nodes and what waits for approval; null "
-                      "where the ledger has no permission contracts",
+         .signature = "-> organisations, roles, accounts, nodes and the pending proposal, or null",
+         .summary = "Returns all organisations, roles, accounts and nodes and the pending "
+                    "proposal, or null if the chain has no permission contracts.",
          .sync = otento_permissions,
          .slow = true},
     };

@@ -15,7 +15,7 @@ constexpr uint64_t UNLOCK_SECONDS_DEFAULT = 300;
 constexpr size_t SIGNATURE_SIZE = 65;
 
 Result<uint64_t, Cause> decode_seconds(Value value) {
-    return jsonrpc::decode_number64(value, "want a number of seconds");
+    return jsonrpc::decode_number64(value, "expected a number of seconds");
 }
 
 keystore::Accounts& keys(const Context& context) {
@@ -80,9 +80,9 @@ Answer personal_unlock_account(Context& context, const Params& params, Writer& o
     TRY(const auto password, params.required(1, jsonrpc::decode_text));
     TRY(const auto seconds, params.optional(2, decode_seconds));
     if (!context.options.unlocked_accounts) {
-        return Err(server_error(
-            "account unlock with HTTP access is forbidden: start with --allow-insecure-unlock, "
-            "or unlock over the local socket"));
+        return Err(
+            server_error("account unlock with HTTP access is forbidden: start the node with "
+                         "--allow-insecure-unlock, or unlock over the IPC socket"));
     }
     const auto unlocked =
         keys(context).unlock(account, password, seconds.value_or(UNLOCK_SECONDS_DEFAULT));
@@ -147,44 +147,61 @@ void add_personal_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "personal_listAccounts",
          .signature = "-> accounts of this node",
+         .summary = "Lists the accounts in this node's keystore.",
          .sync = list_accounts,
          .slow = true},
         {.name = "personal_listWallets",
          .signature = "-> key files of this node",
+         .summary = "Lists the key files in this node's keystore and whether each is unlocked.",
          .sync = personal_list_wallets,
          .slow = true},
         {.name = "personal_newAccount",
          .signature = "password -> address",
+         .summary = "Creates an account, stores its key encrypted with the password, and returns "
+                    "its address.",
          .sync = personal_new_account,
          .slow = true},
         {.name = "personal_importRawKey",
          .signature = "key, password -> address",
+         .summary = "Stores a private key in the keystore, encrypted with the password, and "
+                    "returns its address.",
          .sync = personal_import_raw_key,
          .slow = true},
         {.name = "personal_unlockAccount",
          .signature = "address, password, [seconds] -> true",
+         .summary = "Unlocks an account for the given number of seconds, or indefinitely for 0, so "
+                    "that the node signs for it without a password.",
          .sync = personal_unlock_account,
          .slow = true},
         {.name = "personal_lockAccount",
          .signature = "address -> true",
+         .summary = "Locks an account, so that signing for it needs its password again.",
          .sync = personal_lock_account},
         {.name = "personal_sign",
          .signature = "data, address, password -> signature of a message",
+         .summary =
+             "Signs a message (EIP-191) with one of this node's accounts, using its password.",
          .sync = personal_sign,
          .slow = true},
         {.name = "personal_ecRecover",
          .signature = "data, signature -> address of the signer",
+         .summary = "Returns the address that signed a message with personal_sign.",
          .sync = personal_ec_recover},
         {.name = "personal_signTransaction",
-         .signature = "transaction, password -> its bytes, signed",
+         .signature = "transaction, password -> signed transaction",
+         .summary = "Signs a transaction with one of this node's accounts, using its password, and "
+                    "returns it without submitting it.",
          .sync = personal_sign_transaction,
          .slow = true},
         {.name = "personal_sendTransaction",
          .signature = "transaction, password -> transaction hash",
+         .summary = "Signs a transaction with one of this node's accounts, using its password, "
+                    "submits it and returns its hash.",
          .async = personal_send_transaction,
          .slow = true},
         {.name = "personal_signAndSendTransaction",
          .signature = "transaction, password -> transaction hash",
+         .summary = "Signs and submits a transaction; it is an alias of personal_sendTransaction.",
          .async = personal_send_transaction,
          .slow = true},
     };

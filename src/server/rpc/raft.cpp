@@ -2,6 +2,7 @@
 // (docs/reference/goquorum-network.md#raft-methods).
 #include <common/base/hex.hpp>
 #include <common/jsonrpc/decode.hpp>
+#include <ledger/config/enode.hpp>
 #include <server/rpc/cluster_form.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/freshness.hpp>
@@ -54,16 +55,27 @@ Answer raft_get_raft_id(Context& context, const Params& params, Writer& out) {
 
 using Action = MembershipCall::Action;
 
+/// Returns true if the call adds a node with an unusable enode URL. The backend rejects such a URL
+/// with the message of geth or GoQuorum, which must not get an error code.
+bool has_invalid_enode(const MembershipCall& call) {
+    if (call.action != Action::add_peer && call.action != Action::add_learner) {
+        return false;
+    }
+    const auto enode = config::parse_enode(call.enode);
+    return !enode || !enode->raft_port;
+}
+
 /// `print` turns the answer's raft id into the result.
 void change(Context& context, MembershipCall call, Reply reply, std::string (*print)(uint64_t)) {
-    context.backend.change_membership(
-        std::move(call), [reply = std::move(reply), print](const MembershipAnswer& answer) {
-            if (answer.done) {
-                reply(print(answer.raft_id));
-            } else {
-                reply(Err(server_error(answer.error)));
-            }
-        });
+    const bool bad_enode = has_invalid_enode(call);
+    context.backend.change_membership(std::move(call), [reply = std::move(reply), print,
+                                                        bad_enode](const MembershipAnswer& answer) {
+        if (answer.done) {
+            reply(print(answer.raft_id));
+        } else {
+            reply(Err(bad_enode ? server_error(answer.error) : membership_error(answer.error)));
+        }
+    });
 }
 
 std::string print_id(uint64_t id) {
@@ -155,7 +167,7 @@ Answer otento_status(Context& context, const Params&, Writer& out) {
 }
 
 Result<uint64_t, jsonrpc::Cause> decode_wait(jsonrpc::Value value) {
-    return jsonrpc::decode_number64(value, "want milliseconds");
+    return jsonrpc::decode_number64(value, "expected a number of milliseconds");
 }
 
 /// The same as the headers of HTTP ask for (freshness.hpp), for those who have a connection; with a
@@ -177,15 +189,15 @@ void otento_await_block(Context& context, const Params& params, Reply reply) {
         return;
     }
     const Freshness wanted{.min_block = number->value_or(0), .linearizable = !*number};
-    await_freshness(
-        context.backend, wanted,
-        [&backend = context.backend, reply = std::move(reply)](std::string problem) {
-            if (problem.empty()) {
-                reply('"' + to_quantity(backend.view()->head_number()) + '"');
-            } else {
-                reply(Err(Error{.code = jsonrpc::TIMED_OUT, .message = std::move(problem)}));
-            }
-        });
+    await_freshness(context.backend, wanted,
+                    [&backend = context.backend, reply = std::move(reply)](std::string problem) {
+                        if (problem.empty()) {
+                            reply('"' + to_quantity(backend.view()->head_number()) + '"');
+                        } else {
+                            reply(Err(coded_error(error_codes::FRESHNESS_NOT_REACHED,
+                                                  std::move(problem), jsonrpc::TIMED_OUT)));
+                        }
+                    });
 }
 
 }  // namespace
@@ -193,37 +205,59 @@ void otento_await_block(Context& context, const Params& params, Reply reply) {
 void add_raft_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "raft_role",
-         .signature = "-> minter, verifier, learner, or nothing",
+         .signature = "-> minter, verifier, learner, or an empty string",
+         .summary = "Returns this node's role: minter (the leader), verifier, learner, or an empty "
+                    "string if it is not a member.",
          .sync = raft_role},
-        {.name = "raft_leader", .signature = "-> node id of the minter", .sync = raft_leader},
-        {.name = "raft_cluster", .signature = "-> members", .sync = raft_cluster},
-        {.name = "raft_getRaftId", .signature = "enode -> raft id", .sync = raft_get_raft_id},
+        {.name = "raft_leader",
+         .signature = "-> node id of the minter",
+         .summary = "Returns the node ID (public key) of the current leader.",
+         .sync = raft_leader},
+        {.name = "raft_cluster",
+         .signature = "-> members",
+         .summary = "Lists the cluster's members with their addresses and roles.",
+         .sync = raft_cluster},
+        {.name = "raft_getRaftId",
+         .signature = "enode -> raft id",
+         .summary = "Returns the Raft ID of the member with the given enode URL.",
+         .sync = raft_get_raft_id},
         {.name = "raft_addPeer",
          .signature = "enode -> raft id of the new member",
+         .summary = "Adds a node to the cluster as a peer and returns its Raft ID.",
          .async = raft_add_peer,
          .changes_cluster = true},
         {.name = "raft_addLearner",
          .signature = "enode -> raft id of the new learner",
+         .summary = "Adds a node to the cluster as a non-voting learner and returns its Raft ID.",
          .async = raft_add_learner,
          .changes_cluster = true},
         {.name = "raft_promoteToPeer",
          .signature = "raftId, [force] -> true",
+         .summary = "Promotes a learner to a voting member; unless force is true, the learner must "
+                    "be in sync.",
          .async = raft_promote_to_peer,
          .changes_cluster = true},
         {.name = "raft_removePeer",
          .signature = "raftId -> null",
+         .summary = "Removes a member from the cluster.",
          .async = raft_remove_peer,
          .changes_cluster = true},
         {.name = "otento_transferLeadership",
          .signature = "[raftId] -> true",
+         .summary = "Transfers leadership to the member with the given Raft ID, or to the most "
+                    "suitable voter if none is given.",
          .async = otento_transfer_leadership,
          .changes_cluster = true},
         {.name = "otento_awaitBlock",
-         .signature = "[number], [waitMs] -> newest block, once it is that, or all that is "
-                      "committed by now; with a time the newest one when that is over",
+         .signature = "[number], [waitMs] -> number of the newest block",
+         .summary = "Waits until this node has the given block, or everything committed so far, "
+                    "and returns its newest block number; with waitMs it also waits that long for "
+                    "a block that does not exist yet.",
          .async = otento_await_block},
         {.name = "otento_status",
-         .signature = "-> what this node is and whether it is ready",
+         .signature = "-> identity, role, head block and readiness",
+         .summary =
+             "Returns this node's version, Raft ID, role, leader, newest block and readiness.",
          .sync = otento_status},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));

@@ -2,6 +2,7 @@
 
 #include <common/jsonrpc/forms.hpp>
 #include <server/rpc/cluster_form.hpp>
+#include <server/rpc/errors.hpp>
 #include <server/rpc/log_filter.hpp>
 #include <server/rpc/lookup.hpp>
 #include <server/rpc/random_id.hpp>
@@ -21,15 +22,17 @@ namespace {
 
 using std::chrono::milliseconds;
 
-// How often things are looked at that nobody wakes us for, and only while somebody listens.
+// Polling intervals for events that do not wake the announcing thread. Polling happens only while a
+// client subscribes to them.
 constexpr milliseconds ARRIVALS_EVERY{20};
 constexpr milliseconds CHANGES_EVERY{250};
 constexpr milliseconds NEVER = std::chrono::hours(1);
 
-/// A block as its subscribers are told of it: each form is made once, when the first one asks.
-class BlockNews {
+/// Caches the JSON of one block's header and logs, so that each is formatted once for all
+/// subscribers.
+class BlockNotification {
   public:
-    BlockNews(const chain::ExecutedBlock& block, const jsonrpc::BlockTime& time)
+    BlockNotification(const chain::ExecutedBlock& block, const jsonrpc::BlockTime& time)
         : block_(block), time_(time) {}
 
     [[nodiscard]] uint64_t number() const { return block_.block->header.number; }
@@ -98,21 +101,22 @@ class Subscriptions::Subscription {
     [[nodiscard]] bool follows_blocks() const {
         return interest_.topic == Topic::new_heads || interest_.topic == Topic::logs;
     }
-    /// Number of the first block, or arrival, that it has not been told of.
+    /// Returns the number of the first block or pool arrival that this subscription has not been
+    /// sent.
     [[nodiscard]] uint64_t next() const { return next_; }
-    void tell(BlockNews& news) {
-        if (next_ != news.number()) {
+    void notify(BlockNotification& notification) {
+        if (next_ != notification.number()) {
             return;
         }
         ++next_;
         if (interest_.topic == Topic::new_heads) {
-            push(news.header());
-        } else if (query_.may_match(news.bloom())) {
-            chain::for_each_match(news.block(), query_,
-                                  [&](const chain::LogAt& at) { push(news.log(at)); });
+            push(notification.header());
+        } else if (query_.may_match(notification.bloom())) {
+            chain::for_each_match(notification.block(), query_,
+                                  [&](const chain::LogAt& at) { push(notification.log(at)); });
         }
     }
-    void tell_arrival(uint64_t number, std::string_view result) {
+    void notify_arrival(uint64_t number, std::string_view result) {
         if (next_ <= number) {
             next_ = number + 1;
             push(result);
@@ -128,8 +132,8 @@ class Subscriptions::Subscription {
         message->append(prefix_).append(result).append("}}");
         phase_.with([&](Phase phase) {
             if (phase == Phase::started) {
-                peer->push(
-                    std::move(message));  // One that is cut off takes its subscriptions along.
+                // If the peer is disconnected instead, its subscriptions end with it.
+                peer->push(std::move(message));
             }
         });
     }
@@ -142,7 +146,7 @@ class Subscriptions::Subscription {
     const std::string prefix_;
     const std::weak_ptr<net::MessagePeer> peer_;
     Guarded<Phase> phase_;
-    uint64_t next_;  ///< Of announce().
+    uint64_t next_;  ///< Position of the next notification. Only announce() uses it.
 };
 
 namespace {
@@ -179,9 +183,11 @@ Result<std::string, Error> Subscriptions::add(const std::shared_ptr<net::Message
                registry.all.emplace(Key{peer.get(), id}, added).second;
     });
     if (!fits) {
-        return Err(Error{.code = jsonrpc::LIMIT_EXCEEDED,
-                         .message = fmt::format("more than {} subscriptions on one connection",
-                                                PER_CONNECTION_MAX)});
+        return Err(coded_error(error_codes::TOO_MANY_SUBSCRIPTIONS,
+                               fmt::format("more than {} subscriptions on one connection: "
+                                           "unsubscribe from some, or open another connection",
+                                           PER_CONNECTION_MAX),
+                               jsonrpc::LIMIT_EXCEEDED));
     }
     return id;
 }
@@ -229,20 +235,20 @@ milliseconds Subscriptions::announce() {
         return std::ranges::any_of(
             all, [topic](const auto& one) { return one->interest().topic == topic; });
     };
-    waiting_.set_followed(wanted(Topic::new_heads));
+    waiting_.set_has_subscribers(wanted(Topic::new_heads));
     announce_blocks(all);
     milliseconds next = NEVER;
     if (wanted(Topic::syncing)) {
-        announce_changes(all, Topic::syncing, syncing(), syncing_told_);
+        announce_changes(all, Topic::syncing, syncing(), syncing_sent_);
         next = CHANGES_EVERY;
     } else {
-        syncing_told_.clear();
+        syncing_sent_.clear();
     }
     if (wanted(Topic::members)) {
-        announce_changes(all, Topic::members, members(), members_told_);
+        announce_changes(all, Topic::members, members(), members_sent_);
         next = CHANGES_EVERY;
     } else {
-        members_told_.clear();
+        members_sent_.clear();
     }
     if (wanted(Topic::pending_transactions)) {
         announce_arrivals(all);
@@ -261,11 +267,11 @@ void Subscriptions::announce_blocks(Snapshot all) const {
     for (; next <= view->head_number(); ++next) {
         const auto block = view->block(next);
         if (!block || !*block) {
-            return;  // Those who wait for it are told as soon as it can be read.
+            return;  // A later call sends this block once it can be read.
         }
-        BlockNews news(**block, backend_.time_of((*block)->block->header));
+        BlockNotification notification(**block, backend_.time_of((*block)->block->header));
         for (const auto& one : all) {
-            one->tell(news);
+            one->notify(notification);
         }
     }
 }
@@ -284,20 +290,20 @@ void Subscriptions::announce_arrivals(Snapshot all) const {
             if (one->interest().full && full.empty()) {
                 full = arrived_transaction(backend_, hash);
             }
-            one->tell_arrival(number, one->interest().full ? full : brief.view());
+            one->notify_arrival(number, one->interest().full ? full : brief.view());
         }
         ++number;
     }
 }
 
 void Subscriptions::announce_changes(const Snapshot& all, Topic topic, std::string now,
-                                     std::string& told) {
-    // Without anything told before, the present state is no news but where changes start from.
-    const bool changed = !told.empty() && told != now;
-    told = std::move(now);
+                                     std::string& sent) {
+    // The first value is only the baseline for detecting changes and is not sent.
+    const bool changed = !sent.empty() && sent != now;
+    sent = std::move(now);
     for (const auto& one : all) {
         if (changed && one->interest().topic == topic) {
-            one->push(told);
+            one->push(sent);
         }
     }
 }

@@ -1,4 +1,4 @@
-// txpool_*: what waits in this node's pool, in geth's shapes.
+// Implements the txpool_* methods, which show this node's transaction pool in geth's format.
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
 #include <common/jsonrpc/forms.hpp>
@@ -17,7 +17,7 @@ using Answer = Result<void, Error>;
 using Entry = txpool::PoolIndex::Entry;
 using WriteTransaction = void (*)(const types::RecoveredTransaction&, Writer&);
 
-/// EIP-55: the hash of the digits says which letters are capital.
+/// Returns the address in hex with the mixed-case checksum of EIP-55.
 std::string checksummed(const Address& address) {
     std::string digits = to_hex(address);
     const std::string hash = to_hex(crypto::keccak256(bytes_of(digits)));
@@ -36,7 +36,7 @@ void write_line(const types::RecoveredTransaction& tx, Writer& out) {
         what.value.to_decimal(), what.gas_limit, what.max_fee_per_gas.to_decimal()));
 }
 
-/// {nonce: transaction} of one sender's entries, as far as they are executable, or are not.
+/// Writes one sender's executable or non-executable transactions as {nonce: transaction}.
 void write_by_nonce(std::span<const Entry> entries, bool executable, WriteTransaction write,
                     Writer& out) {
     out.begin_object();
@@ -49,7 +49,7 @@ void write_by_nonce(std::span<const Entry> entries, bool executable, WriteTransa
     out.end_object();
 }
 
-/// {sender: {nonce: transaction}}
+/// Writes the executable or non-executable transactions as {sender: {nonce: transaction}}.
 void write_by_sender(std::span<const Entry> entries, bool executable, WriteTransaction write,
                      Writer& out) {
     out.begin_object();
@@ -113,18 +113,24 @@ Answer txpool_status(Context& context, const Params&, Writer& out) {
 void add_txpool_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "txpool_status",
-         .signature = "-> how many transactions can go into a block, and how many wait",
+         .signature = "-> numbers of pending and queued transactions",
+         .summary = "Returns the numbers of executable (pending) and non-executable (queued) "
+                    "transactions in this node's pool.",
          .sync = txpool_status},
         {.name = "txpool_content",
          .signature = "-> transactions by sender and nonce",
+         .summary = "Returns all transactions in this node's pool, grouped by sender and nonce.",
          .sync = txpool_content,
          .slow = true},
         {.name = "txpool_contentFrom",
          .signature = "address -> its transactions by nonce",
+         .summary = "Returns one sender's transactions in this node's pool, by nonce.",
          .sync = txpool_content_from,
          .slow = true},
         {.name = "txpool_inspect",
          .signature = "-> transactions by sender and nonce, one line each",
+         .summary = "Returns a one-line summary of each transaction in this node's pool, grouped "
+                    "by sender and nonce.",
          .sync = txpool_inspect,
          .slow = true},
     };

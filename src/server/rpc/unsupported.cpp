@@ -1,6 +1,6 @@
-// Methods that geth or GoQuorum have and that mean nothing here: error -32004 says why, and what to
-// do instead. Those of functions that do not exist here at all (private transactions, proof of
-// work) do not exist either, so that clients can tell.
+// Methods of geth and GoQuorum that do not apply to Otento. Each returns error -32004 with the
+// reason and an alternative. Methods of features that Otento lacks entirely (private transactions,
+// proof of work) are not registered, so that clients can detect their absence.
 #include <server/rpc/errors.hpp>
 #include <server/rpc/method.hpp>
 
@@ -8,29 +8,36 @@ namespace otento::rpc {
 namespace {
 
 constexpr char LEADER_MINTS[] =
-    "not supported: the leader that the cluster elects makes the blocks; otento_transferLeadership "
-    "moves it";
+    "not supported: the elected leader creates the blocks; use otento_transferLeadership to change "
+    "the leader";
 constexpr char MINER_FLAGS[] =
-    "not supported: set --miner.gaslimit or --miner.gastarget and start the node again";
+    "not supported: set --miner.gaslimit or --miner.gastarget and restart the node";
 constexpr char NO_COINBASE[] =
-    "not supported: the rules of the chain say what blocks carry, and there is no reward";
-constexpr char PRICES[] = "not supported: every transaction that the chain's rules allow is taken";
+    "not supported: the chain's rules fix a block's coinbase and extra data, and there is no block "
+    "reward";
+constexpr char PRICES[] =
+    "not supported: the node has no minimum gas price and accepts every transaction that the "
+    "chain's rules allow";
 constexpr char PORTS[] =
-    "not supported: ports are set by --http, --ws and their like when the node starts";
+    "not supported: set the ports with flags such as --http and --ws and restart the node";
 constexpr char FILES[] =
     "not supported: stop the node and run otento export or otento import with its --datadir";
-constexpr char FINAL[] = "not supported: a committed block is final on every member";
+constexpr char FINAL[] =
+    "not supported: committed blocks are final, so the chain cannot be rewound";
 constexpr char KEY_FILES[] =
-    "not supported: this node signs with key files only, see personal_newAccount";
-constexpr char NOBODY_CALLED[] =
-    "not supported: eth_sendTransaction answers as soon as the transaction is safe";
+    "not supported: this node signs only with key files; see personal_newAccount";
+constexpr char NO_ASYNC_SEND[] =
+    "not supported: use eth_sendTransaction, which returns as soon as the transaction is stored "
+    "durably";
 
 template <const char* REASON>
-constexpr Method refused(std::string_view name, std::string_view signature) {
+constexpr Method unsupported(std::string_view name, std::string_view signature) {
     return {.name = name,
             .signature = signature,
+            .summary = "Is not supported and always returns error -32004 with the reason.",
             .sync = [](Context&, const Params&, Writer&) -> Result<void, Error> {
-                return Err(Error{.code = jsonrpc::METHOD_NOT_SUPPORTED, .message = REASON});
+                return Err(coded_error(error_codes::METHOD_NOT_SUPPORTED, REASON,
+                                       jsonrpc::METHOD_NOT_SUPPORTED));
             }};
 }
 
@@ -38,29 +45,29 @@ constexpr Method refused(std::string_view name, std::string_view signature) {
 
 void add_unsupported_methods(std::vector<Method>& out) {
     const Method methods[] = {
-        refused<LEADER_MINTS>("miner_start", "[threads] -> error -32004"),
-        refused<LEADER_MINTS>("miner_stop", "-> error -32004"),
-        refused<MINER_FLAGS>("miner_setGasLimit", "gas -> error -32004"),
-        refused<NO_COINBASE>("miner_setEtherbase", "address -> error -32004"),
-        refused<NO_COINBASE>("miner_setExtra", "text -> error -32004"),
-        refused<PRICES>("miner_setGasPrice", "gasPrice -> error -32004"),
-        refused<LEADER_MINTS>("miner_setRecommitInterval", "milliseconds -> error -32004"),
-        refused<PORTS>("admin_startHTTP",
-                       "[host], [port], [cors], [apis], [vhosts] -> error -32004"),
-        refused<PORTS>("admin_startRPC",
-                       "[host], [port], [cors], [apis], [vhosts] -> error -32004"),
-        refused<PORTS>("admin_startWS", "[host], [port], [origins], [apis] -> error -32004"),
-        refused<PORTS>("admin_stopHTTP", "-> error -32004"),
-        refused<PORTS>("admin_stopRPC", "-> error -32004"),
-        refused<PORTS>("admin_stopWS", "-> error -32004"),
-        refused<FILES>("admin_exportChain", "file, [first], [last] -> error -32004"),
-        refused<FILES>("admin_importChain", "file -> error -32004"),
-        refused<FINAL>("debug_setHead", "block -> error -32004"),
-        refused<KEY_FILES>("personal_openWallet", "url, [password] -> error -32004"),
-        refused<KEY_FILES>("personal_deriveAccount", "url, path, [pin] -> error -32004"),
-        refused<KEY_FILES>("personal_initializeWallet", "url -> error -32004"),
-        refused<KEY_FILES>("personal_unpair", "url, pin -> error -32004"),
-        refused<NOBODY_CALLED>("eth_sendTransactionAsync", "transaction -> error -32004"),
+        unsupported<LEADER_MINTS>("miner_start", "[threads] -> error -32004"),
+        unsupported<LEADER_MINTS>("miner_stop", "-> error -32004"),
+        unsupported<MINER_FLAGS>("miner_setGasLimit", "gas -> error -32004"),
+        unsupported<NO_COINBASE>("miner_setEtherbase", "address -> error -32004"),
+        unsupported<NO_COINBASE>("miner_setExtra", "text -> error -32004"),
+        unsupported<PRICES>("miner_setGasPrice", "gasPrice -> error -32004"),
+        unsupported<LEADER_MINTS>("miner_setRecommitInterval", "milliseconds -> error -32004"),
+        unsupported<PORTS>("admin_startHTTP",
+                           "[host], [port], [cors], [apis], [vhosts] -> error -32004"),
+        unsupported<PORTS>("admin_startRPC",
+                           "[host], [port], [cors], [apis], [vhosts] -> error -32004"),
+        unsupported<PORTS>("admin_startWS", "[host], [port], [origins], [apis] -> error -32004"),
+        unsupported<PORTS>("admin_stopHTTP", "-> error -32004"),
+        unsupported<PORTS>("admin_stopRPC", "-> error -32004"),
+        unsupported<PORTS>("admin_stopWS", "-> error -32004"),
+        unsupported<FILES>("admin_exportChain", "file, [first], [last] -> error -32004"),
+        unsupported<FILES>("admin_importChain", "file -> error -32004"),
+        unsupported<FINAL>("debug_setHead", "block -> error -32004"),
+        unsupported<KEY_FILES>("personal_openWallet", "url, [password] -> error -32004"),
+        unsupported<KEY_FILES>("personal_deriveAccount", "url, path, [pin] -> error -32004"),
+        unsupported<KEY_FILES>("personal_initializeWallet", "url -> error -32004"),
+        unsupported<KEY_FILES>("personal_unpair", "url, pin -> error -32004"),
+        unsupported<NO_ASYNC_SEND>("eth_sendTransactionAsync", "transaction -> error -32004"),
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));
 }

@@ -1,5 +1,5 @@
-// otento_whyPending: why a transaction is not in a block yet, for people (`reason`) and programs
-// (`cause` and the members that go with it).
+// Implements otento_whyPending, which explains why a transaction is not in a block yet. The
+// `reason` field is for people; `cause` and the fields that go with it are for programs.
 #include <ledger/execution/validate.hpp>
 #include <ledger/permission/admission.hpp>
 #include <server/rpc/errors.hpp>
@@ -12,7 +12,7 @@ namespace {
 
 using types::RecoveredTransaction;
 
-/// Opens an answer; members may follow before end_object().
+/// Starts the result object with its cause and reason. The caller may add fields before closing it.
 Writer begin(std::string_view cause, std::string_view reason) {
     Writer out;
     out.begin_object();
@@ -26,61 +26,63 @@ std::string end(Writer out) {
     return out.take();
 }
 
-/// What the next block offers a sender.
-struct Offer {
+/// The sender's account and the limits that apply to its transactions in the next block.
+struct NextBlockTerms {
     uint64_t nonce = 0;
     uint256 balance;
     uint64_t gas_limit = 0;
     uint256 base_fee;
     execution::Rules rules;
-    uint8_t acts = permission::ALL_ACTS;  ///< That it may do.
+    uint8_t acts = permission::ALL_ACTS;  ///< Bit mask of the actions that the sender is permitted.
 };
 
-Result<Offer, Error> offer_to(const chain::ChainView& view, const Address& sender) {
+Result<NextBlockTerms, Error> terms_for(const chain::ChainView& view, const Address& sender) {
     TRY(const auto at, find_state(view, {}));
     TRY(const auto found, available(at.state.account(sender)));
     const auto account = found.value_or(state::Account{});
     TRY(const uint8_t acts, next_acts(view, sender));
-    return Offer{.nonce = account.nonce,
-                 .balance = account.balance,
-                 .gas_limit = view.head()->block->header.gas_limit,
-                 .base_fee = next_base_fee(view),
-                 .rules = execution::rules_at(view.config(), view.head_number() + 1,
-                                              view.head()->block->header.timestamp),
-                 .acts = acts};
+    return NextBlockTerms{.nonce = account.nonce,
+                          .balance = account.balance,
+                          .gas_limit = view.head()->block->header.gas_limit,
+                          .base_fee = next_base_fee(view),
+                          .rules = execution::rules_at(view.config(), view.head_number() + 1,
+                                                       view.head()->block->header.timestamp),
+                          .acts = acts};
 }
 
-/// Why no block can take a transaction although its turn has come; empty if one can.
-/// @param what  The subject of the sentence.
-std::optional<Writer> find_obstacle(const types::Transaction& tx, const Offer& offer,
+/// Returns why no block can include `tx` even when its nonce is next, or nothing if a block can.
+/// `what` is the subject with which the explanation starts.
+std::optional<Writer> find_obstacle(const types::Transaction& tx, const NextBlockTerms& terms,
                                     const std::string& what) {
-    if (!permission::may_submit(tx, offer.acts)) {
-        return begin("permission", fmt::format("{} is not allowed any more: its sender lacks the "
-                                               "permission on this ledger.",
-                                               what));
+    if (!permission::may_submit(tx, terms.acts)) {
+        return begin(
+            "permission",
+            fmt::format("{} is no longer allowed: its sender lacks the permission on this chain.",
+                        what));
     }
-    if (tx.gas_limit > offer.gas_limit) {
-        Writer out = begin("gasLimit", fmt::format("{} asks for {} gas, and a block has {}.", what,
-                                                   tx.gas_limit, offer.gas_limit));
-        out.member("gas", tx.gas_limit);
-        out.member("blockGasLimit", offer.gas_limit);
-        return out;
-    }
-    const uint256 cost = execution::cost_max(tx, offer.rules).value_or(~uint256{});
-    if (cost > offer.balance) {
-        Writer out = begin("funds", fmt::format("{} may cost {} wei, and its sender has {}.", what,
-                                                cost.to_decimal(), offer.balance.to_decimal()));
-        out.member("cost", cost);
-        out.member("balance", offer.balance);
-        return out;
-    }
-    if (tx.max_fee_per_gas < offer.base_fee) {
+    if (tx.gas_limit > terms.gas_limit) {
         Writer out =
-            begin("price",
-                  fmt::format("{} offers {} wei for each unit of gas, and the base fee is {}.",
-                              what, tx.max_fee_per_gas.to_decimal(), offer.base_fee.to_decimal()));
+            begin("gasLimit", fmt::format("{} requests {} gas, but the block gas limit is {}.",
+                                          what, tx.gas_limit, terms.gas_limit));
+        out.member("gas", tx.gas_limit);
+        out.member("blockGasLimit", terms.gas_limit);
+        return out;
+    }
+    const uint256 cost = execution::cost_max(tx, terms.rules).value_or(~uint256{});
+    if (cost > terms.balance) {
+        Writer out =
+            begin("funds", fmt::format("{} may cost up to {} wei, but its sender has only {}.",
+                                       what, cost.to_decimal(), terms.balance.to_decimal()));
+        out.member("cost", cost);
+        out.member("balance", terms.balance);
+        return out;
+    }
+    if (tx.max_fee_per_gas < terms.base_fee) {
+        Writer out = begin(
+            "price", fmt::format("{} offers {} wei per unit of gas, but the base fee is {}.", what,
+                                 tx.max_fee_per_gas.to_decimal(), terms.base_fee.to_decimal()));
         out.member("maxFeePerGas", tx.max_fee_per_gas);
-        out.member("baseFee", offer.base_fee);
+        out.member("baseFee", terms.base_fee);
         return out;
     }
     return std::nullopt;
@@ -88,11 +90,12 @@ std::optional<Writer> find_obstacle(const types::Transaction& tx, const Offer& o
 
 using Entries = std::vector<txpool::PoolIndex::Entry>;
 
-/// What keeps the account's transactions up to this one: a gap, the first of them, or this one.
-/// @param own  All of its sender, by nonce.
+/// Looks for a cause among the sender's own transactions: a nonce gap, a problem with the sender's
+/// first pooled transaction, or a problem with `tx` itself. `own` holds all pooled transactions of
+/// the sender, ordered by nonce.
 std::optional<Writer> find_own_cause(const RecoveredTransaction& tx, const Entries& own,
-                                     const Offer& offer) {
-    uint64_t next = offer.nonce;
+                                     const NextBlockTerms& terms) {
+    uint64_t next = terms.nonce;
     const RecoveredTransaction* first = nullptr;
     for (const auto& entry : own) {
         if (entry.tx->tx.nonce == next) {
@@ -101,52 +104,52 @@ std::optional<Writer> find_own_cause(const RecoveredTransaction& tx, const Entri
         }
     }
     if (next < tx.tx.nonce) {
-        Writer out =
-            begin("nonceGap", fmt::format("It has nonce {}, and no transaction of its sender with "
-                                          "nonce {} is here: send that one.",
-                                          tx.tx.nonce, next));
+        Writer out = begin("nonceGap",
+                           fmt::format("The transaction has nonce {}, but this node has no "
+                                       "transaction from its sender with nonce {}: send that one.",
+                                       tx.tx.nonce, next));
         out.member("missingNonce", next);
         return out;
     }
     if (first != nullptr && first->hash != tx.hash) {
-        auto obstacle = find_obstacle(
-            first->tx, offer,
-            fmt::format("It waits for its sender's transaction with nonce {}, which cannot go into "
-                        "a block: that",
-                        first->tx.nonce));
+        auto obstacle = find_obstacle(first->tx, terms,
+                                      fmt::format("The transaction is waiting for an earlier one "
+                                                  "from its sender, with nonce {}, which",
+                                                  first->tx.nonce));
         if (obstacle) {
             obstacle->member("waitsFor", first->hash);
             return obstacle;
         }
     }
-    return find_obstacle(tx.tx, offer, "It");
+    return find_obstacle(tx.tx, terms, "The transaction");
 }
 
-/// Where the transaction is as good as any other.
+/// Returns the cause when nothing is wrong with the transaction itself: no leader, a node that is
+/// not ready, or none.
 Writer find_common_cause(const Backend& backend) {
     const Readiness readiness = backend.readiness();
     if (!backend.raft_leader()) {
         return begin("noLeader",
-                     "No leader is elected, so nobody makes blocks: a majority of the members must "
-                     "be up and reach each other.");
+                     "No leader is elected, so no blocks are created: a majority of the members "
+                     "must be running and able to reach each other.");
     }
     if (!readiness.ready) {
         return begin("notReady", fmt::format("This node is not ready: {}.", readiness.reason));
     }
-    return begin("none", "Nothing holds it up: it is on its way into a block.");
+    return begin("none", "Nothing is blocking the transaction: it should be in a block soon.");
 }
 
 Outcome explain_pooled(const Context& context, const RecoveredTransaction& tx, const Entries& own) {
-    TRY(const Offer offer, offer_to(*context.view, tx.sender));
-    auto cause = find_own_cause(tx, own, offer);
+    TRY(const NextBlockTerms terms, terms_for(*context.view, tx.sender));
+    auto cause = find_own_cause(tx, own, terms);
     Writer out = cause ? *std::move(cause) : find_common_cause(context.backend);
     out.member("from", tx.sender);
     out.member("nonce", tx.tx.nonce);
-    out.member("nextNonce", offer.nonce);
+    out.member("nextNonce", terms.nonce);
     return end(std::move(out));
 }
 
-/// Empty if no block has it.
+/// Returns the result for a transaction that is already in a block, or nothing if it is in none.
 Result<std::optional<std::string>, Error> explain_mined(const chain::ChainView& view,
                                                         const Hash& hash) {
     TRY(const auto mined, find_mined(view, hash));
@@ -154,7 +157,7 @@ Result<std::optional<std::string>, Error> explain_mined(const chain::ChainView& 
         return std::optional<std::string>();
     }
     const uint64_t number = mined->block->block->header.number;
-    Writer out = begin("mined", fmt::format("It is in block {}.", number));
+    Writer out = begin("mined", fmt::format("The transaction is in block {}.", number));
     out.member("blockNumber", number);
     out.member("blockHash", mined->block->hash);
     return std::optional(end(std::move(out)));
@@ -163,22 +166,25 @@ Result<std::optional<std::string>, Error> explain_mined(const chain::ChainView& 
 std::string explain_absent(std::optional<uint64_t> keeps_for) {
     if (!keeps_for) {
         return end(begin("unknown",
-                         "This node does not know it: ask the node it was sent to, and send it "
-                         "again if that one does not know it either."));
+                         "This node does not know the transaction: query the node that it was sent "
+                         "to, and send it again if that node does not know it either."));
     }
     Writer out = begin(
         "otherPool",
-        fmt::format("It is in the pool of {}, for which this node keeps a copy: ask there.",
+        fmt::format("The transaction is in the pool of {}, and this node only keeps a copy: query "
+                    "that member.",
                     *keeps_for == 0 ? "another member" : fmt::format("member {}", *keeps_for)));
     out.member("raftId", *keeps_for);
     return end(std::move(out));
 }
 
-/// Mined, or in the pool; empty: neither.
+/// Returns the result for a transaction that is in a block or in this node's pool, or nothing if it
+/// is in neither.
 Result<std::optional<std::string>, Error> explain_present(Context& context, const Hash& hash) {
     const auto pooled = context.backend.pool_transaction(hash);
     const Entries own = pooled ? context.backend.pool_content(pooled->sender) : Entries{};
-    // Newer than the pool: what has left that for a block must not look like a gap.
+    // Read the chain after the pool. Otherwise a transaction that has just moved from the pool into
+    // a block would look like a nonce gap.
     context.view = context.backend.view();
     TRY(auto mined, explain_mined(*context.view, hash));
     if (mined || pooled == nullptr) {
@@ -211,7 +217,8 @@ void otento_why_pending(Context& context, const Params& params, Reply reply) {
 
 void add_why_pending_methods(std::vector<Method>& out) {
     out.push_back({.name = "otento_whyPending",
-                   .signature = "transactionHash -> cause and reason, if it is not in a block",
+                   .signature = "transactionHash -> cause and reason",
+                   .summary = "Explains why a transaction is not in a block yet.",
                    .async = otento_why_pending,
                    .slow = true});
 }

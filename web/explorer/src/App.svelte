@@ -2,7 +2,7 @@
     import { startAdding, adding } from './adding.svelte';
     import { startLive } from './node/live.svelte';
     import { messageOf } from './node/rpc';
-    import Away from './parts/Away.svelte';
+    import Unreachable from './parts/Unreachable.svelte';
     import Notice from './parts/Notice.svelte';
     import Top from './parts/Top.svelte';
     import { here } from './route.svelte';
@@ -33,7 +33,8 @@
         void here.route;
         if (!first) {
             scrollTo(0, 0);
-            main.focus({ preventScroll: true });  // Readers hear the new view, and the keyboard starts there.
+            // Screen readers announce the new view, and keyboard navigation starts there.
+            main.focus({ preventScroll: true });
         }
         first = false;
     });
@@ -55,7 +56,13 @@
     }
 </script>
 
-<svelte:window ondragover={dragover} ondrop={drop} ondragleave={(event) => { if (!event.relatedTarget) over = false; }} />
+<svelte:window
+    ondragover={dragover}
+    ondrop={drop}
+    ondragleave={(event) => {
+        if (!event.relatedTarget) over = false;
+    }}
+/>
 
 <Top />
 <main bind:this={main} tabindex="-1">
@@ -63,8 +70,10 @@
         {#if here.route.view === 'home'}
             <Home />
         {:else if here.route.view === 'unknown'}
-            <h1>There is nothing here</h1>
-            <Notice>The address of this page leads nowhere. Search above, or go to <a href="#/">the newest blocks</a>.</Notice>
+            <h1>Page not found</h1>
+            <Notice>
+                This URL is not a page of the explorer. Search above, or go to <a href="#/">the newest blocks</a>.
+            </Notice>
         {:else if inspect}
             {#if here.route.view === 'block'}<inspect.Block id={here.route.value} />
             {:else if here.route.view === 'tx'}<inspect.Transaction hash={here.route.value} />
@@ -78,10 +87,10 @@
     {/key}
 </main>
 <footer>
-    <p>This page is served by the node itself and asks nobody else.</p>
+    <p>The node serves this page itself. The page contacts no other server.</p>
     <p><a href="./licences.txt">Licences</a></p>
 </footer>
-<Away />
+<Unreachable />
 {#if over}<div class="drop" aria-hidden="true"><p>Drop the ABI here</p></div>{/if}
 {#if inspect && adding.current}
     {#key adding.current}<inspect.AbiDialog addition={adding.current} />{/key}

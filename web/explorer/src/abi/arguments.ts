@@ -1,4 +1,4 @@
-// What people type into the fields of a contract's function, made into values for the ABI coder.
+// Parses the text in a contract function's form fields into values for the ABI coder.
 import { getAddress } from 'ethers/address';
 import type { ParamType } from 'ethers/abi';
 
@@ -12,13 +12,15 @@ export function hintOf(param: ParamType): string {
     return 'whole number';
 }
 
-/** JSON, in which numbers keep every digit and addresses need no quotes. */
+/** Parses a JSON list, keeping every digit of large numbers and allowing addresses without quotes. */
 function parseList(text: string, hint: string): unknown {
-    const quoted = text.replace(/"(?:[^"\\]|\\.)*"|0x[0-9a-fA-F]*|-?\d[\d.eE+]*/g, (token) => token.startsWith('"') ? token : `"${token}"`);
+    const quoted = text.replace(/"(?:[^"\\]|\\.)*"|0x[0-9a-fA-F]*|-?\d[\d.eE+]*/g, (token) =>
+        token.startsWith('"') ? token : `"${token}"`,
+    );
     try {
         return JSON.parse(quoted);
     } catch {
-        throw new Error(`Write a list in square brackets, such as ${hint}; texts in double quotes.`);
+        throw new Error(`Write a list in square brackets, such as ${hint}; put strings in double quotes.`);
     }
 }
 
@@ -34,17 +36,23 @@ function parseInteger(type: string, text: string): bigint {
     const signed = type.startsWith('int');
     const most = 2n ** (signed ? bits - 1n : bits) - 1n;
     if (value > most || value < (signed ? -most - 1n : 0n)) {
-        throw new Error(value < 0n && !signed ? 'It cannot be negative.' : `That is too large for ${type}: the most is ${most}.`);
+        throw new Error(
+            value < 0n && !signed
+                ? 'The value cannot be negative.'
+                : `That is too large for ${type}: the maximum is ${most}.`,
+        );
     }
     return value;
 }
 
 function parseBytes(type: string, text: string): string {
     const value = text.trim();
-    if (!/^0x([0-9a-f]{2})*$/i.test(value)) throw new Error('Write bytes as 0x and an even number of hexadecimal digits.');
+    if (!/^0x([0-9a-f]{2})*$/i.test(value))
+        throw new Error('Write bytes as 0x and an even number of hexadecimal digits.');
     const length = Number(/\d+$/.exec(type)?.[0] ?? 0);
     const given = value.length / 2 - 1;
-    if (length && given !== length) throw new Error(`${type} takes ${length} bytes, not ${given}: 0x and ${2 * length} digits.`);
+    if (length && given !== length)
+        throw new Error(`${type} takes ${length} bytes, not ${given}: 0x and ${2 * length} digits.`);
     return value;
 }
 
@@ -54,7 +62,7 @@ function parseAddress(text: string): string {
     try {
         return getAddress(value);
     } catch {
-        throw new Error('There is a typing error in this address: its capital letters do not match its digits.');
+        throw new Error('This address has an invalid checksum. Check it for a typing error.');
     }
 }
 
@@ -63,14 +71,17 @@ function fit(param: ParamType, value: unknown): unknown {
     if (baseType === 'array') {
         if (!Array.isArray(value)) throw new Error(`Write a list in square brackets, such as ${hintOf(param)}.`);
         if (param.arrayLength !== -1 && value.length !== param.arrayLength) {
-            throw new Error(`It takes ${param.arrayLength} values, not ${value.length}.`);
+            throw new Error(`This array needs ${param.arrayLength} values, not ${value.length}.`);
         }
         return value.map((item) => fit(param.arrayChildren!, item));
     }
     if (baseType === 'tuple') {
         const parts = param.components!;
-        const list = Array.isArray(value) ? value
-            : typeof value === 'object' && value !== null ? parts.map((part) => (value as Record<string, unknown>)[part.name]) : [];
+        const list = Array.isArray(value)
+            ? value
+            : typeof value === 'object' && value !== null
+              ? parts.map((part) => (value as Record<string, unknown>)[part.name])
+              : [];
         if (list.length !== parts.length || list.includes(undefined)) {
             throw new Error(`Write its ${parts.length} values as ${hintOf(param)}.`);
         }
@@ -80,13 +91,13 @@ function fit(param: ParamType, value: unknown): unknown {
         if (value !== true && value !== false) throw new Error('Write true or false.');
         return value;
     }
-    if (typeof value !== 'string') throw new Error(`${JSON.stringify(value)} is no ${param.type}.`);
+    if (typeof value !== 'string') throw new Error(`${JSON.stringify(value)} is not a valid ${param.type}.`);
     if (baseType === 'string') return value;
     if (baseType === 'address') return parseAddress(value);
     return baseType.startsWith('bytes') ? parseBytes(baseType, value) : parseInteger(baseType, value);
 }
 
-/** Throws a sentence for the person who typed it. */
+/** Parses one argument of type `param`. Throws an error for the user if the text is invalid. */
 export function parseArgument(param: ParamType, text: string): unknown {
     if (param.baseType === 'array' || param.baseType === 'tuple') return fit(param, parseList(text, hintOf(param)));
     if (param.baseType === 'bool') return fit(param, { true: true, false: false }[text.trim().toLowerCase()]);

@@ -1,37 +1,40 @@
-// Finds the ABI in what people have: the bare array, or the files of Hardhat, Foundry, Truffle and solc.
+// Extracts an ABI from a JSON array or from an artifact of Hardhat, Foundry, Truffle or solc.
 import { Fragment, FunctionFragment } from 'ethers/abi';
 
 export interface Found {
     name: string;
-    address: string | null;  // Where Truffle says that it was deployed.
+    address: string | null; // The deployment address, if the artifact records one.
     abi: object[];
     methods: Record<string, string>;
     functions: number;
     events: number;
-    skipped: number;  // Entries that are no part of an ABI.
+    skipped: number; // Number of entries that are not valid ABI fragments.
 }
 
 type Json = Record<string, unknown>;
-const object = (value: unknown): Json => typeof value === 'object' && value !== null ? value as Json : {};
+const object = (value: unknown): Json => (typeof value === 'object' && value !== null ? (value as Json) : {});
 
 function parse(text: string): unknown {
     const trimmed = text.replace(/^\ufeff/, '').trim();
-    if (trimmed === '') throw new Error('There is nothing in it.');
+    if (trimmed === '') throw new Error('The file is empty.');
     try {
         return JSON.parse(trimmed);
     } catch (error) {
         const source = /^\s*(\/\/|\/\*|pragma|contract|import)/.test(trimmed);
-        throw new Error(source ? 'That is source code. The compiler writes the ABI as JSON, often into a folder artifacts, out or build.'
-            : `That is not JSON: ${(error as Error).message}`);
+        throw new Error(
+            source
+                ? 'That is source code. The compiler writes the ABI as JSON, often into a folder artifacts, out or build.'
+                : `That is not JSON: ${(error as Error).message}`,
+        );
     }
 }
 
 function entriesOf(json: unknown): unknown[] {
     const { abi, output } = object(json);
-    const found = Array.isArray(json) ? json : abi ?? object(output).abi;
+    const found = Array.isArray(json) ? json : (abi ?? object(output).abi);
     const list = typeof found === 'string' ? parse(found) : found;
     if (!Array.isArray(list)) {
-        throw new Error('There is no ABI in it. An ABI is a JSON array, or the "abi" of a file that a compiler wrote.');
+        throw new Error('No ABI was found. An ABI is a JSON array, or the "abi" of a file that a compiler wrote.');
     }
     return list;
 }
@@ -45,9 +48,12 @@ function nameIn(json: unknown, fileName: string): string {
 }
 
 function addressIn(json: unknown): string | null {
-    const known = [json, ...Object.values(object(object(json).networks))].map((place) => object(place).address);
-    return known.findLast((address): address is string => typeof address === 'string' && /^0x[0-9a-f]{40}$/i.test(address))
-        ?.toLowerCase() ?? null;
+    const known = [json, ...Object.values(object(object(json).networks))].map((target) => object(target).address);
+    return (
+        known
+            .findLast((address): address is string => typeof address === 'string' && /^0x[0-9a-f]{40}$/i.test(address))
+            ?.toLowerCase() ?? null
+    );
 }
 
 export function readAbi(text: string, fileName = ''): Found {
@@ -60,7 +66,7 @@ export function readAbi(text: string, fileName = ''): Found {
             return [];
         }
     });
-    if (fragments.length === 0) throw new Error('The ABI in it is empty: it names no function and no event.');
+    if (fragments.length === 0) throw new Error('The ABI is empty: it has no functions or events.');
     const functions = fragments.filter((fragment) => fragment instanceof FunctionFragment);
     return {
         name: nameIn(json, fileName),

@@ -1,17 +1,20 @@
-// Who belongs to the cluster, from the node's own list. Where there is none, nothing is shown.
-import { beside } from './rpc';
+// The cluster's members, as the node reports them. The list is empty if the node does not serve it.
+import { relativeUrl } from './rpc';
 import type { Member } from './types';
 
 const EVERY_MS = 2_000;
 
-/** `reached`: the newest block that any of them had at the answer before, which those in sync have by now. */
+/**
+ * The members, and `reached`: the highest block that any member had at the previous poll. A member that is in sync has
+ * that block by now.
+ */
 export const members = $state<{ list: Member[]; reached: number }>({ list: [], reached: 0 });
 
 const newestOf = (list: Member[]) => Math.max(0, ...list.map((member) => member.number ?? 0));
 
 async function read(): Promise<boolean> {
     try {
-        const response = await fetch(beside('members'), { signal: AbortSignal.timeout(5_000) });
+        const response = await fetch(relativeUrl('members'), { signal: AbortSignal.timeout(5_000) });
         if (response.status === 404) {
             members.list = [];
             return false;
@@ -21,17 +24,19 @@ async function read(): Promise<boolean> {
             members.reached = newestOf(members.list.length > 0 ? members.list : list);
             members.list = list;
         }
-    } catch { /* The header says that the node is away; what was known stays. */ }
+    } catch {
+        /* Keep the last list; the page already shows that the node is unreachable. */
+    }
     return true;
 }
 
-/** Reads the list again and again until the function that comes back is called. */
+/** Starts polling the member list, and returns a function that stops the polling. */
 export function watchMembers(): () => void {
     let timer: ReturnType<typeof setTimeout>;
     let ended = false;
     async function step() {
-        const goOn = document.hidden || await read();
-        if (goOn && !ended) timer = setTimeout(step, EVERY_MS);
+        const keepPolling = document.hidden || (await read());
+        if (keepPolling && !ended) timer = setTimeout(step, EVERY_MS);
     }
     void step();
     return () => {

@@ -1,5 +1,5 @@
-// A WebSocket to the node that tells of new blocks, and comes back by itself.
-import { beside } from './rpc';
+// A WebSocket subscription to new blocks that reconnects automatically.
+import { relativeUrl } from './rpc';
 import type { Header } from './types';
 
 const FIRST_PAUSE_MS = 500;
@@ -16,13 +16,14 @@ export function listen(listener: Listener): void {
     let pause = FIRST_PAUSE_MS;
 
     function connect() {
-        const socket = new WebSocket(beside('.').replace(/^http/, 'ws'));
+        const socket = new WebSocket(relativeUrl('.').replace(/^http/, 'ws'));
         let ended = false;
         let silent = false;
-        // After a laptop has slept, a dead connection looks open: it is asked something now and then.
+        // Send a request periodically, because a dead connection can still look open after the computer has slept.
         const heartbeat = setInterval(() => {
             if (silent) end();
-            else if (socket.readyState === WebSocket.OPEN) socket.send(JSON.stringify({ jsonrpc: '2.0', id: 2, method: 'eth_chainId' }));
+            else if (socket.readyState === WebSocket.OPEN)
+                socket.send(JSON.stringify({ jsonrpc: '2.0', id: 2, method: 'eth_chainId' }));
             silent = true;
         }, HEARTBEAT_MS);
 
@@ -36,7 +37,8 @@ export function listen(listener: Listener): void {
             pause = Math.min(2 * pause, LONGEST_PAUSE_MS);
         }
 
-        socket.onopen = () => socket.send(JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'eth_subscribe', params: ['newHeads'] }));
+        socket.onopen = () =>
+            socket.send(JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'eth_subscribe', params: ['newHeads'] }));
         socket.onclose = end;
         socket.onmessage = ({ data }) => {
             if (ended) return;

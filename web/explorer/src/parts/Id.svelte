@@ -1,11 +1,16 @@
 <script lang="ts">
-    // A hash or an address: a link, in full on pages about it and shortened in lists. Addresses may have a name.
-    import { nameOf } from '../abi/kept.svelte';
+    // Shows a hash or an address as a link, in full or shortened. An address with a saved ABI shows that ABI's name.
+    import { nameOf } from '../abi/saved.svelte';
     import { linkTo } from '../route.svelte';
     import { cut, printable, shorten } from '../text/plain';
     import Copy from './Copy.svelte';
 
-    interface Props { kind: 'block' | 'tx' | 'address'; value: string; full?: boolean; link?: boolean }
+    interface Props {
+        kind: 'block' | 'tx' | 'address';
+        value: string;
+        full?: boolean;
+        link?: boolean;
+    }
     let { kind, value, full = false, link = true }: Props = $props();
     const name = $derived(kind === 'address' && link ? nameOf(value) : null);
     const WHAT = { block: 'hash of the block', tx: 'hash of the transaction', address: 'address' };
@@ -17,6 +22,8 @@
 {/snippet}
 
 <span class={['id', { full }]}>
-    {#if link}<a href={linkTo(kind, value)} title={full ? undefined : value}>{@render text()}</a>{:else}{@render text()}{/if}
+    {#if link}<a href={linkTo(kind, value)} title={full ? undefined : value}>
+            {@render text()}
+        </a>{:else}{@render text()}{/if}
     {#if full}<Copy text={value} what={WHAT[kind]} />{/if}
 </span>

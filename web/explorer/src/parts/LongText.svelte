@@ -1,5 +1,5 @@
 <script lang="ts">
-    // Text of others, whole on demand: a page of it is enough to begin with.
+    // Shows untrusted text, truncated at first, with a button to show more.
     import { plural } from '../text/numbers';
     import { printable } from '../text/plain';
 
@@ -9,5 +9,13 @@
 
 <bdi class={['text', { mono }]}>{printable(text.slice(0, limit))}{text.length > limit ? '…' : ''}</bdi>
 {#if text.length > limit}
-    <button type="button" class="link" onclick={() => { limit *= 20; }}>Show more of {plural(text.length, 'character')}</button>
+    <button
+        type="button"
+        class="link"
+        onclick={() => {
+            limit *= 20;
+        }}
+    >
+        Show more of {plural(text.length, 'character')}
+    </button>
 {/if}

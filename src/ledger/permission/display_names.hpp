@@ -1,5 +1,6 @@
-// States and accesses in words, for people. Numbers of states are those of the contracts
-// (docs/reference/permission-contracts.md#status-codes).
+// Display names for the contracts' status codes
+// (docs/reference/permission-contracts.md#status-codes) and access levels. otento_permissions
+// returns these strings, so they must not change.
 #pragma once
 
 #include <ledger/permission/rights.hpp>
@@ -10,9 +11,9 @@
 namespace otento::permission {
 
 template <size_t N>
-[[nodiscard]] constexpr std::string_view word_of(const std::array<std::string_view, N>& words,
-                                                 uint64_t number) noexcept {
-    return number < N ? words[number] : "unknown";
+[[nodiscard]] constexpr std::string_view display_name(const std::array<std::string_view, N>& names,
+                                                      uint64_t number) noexcept {
+    return number < N ? names[number] : "unknown";
 }
 
 inline constexpr std::array<std::string_view, 6> ORGANISATION_STATES = {
@@ -29,7 +30,7 @@ inline constexpr std::array<std::string_view, 9> ACCOUNT_STATES = {
     "replaced by another administrator",
     "to be recovered",
     "recovered"};
-/// By bits of Act.
+/// The description of each combination of permitted actions, indexed by its Act bit mask.
 inline constexpr std::array<std::string_view, ALL_ACTS + 1> ACTS = {
     "reads", "transfers",        "deploys",        "transfers, deploys",
     "calls", "transfers, calls", "calls, deploys", "everything"};
@@ -41,9 +42,9 @@ inline constexpr std::array<std::string_view, 7> PROPOSALS = {"nothing",
                                                               "recovering a node",
                                                               "recovering an account"};
 
-[[nodiscard]] inline std::string_view access_word(PermissionRules::Model model,
+[[nodiscard]] inline std::string_view access_name(PermissionRules::Model model,
                                                   uint64_t access) noexcept {
-    return word_of(ACTS, acts_by(model, access).value_or(ACTS.size()));
+    return display_name(ACTS, acts_by(model, access).value_or(ACTS.size()));
 }
 
 }  // namespace otento::permission
