@@ -1,9 +1,9 @@
-# Pages for `man` and completion for shells, out of the tables that --help prints from.
+# Man pages, shell completion and Markdown, generated from the tables that --help prints.
 otento_program(otento-manual DEPS config SOURCES manual_main.cpp ../fleet/fleet_program.cpp ../wallet/wallet_program.cpp)
 set(manual ${CMAKE_BINARY_DIR}/manual)
 set(manual_files ${manual}/otento-console.1)
 foreach(program otento otento-fleet otento-wallet)
-  list(APPEND manual_files ${manual}/${program}.1 ${manual}/${program}.bash ${manual}/_${program})
+  list(APPEND manual_files ${manual}/${program}.1 ${manual}/${program}.bash ${manual}/_${program} ${manual}/${program}.md)
 endforeach()
 add_custom_command(OUTPUT ${manual_files} COMMAND otento-manual ${manual} DEPENDS otento-manual VERBATIM)
 add_custom_target(manual DEPENDS ${manual_files})
