@@ -1,20 +1,18 @@
-// The only file here that includes libcurl.
 #include <cluster/etcd/client.hpp>
 
 #include <common/jsonrpc/response.hpp>
 #include <common/jsonrpc/writer.hpp>
-#include <common/net/curl_once.hpp>
+#include <common/net/http_client.hpp>
 
-#include <curl/curl.h>
 #include <fmt/core.h>
 
 namespace otento::etcd {
 namespace {
 
-constexpr long CONNECT_MS = 1'000;
-constexpr long SILENCE_S = 2;
-constexpr long ANSWER_MS = 30'000;
-constexpr size_t ANSWER_BYTES_MAX = size_t{64} << 20;
+constexpr uint32_t CONNECT_TIMEOUT_MS = 1'000;
+constexpr uint32_t STALL_TIMEOUT_S = 2;
+constexpr uint32_t REQUEST_TIMEOUT_MS = 30'000;
+constexpr size_t RESPONSE_BYTES_MAX = size_t{64} << 20;
 constexpr int LOG_INS = 2;  // A token runs out; a second one that does not help is refused.
 
 bool says(std::string_view text, std::string_view words) {
@@ -50,112 +48,74 @@ Failure read_failure(const std::string& server, const std::string& body) {
             .text = fmt::format("{}: {}", server, said.empty() ? "no etcd answers there" : said)};
 }
 
-/// One libcurl handle, whose connections stay open.
+/// Sends POST requests to etcd servers over connections that stay open.
 class Client::Exchange {
   public:
+    using Response = Result<net::HttpClientResponse, net::HttpClientError>;
+
     Exchange(const Access& access, const std::atomic<bool>& stopping)
-        : access_(access),
-          stopping_(stopping),
-          curl_(net::init_curl_once() ? curl_easy_init() : nullptr, curl_easy_cleanup) {}
+        : access_(access), stopping_(stopping) {}
 
-    struct Answer {
-        CURLcode code = CURLE_FAILED_INIT;
-        long status = 0;
-        std::string body{};
+    /// Sends a request and returns the complete response.
+    Response post(const std::string& url, const std::string& body, const std::string& token) {
+        net::HttpClientRequest request = make_request(url, body, token);
+        request.timeout_ms = REQUEST_TIMEOUT_MS;
+        request.stall_timeout_s = STALL_TIMEOUT_S;
+        request.response_bytes_max = RESPONSE_BYTES_MAX;
+        return http_.send(request);
+    }
 
-        /// Why it is none.
-        [[nodiscard]] Failure failure(const std::string& server) const {
-            return code == CURLE_OK
-                       ? read_failure(server, body)
-                       : Failure{.text = fmt::format("{}: {}", server, curl_easy_strerror(code))};
-        }
-    };
-
-    /// @param hear  Null: the whole answer is kept.
-    Answer post(const std::string& url, const std::string& body, const std::string& token,
-                const std::function<bool(std::string line)>* hear) {
-        CURL* const curl = curl_.get();
-        if (curl == nullptr) {
-            return {};
-        }
-        Incoming incoming{.hear = hear};
-        curl_easy_reset(curl);
-        curl_slist* headers = curl_slist_append(nullptr, "Content-Type: application/json");
-        headers = curl_slist_append(headers, "Expect:");
-        if (!token.empty()) {
-            headers = curl_slist_append(headers, ("Authorization: " + token).c_str());
-        }
-        curl_easy_setopt(curl, CURLOPT_URL, url.c_str());
-        curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "http,https");
-        curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
-        curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers);
-        curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(body.size()));
-        curl_easy_setopt(curl, CURLOPT_POSTFIELDS, body.c_str());
-        curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, CONNECT_MS);
-        if (hear == nullptr) {
-            curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, ANSWER_MS);
-            curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, 1L);
-            curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, SILENCE_S);
-        } else {
-            // Silence is normal there; whether somebody is left at the other end is TCP's matter.
-            curl_easy_setopt(curl, CURLOPT_TCP_KEEPALIVE, 1L);
-            curl_easy_setopt(curl, CURLOPT_TCP_KEEPIDLE, 10L);
-            curl_easy_setopt(curl, CURLOPT_TCP_KEEPINTVL, 5L);
-        }
-        for (const auto& [option, file] : {std::pair(CURLOPT_CAINFO, &access_.authorities),
-                                           std::pair(CURLOPT_SSLCERT, &access_.certificate),
-                                           std::pair(CURLOPT_SSLKEY, &access_.key)}) {
-            if (!file->empty()) {
-                curl_easy_setopt(curl, option, file->c_str());
+    /// Sends a request and passes each line of the response to `on_line` until it returns false.
+    Response stream(const std::string& url, const std::string& body, const std::string& token,
+                    const std::function<bool(std::string line)>& on_line) {
+        net::HttpClientRequest request = make_request(url, body, token);
+        // A watch may be idle for any length of time, so only TCP can detect a dead server.
+        request.tcp_keepalive = true;
+        std::string pending;
+        request.on_data = [&](std::string_view chunk) {
+            if (chunk.size() > RESPONSE_BYTES_MAX - pending.size()) {
+                return false;
             }
-        }
-        curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, take);
-        curl_easy_setopt(curl, CURLOPT_WRITEDATA, &incoming);
-        curl_easy_setopt(curl, CURLOPT_NOPROGRESS, 0L);
-        curl_easy_setopt(curl, CURLOPT_XFERINFOFUNCTION, progress);
-        curl_easy_setopt(curl, CURLOPT_XFERINFODATA, &stopping_);
-        Answer out;
-        out.code = curl_easy_perform(curl);
-        curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &out.status);
-        curl_slist_free_all(headers);
-        out.body = std::move(incoming.body);
-        return out;
+            pending.append(chunk);
+            for (size_t end = 0; (end = pending.find('\n')) != std::string::npos;) {
+                std::string line = pending.substr(0, end);
+                pending.erase(0, end + 1);
+                if (!on_line(std::move(line))) {
+                    return false;
+                }
+            }
+            return true;
+        };
+        return http_.send(request);
+    }
+
+    /// Returns the error for a request that failed or whose HTTP status is not 200.
+    static Failure error_of(const std::string& server, const Response& response) {
+        return response ? read_failure(server, response->body)
+                        : Failure{.text = fmt::format("{}: {}", server, response.error().text)};
     }
 
   private:
-    struct Incoming {
-        const std::function<bool(std::string line)>* hear = nullptr;
-        std::string body{};
-    };
-
-    static size_t take(char* data, size_t size, size_t count, void* to) {
-        auto& incoming = *static_cast<Incoming*>(to);
-        const size_t bytes = size * count;
-        if (bytes > ANSWER_BYTES_MAX - incoming.body.size()) {
-            return 0;
+    net::HttpClientRequest make_request(const std::string& url, const std::string& body,
+                                        const std::string& token) const {
+        net::HttpClientRequest request{.url = url,
+                                       .headers = {"Content-Type: application/json", "Expect:"},
+                                       .body_mode = net::HttpClientRequest::BodyMode::post,
+                                       .body = body,
+                                       .connect_timeout_ms = CONNECT_TIMEOUT_MS,
+                                       .ca_file = access_.authorities,
+                                       .certificate_file = access_.certificate,
+                                       .key_file = access_.key,
+                                       .interrupted = [this] { return stopping_.load(); }};
+        if (!token.empty()) {
+            request.headers.push_back("Authorization: " + token);
         }
-        incoming.body.append(data, bytes);
-        while (incoming.hear != nullptr) {
-            const size_t end = incoming.body.find('\n');
-            if (end == std::string::npos) {
-                break;
-            }
-            std::string line = incoming.body.substr(0, end);
-            incoming.body.erase(0, end + 1);
-            if (!(*incoming.hear)(std::move(line))) {
-                return 0;
-            }
-        }
-        return bytes;
-    }
-
-    static int progress(void* stopping, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
-        return *static_cast<const std::atomic<bool>*>(stopping) ? 1 : 0;
+        return request;
     }
 
     const Access& access_;
     const std::atomic<bool>& stopping_;
-    std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl_;
+    net::HttpClient http_;
 };
 
 Client::Client(Access access, const std::atomic<bool>& stopping)
@@ -167,11 +127,11 @@ Result<void, Failure> Client::log_in() {
     body.begin_object().key("name").string(access_.user);
     body.key("password").string(access_.password).end_object();
     const std::string& server = access_.endpoints[current_];
-    const auto answer = exchange_->post(server + "/v3/auth/authenticate", body.take(), "", nullptr);
-    if (answer.code != CURLE_OK || answer.status != 200) {
-        return Err(answer.failure(server));
+    const auto answer = exchange_->post(server + "/v3/auth/authenticate", body.take(), "");
+    if (!answer || answer->status != 200) {
+        return Err(Exchange::error_of(server, answer));
     }
-    const auto document = jsonrpc::parse(answer.body);
+    const auto document = jsonrpc::parse(answer->body);
     token_ = document ? std::string(jsonrpc::text_of(document->root(), "token")) : std::string();
     return {};
 }
@@ -187,21 +147,22 @@ Result<jsonrpc::Document, Failure> Client::call(const std::string& path, const s
             TRY_VOID(log_in());
             ++log_ins;
         }
-        auto answer = exchange_->post(server + path, body, token_, nullptr);
-        if (answer.code == CURLE_OK && answer.status == 200) {
-            auto document = jsonrpc::parse(std::move(answer.body), {.bytes_max = ANSWER_BYTES_MAX});
+        auto answer = exchange_->post(server + path, body, token_);
+        if (answer && answer->status == 200) {
+            auto document =
+                jsonrpc::parse(std::move(answer->body), {.bytes_max = RESPONSE_BYTES_MAX});
             return document ? Result<jsonrpc::Document, Failure>(*std::move(document))
                             : Err(Failure{.kind = Failure::refused,
                                           .text = server + ": what it answers is no JSON"});
         }
-        if (answer.code == CURLE_OK && says(answer.body, "invalid auth token") &&
-            log_ins < LOG_INS) {
+        if (answer && says(answer->body, "invalid auth token") && log_ins < LOG_INS) {
             token_.clear();
             continue;
         }
-        const bool not_begun =
-            answer.code == CURLE_COULDNT_CONNECT || answer.code == CURLE_COULDNT_RESOLVE_HOST;
-        const Failure failure = answer.failure(server);
+        using HttpError = net::HttpClientError::Kind;
+        const bool not_begun = !answer && (answer.error().kind == HttpError::connect_failed ||
+                                           answer.error().kind == HttpError::resolve_failed);
+        const Failure failure = Exchange::error_of(server, answer);
         if (failure.kind == Failure::unreachable) {
             current_ = (current_ + 1) % access_.endpoints.size();
         }
@@ -223,9 +184,11 @@ Failure Client::listen(const std::string& path, const std::string& body,
             return std::move(done).error();
         }
     }
-    const auto answer = exchange_->post(server + path, body, token_, &hear);
+    const auto answer = exchange_->stream(server + path, body, token_, hear);
     current_ = (current_ + 1) % access_.endpoints.size();
-    return {.text = fmt::format("{}: {}", server, curl_easy_strerror(answer.code))};
+    return {.text =
+                fmt::format("{}: {}", server,
+                            answer ? "the server ended the response stream" : answer.error().text)};
 }
 
 }  // namespace otento::etcd

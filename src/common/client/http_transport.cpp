@@ -1,135 +1,76 @@
-// HTTP by libcurl, which keeps the connection between calls.
+// The HTTP transport, which keeps its connection open between calls.
 #include <common/client/transport.hpp>
-#include <common/net/curl_once.hpp>
 
-#include <curl/curl.h>
+#include <common/net/http_client.hpp>
+
 #include <fmt/core.h>
 
 namespace otento::client {
-
 namespace {
-
-struct Answer {
-    std::string body;
-    size_t bytes_max = 0;
-    bool too_large = false;
-};
-
-size_t take(char* data, size_t size, size_t count, void* to) {
-    auto& answer = *static_cast<Answer*>(to);
-    const size_t bytes = size * count;
-    if (bytes > answer.bytes_max - answer.body.size()) {
-        answer.too_large = true;
-        return 0;
-    }
-    answer.body.append(data, bytes);
-    return bytes;
-}
-
-/// libcurl asks about once a second, and after signals.
-int progress(void* of, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
-    const auto& options = *static_cast<const TransportOptions*>(of);
-    return options.interrupted && options.interrupted() ? 1 : 0;
-}
 
 class HttpTransport final : public Transport {
   public:
     HttpTransport(std::string url, const TransportOptions& options)
-        : url_(std::move(url)), options_(options) {}
-    HttpTransport(const HttpTransport&) = delete;
-    HttpTransport& operator=(const HttpTransport&) = delete;
-    ~HttpTransport() override {
-        curl_slist_free_all(headers_);
-        if (curl_ != nullptr) {
-            curl_easy_cleanup(curl_);
+        : request_{.url = std::move(url),
+                   // Suppressing "Expect: 100-continue" saves a round trip for large bodies.
+                   .headers = {"Content-Type: application/json", "Expect:"},
+                   .body_mode = net::HttpClientRequest::BodyMode::post,
+                   .decompress = true,
+                   .connect_timeout_ms = options.connect_timeout_ms,
+                   .timeout_ms = options.timeout_ms,
+                   .response_bytes_max = options.answer_bytes_max,
+                   .interrupted = options.interrupted} {
+        if (!options.bearer.empty()) {
+            request_.headers.push_back("Authorization: Bearer " + options.bearer);
         }
     }
 
-    [[nodiscard]] const std::string& endpoint() const noexcept override { return url_; }
+    [[nodiscard]] const std::string& endpoint() const noexcept override { return request_.url; }
 
     [[nodiscard]] Result<std::string, TransportFailure> exchange(std::string_view text) override {
-        if (!prepare()) {
-            return Err(TransportFailure{TransportError::broken, "libcurl does not start"});
+        request_.body = text;
+        auto response = client_.send(request_);
+        request_.body = {};
+        if (!response) {
+            return Err(to_failure(response.error()));
         }
-        Answer answer{.body = {}, .bytes_max = options_.answer_bytes_max};
-        curl_easy_setopt(curl_, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(text.size()));
-        curl_easy_setopt(curl_, CURLOPT_POSTFIELDS, text.data());
-        curl_easy_setopt(curl_, CURLOPT_WRITEDATA, &answer);
-        const CURLcode code = curl_easy_perform(curl_);
-        if (code != CURLE_OK) {
-            return Err(failure(code, answer.too_large));
+        if (response->status != 200) {
+            return Err(TransportFailure{
+                TransportError::refused,
+                fmt::format("{} answers HTTP status {}: {}", endpoint(), response->status,
+                            std::string_view(response->body).substr(0, 200))});
         }
-        long status = 0;
-        curl_easy_getinfo(curl_, CURLINFO_RESPONSE_CODE, &status);
-        if (status != 200) {
-            return Err(TransportFailure{TransportError::refused,
-                                        fmt::format("{} answers HTTP status {}: {}", url_, status,
-                                                    std::string_view(answer.body).substr(0, 200))});
-        }
-        return std::move(answer.body);
+        return std::move(response->body);
     }
 
   private:
-    bool prepare() {
-        if (curl_ != nullptr) {
-            return true;
+    [[nodiscard]] TransportFailure to_failure(const net::HttpClientError& error) const {
+        using Kind = net::HttpClientError::Kind;
+        std::string detail = fmt::format("{}: {}", endpoint(), error.text);
+        switch (error.kind) {
+            case Kind::too_large:
+                return {TransportError::too_large, std::move(detail)};
+            case Kind::timed_out:
+                return {TransportError::timed_out, std::move(detail)};
+            case Kind::bad_url:
+                return {TransportError::bad_endpoint, std::move(detail)};
+            case Kind::resolve_failed:
+                return {TransportError::unreachable, std::move(detail)};
+            case Kind::connect_failed:
+                return {TransportError::unreachable,
+                        fmt::format("{}: nobody answers there; a node does with --http, at "
+                                    "--http.addr and --http.port",
+                                    endpoint())};
+            case Kind::interrupted:
+                return {TransportError::interrupted,
+                        std::string(to_string(TransportError::interrupted))};
+            default:
+                return {TransportError::broken, std::move(detail)};
         }
-        curl_ = net::init_curl_once() ? curl_easy_init() : nullptr;
-        if (curl_ == nullptr) {
-            return false;
-        }
-        // An empty Expect saves a round trip for large bodies.
-        for (const char* header : {"Content-Type: application/json", "Expect:"}) {
-            headers_ = curl_slist_append(headers_, header);
-        }
-        if (!options_.bearer.empty()) {
-            headers_ =
-                curl_slist_append(headers_, ("Authorization: Bearer " + options_.bearer).c_str());
-        }
-        curl_easy_setopt(curl_, CURLOPT_URL, url_.c_str());
-        curl_easy_setopt(curl_, CURLOPT_PROTOCOLS_STR, "http,https");
-        curl_easy_setopt(curl_, CURLOPT_POST, 1L);
-        curl_easy_setopt(curl_, CURLOPT_HTTPHEADER, headers_);
-        curl_easy_setopt(curl_, CURLOPT_ACCEPT_ENCODING, "");
-        curl_easy_setopt(curl_, CURLOPT_NOSIGNAL, 1L);
-        curl_easy_setopt(curl_, CURLOPT_TCP_NODELAY, 1L);
-        curl_easy_setopt(curl_, CURLOPT_CONNECTTIMEOUT_MS,
-                         static_cast<long>(options_.connect_timeout_ms));
-        curl_easy_setopt(curl_, CURLOPT_TIMEOUT_MS, static_cast<long>(options_.timeout_ms));
-        curl_easy_setopt(curl_, CURLOPT_WRITEFUNCTION, take);
-        curl_easy_setopt(curl_, CURLOPT_NOPROGRESS, 0L);
-        curl_easy_setopt(curl_, CURLOPT_XFERINFOFUNCTION, progress);
-        curl_easy_setopt(curl_, CURLOPT_XFERINFODATA, const_cast<TransportOptions*>(&options_));
-        return true;
     }
 
-    TransportFailure failure(CURLcode code, bool too_large) const {
-        TransportError error = TransportError::broken;
-        if (too_large) {
-            error = TransportError::too_large;
-        } else if (code == CURLE_OPERATION_TIMEDOUT) {
-            error = TransportError::timed_out;
-        } else if (code == CURLE_ABORTED_BY_CALLBACK) {
-            error = TransportError::interrupted;
-        } else if (code == CURLE_COULDNT_CONNECT || code == CURLE_COULDNT_RESOLVE_HOST) {
-            error = TransportError::unreachable;
-        } else if (code == CURLE_URL_MALFORMAT || code == CURLE_UNSUPPORTED_PROTOCOL) {
-            error = TransportError::bad_endpoint;
-        }
-        return {error, too_large ? fmt::format("{}: the answer is over {} bytes", url_,
-                                               options_.answer_bytes_max)
-                       : error == TransportError::interrupted ? std::string(to_string(error))
-                       : code == CURLE_COULDNT_CONNECT
-                           ? fmt::format("{}: nobody answers there; a node does with --http, at "
-                                         "--http.addr and --http.port",
-                                         url_)
-                           : fmt::format("{}: {}", url_, curl_easy_strerror(code))};
-    }
-
-    const std::string url_;
-    const TransportOptions options_;
-    CURL* curl_ = nullptr;
-    curl_slist* headers_ = nullptr;
+    net::HttpClientRequest request_;  ///< Settings for every call. Only the body changes.
+    net::HttpClient client_;
 };
 
 }  // namespace

@@ -18,7 +18,7 @@ TEST(Fetch, gets_a_document_or_says_why_not) {
     EXPECT_EQ(fetch(root + "/keys").value(), "GET ok");
     EXPECT_EQ(fetch(root + "/other").error(), root + "/other: HTTP status 404");
     EXPECT_EQ(fetch(root + "/keys", {.bytes_max = 3}).error(),
-              root + "/keys: the document is over 3 bytes");
+              root + "/keys: the response exceeds the limit of 3 bytes");
     EXPECT_FALSE(fetch("file:///etc/hostname"));
 }
 
