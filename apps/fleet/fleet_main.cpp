@@ -1,16 +1,19 @@
 // otento-fleet: a ledger of several nodes on this machine, kept running, with a balancer in front.
-#include <apps/fleet/fleet_commands.hpp>
 #include <apps/fleet/fleet_program.hpp>
+#include <apps/shared/stop_signal.hpp>
 
 #include <common/base/printable.hpp>
 #include <common/cli/help.hpp>
 #include <common/cli/parser.hpp>
 #include <common/cli/read_arguments.hpp>
 #include <common/cli/version.hpp>
+#include <fleet/fleet_commands/cloud_commands.hpp>
+#include <fleet/fleet_commands/commands.hpp>
 
 #include <fmt/core.h>
 
 #include <cstdlib>
+#include <filesystem>
 
 namespace otento::apps {
 namespace {
@@ -18,6 +21,35 @@ namespace {
 std::string home_folder() {
     const char* const home = std::getenv("HOME");
     return std::string(home == nullptr ? "." : home) + "/.otento-fleet";
+}
+
+/// Returns `folder` as a normalized absolute path without a trailing slash.
+std::string absolute_folder(const std::string& folder) {
+    std::error_code error;
+    std::string out = std::filesystem::absolute(folder, error).lexically_normal().string();
+    while (out.size() > 1 && out.ends_with('/')) {
+        out.pop_back();
+    }
+    return out;
+}
+
+Result<void, std::string> run_fleet_command(std::string_view name, const FleetOptions& options) {
+    using namespace fleet_commands;
+    return name == "up"        ? fleet_up(options)
+           : name == "down"    ? fleet_down(options)
+           : name == "host"    ? fleet_host(options)
+           : name == "add"     ? add_node(options)
+           : name == "drain"   ? drain_node(options)
+           : name == "replace" ? replace_node(options)
+           : name == "restart" ? restart_node(options)
+           : name == "upgrade" ? upgrade_nodes(options)
+           : name == "events"  ? show_events(options)
+           : name == "balance" ? run_balancer(options)
+           : name == "token"   ? print_operator_token(options)
+           : name == "health"  ? check_health(options.arguments.at(0))
+           : name == "lambda"  ? run_lambda(options.stop)
+           : name == "task"    ? run_task(options.arguments, options.stop)
+                               : show_status(options);
 }
 
 int run(std::span<const std::string> words) {
@@ -50,6 +82,9 @@ int run(std::span<const std::string> words) {
         fmt::print(stderr, "{}\n", printable(notice));
     }
     options.arguments = std::move(arguments.positional);
+    options.folder = absolute_folder(options.folder);
+    options.stop = {
+        .install = listen_to_stop_signals, .requested = stop_wanted, .pause_ms = pause_ms};
     const auto done = run_fleet_command(command.name, options);
     if (!done) {
         std::fflush(stdout);

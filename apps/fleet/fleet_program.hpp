@@ -1,13 +1,14 @@
 // The command line of `otento-fleet`, for the program and for its manual.
 #pragma once
 
-#include <apps/fleet/fleet_commands.hpp>
-
 #include <common/cli/flag.hpp>
+#include <fleet/fleet_commands/options.hpp>
 
 #include <vector>
 
 namespace otento::apps {
+
+using fleet_commands::FleetOptions;
 
 [[nodiscard]] const cli::Program& fleet_program();
 /// @param options  Get what flags say; outlive them.

@@ -1,7 +1,6 @@
-#include <apps/fleet/fleet_client.hpp>
+#include <fleet/fleet_commands/host_client.hpp>
 
-#include <apps/fleet/fleet_wait.hpp>
-#include <apps/shared/stop_signal.hpp>
+#include <fleet/fleet_commands/wait.hpp>
 
 #include <common/base/printable.hpp>
 #include <common/client/transport.hpp>
@@ -17,7 +16,7 @@
 #include <array>
 #include <filesystem>
 
-namespace otento::apps {
+namespace otento::fleet_commands {
 namespace {
 
 using jsonrpc::elements_of;
@@ -157,8 +156,8 @@ Result<void, std::string> show_status(const FleetOptions& options) {
         }
         options.json ? print_json(answer.result()) : print_table(answer.result());
         std::fflush(stdout);
-    } while (options.watch && pause_ms(1'000));
+    } while (options.watch && options.stop.pause_ms(1'000));
     return {};
 }
 
-}  // namespace otento::apps
+}  // namespace otento::fleet_commands

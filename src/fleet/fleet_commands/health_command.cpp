@@ -1,5 +1,5 @@
 // otento-fleet health: the health check of a task on ECS, which stops an old task once it passes.
-#include <apps/fleet/cloud_commands.hpp>
+#include <fleet/fleet_commands/cloud_commands.hpp>
 
 #include <fleet/roster/roster.hpp>
 
@@ -8,7 +8,7 @@
 #include <filesystem>
 #include <fstream>
 
-namespace otento::apps {
+namespace otento::fleet_commands {
 
 Result<void, std::string> check_health(const std::string& datadir) {
     TRY(const roster::Word node, roster::ask_node(datadir));
@@ -29,4 +29,4 @@ Result<void, std::string> check_health(const std::string& datadir) {
     return {};
 }
 
-}  // namespace otento::apps
+}  // namespace otento::fleet_commands

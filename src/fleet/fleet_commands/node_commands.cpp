@@ -1,8 +1,7 @@
-#include <apps/fleet/fleet_commands.hpp>
+#include <fleet/fleet_commands/commands.hpp>
 
-#include <apps/fleet/cloud_commands.hpp>
-#include <apps/fleet/fleet_client.hpp>
-#include <apps/fleet/fleet_wait.hpp>
+#include <fleet/fleet_commands/host_client.hpp>
+#include <fleet/fleet_commands/wait.hpp>
 
 #include <common/base/printable.hpp>
 #include <common/base/utc_time.hpp>
@@ -19,7 +18,7 @@
 #include <algorithm>
 #include <filesystem>
 
-namespace otento::apps {
+namespace otento::fleet_commands {
 namespace {
 
 namespace fs = std::filesystem;
@@ -31,31 +30,12 @@ using Done = Result<void, std::string>;
 
 constexpr uint32_t ORDER_WITHIN_S = 600;  // Clients may have a minute at each node that leaves.
 
-Done show_events(const FleetOptions& options) {
-    TRY(const HostAnswer answer, ask_host(options, "fleet_events"));
-    if (options.json) {
-        print_json(answer.result());
-        return {};
-    }
-    for (const Value event : answer.result()) {
-        fmt::print("{}  {}\n", utc_time_text(number_of<uint64_t>(event, "atMs") / 1000),
-                   printable(text_of(event, "text")));
-    }
-    return {};
-}
-
 /// What a subcommand asks of the host.
 struct FleetOrder {
-    std::string_view command;
     std::string_view method;
     std::string_view follows;  ///< What happens then, for people.
     bool about_node = true;    ///< It names one that there is.
-};
-constexpr FleetOrder ORDERS[] = {
-    {"add", "fleet_add", "starts and joins", false},
-    {"drain", "fleet_drain", "leaves"},
-    {"replace", "fleet_replace", "leaves once its successor serves"},
-    {"restart", "fleet_restart", "ends and starts again"},
+    bool restarts = false;     ///< If true, the command is complete when the node has a new PID.
 };
 
 /// Of a node in the status; 0: it has none, or is not there.
@@ -78,7 +58,7 @@ Done give_order(const FleetOptions& options, const FleetOrder& order) {
     TRY(const HostAnswer answer, ask_host(options, order.method, node));
     if (options.wait) {
         TRY_VOID(wait_for_fleet(options, ORDER_WITHIN_S, [&](Value status) {
-            return order.command != "restart" || pid_of(status, node) != pid;
+            return !order.restarts || pid_of(status, node) != pid;
         }));
         return show_status(options);
     }
@@ -134,7 +114,53 @@ Done wait_for_upgrade(const FleetOptions& options, const std::string& binary, si
     return error.empty() ? show_status(options) : Err(std::move(error));
 }
 
-Done upgrade(const FleetOptions& options) {
+}  // namespace
+
+Result<std::string, std::string> node_program(const FleetOptions& options) {
+    std::error_code error;
+    const fs::path self = fs::read_symlink("/proc/self/exe", error);
+    const fs::path binary = options.binary.empty() ? self.parent_path() / "otento"
+                                                   : fs::absolute(options.binary, error);
+    if (::access(binary.c_str(), X_OK) != 0) {
+        return Err(
+            fmt::format("there is no program {}: --binary FILE names the node's", binary.string()));
+    }
+    return binary.string();
+}
+
+Done show_events(const FleetOptions& options) {
+    TRY(const HostAnswer answer, ask_host(options, "fleet_events"));
+    if (options.json) {
+        print_json(answer.result());
+        return {};
+    }
+    for (const Value event : answer.result()) {
+        fmt::print("{}  {}\n", utc_time_text(number_of<uint64_t>(event, "atMs") / 1000),
+                   printable(text_of(event, "text")));
+    }
+    return {};
+}
+
+Done add_node(const FleetOptions& options) {
+    return give_order(options,
+                      {.method = "fleet_add", .follows = "starts and joins", .about_node = false});
+}
+
+Done drain_node(const FleetOptions& options) {
+    return give_order(options, {.method = "fleet_drain", .follows = "leaves"});
+}
+
+Done replace_node(const FleetOptions& options) {
+    return give_order(options,
+                      {.method = "fleet_replace", .follows = "leaves once its successor serves"});
+}
+
+Done restart_node(const FleetOptions& options) {
+    return give_order(
+        options, {.method = "fleet_restart", .follows = "ends and starts again", .restarts = true});
+}
+
+Done upgrade_nodes(const FleetOptions& options) {
     TRY(const std::string binary, node_program(options));
     if (!ask_host(options, "fleet_status")) {
         TRY(auto fleet, machine::read_fleet(options.folder));
@@ -163,42 +189,4 @@ Done upgrade(const FleetOptions& options) {
     return {};
 }
 
-}  // namespace
-
-Result<std::string, std::string> node_program(const FleetOptions& options) {
-    std::error_code error;
-    const fs::path self = fs::read_symlink("/proc/self/exe", error);
-    const fs::path binary = options.binary.empty() ? self.parent_path() / "otento"
-                                                   : fs::absolute(options.binary, error);
-    if (::access(binary.c_str(), X_OK) != 0) {
-        return Err(
-            fmt::format("there is no program {}: --binary FILE names the node's", binary.string()));
-    }
-    return binary.string();
-}
-
-Result<void, std::string> run_fleet_command(std::string_view name, const FleetOptions& given) {
-    FleetOptions options = given;
-    std::error_code error;
-    options.folder = fs::absolute(given.folder, error).lexically_normal().string();
-    while (options.folder.size() > 1 && options.folder.ends_with('/')) {
-        options.folder.pop_back();
-    }
-    const auto order = std::ranges::find(ORDERS, name, &FleetOrder::command);
-    if (order != std::ranges::end(ORDERS)) {
-        return give_order(options, *order);
-    }
-    return name == "up"        ? fleet_up(options)
-           : name == "down"    ? fleet_down(options)
-           : name == "host"    ? fleet_host(options)
-           : name == "upgrade" ? upgrade(options)
-           : name == "events"  ? show_events(options)
-           : name == "balance" ? run_balancer(options)
-           : name == "token"   ? print_operator_token(options)
-           : name == "health"  ? check_health(options.arguments.at(0))
-           : name == "lambda"  ? run_lambda()
-           : name == "task"    ? run_task(options.arguments)
-                               : show_status(options);
-}
-
-}  // namespace otento::apps
+}  // namespace otento::fleet_commands

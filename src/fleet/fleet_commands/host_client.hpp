@@ -1,11 +1,11 @@
 // What the subcommands of `otento-fleet` say to the fleet's host, and how they show its answers.
 #pragma once
 
-#include <apps/fleet/fleet_commands.hpp>
+#include <fleet/fleet_commands/commands.hpp>
 
 #include <common/jsonrpc/json.hpp>
 
-namespace otento::apps {
+namespace otento::fleet_commands {
 
 /// An answer of the host; its text holds the result.
 struct HostAnswer {
@@ -18,7 +18,5 @@ struct HostAnswer {
                                                        std::string_view option = {});
 
 void print_json(jsonrpc::Value value);
-/// A table for people, or JSON.
-[[nodiscard]] Result<void, std::string> show_status(const FleetOptions& options);
 
-}  // namespace otento::apps
+}  // namespace otento::fleet_commands

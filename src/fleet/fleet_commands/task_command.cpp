@@ -1,6 +1,5 @@
 // otento-fleet task: the entry point of a container in which a node runs.
-#include <apps/fleet/cloud_commands.hpp>
-#include <apps/shared/stop_signal.hpp>
+#include <fleet/fleet_commands/cloud_commands.hpp>
 
 #include <common/aws/s3.hpp>
 #include <common/base/hex.hpp>
@@ -16,7 +15,7 @@
 #include <filesystem>
 #include <fstream>
 
-namespace otento::apps {
+namespace otento::fleet_commands {
 namespace {
 
 namespace fs = std::filesystem;
@@ -50,8 +49,8 @@ Done write_file(const std::string& path, BytesView content) {
 
 class NodeTask {
   public:
-    NodeTask(cloud::TaskSettings settings, aws::Environment environment)
-        : settings_(std::move(settings)), environment_(std::move(environment)) {}
+    NodeTask(cloud::TaskSettings settings, aws::Environment environment, StopSignal stop)
+        : settings_(std::move(settings)), environment_(std::move(environment)), stop_(stop) {}
 
     Done run(const std::vector<std::string>& flags) {
         TRY_VOID(learn_identity());
@@ -78,7 +77,7 @@ class NodeTask {
         return {name,
                 {.region = aws::find_region(environment_).value_or("us-east-1"),
                  .endpoint = aws::find_endpoint(environment_, name),
-                 .pause = pause_ms},
+                 .pause = stop_.pause_ms},
                 credentials_,
                 *http_,
                 clock_};
@@ -108,7 +107,7 @@ class NodeTask {
         aws::S3 bucket({.bucket = url.substr(SCHEME.size(), slash - SCHEME.size()),
                         .region = aws::find_region(environment_).value_or("us-east-1"),
                         .endpoint = aws::find_endpoint(environment_, S3_NAME),
-                        .pause = pause_ms},
+                        .pause = stop_.pause_ms},
                        credentials_, *http_, clock_);
         for (int tries = 0;; ++tries) {
             const auto document = bucket.get(url.substr(slash + 1), GENESIS_BYTES_MAX);
@@ -121,7 +120,7 @@ class NodeTask {
                                             url)
                               : document.error().text);
             }
-            if (!pause_ms(5'000)) {
+            if (!stop_.pause_ms(5'000)) {
                 return Err(std::string("stopped before there was a genesis document"));
             }
         }
@@ -159,7 +158,7 @@ class NodeTask {
 
     /// Until the node has ended.
     Done keep_company() {
-        for (int look = 1; pause_ms(STATE_EVERY_MS); ++look) {
+        for (int look = 1; stop_.pause_ms(STATE_EVERY_MS); ++look) {
             if (const auto code = machine::exit_code(node_)) {
                 return Err(fmt::format("the node has ended with code {}: it has said why", *code));
             }
@@ -223,12 +222,13 @@ class NodeTask {
 
     const cloud::TaskSettings settings_;
     const aws::Environment environment_;
+    const StopSignal stop_;
     const SystemClock clock_;
     const std::unique_ptr<aws::Http> http_ = aws::make_http();
     aws::CredentialSource credentials_{environment_, clock_, *http_};
     aws::Service cloud_map_ = service(aws::CLOUD_MAP);
     aws::Service events_ = service(aws::EVENTS);
-    cloud::Registry registry_{{.fleet = settings_.fleet, .pause = pause_ms}, cloud_map_};
+    cloud::Registry registry_{{.fleet = settings_.fleet, .pause = stop_.pause_ms}, cloud_map_};
     cloud::TaskIdentity identity_;
     machine::Process node_;
     machine::Process archiver_;
@@ -238,11 +238,11 @@ class NodeTask {
 
 }  // namespace
 
-Result<void, std::string> run_task(const std::vector<std::string>& flags) {
-    listen_to_stop_signals();
+Result<void, std::string> run_task(const std::vector<std::string>& flags, const StopSignal& stop) {
+    stop.install();
     aws::Environment environment = aws::process_environment();
     TRY(cloud::TaskSettings settings, cloud::read_task_settings(environment));
-    return NodeTask(std::move(settings), std::move(environment)).run(flags);
+    return NodeTask(std::move(settings), std::move(environment), stop).run(flags);
 }
 
-}  // namespace otento::apps
+}  // namespace otento::fleet_commands

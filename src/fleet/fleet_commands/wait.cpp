@@ -1,7 +1,6 @@
-#include <apps/fleet/fleet_wait.hpp>
+#include <fleet/fleet_commands/wait.hpp>
 
-#include <apps/fleet/fleet_client.hpp>
-#include <apps/shared/stop_signal.hpp>
+#include <fleet/fleet_commands/host_client.hpp>
 
 #include <common/base/printable.hpp>
 #include <common/jsonrpc/response.hpp>
@@ -12,7 +11,7 @@
 #include <map>
 #include <utility>
 
-namespace otento::apps {
+namespace otento::fleet_commands {
 namespace {
 
 using jsonrpc::elements_of;
@@ -139,8 +138,8 @@ Result<void, std::string> wait_for_fleet(const FleetOptions& options, uint32_t w
             reported = now;
             fmt::print(stderr, "waiting: {}\n", printable(cause));
         }
-    } while (pause_ms(POLL_MS));
+    } while (options.stop.pause_ms(POLL_MS));
     return Err(std::string("interrupted; the fleet goes on with it"));
 }
 
-}  // namespace otento::apps
+}  // namespace otento::fleet_commands

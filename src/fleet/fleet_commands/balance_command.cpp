@@ -1,6 +1,5 @@
 // otento-fleet balance: HAProxy in front of nodes on other machines, which run by themselves.
-#include <apps/fleet/fleet_commands.hpp>
-#include <apps/shared/stop_signal.hpp>
+#include <fleet/fleet_commands/commands.hpp>
 
 #include <fleet/haproxy/haproxy.hpp>
 #include <fleet/machine/client_access.hpp>
@@ -12,7 +11,7 @@
 #include <filesystem>
 #include <fstream>
 
-namespace otento::apps {
+namespace otento::fleet_commands {
 
 Result<void, std::string> run_balancer(const FleetOptions& options) {
     if (options.arguments.empty()) {
@@ -25,7 +24,7 @@ Result<void, std::string> run_balancer(const FleetOptions& options) {
         fmt::print("{}", text);
         return {};
     }
-    listen_to_stop_signals();
+    options.stop.install();
     char folder[] = "/tmp/otento-balance-XXXXXX";
     if (mkdtemp(folder) == nullptr) {
         return Err(std::string("/tmp cannot be written to"));
@@ -34,7 +33,7 @@ Result<void, std::string> run_balancer(const FleetOptions& options) {
     std::ofstream(path) << text;
     TRY(const auto process, machine::start_here({haproxy::program(), "-db", "-f", path}));
     std::optional<int> code;
-    while (!(code = machine::exit_code(process)) && pause_ms(1'000)) {
+    while (!(code = machine::exit_code(process)) && options.stop.pause_ms(1'000)) {
     }
     machine::send_signal(process, SIGTERM);
     const int ended = code.value_or(0);
@@ -47,4 +46,4 @@ Result<void, std::string> run_balancer(const FleetOptions& options) {
                       : Err(fmt::format("HAProxy has ended with code {}: it has said why", ended));
 }
 
-}  // namespace otento::apps
+}  // namespace otento::fleet_commands

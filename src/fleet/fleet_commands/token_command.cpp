@@ -1,5 +1,5 @@
 // otento-fleet token: signs a token with which an operator can change the cluster.
-#include <apps/fleet/fleet_commands.hpp>
+#include <fleet/fleet_commands/commands.hpp>
 
 #include <common/base/clock.hpp>
 #include <common/base/hex.hpp>
@@ -10,7 +10,7 @@
 
 #include <fstream>
 
-namespace otento::apps {
+namespace otento::fleet_commands {
 
 Result<void, std::string> print_operator_token(const FleetOptions& options) {
     TRY(const auto fleet, machine::read_fleet(options.folder));
@@ -39,4 +39,4 @@ Result<void, std::string> print_operator_token(const FleetOptions& options) {
     return {};
 }
 
-}  // namespace otento::apps
+}  // namespace otento::fleet_commands

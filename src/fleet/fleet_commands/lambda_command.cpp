@@ -1,12 +1,11 @@
-#include <apps/fleet/cloud_commands.hpp>
-#include <apps/shared/stop_signal.hpp>
+#include <fleet/fleet_commands/cloud_commands.hpp>
 
 #include <fleet/cloud/aws_fleet.hpp>
 #include <fleet/cloud/lambda.hpp>
 
-namespace otento::apps {
+namespace otento::fleet_commands {
 
-Result<void, std::string> run_lambda() {
+Result<void, std::string> run_lambda(const StopSignal& stop) {
     const aws::Environment environment = aws::process_environment();
     const auto api = environment("AWS_LAMBDA_RUNTIME_API");
     if (!api) {
@@ -17,7 +16,7 @@ Result<void, std::string> run_lambda() {
     const SystemClock clock;
     const auto http = aws::make_http();
     aws::CredentialSource credentials(environment, clock, *http);
-    cloud::AwsFleet fleet(settings, environment, pause_ms, credentials, *http, clock);
+    cloud::AwsFleet fleet(settings, environment, stop.pause_ms, credentials, *http, clock);
     constexpr uint32_t FOR_EVER_S = 1U << 30;  // Lambda freezes whoever waits.
     const auto runtime = aws::make_http({.silence_s = FOR_EVER_S});
     return Err(cloud::serve_lambda(*api, *runtime, [&](std::string_view) {
@@ -25,4 +24,4 @@ Result<void, std::string> run_lambda() {
     }));
 }
 
-}  // namespace otento::apps
+}  // namespace otento::fleet_commands

@@ -1,8 +1,7 @@
 // otento-fleet up, down and host: a machine's fleet is made, kept and ended.
-#include <apps/fleet/fleet_client.hpp>
-#include <apps/fleet/fleet_settings.hpp>
-#include <apps/fleet/fleet_wait.hpp>
-#include <apps/shared/stop_signal.hpp>
+#include <fleet/fleet_commands/host_client.hpp>
+#include <fleet/fleet_commands/settings.hpp>
+#include <fleet/fleet_commands/wait.hpp>
 
 #include <common/base/hex.hpp>
 #include <common/base/printable.hpp>
@@ -22,7 +21,7 @@
 #include <array>
 #include <filesystem>
 
-namespace otento::apps {
+namespace otento::fleet_commands {
 namespace {
 
 namespace fs = std::filesystem;
@@ -122,7 +121,7 @@ Result<std::optional<HostAnswer>, std::string> stop_all(const FleetOptions& opti
     if (answer) {
         // It writes its file once more before it ends.
         TRY(const auto fleet, machine::read_fleet(options.folder));
-        while (fleet && machine::runs(fleet->host) && pause_ms(20)) {
+        while (fleet && machine::runs(fleet->host) && options.stop.pause_ms(20)) {
         }
         return std::optional(*std::move(answer));
     }
@@ -277,8 +276,8 @@ Done fleet_host(const FleetOptions& options) {
         return Err(
             fmt::format("there is no fleet in {}: 'otento-fleet up' makes one", options.folder));
     }
-    listen_to_stop_signals();
-    return machine::Host(options.folder, *std::move(fleet)).run(stop_wanted);
+    options.stop.install();
+    return machine::Host(options.folder, *std::move(fleet)).run(options.stop.requested);
 }
 
 Done fleet_down(const FleetOptions& options) {
@@ -291,4 +290,4 @@ Done fleet_down(const FleetOptions& options) {
     return {};
 }
 
-}  // namespace otento::apps
+}  // namespace otento::fleet_commands

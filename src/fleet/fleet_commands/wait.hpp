@@ -1,13 +1,13 @@
 // Waits until a fleet serves, and reports the cause while it does not.
 #pragma once
 
-#include <apps/fleet/fleet_commands.hpp>
+#include <fleet/fleet_commands/commands.hpp>
 
 #include <common/jsonrpc/json.hpp>
 
 #include <functional>
 
-namespace otento::apps {
+namespace otento::fleet_commands {
 
 /// Returns when every node serves and `done` holds for the status. Prints the cause of a long wait
 /// to standard error. Fails with the cause if a node, the balancer or the wallet keeps exiting.
@@ -22,4 +22,4 @@ namespace otento::apps {
 /// Returns a sentence about an upgrade that is running or has failed, or an empty string.
 [[nodiscard]] std::string describe_upgrade(jsonrpc::Value status);
 
-}  // namespace otento::apps
+}  // namespace otento::fleet_commands

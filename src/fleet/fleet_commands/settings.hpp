@@ -1,11 +1,11 @@
 // Applies the flags of `otento-fleet up` to a fleet, or reports that they have no effect.
 #pragma once
 
-#include <apps/fleet/fleet_commands.hpp>
+#include <fleet/fleet_commands/commands.hpp>
 
 #include <fleet/machine/fleet_file.hpp>
 
-namespace otento::apps {
+namespace otento::fleet_commands {
 
 /// Rejects addresses and node flags that cannot work in a fleet of `nodes` nodes.
 [[nodiscard]] Result<void, std::string> check_settings(const FleetOptions& options, size_t nodes);
@@ -18,4 +18,4 @@ std::vector<std::string> apply_settings(const FleetOptions& options, machine::Fl
 [[nodiscard]] std::vector<std::string> ineffective_settings(const FleetOptions& options,
                                                             const machine::Fleet& fleet);
 
-}  // namespace otento::apps
+}  // namespace otento::fleet_commands

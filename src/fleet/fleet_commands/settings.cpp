@@ -1,4 +1,4 @@
-#include <apps/fleet/fleet_settings.hpp>
+#include <fleet/fleet_commands/settings.hpp>
 
 #include <fleet/machine/node_flags.hpp>
 
@@ -6,7 +6,7 @@
 
 #include <charconv>
 
-namespace otento::apps {
+namespace otento::fleet_commands {
 namespace {
 
 Result<void, std::string> check_address(std::string_view flag, const std::string& address) {
@@ -73,4 +73,4 @@ std::vector<std::string> ineffective_settings(const FleetOptions& options,
     return out;
 }
 
-}  // namespace otento::apps
+}  // namespace otento::fleet_commands
