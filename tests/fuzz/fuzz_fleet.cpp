@@ -2,9 +2,9 @@
 // ECS and load balancers say.
 #include <fleet/cloud/node_task.hpp>
 #include <fleet/cloud/target_group.hpp>
+#include <fleet/cluster_client/cluster_client.hpp>
 #include <fleet/haproxy/haproxy.hpp>
-#include <fleet/machine/former_cluster.hpp>
-#include <fleet/roster/roster.hpp>
+#include <fleet/machine/legacy_cluster.hpp>
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     using namespace otento;
@@ -12,8 +12,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     if (const auto servers = haproxy::read_stat(text)) {
         ASSERT(servers->size() <= size);
     }
-    static_cast<void>(roster::read_word(text));
-    static_cast<void>(machine::from_former_json(text));
+    static_cast<void>(cluster_client::parse_node_status(text));
+    static_cast<void>(machine::from_legacy_json(text));
     if (const auto fleet = machine::from_json(text)) {
         ASSERT(*machine::from_json(machine::to_json(*fleet)) == *fleet);
     }

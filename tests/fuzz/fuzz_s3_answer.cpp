@@ -1,5 +1,5 @@
 // Any XML as an answer of an object store.
-#include <common/aws/s3_answer.hpp>
+#include <common/aws/s3_response.hpp>
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     using namespace otento;
@@ -8,7 +8,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
         for (const aws::S3Object& object : list->objects) {
             ASSERT(!object.key.empty());
         }
-        ASSERT(!aws::parse_trouble(input).has_value());
+        ASSERT(!aws::parse_error(input).has_value());
     }
     return 0;
 }

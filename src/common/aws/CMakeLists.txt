@@ -1,5 +1,5 @@
 # What speaks to the services of AWS, and to others that speak their protocols.
 otento_module(aws DEPS jsonrpc net
   LIBS OpenSSL::Crypto pugixml::pugixml
-  SOURCES courier.cpp credentials.cpp http.cpp request.cpp s3.cpp s3_answer.cpp service.cpp signer.cpp
-  TESTS credentials_test.cpp http_test.cpp s3_answer_test.cpp s3_test.cpp service_test.cpp signer_test.cpp)
+  SOURCES retrying_client.cpp credentials.cpp http.cpp request.cpp s3.cpp s3_response.cpp service.cpp signer.cpp
+  TESTS credentials_test.cpp http_test.cpp s3_response_test.cpp s3_test.cpp service_test.cpp signer_test.cpp)

@@ -19,7 +19,7 @@ constexpr std::string_view CONTAINER_HOST = "http://169.254.170.2";
 /// Hosts that a full address without TLS may name: the machine itself, ECS and EKS.
 constexpr std::string_view PLAIN_HOSTS[] = {"localhost",     "127.0.0.1",      "[::1]",
                                             "169.254.170.2", "169.254.170.23", "[fd00:ec2::23]"};
-constexpr size_t ANSWER_BYTES_MAX = 64u << 10;
+constexpr size_t CREDENTIALS_BYTES_MAX = 64u << 10;
 constexpr size_t FILE_BYTES_MAX = 1u << 20;
 constexpr uint64_t RENEW_BEFORE_S = 300;
 
@@ -42,8 +42,9 @@ std::optional<std::string> read_file(const std::string& path) {
     return out;
 }
 
-std::string file_of(const Environment& environment, const char* variable, const char* usual) {
-    return environment(variable).value_or(environment("HOME").value_or("") + usual);
+std::string file_of(const Environment& environment, const char* variable,
+                    const char* default_path) {
+    return environment(variable).value_or(environment("HOME").value_or("") + default_path);
 }
 
 std::string profile_of(const Environment& environment) {
@@ -51,7 +52,7 @@ std::string profile_of(const Environment& environment) {
 }
 
 /// Who reads along on the way would have the keys.
-bool is_safe(const std::string& url) {
+bool is_safe_for_credentials(const std::string& url) {
     if (url.starts_with("https://")) {
         return true;
     }
@@ -115,15 +116,15 @@ std::optional<std::string> find_region(const Environment& environment) {
 
 Result<Credentials, std::string> CredentialSource::get() {
     const uint64_t now_s = clock_.unix_ns() / NS_PER_SECOND;
-    if (!known_ ||
-        (known_->expires_s != UINT64_MAX && now_s + RENEW_BEFORE_S >= known_->expires_s)) {
+    if (!cached_ ||
+        (cached_->expires_s != UINT64_MAX && now_s + RENEW_BEFORE_S >= cached_->expires_s)) {
         auto found = find();
-        if (!found && known_ && now_s < known_->expires_s) {
-            return *known_;  // They serve a little longer, and the source may be back by then.
+        if (!found && cached_ && now_s < cached_->expires_s) {
+            return *cached_;  // They serve a little longer, and the source may be back by then.
         }
-        TRY(known_, std::move(found));
+        TRY(cached_, std::move(found));
     }
-    return *known_;
+    return *cached_;
 }
 
 Result<Credentials, std::string> CredentialSource::find() {
@@ -159,10 +160,10 @@ Result<Credentials, std::string> CredentialSource::find() {
     }
 
     if (const auto relative = environment_("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI")) {
-        return ask_container(std::string(CONTAINER_HOST) + *relative);
+        return fetch_from_container(std::string(CONTAINER_HOST) + *relative);
     }
     if (const auto full = environment_("AWS_CONTAINER_CREDENTIALS_FULL_URI")) {
-        return ask_container(*full);
+        return fetch_from_container(*full);
     }
     return Err(
         fmt::format("there are no credentials for AWS: neither AWS_ACCESS_KEY_ID is set, "
@@ -171,8 +172,8 @@ Result<Credentials, std::string> CredentialSource::find() {
                     path, profile));
 }
 
-Result<Credentials, std::string> CredentialSource::ask_container(const std::string& url) {
-    if (!is_safe(url)) {
+Result<Credentials, std::string> CredentialSource::fetch_from_container(const std::string& url) {
+    if (!is_safe_for_credentials(url)) {
         return Err(fmt::format(
             "AWS_CONTAINER_CREDENTIALS_FULL_URI is {}: without TLS only this machine is asked for "
             "credentials",
@@ -183,9 +184,9 @@ Result<Credentials, std::string> CredentialSource::ask_container(const std::stri
     request.endpoint = url.substr(0, path);
     request.path = path < url.size() ? url.substr(path) : "/";
     // A query of the address is sent as it came.
-    const size_t question = std::min(request.path.find('?'), request.path.size());
-    const std::string query = request.path.substr(question);
-    request.path.resize(question);
+    const size_t query_begin = std::min(request.path.find('?'), request.path.size());
+    const std::string query = request.path.substr(query_begin);
+    request.path.resize(query_begin);
 
     auto token = environment_("AWS_CONTAINER_AUTHORIZATION_TOKEN");
     if (const auto file = environment_("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE")) {
@@ -202,15 +203,16 @@ Result<Credentials, std::string> CredentialSource::ask_container(const std::stri
         request.headers.emplace_back("authorization", *token);
     }
 
-    const auto answer =
-        http_.send(request, {.answer_bytes_max = ANSWER_BYTES_MAX, .raw_query = query});
-    if (!answer) {
+    const auto response =
+        http_.send(request, {.response_bytes_max = CREDENTIALS_BYTES_MAX, .raw_query = query});
+    if (!response) {
         return Err(
-            fmt::format("no credentials from the container's endpoint: {}", answer.error().text));
+            fmt::format("no credentials from the container's endpoint: {}", response.error().text));
     }
-    const auto document = jsonrpc::parse(std::string(as_text(answer->body)));
-    if (answer->status != 200 || !document) {
-        return Err(fmt::format("{} gives no credentials, but HTTP status {}", url, answer->status));
+    const auto document = jsonrpc::parse(std::string(as_text(response->body)));
+    if (response->status != 200 || !document) {
+        return Err(
+            fmt::format("{} gives no credentials, but HTTP status {}", url, response->status));
     }
     Credentials out{.access_key_id = text_member(document->root(), "AccessKeyId"),
                     .secret_access_key = text_member(document->root(), "SecretAccessKey"),

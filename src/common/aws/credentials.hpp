@@ -45,16 +45,16 @@ class CredentialSource {
     /// An error says where was looked, or what is wrong there.
     [[nodiscard]] Result<Credentials, std::string> get();
     /// The service does not know them any more.
-    void forget() noexcept { known_.reset(); }
+    void invalidate() noexcept { cached_.reset(); }
 
   private:
     [[nodiscard]] Result<Credentials, std::string> find();
-    [[nodiscard]] Result<Credentials, std::string> ask_container(const std::string& url);
+    [[nodiscard]] Result<Credentials, std::string> fetch_from_container(const std::string& url);
 
     const Environment environment_;
     const Clock& clock_;
     Http& http_;
-    std::optional<Credentials> known_;
+    std::optional<Credentials> cached_;
 };
 
 }  // namespace otento::aws

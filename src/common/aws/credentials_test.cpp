@@ -44,10 +44,10 @@ class CredentialsTest : public ::testing::Test {
     const std::string file_;
 };
 
-TEST_F(CredentialsTest, are_looked_for_in_the_order_of_the_tools_of_aws) {
+TEST_F(CredentialsTest, follow_the_aws_lookup_order) {
     EXPECT_NE(found().find("there are no credentials for AWS"), std::string::npos);
     variables["AWS_CONTAINER_CREDENTIALS_FULL_URI"] = "http://127.0.0.1:1/role?a=b";
-    http.answer(200, R"({"AccessKeyId":"C","SecretAccessKey":"c","Token":"t"})");
+    http.add_response(200, R"({"AccessKeyId":"C","SecretAccessKey":"c","Token":"t"})");
     EXPECT_EQ(found(), "C c t");
     EXPECT_EQ(http.sent.back(), "GET http://127.0.0.1:1/role?a=b");
     write_file(
@@ -65,7 +65,7 @@ TEST_F(CredentialsTest, are_looked_for_in_the_order_of_the_tools_of_aws) {
     EXPECT_EQ(found(), "E e ");
 }
 
-TEST_F(CredentialsTest, of_a_container_are_renewed_before_they_end) {
+TEST_F(CredentialsTest, from_a_container_are_renewed_before_they_expire) {
     variables["AWS_CONTAINER_CREDENTIALS_FULL_URI"] = "http://localhost/x";
     variables["AWS_CONTAINER_AUTHORIZATION_TOKEN"] = "secret";
     clock.now_s = 1798041909;  // 2026-12-23T16:05:09Z
@@ -74,19 +74,19 @@ TEST_F(CredentialsTest, of_a_container_are_renewed_before_they_end) {
         return R"({"AccessKeyId":")" + id + R"(","SecretAccessKey":"s","Expiration":")" + end +
                R"("})";
     };
-    http.answer(200, role("A", "2026-12-23T17:00:00Z"));
+    http.add_response(200, role("A", "2026-12-23T17:00:00Z"));
     EXPECT_EQ(source.get()->access_key_id, "A");
     EXPECT_EQ(http.requests.back().headers, (Pairs{{"authorization", "secret"}}));
     EXPECT_EQ(source.get()->access_key_id, "A") << "without a question";
     clock.now_s += 50 * 60;
-    http.answer(500, "");
+    http.add_response(500, "");
     EXPECT_EQ(source.get()->access_key_id, "A") << "they serve a little longer";
-    http.answer(200, role("B", "2026-12-23T23:00:00Z"));
+    http.add_response(200, role("B", "2026-12-23T23:00:00Z"));
     EXPECT_EQ(source.get()->access_key_id, "B");
     EXPECT_EQ(http.sent.size(), 3);
 }
 
-TEST_F(CredentialsTest, are_never_asked_for_in_the_open) {
+TEST_F(CredentialsTest, are_never_fetched_from_a_remote_host_without_tls) {
     for (const char* url : {"http://example.com/x", "http://127.0.0.1.example/", "ftp://localhost/",
                             "http://localhost@example.com/"}) {
         variables["AWS_CONTAINER_CREDENTIALS_FULL_URI"] = url;
@@ -95,7 +95,7 @@ TEST_F(CredentialsTest, are_never_asked_for_in_the_open) {
     EXPECT_TRUE(http.sent.empty());
 }
 
-TEST_F(CredentialsTest, go_with_a_region) {
+TEST_F(CredentialsTest, region_comes_from_the_environment_or_the_profile) {
     EXPECT_EQ(find_region(environment()), std::nullopt);
     write_file("[default]\nregion = eu-west-1\n[profile last]\nregion=ap-northeast-1\n");
     variables["AWS_CONFIG_FILE"] = variables["AWS_SHARED_CREDENTIALS_FILE"];

@@ -14,8 +14,8 @@ class NetworkHttp final : public Http {
   public:
     explicit NetworkHttp(HttpOptions options) : options_(std::move(options)) {}
 
-    [[nodiscard]] Result<Answer, HttpFailure> send(const Request& request,
-                                                   const ExchangeOptions& exchange) override {
+    [[nodiscard]] Result<Response, HttpFailure> send(const Request& request,
+                                                     const ExchangeOptions& exchange) override {
         using BodyMode = net::HttpClientRequest::BodyMode;
         const bool has_body =
             !request.body.empty() || request.method == "PUT" || request.method == "POST";
@@ -28,9 +28,9 @@ class NetworkHttp final : public Http {
             .body = as_text(request.body),
             .path_as_is = true,  // The signature covers the exact path.
             .connect_timeout_ms = options_.connect_timeout_ms,
-            .stall_timeout_s = options_.silence_s,
-            .response_bytes_max = exchange.answer_bytes_max,
-            .ca_file = options_.authorities,
+            .stall_timeout_s = options_.stall_timeout_s,
+            .response_bytes_max = exchange.response_bytes_max,
+            .ca_file = options_.ca_file,
             .keep_headers = true,
             .interrupted = options_.interrupted};
         outgoing.on_data = [&body](std::string_view chunk) {
@@ -44,9 +44,9 @@ class NetworkHttp final : public Http {
         if (!received) {
             return Err(to_failure(request.endpoint, received.error()));
         }
-        return Answer{.status = received->status,
-                      .headers = std::move(received->headers),
-                      .body = std::move(body)};
+        return Response{.status = received->status,
+                        .headers = std::move(received->headers),
+                        .body = std::move(body)};
     }
 
   private:
@@ -66,15 +66,15 @@ class NetworkHttp final : public Http {
 
 }  // namespace
 
-std::optional<std::string> Answer::header(std::string_view name) const {
+std::optional<std::string> Response::header(std::string_view name) const {
     const auto found = std::ranges::find(headers, name, &Pairs::value_type::first);
     return found == headers.end() ? std::nullopt : std::optional(found->second);
 }
 
 std::unique_ptr<Http> make_http(HttpOptions options) {
     if (const char* const bundle = std::getenv("AWS_CA_BUNDLE");
-        bundle != nullptr && options.authorities.empty()) {
-        options.authorities = bundle;
+        bundle != nullptr && options.ca_file.empty()) {
+        options.ca_file = bundle;
     }
     return std::make_unique<NetworkHttp>(std::move(options));
 }

@@ -14,13 +14,13 @@ namespace otento::aws {
 struct HttpOptions {
     uint32_t connect_timeout_ms = 5'000;
     /// File of the authorities that servers are believed; empty: AWS_CA_BUNDLE, or the system's.
-    std::string authorities{};
-    uint32_t silence_s = 20;  ///< An exchange that moves nothing for so long has failed.
+    std::string ca_file{};
+    uint32_t stall_timeout_s = 20;  ///< An exchange that moves nothing for so long has failed.
     /// Asked at least once a second while an answer is awaited; true ends the exchange.
     std::function<bool()> interrupted = {};
 };
 
-struct Answer {
+struct Response {
     long status = 0;
     Pairs headers = {};  ///< Names in small letters.
     Bytes body = {};
@@ -35,7 +35,7 @@ struct HttpFailure {
 };
 
 struct ExchangeOptions {
-    size_t answer_bytes_max = size_t{8} << 20;
+    size_t response_bytes_max = size_t{8} << 20;
     std::string raw_query = {};  ///< Goes behind the path as it is, with its question mark.
 };
 
@@ -47,8 +47,8 @@ class Http {
     Http& operator=(const Http&) = delete;
     virtual ~Http() = default;
 
-    [[nodiscard]] virtual Result<Answer, HttpFailure> send(const Request& request,
-                                                           const ExchangeOptions& exchange) = 0;
+    [[nodiscard]] virtual Result<Response, HttpFailure> send(const Request& request,
+                                                             const ExchangeOptions& exchange) = 0;
 };
 
 /// The real one. It follows no redirection: what is signed for one host means nothing to another.

@@ -9,7 +9,7 @@ namespace {
 
 const ExchangeOptions USUAL = {};
 
-TEST(Http, carries_bodies_and_headers_both_ways_and_bounds_answers) {
+TEST(Http, carries_bodies_and_headers_and_limits_responses) {
     net::HttpOptions options;
     options.port = 0;
     const auto server = *net::HttpServer::start(options, [](net::HttpRequest request,
@@ -26,18 +26,18 @@ TEST(Http, carries_bodies_and_headers_both_ways_and_bounds_answers) {
                     .query = {{"q", "ü"}},
                     .headers = {{"content-type", "text/x"}},
                     .body = body};
-    const auto answer = http->send(request, USUAL);
-    ASSERT_TRUE(answer.has_value()) << answer.error().text;
-    EXPECT_EQ(answer->status, 201);
-    EXPECT_EQ(answer->header("x-own"), "two words");
-    EXPECT_EQ(as_text(answer->body),
+    const auto response = http->send(request, USUAL);
+    ASSERT_TRUE(response.has_value()) << response.error().text;
+    EXPECT_EQ(response->status, 201);
+    EXPECT_EQ(response->header("x-own"), "two words");
+    EXPECT_EQ(as_text(response->body),
               "POST /a%20b/../c?q=%C3%BC text/x " + std::string(as_text(body)));
-    const auto large = http->send(request, {.answer_bytes_max = 1000});
+    const auto large = http->send(request, {.response_bytes_max = 1000});
     ASSERT_FALSE(large.has_value());
     EXPECT_FALSE(large.error().temporary);
 }
 
-TEST(Http, tells_nobody_there_from_a_wish_to_stop) {
+TEST(Http, distinguishes_connection_failure_from_interruption) {
     net::HttpOptions options;
     options.port = 0;
     auto server = *net::HttpServer::start(

@@ -54,8 +54,9 @@ std::string host_of(std::string_view endpoint) {
     std::string_view host =
         scheme == std::string_view::npos ? endpoint : endpoint.substr(scheme + 3);
     host = host.substr(0, host.find('/'));
-    const std::string_view usual = plain ? ":80" : ":443";
-    return std::string(host.ends_with(usual) ? host.substr(0, host.size() - usual.size()) : host);
+    const std::string_view default_port = plain ? ":80" : ":443";
+    return std::string(
+        host.ends_with(default_port) ? host.substr(0, host.size() - default_port.size()) : host);
 }
 
 }  // namespace otento::aws

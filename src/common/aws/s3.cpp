@@ -43,11 +43,11 @@ constexpr long NOT_IMPLEMENTED = 501;
 
 S3::S3(S3Options options, CredentialSource& credentials, Http& http, const Clock& clock)
     : options_(std::move(options)),
-      courier_({.region = options_.region,
-                .service = "s3",
-                .tries = options_.tries,
-                .pause = options_.pause},
-               credentials, http, clock) {}
+      client_({.region = options_.region,
+               .service = "s3",
+               .tries = options_.tries,
+               .pause = options_.pause},
+              credentials, http, clock) {}
 
 Request S3::request_for(std::string method, const std::string& key) const {
     Request out;
@@ -70,83 +70,86 @@ Request S3::request_for(std::string method, const std::string& key) const {
     return out;
 }
 
-Result<Answer, Failure> S3::exchange(const Request& request, size_t answer_bytes_max) {
-    return courier_.exchange(request, answer_bytes_max,
-                             [&](const Answer& answer) { return judge(request, answer); });
+Result<Response, Failure> S3::exchange(const Request& request, size_t response_bytes_max) {
+    return client_.exchange(request, response_bytes_max, [&](const Response& response) {
+        return check_response(request, response);
+    });
 }
 
-std::optional<Verdict> S3::judge(const Request& request, const Answer& answer) const {
-    const auto trouble = request.method == "GET" && answer.status == OK && request.query.empty()
-                             ? std::nullopt  // An object, which may be XML as well.
-                             : parse_trouble(answer.body);
-    const std::string code = trouble ? trouble->code : "";
-    if (answer.status / 100 == 2 && !trouble) {
+std::optional<AttemptError> S3::check_response(const Request& request,
+                                               const Response& response) const {
+    const auto s3_error = request.method == "GET" && response.status == OK && request.query.empty()
+                              ? std::nullopt  // An object, which may be XML as well.
+                              : parse_error(response.body);
+    const std::string code = s3_error ? s3_error->code : "";
+    if (response.status / 100 == 2 && !s3_error) {
         return std::nullopt;
     }
     // Some web server's 404 must not pass for "there is no such object".
-    const bool absent = answer.status == NOT_FOUND &&
+    const bool absent = response.status == NOT_FOUND &&
                         (request.method == "HEAD" || code == "NoSuchKey");  // HEAD has no body.
     const bool conditional = std::ranges::any_of(
         request.headers, [](const auto& header) { return header.first == IF_NONE_MATCH; });
-    if (absent || (conditional &&
-                   (answer.status == PRECONDITION_FAILED || answer.status == NOT_IMPLEMENTED))) {
+    if (absent || (conditional && (response.status == PRECONDITION_FAILED ||
+                                   response.status == NOT_IMPLEMENTED))) {
         return std::nullopt;
     }
     if (code == "ExpiredToken" || code == "TokenRefreshRequired") {
-        return Verdict{
-            .text = explain(request, answer, *trouble), .credentials_ended = true, .code = code};
+        return AttemptError{.text = explain(request, response, *s3_error),
+                            .credentials_expired = true,
+                            .code = code};
     }
     // 409 is what one of two gets who create the same object at once.
-    return Verdict{.text = explain(request, answer, trouble.value_or(S3Trouble{})),
-                   .again = is_temporary(answer.status, code) || answer.status == CONFLICT,
-                   .code = code};
+    return AttemptError{.text = explain(request, response, s3_error.value_or(S3Error{})),
+                        .retry = is_temporary(response.status, code) || response.status == CONFLICT,
+                        .code = code};
 }
 
-std::string S3::explain(const Request& request, const Answer& answer,
-                        const S3Trouble& trouble) const {
+std::string S3::explain(const Request& request, const Response& response,
+                        const S3Error& s3_error) const {
     const std::string& bucket = options_.bucket;
     const std::string host = host_of(request.endpoint);
-    if (trouble.code == "NoSuchBucket") {
+    if (s3_error.code == "NoSuchBucket") {
         return fmt::format("{} has no bucket {}: make it, or name another one", host, bucket);
     }
-    if (trouble.code == "RequestTimeTooSkewed") {
+    if (s3_error.code == "RequestTimeTooSkewed") {
         return fmt::format(
             "{} refuses, since the clock of this machine is wrong: it has {} there; set the clock "
             "(timedatectl set-ntp true)",
-            host, answer.header("date").value_or("another time"));
+            host, response.header("date").value_or("another time"));
     }
-    const std::string region = answer.header("x-amz-bucket-region").value_or(trouble.region);
+    const std::string region = response.header("x-amz-bucket-region").value_or(s3_error.region);
     if (!region.empty() && region != options_.region &&
-        (answer.status == 400 || answer.status / 100 == 3)) {
+        (response.status == 400 || response.status / 100 == 3)) {
         return fmt::format("the bucket {} is in the region {}, not in {}: say --region {}", bucket,
                            region, options_.region, region);
     }
-    if (trouble.code == "InvalidAccessKeyId" || trouble.code == "SignatureDoesNotMatch") {
-        return fmt::format("{} does not take the credentials: {}", host, trouble.message);
+    if (s3_error.code == "InvalidAccessKeyId" || s3_error.code == "SignatureDoesNotMatch") {
+        return fmt::format("{} does not take the credentials: {}", host, s3_error.message);
     }
-    if (answer.status == 403) {
+    if (response.status == 403) {
         return fmt::format(
             "{} refuses {} in the bucket {}{}: the credentials need s3:ListBucket on it, and "
             "s3:GetObject, s3:PutObject and s3:DeleteObject on what is in it",
-            host, request.method, bucket, trouble.code.empty() ? "" : " (" + trouble.code + ")");
+            host, request.method, bucket, s3_error.code.empty() ? "" : " (" + s3_error.code + ")");
     }
     return fmt::format(
-        "{} answers {} {} with status {}{}", host, request.method, request.path, answer.status,
-        trouble.code.empty() ? ", and not as an object store does: look at the endpoint"
-                             : fmt::format(", {}: {}", trouble.code, trouble.message));
+        "{} answers {} {} with status {}{}", host, request.method, request.path, response.status,
+        s3_error.code.empty() ? ", and not as an object store does: look at the endpoint"
+                              : fmt::format(", {}: {}", s3_error.code, s3_error.message));
 }
 
 Result<std::optional<Bytes>, S3Failure> S3::get(const std::string& key, size_t bytes_max) {
-    TRY(auto answer, exchange(request_for("GET", key), bytes_max));
-    return answer.status == NOT_FOUND ? std::nullopt : std::optional(std::move(answer.body));
+    TRY(auto response, exchange(request_for("GET", key), bytes_max));
+    return response.status == NOT_FOUND ? std::nullopt : std::optional(std::move(response.body));
 }
 
 Result<std::optional<uint64_t>, S3Failure> S3::head(const std::string& key) {
-    TRY(const auto answer, exchange(request_for("HEAD", key), SMALL_BYTES_MAX));
-    const std::string text = answer.header("content-length").value_or("");
+    TRY(const auto response, exchange(request_for("HEAD", key), SMALL_BYTES_MAX));
+    const std::string text = response.header("content-length").value_or("");
     uint64_t bytes = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), bytes);
-    if (answer.status == NOT_FOUND) {
+    if (response.status == NOT_FOUND) {
         return std::optional<uint64_t>();
     }
     if (error != std::errc() || end != text.data() + text.size()) {
@@ -164,18 +167,18 @@ Result<void, S3Failure> S3::put(const std::string& key, BytesView content) {
 }
 
 Result<bool, S3Failure> S3::create(const std::string& key, BytesView content) {
-    if (conditions_known_) {
+    if (conditional_put_supported_) {
         Request request = request_for("PUT", key);
         request.headers.emplace_back(IF_NONE_MATCH, "*");
         set_upload_body(request, content);
-        TRY(const auto answer, exchange(request, SMALL_BYTES_MAX));
-        if (answer.status != NOT_IMPLEMENTED) {
-            return answer.status != PRECONDITION_FAILED;
+        TRY(const auto response, exchange(request, SMALL_BYTES_MAX));
+        if (response.status != NOT_IMPLEMENTED) {
+            return response.status != PRECONDITION_FAILED;
         }
-        conditions_known_ = false;
+        conditional_put_supported_ = false;
     }
-    TRY(const auto there, head(key));
-    if (there) {
+    TRY(const auto existing, head(key));
+    if (existing) {
         return false;
     }
     TRY_VOID(put(key, content));
@@ -191,8 +194,8 @@ Result<std::vector<S3Object>, S3Failure> S3::list(const std::string& prefix) {
         if (!next.empty()) {
             request.query.emplace_back("continuation-token", next);
         }
-        TRY(const auto answer, exchange(request, LIST_BYTES_MAX));
-        auto page = parse_list(answer.body);
+        TRY(const auto response, exchange(request, LIST_BYTES_MAX));
+        auto page = parse_list(response.body);
         if (!page) {
             return Err(
                 S3Failure{.text = fmt::format("{}: {}", host_of(request.endpoint), page.error())});

@@ -2,8 +2,8 @@
 // https://docs.aws.amazon.com/AmazonS3/latest/API/API_Operations_Amazon_Simple_Storage_Service.html
 #pragma once
 
-#include <common/aws/courier.hpp>
-#include <common/aws/s3_answer.hpp>
+#include <common/aws/retrying_client.hpp>
+#include <common/aws/s3_response.hpp>
 
 #include <functional>
 #include <optional>
@@ -45,15 +45,17 @@ class S3 {
 
   private:
     [[nodiscard]] Request request_for(std::string method, const std::string& key) const;
-    [[nodiscard]] Result<Answer, Failure> exchange(const Request& request, size_t answer_bytes_max);
+    [[nodiscard]] Result<Response, Failure> exchange(const Request& request,
+                                                     size_t response_bytes_max);
     /// Empty: the answer is for the caller.
-    [[nodiscard]] std::optional<Verdict> judge(const Request& request, const Answer& answer) const;
-    [[nodiscard]] std::string explain(const Request& request, const Answer& answer,
-                                      const S3Trouble& trouble) const;
+    [[nodiscard]] std::optional<AttemptError> check_response(const Request& request,
+                                                             const Response& response) const;
+    [[nodiscard]] std::string explain(const Request& request, const Response& response,
+                                      const S3Error& s3_error) const;
 
     const S3Options options_;
-    Courier courier_;
-    bool conditions_known_ = true;
+    RetryingClient client_;
+    bool conditional_put_supported_ = true;
 };
 
 }  // namespace otento::aws

@@ -36,25 +36,25 @@ class S3Test : public ::testing::Test {
 };
 
 TEST_F(S3Test, names_buckets_by_host_or_by_path) {
-    const auto asked = [this](const std::string& bucket, const std::string& endpoint) {
+    const auto requested = [this](const std::string& bucket, const std::string& endpoint) {
         options.bucket = bucket;
         options.endpoint = endpoint;
-        http.answer(404, error("NoSuchKey"));
+        http.add_response(404, error("NoSuchKey"));
         EXPECT_EQ(*open().get("a/b c", 10), std::nullopt);
         return http.sent.back();
     };
-    EXPECT_EQ(asked("ledger", ""), "GET https://ledger.s3.us-east-1.amazonaws.com/a/b%20c");
-    EXPECT_EQ(asked("a.ledger", ""), "GET https://s3.us-east-1.amazonaws.com/a.ledger/a/b%20c");
-    EXPECT_EQ(asked("ledger", "http://host:9000"), "GET http://host:9000/ledger/a/b%20c");
+    EXPECT_EQ(requested("ledger", ""), "GET https://ledger.s3.us-east-1.amazonaws.com/a/b%20c");
+    EXPECT_EQ(requested("a.ledger", ""), "GET https://s3.us-east-1.amazonaws.com/a.ledger/a/b%20c");
+    EXPECT_EQ(requested("ledger", "http://host:9000"), "GET http://host:9000/ledger/a/b%20c");
 }
 
-TEST_F(S3Test, tries_again_where_that_helps_and_waits_longer_each_time) {
+TEST_F(S3Test, retries_temporary_errors_with_backoff) {
     S3 s3 = open();
-    http.answer(503, error("SlowDown"));
-    http.answer(429, "");
+    http.add_response(503, error("SlowDown"));
+    http.add_response(429, "");
     http.fail();
-    http.answer(500, error("InternalError"));
-    http.answer(200, "blocks");
+    http.add_response(500, error("InternalError"));
+    http.add_response(200, "blocks");
     const auto got = s3.get("a", 100);
     ASSERT_TRUE(got.has_value()) << got.error().text;
     EXPECT_EQ(as_text(**got), "blocks");
@@ -66,43 +66,43 @@ TEST_F(S3Test, tries_again_where_that_helps_and_waits_longer_each_time) {
     http.fail(false);
     EXPECT_FALSE(s3.get("a", 100).error().temporary);
     for (uint32_t i = 0; i < options.tries; ++i) {
-        http.answer(500, "");
+        http.add_response(500, "");
     }
     const auto never = s3.get("a", 100);
     ASSERT_FALSE(never.has_value());
     EXPECT_TRUE(never.error().temporary) << "whoever can wait may ask again later";
 }
 
-TEST_F(S3Test, sees_an_error_behind_status_200) {
-    http.answer(200, error("InternalError"));
-    http.answer(200, "");
+TEST_F(S3Test, detects_an_error_with_status_200) {
+    http.add_response(200, error("InternalError"));
+    http.add_response(200, "");
     EXPECT_TRUE(open().put("a", {}).has_value());
     EXPECT_EQ(http.sent.size(), 2);
-    http.answer(200, error("InternalError"));
+    http.add_response(200, error("InternalError"));
     EXPECT_EQ(as_text(**open().get("a", 1000)), error("InternalError")) << "that is the object";
 }
 
-TEST_F(S3Test, takes_nobody_elses_404_for_an_absent_object) {
-    http.answer(404, "<html>nginx</html>");
+TEST_F(S3Test, does_not_treat_a_foreign_404_as_a_missing_object) {
+    http.add_response(404, "<html>nginx</html>");
     EXPECT_FALSE(open().get("a", 1000).has_value());
-    http.answer(501, error("NotImplemented"));
+    http.add_response(501, error("NotImplemented"));
     options.tries = 1;
     EXPECT_FALSE(open().get("a", 1000).has_value());
 }
 
 TEST_F(S3Test, creates_an_object_once) {
     S3 s3 = open();
-    http.answer(200, "");
+    http.add_response(200, "");
     EXPECT_TRUE(*s3.create("a", {}));
     EXPECT_EQ(http.requests.back().headers.front(), (Pairs::value_type{"if-none-match", "*"}));
-    http.answer(412, error("PreconditionFailed"));
+    http.add_response(412, error("PreconditionFailed"));
     EXPECT_FALSE(*s3.create("a", {}));
     // Who does not know conditions is asked first.
-    http.answer(501, error("NotImplemented"));
-    http.answer(200, "", {{"content-length", "5"}});
+    http.add_response(501, error("NotImplemented"));
+    http.add_response(200, "", {{"content-length", "5"}});
     EXPECT_FALSE(*s3.create("a", {}));
-    http.answer(404, "");
-    http.answer(200, "");
+    http.add_response(404, "");
+    http.add_response(200, "");
     EXPECT_TRUE(*s3.create("a", {}));
     EXPECT_EQ(http.sent.back().substr(0, 4), "PUT ");
 }
@@ -115,10 +115,10 @@ TEST_F(S3Test, sends_a_checksum_with_every_upload) {
     };
     // The digests of "abc" and "" from RFC 1321, A.5, in base64.
     S3 s3 = open();
-    http.answer(200, "");
+    http.add_response(200, "");
     ASSERT_TRUE(s3.put("a", bytes_of("abc")).has_value());
     EXPECT_EQ(checksum(), "kAFQmDzST7DWlj99KOF/cg==");
-    http.answer(200, "");
+    http.add_response(200, "");
     ASSERT_TRUE(s3.create("a", {}).has_value());
     EXPECT_EQ(checksum(), "1B2M2Y8AsgTpgAmY7PhCfg==");
 }
@@ -126,7 +126,7 @@ TEST_F(S3Test, sends_a_checksum_with_every_upload) {
 TEST_F(S3Test, reports_a_rejected_upload_without_a_condition_as_an_error) {
     options.tries = 1;
     for (const long status : {412, 501}) {
-        http.answer(status, error("Rejected"));
+        http.add_response(status, error("Rejected"));
         EXPECT_FALSE(open().put("a", bytes_of("abc")).has_value()) << status;
     }
 }
@@ -140,37 +140,38 @@ TEST_F(S3Test, lists_page_after_page) {
                                    "</NextContinuationToken>") +
                "</ListBucketResult>";
     };
-    http.answer(200, page("a", "t/1"));
-    http.answer(200, page("b", ""));
+    http.add_response(200, page("a", "t/1"));
+    http.add_response(200, page("b", ""));
     const auto all = open().list("x/");
     ASSERT_TRUE(all.has_value());
     EXPECT_EQ(*all, (std::vector<S3Object>{{"a", 1}, {"b", 1}}));
     EXPECT_EQ(http.sent.back(),
               "GET https://ledger.s3.us-east-1.amazonaws.com/"
               "?continuation-token=t%2F1&list-type=2&prefix=x%2F");
-    http.answer(200, page("a", "t"));
-    http.answer(200, page("a", "t"));
+    http.add_response(200, page("a", "t"));
+    http.add_response(200, page("a", "t"));
     EXPECT_FALSE(open().list("x/").has_value()) << "it would never end";
 }
 
-TEST_F(S3Test, says_what_is_wrong_and_what_to_do) {
-    const auto said = [this](long status, const std::string& body, Pairs headers = {}) {
-        http.answer(status, body, std::move(headers));
+TEST_F(S3Test, errors_name_cause_and_remedy) {
+    const auto output = [this](long status, const std::string& body, Pairs headers = {}) {
+        http.add_response(status, body, std::move(headers));
         const auto got = open().get("a", 1000);
         EXPECT_FALSE(got.has_value());
         EXPECT_TRUE(pauses.empty());
         return got ? std::string() : got.error().text;
     };
-    EXPECT_NE(said(404, error("NoSuchBucket")).find("has no bucket ledger"), std::string::npos);
-    EXPECT_NE(said(403, error("RequestTimeTooSkewed"), {{"date", "Fri, 24 May 2013 01:00:00 GMT"}})
-                  .find("the clock of this machine is wrong: it has Fri, 24 May"),
+    EXPECT_NE(output(404, error("NoSuchBucket")).find("has no bucket ledger"), std::string::npos);
+    EXPECT_NE(
+        output(403, error("RequestTimeTooSkewed"), {{"date", "Fri, 24 May 2013 01:00:00 GMT"}})
+            .find("the clock of this machine is wrong: it has Fri, 24 May"),
+        std::string::npos);
+    EXPECT_NE(output(403, error("AccessDenied")).find("s3:ListBucket"), std::string::npos);
+    EXPECT_NE(output(403, error("SignatureDoesNotMatch")).find("credentials: why"),
               std::string::npos);
-    EXPECT_NE(said(403, error("AccessDenied")).find("s3:ListBucket"), std::string::npos);
-    EXPECT_NE(said(403, error("SignatureDoesNotMatch")).find("credentials: why"),
+    EXPECT_NE(output(301, "", {{"x-amz-bucket-region", "eu-west-1"}}).find("--region eu-west-1"),
               std::string::npos);
-    EXPECT_NE(said(301, "", {{"x-amz-bucket-region", "eu-west-1"}}).find("--region eu-west-1"),
-              std::string::npos);
-    EXPECT_NE(said(400, error("AuthorizationHeaderMalformed", "<Region>eu-west-1</Region>"))
+    EXPECT_NE(output(400, error("AuthorizationHeaderMalformed", "<Region>eu-west-1</Region>"))
                   .find("--region eu-west-1"),
               std::string::npos);
 }

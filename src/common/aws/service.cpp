@@ -1,6 +1,6 @@
 #include <common/aws/service.hpp>
 
-#include <common/aws/s3_answer.hpp>
+#include <common/aws/s3_response.hpp>
 
 #include <fmt/core.h>
 
@@ -9,9 +9,9 @@
 namespace otento::aws {
 namespace {
 
-constexpr size_t SERVICE_ANSWER_BYTES_MAX = size_t{4} << 20;
+constexpr size_t SERVICE_RESPONSE_BYTES_MAX = size_t{4} << 20;
 
-struct Trouble {
+struct ServiceError {
     std::string code{};
     std::string message{};
 };
@@ -23,12 +23,12 @@ std::string text_of(const jsonrpc::Document& document, std::string_view key) {
 
 /// Errors in JSON name themselves "com.amazonaws.ecs#ThrottlingException", or without what stands
 /// before the #; a header may do so instead, with an address behind a colon.
-Trouble trouble_of(const Answer& answer) {
-    if (const auto said = parse_trouble(answer.body)) {
-        return {.code = said->code, .message = said->message};
+ServiceError service_error_of(const Response& response) {
+    if (const auto xml_error = parse_error(response.body)) {
+        return {.code = xml_error->code, .message = xml_error->message};
     }
-    Trouble out{.code = answer.header("x-amzn-errortype").value_or("")};
-    if (const auto document = jsonrpc::parse(std::string(as_text(answer.body)))) {
+    ServiceError out{.code = response.header("x-amzn-errortype").value_or("")};
+    if (const auto document = jsonrpc::parse(std::string(as_text(response.body)))) {
         const std::string type = text_of(*document, "__type");
         out.code = type.empty() ? out.code : type;
         const std::string lower_case = text_of(*document, "message");
@@ -39,10 +39,10 @@ Trouble trouble_of(const Answer& answer) {
     return out;
 }
 
-bool is_about_time(const Trouble& trouble) {
-    return trouble.code == "RequestTimeTooSkewed" || trouble.code == "RequestExpired" ||
-           trouble.message.find("Signature expired") != std::string::npos ||
-           trouble.message.find("Signature not yet current") != std::string::npos;
+bool is_clock_skew(const ServiceError& error) {
+    return error.code == "RequestTimeTooSkewed" || error.code == "RequestExpired" ||
+           error.message.find("Signature expired") != std::string::npos ||
+           error.message.find("Signature not yet current") != std::string::npos;
 }
 
 }  // namespace
@@ -57,55 +57,55 @@ Service::Service(const ServiceName& name, const ServiceOptions& options,
     : name_(name),
       endpoint_(!options.endpoint.empty()
                     ? options.endpoint
-                    : fmt::format("https://{}.{}.amazonaws.com{}", name.signs_as, options.region,
-                                  options.region.starts_with("cn-") ? ".cn" : "")),
-      courier_({.region = options.region,
-                .service = std::string(name.signs_as),
-                .tries = options.tries,
-                .pause = options.pause},
-               credentials, http, clock) {}
+                    : fmt::format("https://{}.{}.amazonaws.com{}", name.signing_name,
+                                  options.region, options.region.starts_with("cn-") ? ".cn" : "")),
+      client_({.region = options.region,
+               .service = std::string(name.signing_name),
+               .tries = options.tries,
+               .pause = options.pause},
+              credentials, http, clock) {}
 
-Result<Answer, Failure> Service::post(std::string_view operation, std::string_view body,
-                                      Pairs headers) {
+Result<Response, Failure> Service::post(std::string_view operation, std::string_view body,
+                                        Pairs headers) {
     const Request request{.method = "POST",
                           .endpoint = endpoint_,
                           .headers = std::move(headers),
                           .body = bytes_of(body)};
-    const auto judge = [&](const Answer& answer) -> std::optional<Verdict> {
-        if (answer.status / 100 == 2) {
+    const auto check_response = [&](const Response& response) -> std::optional<AttemptError> {
+        if (response.status / 100 == 2) {
             return std::nullopt;
         }
-        const Trouble trouble = trouble_of(answer);
+        const ServiceError error = service_error_of(response);
         const std::string host = host_of(endpoint_);
-        Verdict out{
+        AttemptError out{
             .text = fmt::format(
                 "{} refuses {}: {}{}{}", host, operation,
-                trouble.code.empty() ? fmt::format("status {}", answer.status) : trouble.code,
-                trouble.message.empty() ? "" : ", ", trouble.message),
-            .again = is_temporary(answer.status, trouble.code),
-            .credentials_ended = trouble.code.starts_with("ExpiredToken"),
-            .code = trouble.code};
-        if (is_about_time(trouble)) {
+                error.code.empty() ? fmt::format("status {}", response.status) : error.code,
+                error.message.empty() ? "" : ", ", error.message),
+            .retry = is_temporary(response.status, error.code),
+            .credentials_expired = error.code.starts_with("ExpiredToken"),
+            .code = error.code};
+        if (is_clock_skew(error)) {
             out.text = fmt::format(
                 "{} refuses, since the clock of this machine is wrong: it has {} there; set the "
                 "clock (timedatectl set-ntp true)",
-                host, answer.header("date").value_or("another time"));
-        } else if (trouble.code.starts_with("AccessDenied") ||
-                   trouble.code == "UnauthorizedOperation") {
-            out.text += fmt::format("; the credentials need {}:{}", name_.signs_as, operation);
+                host, response.header("date").value_or("another time"));
+        } else if (error.code.starts_with("AccessDenied") ||
+                   error.code == "UnauthorizedOperation") {
+            out.text += fmt::format("; the credentials need {}:{}", name_.signing_name, operation);
         }
         return out;
     };
-    return courier_.exchange(request, SERVICE_ANSWER_BYTES_MAX, judge);
+    return client_.exchange(request, SERVICE_RESPONSE_BYTES_MAX, check_response);
 }
 
 Result<jsonrpc::Document, Failure> Service::call(std::string_view operation,
                                                  std::string_view body) {
-    TRY(const Answer answer,
+    TRY(const Response response,
         post(operation, body,
              {{"content-type", "application/x-amz-json-1.1"},
               {"x-amz-target", fmt::format("{}.{}", name_.version, operation)}}));
-    auto document = jsonrpc::parse(std::string(as_text(answer.body)));
+    auto document = jsonrpc::parse(std::string(as_text(response.body)));
     if (!document || !document->root().is_object()) {
         return Err(Failure{
             .text = fmt::format("{} answers {}, but not in JSON", host_of(endpoint_), operation)});
@@ -117,10 +117,10 @@ Result<Bytes, Failure> Service::call_form(std::string_view operation, Pairs fiel
     fields.emplace_back("Action", operation);
     fields.emplace_back("Version", name_.version);
     const std::string body = query_text(fields);
-    TRY(Answer answer,
+    TRY(Response response,
         post(operation, body,
              {{"content-type", "application/x-www-form-urlencoded; charset=utf-8"}}));
-    return std::move(answer.body);
+    return std::move(response.body);
 }
 
 }  // namespace otento::aws

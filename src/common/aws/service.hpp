@@ -4,7 +4,7 @@
 // https://smithy.io/2.0/aws/protocols/aws-query-protocol.html
 #pragma once
 
-#include <common/aws/courier.hpp>
+#include <common/aws/retrying_client.hpp>
 #include <common/jsonrpc/json.hpp>
 
 #include <string>
@@ -13,9 +13,9 @@
 namespace otento::aws {
 
 struct ServiceName {
-    std::string_view signs_as;  ///< In signatures, and in Amazon's host names.
-    std::string_view variable;  ///< AWS_ENDPOINT_URL_… of its own.
-    std::string_view version;   ///< JSON: the prefix of operations. Forms: the API's date.
+    std::string_view signing_name;  ///< In signatures, and in Amazon's host names.
+    std::string_view variable;      ///< AWS_ENDPOINT_URL_… of its own.
+    std::string_view version;       ///< JSON: the prefix of operations. Forms: the API's date.
 };
 inline constexpr ServiceName ECS{"ecs", "ECS", "AmazonEC2ContainerServiceV20141113"};
 inline constexpr ServiceName CLOUD_MAP{"servicediscovery", "SERVICEDISCOVERY",
@@ -48,12 +48,12 @@ class Service {
     [[nodiscard]] Result<Bytes, Failure> call_form(std::string_view operation, Pairs fields);
 
   private:
-    [[nodiscard]] Result<Answer, Failure> post(std::string_view operation, std::string_view body,
-                                               Pairs headers);
+    [[nodiscard]] Result<Response, Failure> post(std::string_view operation, std::string_view body,
+                                                 Pairs headers);
 
     const ServiceName name_;
     const std::string endpoint_;
-    Courier courier_;
+    RetryingClient client_;
 };
 
 }  // namespace otento::aws

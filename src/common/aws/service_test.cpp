@@ -32,14 +32,14 @@ class ServiceTest : public ::testing::Test {
     int pauses = 0;
 };
 
-TEST_F(ServiceTest, says_what_it_wants_as_each_protocol_does) {
-    http.answer(200, R"({"taskArns":["a"]})");
+TEST_F(ServiceTest, encodes_json_and_query_requests) {
+    http.add_response(200, R"({"taskArns":["a"]})");
     const auto tasks = open(ECS).call("ListTasks", "{}");
     ASSERT_TRUE(tasks.has_value());
     EXPECT_EQ(tasks->root().find("taskArns")->size(), 1u);
     EXPECT_EQ(http.sent.back(), "POST https://ecs.us-east-1.amazonaws.com/");
     EXPECT_EQ(header("x-amz-target"), "AmazonEC2ContainerServiceV20141113.ListTasks");
-    http.answer(200, "<R/>");
+    http.add_response(200, "<R/>");
     EXPECT_EQ(
         as_text(*open(BALANCERS).call_form("DescribeTargetHealth", {{"TargetGroupArn", "a"}})),
         "<R/>");
@@ -47,22 +47,23 @@ TEST_F(ServiceTest, says_what_it_wants_as_each_protocol_does) {
               std::string::npos);
 }
 
-TEST_F(ServiceTest, tries_again_where_it_was_only_too_much) {
+TEST_F(ServiceTest, retries_after_throttling) {
     Service map = open(CLOUD_MAP);
-    http.answer(400, R"({"__type":"com.amazonaws#ThrottlingException","message":"Rate exceeded"})");
-    http.answer(400, R"({"__type":"RequestLimitExceeded"})");
-    http.answer(503, "");
-    http.answer(400, "", {{"x-amzn-errortype", "ExpiredTokenException:http://x/"}});
-    http.answer(200, "{}");
+    http.add_response(
+        400, R"({"__type":"com.amazonaws#ThrottlingException","message":"Rate exceeded"})");
+    http.add_response(400, R"({"__type":"RequestLimitExceeded"})");
+    http.add_response(503, "");
+    http.add_response(400, "", {{"x-amzn-errortype", "ExpiredTokenException:http://x/"}});
+    http.add_response(200, "{}");
     EXPECT_TRUE(map.call("ListInstances", "{}").has_value());
     EXPECT_EQ(pauses, 4);
     const std::string busy =
         "<ErrorResponse><Error><Code>Throttling</Code></Error></ErrorResponse>";
-    http.answer(400, busy);
-    http.answer(200, "<R/>");
+    http.add_response(400, busy);
+    http.add_response(200, "<R/>");
     EXPECT_TRUE(open(BALANCERS).call_form("RegisterTargets", {}).has_value());
     EXPECT_EQ(pauses, 5);
-    http.answer(400, R"({"__type":"InvalidInput","Message":"no such thing"})");
+    http.add_response(400, R"({"__type":"InvalidInput","Message":"no such thing"})");
     const auto refused = map.call("RegisterInstance", "{}");
     ASSERT_FALSE(refused.has_value());
     EXPECT_EQ(refused.error().code, "InvalidInput");
@@ -72,21 +73,21 @@ TEST_F(ServiceTest, tries_again_where_it_was_only_too_much) {
               "such thing");
 }
 
-TEST_F(ServiceTest, says_what_an_operator_can_do) {
+TEST_F(ServiceTest, errors_name_a_remedy) {
     Service ecs = open(ECS);
-    http.answer(400, R"({"__type":"AccessDeniedException","message":"no"})");
+    http.add_response(400, R"({"__type":"AccessDeniedException","message":"no"})");
     EXPECT_NE(ecs.call("ListTasks", "{}").error().text.find("need ecs:ListTasks"),
               std::string::npos);
-    http.answer(400,
-                R"({"__type":"InvalidSignatureException","message":"Signature expired: now is"})",
-                {{"date", "Fri, 24 May 2013 01:00:00 GMT"}});
+    http.add_response(
+        400, R"({"__type":"InvalidSignatureException","message":"Signature expired: now is"})",
+        {{"date", "Fri, 24 May 2013 01:00:00 GMT"}});
     EXPECT_NE(ecs.call("ListTasks", "{}").error().text.find("it has Fri, 24 May"),
               std::string::npos);
-    http.answer(200, "<html>");
+    http.add_response(200, "<html>");
     EXPECT_FALSE(ecs.call("ListTasks", "{}").has_value());
 }
 
-TEST(ServiceEndpoint, is_where_the_environment_says) {
+TEST(ServiceEndpoint, comes_from_the_environment) {
     const auto with = [](std::string known) {
         return Environment([known](const std::string& name) {
             return name == known ? std::optional<std::string>("http://" + name) : std::nullopt;

@@ -80,9 +80,10 @@ void sign(Request& request, const Credentials& credentials, const SigningScope& 
     const std::string canonical_request =
         request.method + "\n" + (for_s3 ? path : uri_encode(path, true)) + "\n" +
         query_text(request.query) + "\n" + header_lines + "\n" + names + "\n" + body_hash;
-    const std::string place = day + "/" + scope.region + "/" + scope.service + "/aws4_request";
-    const std::string to_sign = std::string(ALGORITHM) + "\n" + date + "\n" + place + "\n" +
-                                to_hex(crypto::sha256(bytes_of(canonical_request)));
+    const std::string credential_scope =
+        day + "/" + scope.region + "/" + scope.service + "/aws4_request";
+    const std::string to_sign = std::string(ALGORITHM) + "\n" + date + "\n" + credential_scope +
+                                "\n" + to_hex(crypto::sha256(bytes_of(canonical_request)));
 
     const std::string secret = "AWS4" + credentials.secret_access_key;
     Hash key = hmac_sha256(bytes_of(secret), day);
@@ -91,7 +92,7 @@ void sign(Request& request, const Credentials& credentials, const SigningScope& 
     key = hmac_sha256(key, "aws4_request");
     request.headers.emplace_back(
         "authorization", std::string(ALGORITHM) + " Credential=" + credentials.access_key_id + "/" +
-                             place + ", SignedHeaders=" + names +
+                             credential_scope + ", SignedHeaders=" + names +
                              ", Signature=" + to_hex(hmac_sha256(key, to_sign)));
 }
 

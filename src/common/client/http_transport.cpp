@@ -18,7 +18,7 @@ class HttpTransport final : public Transport {
                    .decompress = true,
                    .connect_timeout_ms = options.connect_timeout_ms,
                    .timeout_ms = options.timeout_ms,
-                   .response_bytes_max = options.answer_bytes_max,
+                   .response_bytes_max = options.response_bytes_max,
                    .interrupted = options.interrupted} {
         if (!options.bearer.empty()) {
             request_.headers.push_back("Authorization: Bearer " + options.bearer);

@@ -24,7 +24,7 @@ constexpr uint32_t POLL_MS = 500;
 class IpcTransport final : public Transport {
   public:
     IpcTransport(std::string path, const TransportOptions& options)
-        : path_(std::move(path)), options_(options), framer_(options.answer_bytes_max) {}
+        : path_(std::move(path)), options_(options), framer_(options.response_bytes_max) {}
     IpcTransport(const IpcTransport&) = delete;
     IpcTransport& operator=(const IpcTransport&) = delete;
     ~IpcTransport() override { disconnect(); }
@@ -32,11 +32,11 @@ class IpcTransport final : public Transport {
     [[nodiscard]] const std::string& endpoint() const noexcept override { return path_; }
 
     [[nodiscard]] Result<std::string, TransportFailure> exchange(std::string_view text) override {
-        auto answer = try_exchange(text);
-        if (!answer) {
+        auto response = try_exchange(text);
+        if (!response) {
             disconnect();  // Whatever comes late belongs to a question that nobody asks any more.
         }
-        return answer;
+        return response;
     }
 
   private:
@@ -69,7 +69,7 @@ class IpcTransport final : public Transport {
             ::connect(fd_, reinterpret_cast<const sockaddr*>(&address), sizeof(address)) != 0) {
             return Err(failure(TransportError::unreachable, errno));
         }
-        framer_ = net::JsonFramer(options_.answer_bytes_max);
+        framer_ = net::JsonFramer(options_.response_bytes_max);
         return {};
     }
 
@@ -93,7 +93,7 @@ class IpcTransport final : public Transport {
             if (!message) {
                 return Err(TransportFailure{TransportError::too_large,
                                             fmt::format("{}: the answer is over {} bytes", path_,
-                                                        options_.answer_bytes_max)});
+                                                        options_.response_bytes_max)});
             }
             if (*message) {
                 return *std::move(*message);
@@ -118,9 +118,9 @@ class IpcTransport final : public Transport {
     // Waits in pieces, so that an interruption is noticed.
     Result<void, TransportFailure> await_input() const {
         for (uint32_t left_ms = options_.timeout_ms; left_ms != 0;) {
-            const uint32_t piece_ms = std::min(left_ms, POLL_MS);
+            const uint32_t slice_ms = std::min(left_ms, POLL_MS);
             pollfd wanted{.fd = fd_, .events = POLLIN, .revents = 0};
-            const int ready = poll(&wanted, 1, static_cast<int>(piece_ms));
+            const int ready = poll(&wanted, 1, static_cast<int>(slice_ms));
             if (options_.interrupted && options_.interrupted()) {
                 return Err(TransportFailure{TransportError::interrupted,
                                             std::string(to_string(TransportError::interrupted))});
@@ -131,7 +131,7 @@ class IpcTransport final : public Transport {
             if (ready < 0 && errno != EINTR) {
                 return Err(failure(TransportError::broken, errno));
             }
-            left_ms -= ready == 0 ? piece_ms : 0;
+            left_ms -= ready == 0 ? slice_ms : 0;
         }
         return Err(
             TransportFailure{TransportError::timed_out,

@@ -63,17 +63,17 @@ Result<std::string, TransportFailure> socket_of(const std::string& folder) {
 
 Result<std::unique_ptr<Transport>, TransportFailure> open_transport(
     const std::string& endpoint, const TransportOptions& options) {
-    std::string_view place = endpoint;
+    std::string_view location = endpoint;
     for (const std::string_view prefix : {"rpc:", "ipc:"}) {
-        if (place.starts_with(prefix)) {
-            place.remove_prefix(prefix.size());
+        if (location.starts_with(prefix)) {
+            location.remove_prefix(prefix.size());
         }
     }
-    const size_t scheme = place.find("://");
+    const size_t scheme = location.find("://");
     if (scheme != std::string_view::npos) {
-        const std::string_view name = place.substr(0, scheme);
+        const std::string_view name = location.substr(0, scheme);
         if (equal_ignoring_case(name, "http") || equal_ignoring_case(name, "https")) {
-            return make_http_transport(std::string(place), options);
+            return make_http_transport(std::string(location), options);
         }
         if (equal_ignoring_case(name, "ws") || equal_ignoring_case(name, "wss")) {
             return bad_endpoint(fmt::format(
@@ -81,23 +81,24 @@ Result<std::unique_ptr<Transport>, TransportFailure> open_transport(
                 endpoint));
         }
     }
-    if (place.empty() || scheme != std::string_view::npos) {
+    if (location.empty() || scheme != std::string_view::npos) {
         return bad_endpoint(
             fmt::format("'{}' is not an endpoint: want HOST:PORT, http://…, https://…, a local "
                         "socket or a data "
                         "directory",
                         endpoint));
     }
-    const std::string path(place);
+    const std::string path(location);
     std::error_code error;
     const auto status = std::filesystem::status(path, error);
     if (std::filesystem::is_directory(status)) {
         TRY(std::string socket, socket_of(path));
         return make_ipc_transport(std::move(socket), options);
     }
-    if (!std::filesystem::exists(status) && is_address(place)) {
+    if (!std::filesystem::exists(status) && is_address(location)) {
         return make_http_transport(
-            fmt::format("http://{}{}", place.starts_with(':') ? "localhost" : "", place), options);
+            fmt::format("http://{}{}", location.starts_with(':') ? "localhost" : "", location),
+            options);
     }
     return make_ipc_transport(path, options);
 }

@@ -31,7 +31,7 @@ struct TransportFailure {
 struct TransportOptions {
     uint32_t connect_timeout_ms = 5'000;
     uint32_t timeout_ms = 60'000;  ///< Of one exchange; tracing takes long.
-    size_t answer_bytes_max = size_t{256} << 20;
+    size_t response_bytes_max = size_t{256} << 20;
     /// Asked while an answer is awaited, at least once a second and after each signal; true ends
     /// the exchange. Empty: never.
     std::function<bool()> interrupted = {};

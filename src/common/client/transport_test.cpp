@@ -37,17 +37,17 @@ TEST(Transport, http_carries_the_text_as_json) {
     EXPECT_EQ(*transport->exchange(""), "POSTapplication/json");
 }
 
-TEST(Transport, http_status_other_than_200_is_a_refusal) {
+TEST(Transport, http_status_other_than_200_is_an_error) {
     const auto server = serve_http([](net::HttpRequest, const net::HttpRespond& respond) {
         respond({.status = 403, .body = "invalid host specified"});
     });
-    const auto answer = open(url_of(*server))->exchange("{}");
-    ASSERT_FALSE(answer.has_value());
-    EXPECT_EQ(answer.error().error, TransportError::refused);
-    EXPECT_NE(answer.error().detail.find("403: invalid host"), std::string::npos);
+    const auto response = open(url_of(*server))->exchange("{}");
+    ASSERT_FALSE(response.has_value());
+    EXPECT_EQ(response.error().error, TransportError::refused);
+    EXPECT_NE(response.error().detail.find("403: invalid host"), std::string::npos);
 }
 
-TEST(Transport, nobody_there_is_unreachable_and_the_next_exchange_tries_again) {
+TEST(Transport, a_closed_port_is_unreachable_and_the_next_exchange_reconnects) {
     auto server = serve_http(
         [](net::HttpRequest, const net::HttpRespond& respond) { respond({.body = "there"}); });
     const uint16_t port = server->port();
@@ -63,7 +63,7 @@ TEST(Transport, nobody_there_is_unreachable_and_the_next_exchange_tries_again) {
     EXPECT_EQ(*transport->exchange("{}"), "there");
 }
 
-TEST(Transport, answers_are_bounded_in_bytes_and_time) {
+TEST(Transport, responses_are_limited_in_size_and_time) {
     net::HttpRespond held;
     const auto server = serve_http([&](net::HttpRequest request, net::HttpRespond respond) {
         if (request.body == "long") {
@@ -72,7 +72,7 @@ TEST(Transport, answers_are_bounded_in_bytes_and_time) {
             held = std::move(respond);
         }
     });
-    EXPECT_EQ(open(url_of(*server), {.answer_bytes_max = 999})->exchange("long").error().error,
+    EXPECT_EQ(open(url_of(*server), {.response_bytes_max = 999})->exchange("long").error().error,
               TransportError::too_large);
     EXPECT_EQ(open(url_of(*server), {.timeout_ms = 50})->exchange("never").error().error,
               TransportError::timed_out);
@@ -94,7 +94,7 @@ class IpcTransportTest : public ::testing::Test {
     net::IpcOptions options_;
 };
 
-TEST_F(IpcTransportTest, texts_go_there_and_back) {
+TEST_F(IpcTransportTest, carries_requests_and_responses) {
     const auto server =
         serve([](const Peer&, const std::string& text, const net::MessageRespond& respond) {
             respond("[" + text + "]");
@@ -106,7 +106,7 @@ TEST_F(IpcTransportTest, texts_go_there_and_back) {
     }
 }
 
-TEST_F(IpcTransportTest, a_node_that_comes_back_is_connected_anew) {
+TEST_F(IpcTransportTest, reconnects_after_the_node_restarts) {
     const net::MessageHandler echo = [](const Peer&, std::string text,
                                         const net::MessageRespond& respond) {
         respond(std::move(text));
@@ -129,7 +129,7 @@ TEST_F(IpcTransportTest, notifications_are_skipped) {
     EXPECT_EQ(*open(options_.path)->exchange("{}"), R"({"id":1,"result":2})");
 }
 
-TEST_F(IpcTransportTest, an_answer_that_does_not_come_times_out) {
+TEST_F(IpcTransportTest, a_missing_response_times_out) {
     net::MessageRespond held;
     const auto server = serve([&](const Peer&, const std::string&, net::MessageRespond respond) {
         held = std::move(respond);
@@ -146,8 +146,8 @@ TEST_F(IpcTransportTest, waiting_can_be_interrupted) {
     });
     const auto http = serve_http(
         [&](net::HttpRequest, net::HttpRespond respond) { held_http = std::move(respond); });
-    int asked = 0;
-    const TransportOptions options{.interrupted = [&] { return ++asked > 1; }};
+    int requested = 0;
+    const TransportOptions options{.interrupted = [&] { return ++requested > 1; }};
     EXPECT_EQ(open(options_.path, options)->exchange("{}").error().error,
               TransportError::interrupted);
     EXPECT_EQ(open(url_of(*http), options)->exchange("{}").error().error,

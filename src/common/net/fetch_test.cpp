@@ -6,7 +6,7 @@
 namespace otento::net {
 namespace {
 
-TEST(Fetch, gets_a_document_or_says_why_not) {
+TEST(Fetch, returns_the_document_or_an_error) {
     HttpOptions options;
     options.port = 0;
     const auto server =

@@ -54,7 +54,7 @@ struct HttpOptions {
     /// Paths that are served whatever the virtual host and to everybody: probes, which know
     /// addresses and no names.
     std::vector<std::string> open_paths = {};
-    std::shared_ptr<TlsTerminator> door = {};  ///< HTTPS; null: plain HTTP.
+    std::shared_ptr<TlsTerminator> tls_terminator = {};  ///< HTTPS; null: plain HTTP.
     /// Why a request with this Authorization header is not served (status 401), empty: it is.
     /// Called on the server's threads. Empty: everybody may ask.
     std::function<std::string(std::string_view authorization)> refusal = {};

@@ -131,9 +131,9 @@ TEST_F(HttpClientTest, verifies_the_server_and_presents_a_client_certificate) {
     testing::Certificate("localhost", &authority).write(dir + "/server.crt", dir + "/server.key");
     testing::Certificate("client", &authority).write(dir + "/client.crt", dir + "/client.key");
     HttpOptions options = testing::loopback();
-    options.door = *TlsTerminator::open({.certificate = dir + "/server.crt",
-                                         .key = dir + "/server.key",
-                                         .client_ca = dir + "/ca.crt"});
+    options.tls_terminator = *TlsTerminator::open({.certificate = dir + "/server.crt",
+                                                   .key = dir + "/server.key",
+                                                   .client_ca = dir + "/ca.crt"});
     server_->stop(0);
     start(options);
 

@@ -7,7 +7,7 @@
 #include <common/net/http_connection.hpp>
 #include <common/net/loop.hpp>
 #include <common/net/mailbox.hpp>
-#include <common/net/tls_passage.hpp>
+#include <common/net/tls_relay.hpp>
 #include <common/net/websocket_connection.hpp>
 
 #include <common/base/logger.hpp>
@@ -199,7 +199,7 @@ class Worker {
         }
         error_code gone;
         const auto client = socket.remote_endpoint(gone);
-        auto plain = gone ? std::nullopt : behind_door(std::move(socket));
+        auto plain = gone ? std::nullopt : terminate_tls(std::move(socket));
         if (!plain) {
             connection_count_.fetch_sub(1, std::memory_order_relaxed);
             return;
@@ -211,9 +211,9 @@ class Worker {
         connection->start();
     }
 
-    std::optional<TcpSocket> behind_door(TcpSocket socket) const {
-        return options_.door ? pass(*options_.door, std::move(socket))
-                             : std::optional(std::move(socket));
+    std::optional<TcpSocket> terminate_tls(TcpSocket socket) const {
+        return options_.tls_terminator ? relay_tls(*options_.tls_terminator, std::move(socket))
+                                       : std::optional(std::move(socket));
     }
 
     /// Half of the places are left to those who come and go, such as probes: a WebSocket stays.

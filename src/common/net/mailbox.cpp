@@ -10,21 +10,21 @@
 namespace otento::net {
 
 Mailbox::Mailbox(boost::asio::io_context& io) : io_(io) {
-    const int bell = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
-    if (bell < 0) {
+    const int descriptor = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+    if (descriptor < 0) {
         return;
     }
     try {
-        bell_.emplace(io, bell);  // The first of an io_context takes further descriptors.
+        wakeup_.emplace(io, descriptor);  // The first of an io_context takes further descriptors.
     } catch (const boost::system::system_error&) {
-        ::close(bell);
+        ::close(descriptor);
         return;
     }
     listen();
 }
 
 void Mailbox::post(std::function<void()> task) {
-    if (!bell_) {
+    if (!wakeup_) {
         boost::asio::post(io_, std::move(task));
         return;
     }
@@ -34,18 +34,18 @@ void Mailbox::post(std::function<void()> task) {
     });
     if (is_first) {
         static_cast<void>(
-            ::eventfd_write(bell_->native_handle(), 1));  // Fails only if it rings already.
+            ::eventfd_write(wakeup_->native_handle(), 1));  // Fails only if it rings already.
     }
 }
 
 void Mailbox::listen() {
-    bell_->async_read_some(boost::asio::buffer(&rings_, sizeof rings_),
-                           [this](const boost::system::error_code& ec, size_t /*size*/) {
-                               if (ec != boost::asio::error::operation_aborted) {
-                                   posted_.with([this](Tasks& tasks) { taken_.swap(tasks); });
-                                   run_tasks();
-                               }
-                           });
+    wakeup_->async_read_some(boost::asio::buffer(&wakeup_count_, sizeof wakeup_count_),
+                             [this](const boost::system::error_code& ec, size_t /*size*/) {
+                                 if (ec != boost::asio::error::operation_aborted) {
+                                     posted_.with([this](Tasks& tasks) { taken_.swap(tasks); });
+                                     run_tasks();
+                                 }
+                             });
 }
 
 void Mailbox::run_tasks() {

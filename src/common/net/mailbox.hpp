@@ -32,8 +32,8 @@ class Mailbox {
 
     boost::asio::io_context& io_;
     /// An eventfd. Empty if the process had no descriptors to spare: then asio::post does it.
-    std::optional<boost::asio::posix::stream_descriptor> bell_;
-    uint64_t rings_ = 0;
+    std::optional<boost::asio::posix::stream_descriptor> wakeup_;
+    uint64_t wakeup_count_ = 0;
     Guarded<Tasks> posted_;
     Tasks taken_;
 };

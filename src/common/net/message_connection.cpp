@@ -83,17 +83,17 @@ struct MessageConnection::Exchange {
     ~Exchange() { respond({}); }
 
     void respond(std::string text) {
-        if (!answered.exchange(true)) {
+        if (!responded.exchange(true)) {
             peer->post([bytes = request_bytes,
                         moved = std::move(text)](MessageConnection& connection) mutable {
-                connection.answer(bytes, std::move(moved));
+                connection.on_response(bytes, std::move(moved));
             });
         }
     }
 
     const std::shared_ptr<Peer> peer;
     const size_t request_bytes;
-    std::atomic<bool> answered = false;
+    std::atomic<bool> responded = false;
 };
 
 MessageConnection::MessageConnection(std::weak_ptr<asio::io_context> io,
@@ -127,7 +127,7 @@ void MessageConnection::take(std::string message) {
     }
 }
 
-void MessageConnection::answer(size_t request_bytes, std::string text) {
+void MessageConnection::on_response(size_t request_bytes, std::string text) {
     --in_flight_;
     in_flight_bytes_ -= request_bytes;
     if (!text.empty()) {

@@ -50,7 +50,7 @@ class MessageConnection : public Connection,
         bool pushed = false;
     };
 
-    void answer(size_t request_bytes, std::string text);
+    void on_response(size_t request_bytes, std::string text);
     void enqueue(Output output);
     void leave_if_done();
 

@@ -3,7 +3,7 @@
 #include <common/base/inbox.hpp>
 #include <common/base/logger.hpp>
 #include <common/net/loop.hpp>
-#include <common/net/tls_passage.hpp>
+#include <common/net/tls_relay.hpp>
 
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/local/stream_protocol.hpp>
@@ -31,8 +31,8 @@ constexpr std::chrono::seconds HANDSHAKE_TIME{10};
 /// A client that takes nothing for so long is gone. The connection behind has shorter limits.
 constexpr std::chrono::seconds WRITE_TIME{60};
 /// After our last word: see LINGER in http_connection.cpp.
-constexpr std::chrono::seconds FAREWELL_TIME{2};
-constexpr uint64_t LOOK_AGAIN_MS = 1'000;
+constexpr std::chrono::seconds SHUTDOWN_TIME{2};
+constexpr uint64_t RELOAD_CHECK_INTERVAL_MS = 1'000;
 
 Result<SslContext, std::string> load(const TlsFiles& files) {
     auto out = std::make_shared<asio::ssl::context>(asio::ssl::context::tls_server);
@@ -73,11 +73,11 @@ std::array<int64_t, 4> version_of(const std::string& file) {
             info.st_mtim.tv_nsec};
 }
 
-class Door final : public TlsTerminator {
+class ReloadingTerminator final : public TlsTerminator {
   public:
-    Door(TlsFiles files, SslContext context) : files_(std::move(files)) {
+    ReloadingTerminator(TlsFiles files, SslContext context) : files_(std::move(files)) {
         state_.with([&](State& state) {
-            state = {.context = std::move(context), .versions = versions(), .looked_ms = 0};
+            state = {.context = std::move(context), .versions = versions(), .checked_ms = 0};
         });
     }
 
@@ -85,8 +85,8 @@ class Door final : public TlsTerminator {
     SslContext context() {
         return state_.with([this](State& state) {
             const uint64_t now_ms = monotonic_ms();
-            if (now_ms - state.looked_ms >= LOOK_AGAIN_MS) {
-                state.looked_ms = now_ms;
+            if (now_ms - state.checked_ms >= RELOAD_CHECK_INTERVAL_MS) {
+                state.checked_ms = now_ms;
                 renew(state);
             }
             return state.context;
@@ -98,7 +98,7 @@ class Door final : public TlsTerminator {
     struct State {
         SslContext context;
         Versions versions;
-        uint64_t looked_ms = 0;
+        uint64_t checked_ms = 0;
     };
 
     [[nodiscard]] Versions versions() const {
@@ -127,9 +127,9 @@ class Door final : public TlsTerminator {
 };
 
 /// Carries bytes both ways until both ends have had their last word.
-class Passage : public std::enable_shared_from_this<Passage> {
+class TlsRelay : public std::enable_shared_from_this<TlsRelay> {
   public:
-    Passage(TcpSocket client, LocalSocket server, SslContext context)
+    TlsRelay(TcpSocket client, LocalSocket server, SslContext context)
         : context_(std::move(context)),
           client_(std::move(client), *context_),
           server_(std::move(server)),
@@ -144,8 +144,8 @@ class Passage : public std::enable_shared_from_this<Passage> {
                                         return;
                                     }
                                     self->timer_.cancel();
-                                    self->take_in();
-                                    self->give_out();
+                                    self->relay_from_client();
+                                    self->relay_to_client();
                                 });
     }
 
@@ -159,7 +159,7 @@ class Passage : public std::enable_shared_from_this<Passage> {
         });
     }
 
-    void take_in() {
+    void relay_from_client() {
         client_.async_read_some(
             asio::buffer(in_), [self = shared_from_this()](const error_code& ec, size_t size) {
                 if (ec && self->leaving_) {
@@ -173,11 +173,11 @@ class Passage : public std::enable_shared_from_this<Passage> {
                 }
                 // What the server does not take any more is only taken away, see leave().
                 asio::async_write(self->server_, asio::buffer(self->in_.data(), size),
-                                  [self](const error_code&, size_t) { self->take_in(); });
+                                  [self](const error_code&, size_t) { self->relay_from_client(); });
             });
     }
 
-    void give_out() {
+    void relay_to_client() {
         server_.async_read_some(
             asio::buffer(out_), [self = shared_from_this()](const error_code& ec, size_t size) {
                 if (ec) {
@@ -191,7 +191,7 @@ class Passage : public std::enable_shared_from_this<Passage> {
                                       if (failed) {
                                           self->close();
                                       } else {
-                                          self->give_out();
+                                          self->relay_to_client();
                                       }
                                   });
             });
@@ -201,7 +201,7 @@ class Passage : public std::enable_shared_from_this<Passage> {
     /// is still sending goes on for a moment: closing at once could destroy what it was told.
     void leave() {
         leaving_ = true;
-        limit(FAREWELL_TIME);
+        limit(SHUTDOWN_TIME);
         client_.async_shutdown([self = shared_from_this()](const error_code& ec) {
             if (!ec) {
                 self->close();
@@ -242,10 +242,10 @@ class Passage : public std::enable_shared_from_this<Passage> {
 Result<std::shared_ptr<TlsTerminator>, std::string> TlsTerminator::open(TlsFiles files) {
     TRY(SslContext context, load(files));
     return std::shared_ptr<TlsTerminator>(
-        std::make_shared<Door>(std::move(files), std::move(context)));
+        std::make_shared<ReloadingTerminator>(std::move(files), std::move(context)));
 }
 
-std::optional<TcpSocket> pass(TlsTerminator& door, TcpSocket client) {
+std::optional<TcpSocket> relay_tls(TlsTerminator& tls_terminator, TcpSocket client) {
     std::array<int, 2> pair{};
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, pair.data()) != 0) {
         return std::nullopt;
@@ -254,8 +254,8 @@ std::optional<TcpSocket> pass(TlsTerminator& door, TcpSocket client) {
     LocalSocket server(executor, asio::local::stream_protocol(), pair[0]);
     // Asio only wants to know that it is a stream.
     TcpSocket plain(executor, asio::ip::tcp::v4(), pair[1]);
-    std::make_shared<Passage>(std::move(client), std::move(server),
-                              static_cast<Door&>(door).context())
+    std::make_shared<TlsRelay>(std::move(client), std::move(server),
+                               static_cast<ReloadingTerminator&>(tls_terminator).context())
         ->start();
     return plain;
 }

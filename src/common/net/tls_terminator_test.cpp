@@ -23,26 +23,26 @@ namespace asio = boost::asio;
 using boost::system::error_code;
 using testing::Certificate;
 
-struct TlsDoorTest : ::testing::Test {
-    TlsDoorTest() {
+struct TlsTerminatorTest : ::testing::Test {
+    TlsTerminatorTest() {
         authority.write(path("ca.pem"), path("ca.key"));
         Certificate("localhost", &authority).write(path("server.pem"), path("server.key"));
         Certificate("operator", &authority).write(path("client.pem"), path("client.key"));
         Certificate("stranger").write(path("stranger.pem"), path("stranger.key"));
     }
-    TlsDoorTest(const TlsDoorTest&) = delete;
-    TlsDoorTest& operator=(const TlsDoorTest&) = delete;
-    ~TlsDoorTest() override { std::filesystem::remove_all(folder); }
+    TlsTerminatorTest(const TlsTerminatorTest&) = delete;
+    TlsTerminatorTest& operator=(const TlsTerminatorTest&) = delete;
+    ~TlsTerminatorTest() override { std::filesystem::remove_all(folder); }
 
     [[nodiscard]] std::string path(const std::string& name) const { return folder + "/" + name; }
 
     void serve(const std::string& client_ca = {}) {
         HttpOptions options;
         options.port = 0;
-        options.door = TlsTerminator::open({.certificate = path("server.pem"),
-                                            .key = path("server.key"),
-                                            .client_ca = client_ca})
-                           .value();
+        options.tls_terminator = TlsTerminator::open({.certificate = path("server.pem"),
+                                                      .key = path("server.key"),
+                                                      .client_ca = client_ca})
+                                     .value();
         server = HttpServer::start(std::move(options), [this](HttpRequest request,
                                                               const HttpRespond& respond) {
                      remote = request.remote;
@@ -90,7 +90,7 @@ struct TlsDoorTest : ::testing::Test {
     std::string remote;
 };
 
-TEST_F(TlsDoorTest, serves_as_without_it) {
+TEST_F(TlsTerminatorTest, serves_http_over_tls) {
     serve();
     const std::string body(3u << 20, 'x');
     const std::string answer = ask(post(body));
@@ -99,20 +99,20 @@ TEST_F(TlsDoorTest, serves_as_without_it) {
     EXPECT_EQ(remote, "127.0.0.1");
 }
 
-TEST_F(TlsDoorTest, who_is_refused_while_sending_learns_why) {
+TEST_F(TlsTerminatorTest, a_client_rejected_while_sending_receives_the_response) {
     serve();
     const std::string answer = ask(post(std::string(8u << 20, 'x')));
     EXPECT_TRUE(answer.starts_with("HTTP/1.1 413 ")) << answer.substr(0, 100);
 }
 
-TEST_F(TlsDoorTest, wants_a_certificate_of_its_authority) {
+TEST_F(TlsTerminatorTest, requires_a_client_certificate_from_the_configured_ca) {
     serve(path("ca.pem"));
     EXPECT_TRUE(ask(post("x"), "client").ends_with("x"));
     EXPECT_EQ(ask(post("x"), "stranger"), "");
     EXPECT_EQ(ask(post("x")), "");
 }
 
-TEST_F(TlsDoorTest, plain_http_gets_nothing_and_disturbs_nobody) {
+TEST_F(TlsTerminatorTest, rejects_plain_http_and_keeps_serving) {
     serve();
     asio::io_context io;
     asio::ip::tcp::socket socket(io);
@@ -125,7 +125,7 @@ TEST_F(TlsDoorTest, plain_http_gets_nothing_and_disturbs_nobody) {
     EXPECT_TRUE(ask(post("x")).ends_with("x"));
 }
 
-TEST_F(TlsDoorTest, takes_a_renewed_certificate_without_a_restart) {
+TEST_F(TlsTerminatorTest, takes_a_renewed_certificate_without_a_restart) {
     serve();
     const Certificate other("other authority");
     Certificate("localhost", &other).write(path("server.pem"), path("server.key"));
@@ -140,10 +140,10 @@ TEST_F(TlsDoorTest, takes_a_renewed_certificate_without_a_restart) {
     EXPECT_TRUE(ask(post("x")).ends_with("x")) << "the one before counts";
 }
 
-TEST_F(TlsDoorTest, says_which_file_is_of_no_use) {
+TEST_F(TlsTerminatorTest, names_the_invalid_file) {
     const auto error = [](TlsFiles files) {
-        const auto door = TlsTerminator::open(std::move(files));
-        return door ? std::string("opened") : door.error();
+        const auto tls_terminator = TlsTerminator::open(std::move(files));
+        return tls_terminator ? std::string("opened") : tls_terminator.error();
     };
     EXPECT_TRUE(error({.certificate = path("none.pem"), .key = path("server.key")})
                     .starts_with(path("none.pem") + ": "));

@@ -50,10 +50,10 @@ class WebSocketConnection final : public MessageConnection {
                             std::move(credentials)),
           stream_(std::move(socket)),
           on_closed_(std::move(context.on_closed)) {
-        const std::chrono::milliseconds silence(context.options->ping_ms);
+        const std::chrono::milliseconds ping_interval(context.options->ping_ms);
         stream_.set_option(websocket::stream_base::timeout{
             .handshake_timeout = std::chrono::milliseconds(context.options->read_timeout_ms),
-            .idle_timeout = 2 * silence,  // Beast pings when half of it has passed.
+            .idle_timeout = 2 * ping_interval,  // Beast pings when half of it has passed.
             .keep_alive_pings = true});
         stream_.set_option(
             websocket::stream_base::decorator([](websocket::response_type& response) {

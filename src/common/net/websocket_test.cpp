@@ -103,7 +103,7 @@ TEST(WebSocket, messages_are_answered_on_the_port_of_http) {
     EXPECT_TRUE(other.receive_until("by HTTP").starts_with("HTTP/1.1 200 "));
 }
 
-TEST(WebSocket, a_connection_may_change_over_after_requests) {
+TEST(WebSocket, a_connection_may_upgrade_after_http_requests) {
     const auto server = serve_messages(loopback(), echo);
     TcpClient client(server->port());
     client.send("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n");
@@ -119,7 +119,7 @@ TEST(WebSocket, a_connection_may_change_over_after_requests) {
     EXPECT_EQ(client.receive_until("hi"), "\x81\x02hi");
 }
 
-TEST(WebSocket, without_a_handler_for_messages_there_are_none) {
+TEST(WebSocket, is_unavailable_without_a_message_handler) {
     const auto server = HttpServer::start(loopback(), hello);
     ASSERT_TRUE(server.has_value());
     const Client client((*server)->port());
@@ -128,7 +128,7 @@ TEST(WebSocket, without_a_handler_for_messages_there_are_none) {
 }
 
 // A browser lets any page try, and says which one it is.
-TEST(WebSocket, pages_of_other_origins_are_refused_and_names_of_hosts_do_not_matter) {
+TEST(WebSocket, checks_the_origin_but_not_the_host_name) {
     HttpOptions options = loopback();
     options.websocket_origins = {"https://app.example", "localhost"};
     const auto server = serve_messages(options, echo);
@@ -158,7 +158,7 @@ TEST(WebSocket, bad_handshakes_are_refused) {
     EXPECT_EQ(status("13\r\n\r\n", "13\r\n\r\nearly"), "400");
 }
 
-TEST(WebSocket, answers_leave_as_they_come_from_any_thread) {
+TEST(WebSocket, responses_from_any_thread_are_sent_in_completion_order) {
     std::mutex mutex;
     std::vector<MessageRespond> held;
     const auto server = serve_messages(loopback(), [&](const std::shared_ptr<MessagePeer>&,
@@ -193,7 +193,7 @@ TEST(WebSocket, large_messages_pass_both_ways) {
     EXPECT_EQ(client.receive(), "small");
 }
 
-TEST(WebSocket, bad_messages_cost_their_connection_only) {
+TEST(WebSocket, bad_messages_close_only_their_connection) {
     HttpOptions options = loopback();
     options.messages.message_bytes_max = 100;
     const auto server = serve_messages(options, echo);
@@ -208,7 +208,7 @@ TEST(WebSocket, bad_messages_cost_their_connection_only) {
     EXPECT_EQ(good.receive().size(), 100u);
 }
 
-TEST(WebSocket, what_is_pushed_follows_the_answers_before_it) {
+TEST(WebSocket, pushed_messages_follow_earlier_responses) {
     std::promise<std::shared_ptr<MessagePeer>> asked;
     const auto server =
         serve_messages(loopback(), [&](const std::shared_ptr<MessagePeer>& peer,
@@ -305,7 +305,7 @@ TEST(WebSocket, a_silent_client_that_answers_pings_stays) {
     EXPECT_EQ(received.get(), "still there");
 }
 
-TEST(WebSocket, half_of_the_places_are_left_to_requests) {
+TEST(WebSocket, half_of_the_connections_are_reserved_for_http) {
     HttpOptions options = loopback();
     options.connections_max = 4;
     const auto server = serve_messages(options, echo);
@@ -322,7 +322,7 @@ TEST(WebSocket, half_of_the_places_are_left_to_requests) {
     }
 }
 
-TEST(WebSocket, stop_finishes_answers_and_sends_clients_elsewhere) {
+TEST(WebSocket, stop_finishes_responses_and_closes_with_going_away) {
     std::promise<MessageRespond> asked;
     const auto server = serve_messages(
         loopback(), [&](const std::shared_ptr<MessagePeer>&, const std::string&,
@@ -339,7 +339,7 @@ TEST(WebSocket, stop_finishes_answers_and_sends_clients_elsewhere) {
     stopper.join();
 }
 
-TEST(WebSocket, peers_and_answers_may_outlive_the_server) {
+TEST(WebSocket, peers_and_responses_may_outlive_the_server) {
     std::promise<std::pair<std::shared_ptr<MessagePeer>, MessageRespond>> asked;
     auto server = serve_messages(
         loopback(), [&](const std::shared_ptr<MessagePeer>& peer, const std::string&,

@@ -20,12 +20,12 @@ aws::ServiceOptions options_for(const aws::Environment& environment, const aws::
 
 /// What a system says, or why it says nothing.
 template <typename T>
-std::optional<T> known(Result<T, aws::Failure> answer, std::string& silence) {
-    if (!answer) {
-        silence = answer.error().text;
+std::optional<T> value_or_record(Result<T, aws::Failure> response, std::string& last_error) {
+    if (!response) {
+        last_error = response.error().text;
         return std::nullopt;
     }
-    return *std::move(answer);
+    return *std::move(response);
 }
 
 }  // namespace
@@ -37,9 +37,9 @@ Result<FleetSettings, std::string> read_settings(const aws::Environment& environ
     variables.read("OTENTO_CLUSTER", out.tasks.cluster);
     variables.read("OTENTO_SERVICE", out.tasks.service);
     variables.read("OTENTO_TARGET_GROUP", out.target_group);
-    std::string trouble = variables.trouble();
-    if (!trouble.empty()) {
-        return Err(std::move(trouble));
+    std::string error = variables.error();
+    if (!error.empty()) {
+        return Err(std::move(error));
     }
     return out;
 }
@@ -49,7 +49,7 @@ std::string to_json(const Outcome& outcome) {
     out.begin_object();
     out.key("done").boolean(outcome.done);
     out.key("waitSeconds").number(uint64_t{outcome.wait_s});
-    out.key("told").string(outcome.told);
+    out.key("told").string(outcome.message);
     return out.end_object().take();
 }
 
@@ -67,51 +67,54 @@ AwsFleet::AwsFleet(const FleetSettings& settings, const aws::Environment& enviro
       targets_(settings.target_group, balancers_) {}
 
 Outcome AwsFleet::step() {
-    std::string silence;
-    reconcile::Observation seen{.tasks = known(list_tasks(ecs_, settings_.tasks), silence)};
-    if (!seen.tasks) {
-        return {.wait_s = LATER_S, .told = silence};
+    std::string last_error;
+    reconcile::Observation observed{
+        .tasks = value_or_record(list_tasks(ecs_, settings_.tasks), last_error)};
+    if (!observed.tasks) {
+        return {.wait_s = LATER_S, .message = last_error};
     }
-    seen.registry = known(registry_.list(), silence);
-    seen.balancer = known(targets_.list(), silence);
+    observed.registry = value_or_record(registry_.list(), last_error);
+    observed.balancer = value_or_record(targets_.list(), last_error);
     std::vector<std::string> urls;
-    for (const reconcile::Task& task : *seen.tasks) {
+    for (const reconcile::Task& task : *observed.tasks) {
         if (!task.ended) {
-            urls.push_back(
-                fmt::format("http://{}:{}", task.place.host, settings_.tasks.fleet.operator_port));
+            urls.push_back(fmt::format("http://{}:{}", task.p2p_address.host,
+                                       settings_.tasks.fleet.operator_port));
         }
     }
-    roster_.set_nodes(std::move(urls));
-    roster_.set_bearer(jwt::make_token(operator_secret(settings_.tasks.fleet),
-                                       static_cast<int64_t>(clock_.unix_ns() / NS_PER_SECOND)));
-    if (auto view = roster_.look()) {
-        seen.members = std::move(view->members);
+    cluster_.set_nodes(std::move(urls));
+    cluster_.set_bearer(jwt::make_token(operator_secret(settings_.tasks.fleet),
+                                        static_cast<int64_t>(clock_.unix_ns() / NS_PER_SECOND)));
+    if (auto view = cluster_.poll()) {
+        observed.members = std::move(view->members);
     }
-    const reconcile::Step next = reconcile::next_step(seen);
+    const reconcile::Step next = reconcile::next_step(observed);
     if (const auto* wait = std::get_if<reconcile::Wait>(&next.action)) {
-        return {.wait_s = wait->seconds, .told = next.why};
+        return {.wait_s = wait->seconds, .message = next.why};
     }
     if (std::holds_alternative<reconcile::Done>(next.action)) {
         // What did not answer may not agree.
-        return silence.empty() ? Outcome{.done = true, .told = next.why}
-                               : Outcome{.wait_s = LATER_S, .told = silence};
+        return last_error.empty() ? Outcome{.done = true, .message = next.why}
+                                  : Outcome{.wait_s = LATER_S, .message = last_error};
     }
     const auto done = act(next.action);
-    return done ? Outcome{.told = next.why} : Outcome{.wait_s = LATER_S, .told = done.error()};
+    return done ? Outcome{.message = next.why}
+                : Outcome{.wait_s = LATER_S, .message = done.error()};
 }
 
 Result<void, std::string> AwsFleet::act(const reconcile::Action& action) {
     using namespace reconcile;
-    const auto said = [](const Result<void, aws::Failure>& done) -> Result<void, std::string> {
+    const auto to_message =
+        [](const Result<void, aws::Failure>& done) -> Result<void, std::string> {
         return done ? Result<void, std::string>{} : Err(std::string(done.error().text));
     };
     return std::visit(
         Overloaded{
-            [&](const PutEntry& put) { return said(registry_.put(put.entry)); },
-            [&](const RemoveEntry& entry) { return said(registry_.remove(entry.task)); },
-            [&](const AddTarget& target) { return said(targets_.add(target.address)); },
-            [&](const RemoveTarget& target) { return said(targets_.remove(target.address)); },
-            [&](const ReportGone& member) { return roster_.report_gone(member.raft_id); },
+            [&](const PutEntry& put) { return to_message(registry_.put(put.entry)); },
+            [&](const RemoveEntry& entry) { return to_message(registry_.remove(entry.task)); },
+            [&](const AddTarget& target) { return to_message(targets_.add(target.address)); },
+            [&](const RemoveTarget& target) { return to_message(targets_.remove(target.address)); },
+            [&](const ReportFailed& member) { return cluster_.report_failed(member.raft_id); },
             [](const Done&) -> Result<void, std::string> { return {}; },
             [](const Wait&) -> Result<void, std::string> { return {}; },
         },

@@ -4,8 +4,8 @@
 #include <fleet/cloud/ecs_tasks.hpp>
 #include <fleet/cloud/registry.hpp>
 #include <fleet/cloud/target_group.hpp>
+#include <fleet/cluster_client/cluster_client.hpp>
 #include <fleet/reconcile/reconcile.hpp>
-#include <fleet/roster/roster.hpp>
 
 #include <string>
 
@@ -21,9 +21,9 @@ struct FleetSettings {
 
 /// What became of one look.
 struct Outcome {
-    bool done = false;    ///< All agree.
-    uint32_t wait_s = 0;  ///< When to look again, if not.
-    std::string told{};   ///< What was done, or is waited for.
+    bool done = false;      ///< All agree.
+    uint32_t wait_s = 0;    ///< When to look again, if not.
+    std::string message{};  ///< What was done, or is waited for.
 };
 [[nodiscard]] std::string to_json(const Outcome& outcome);
 
@@ -47,7 +47,7 @@ class AwsFleet {
     aws::Service balancers_;
     Registry registry_;
     TargetGroup targets_;
-    roster::Roster roster_;
+    cluster_client::ClusterClient cluster_;
 };
 
 }  // namespace otento::cloud

@@ -42,46 +42,46 @@ class AwsFleetStep : public ::testing::Test {
             .step();
     }
     void no_tasks() {
-        http.answer(200, R"({"taskArns":[]})");
-        http.answer(200, R"({"taskArns":[]})");
+        http.add_response(200, R"({"taskArns":[]})");
+        http.add_response(200, R"({"taskArns":[]})");
     }
 
     aws::testing::FakeClock clock;
     aws::testing::FakeHttp http;
 };
 
-TEST_F(AwsFleetStep, does_nothing_while_a_system_is_silent) {
-    http.answer(503, "");
+TEST_F(AwsFleetStep, does_nothing_while_a_service_is_unavailable) {
+    http.add_response(503, "");
     const Outcome blind = step();
     EXPECT_FALSE(blind.done);
     EXPECT_GT(blind.wait_s, 0u);
-    EXPECT_NE(blind.told.find("ListTasks"), std::string::npos);
+    EXPECT_NE(blind.message.find("ListTasks"), std::string::npos);
 }
 
-TEST_F(AwsFleetStep, takes_out_a_target_that_nobody_runs) {
+TEST_F(AwsFleetStep, removes_a_target_without_a_task) {
     no_tasks();
-    http.answer(200, R"({"Instances":[]})");
-    http.answer(200,
-                "<DescribeTargetHealthResponse><DescribeTargetHealthResult>"
-                "<TargetHealthDescriptions><member><Target><Id>10.0.0.1</Id><Port>8545</Port>"
-                "</Target><TargetHealth><State>healthy</State></TargetHealth></member>"
-                "</TargetHealthDescriptions></DescribeTargetHealthResult>"
-                "</DescribeTargetHealthResponse>");
-    http.answer(200, "<DeregisterTargetsResponse/>");
+    http.add_response(200, R"({"Instances":[]})");
+    http.add_response(200,
+                      "<DescribeTargetHealthResponse><DescribeTargetHealthResult>"
+                      "<TargetHealthDescriptions><member><Target><Id>10.0.0.1</Id><Port>8545</Port>"
+                      "</Target><TargetHealth><State>healthy</State></TargetHealth></member>"
+                      "</TargetHealthDescriptions></DescribeTargetHealthResult>"
+                      "</DescribeTargetHealthResponse>");
+    http.add_response(200, "<DeregisterTargetsResponse/>");
     const Outcome outcome = step();
-    EXPECT_EQ(outcome.told, "nobody runs at 10.0.0.1:8545 any more");
+    EXPECT_EQ(outcome.message, "nobody runs at 10.0.0.1:8545 any more");
     EXPECT_EQ(outcome.wait_s, 0u);
     EXPECT_EQ(to_json(outcome),
               R"({"done":false,"waitSeconds":0,"told":"nobody runs at 10.0.0.1:8545 any more"})");
 }
 
-TEST(Lambda, answers_events_until_the_runtime_is_gone) {
+TEST(Lambda, handles_events_until_the_runtime_api_fails) {
     aws::testing::FakeHttp http;
-    http.answer(200, "{}", {{"lambda-runtime-aws-request-id", "1"}});
-    http.answer(202, "");
-    http.answer(200, "{}", {{"lambda-runtime-aws-request-id", "2"}});
-    http.answer(202, "");
-    http.answer(200, "{}");
+    http.add_response(200, "{}", {{"lambda-runtime-aws-request-id", "1"}});
+    http.add_response(202, "");
+    http.add_response(200, "{}", {{"lambda-runtime-aws-request-id", "2"}});
+    http.add_response(202, "");
+    http.add_response(200, "{}");
     int events = 0;
     const std::string end = serve_lambda(
         "127.0.0.1:9001", http, [&](std::string_view) -> Result<std::string, std::string> {

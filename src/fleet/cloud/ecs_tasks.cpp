@@ -17,7 +17,7 @@ using jsonrpc::Value;
 constexpr size_t DESCRIBED_MAX = 100;  // Of one call.
 
 /// ECS writes moments as seconds with a fraction, also with an exponent.
-uint64_t moment_ms(Value object, std::string_view key) {
+uint64_t timestamp_ms(Value object, std::string_view key) {
     const std::string_view text = text_of(object, key);
     double seconds = 0;
     std::from_chars(text.data(), text.data() + text.size(), seconds);
@@ -49,11 +49,11 @@ Result<void, aws::Failure> add_names(aws::Service& ecs, const TasksOptions& opti
             body.key("nextToken").string(next);
         }
         body.end_object();
-        TRY(const auto answer, ecs.call("ListTasks", body.view()));
-        for (const Value name : elements_of(answer.root(), "taskArns")) {
+        TRY(const auto response, ecs.call("ListTasks", body.view()));
+        for (const Value name : elements_of(response.root(), "taskArns")) {
             out.emplace_back(name.text());
         }
-        const std::string_view more = text_of(answer.root(), "nextToken");
+        const std::string_view more = text_of(response.root(), "nextToken");
         next = more == next ? std::string_view{} : more;
     } while (!next.empty());
     return {};
@@ -75,21 +75,21 @@ Result<std::vector<reconcile::Task>, aws::Failure> list_tasks(aws::Service& ecs,
         }
         body.end_array().end_object();
         // Tasks that are gone by now stand under "failures", behind status 200.
-        TRY(const auto answer, ecs.call("DescribeTasks", body.view()));
-        if (!answer.root().find("tasks")) {
+        TRY(const auto response, ecs.call("DescribeTasks", body.view()));
+        if (!response.root().find("tasks")) {
             return Err(aws::Failure{.text = "ECS describes no tasks", .temporary = true});
         }
-        for (const Value task : elements_of(answer.root(), "tasks")) {
+        for (const Value task : elements_of(response.root(), "tasks")) {
             const std::string host = address_of(task);
             if (host.empty()) {
                 continue;  // It has no network yet, or never had one.
             }
             const std::string_view name = text_of(task, "taskArn");
             out.push_back({.id = std::string(name.substr(name.rfind('/') + 1)),
-                           .place = {.host = host, .port = options.fleet.p2p_port},
+                           .p2p_address = {.host = host, .port = options.fleet.p2p_port},
                            .address = fmt::format("{}:{}", host, options.fleet.http_port),
-                           .started_ms = moment_ms(task, "createdAt"),
-                           .leaves = text_of(task, "desiredStatus") == "STOPPED",
+                           .started_ms = timestamp_ms(task, "createdAt"),
+                           .leaving = text_of(task, "desiredStatus") == "STOPPED",
                            .ended = text_of(task, "lastStatus") == "STOPPED"});
         }
     }

@@ -21,10 +21,10 @@ Bytes operator_secret(const FleetNames& fleet) {
 aws::Pairs attributes_of(const reconcile::Entry& entry, const FleetNames& fleet) {
     // Nothing that changes by itself: every writing may wake whoever waits for changes.
     const std::string raft_id = std::to_string(entry.raft_id);
-    aws::Pairs out{{"IP", entry.place.host},
+    aws::Pairs out{{"IP", entry.p2p_address.host},
                    {"env", fleet.environment},
                    {"order", raft_id},
-                   {"p2pPort", std::to_string(entry.place.port)},
+                   {"p2pPort", std::to_string(entry.p2p_address.port)},
                    {"publicKey", entry.key},
                    {"raftId", raft_id},
                    {"raftPort", std::to_string(fleet.raft_port)},

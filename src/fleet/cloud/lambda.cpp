@@ -7,10 +7,10 @@
 namespace otento::cloud {
 namespace {
 
-std::string error_body(std::string_view why) {
+std::string error_body(std::string_view reason) {
     jsonrpc::Writer out;
     out.begin_object();
-    out.key("errorMessage").string(why);
+    out.key("errorMessage").string(reason);
     out.key("errorType").string("FleetError");
     return out.end_object().take();
 }
@@ -29,12 +29,12 @@ std::string serve_lambda(const std::string& api, aws::Http& http, const LambdaHa
         if (event->status != 200 || !id) {
             return fmt::format("{} hands out no event: status {}", api, event->status);
         }
-        const auto answer = handler(as_text(event->body));
-        const std::string body = answer ? *answer : error_body(answer.error());
+        const auto response = handler(as_text(event->body));
+        const std::string body = response ? *response : error_body(response.error());
         const auto taken =
             http.send({.method = "POST",
                        .endpoint = endpoint,
-                       .path = fmt::format("{}{}/{}", base, *id, answer ? "response" : "error"),
+                       .path = fmt::format("{}{}/{}", base, *id, response ? "response" : "error"),
                        .headers = {{"content-type", "application/json"}},
                        .body = bytes_of(body)},
                       {});

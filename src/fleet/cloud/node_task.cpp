@@ -24,8 +24,8 @@ Result<TaskSettings, std::string> read_task_settings(const aws::Environment& env
     variables.read_if_set("OTENTO_EVENT_SOURCE", out.event_source);
     variables.read_if_set("OTENTO_EVENT_TYPE", out.event_type);
     variables.read_number("OTENTO_NODES", out.nodes, 1U, 9U);
-    if (std::string trouble = variables.trouble(); !trouble.empty()) {
-        return Err(std::move(trouble));
+    if (std::string error = variables.error(); !error.empty()) {
+        return Err(std::move(error));
     }
     if (!out.restore.empty() && out.archive.empty()) {
         return Err(std::string("OTENTO_RESTORE needs OTENTO_ARCHIVE"));
@@ -56,7 +56,7 @@ Result<TaskIdentity, std::string> read_identity(std::string metadata) {
     return out;
 }
 
-std::string names_file(const TaskSettings& settings) {
+std::string peer_list_file(const TaskSettings& settings) {
     return settings.folder + "/nodes.txt";
 }
 
@@ -68,8 +68,9 @@ std::string genesis_file(const TaskSettings& settings) {
     return settings.folder + "/genesis.json";
 }
 
-std::vector<std::string> node_line(const TaskSettings& settings, const TaskIdentity& identity,
-                                   const std::vector<std::string>& flags) {
+std::vector<std::string> node_command_line(const TaskSettings& settings,
+                                           const TaskIdentity& identity,
+                                           const std::vector<std::string>& flags) {
     const FleetNames& fleet = settings.fleet;
     std::vector<std::string> out{"otento", "--leave-on-terminate", "--http", "--authrpc"};
     const auto add = [&out](std::string_view flag, std::string value) {
@@ -79,7 +80,7 @@ std::vector<std::string> node_line(const TaskSettings& settings, const TaskIdent
     add("--datadir", settings.folder + "/data");
     add("--genesis", genesis_file(settings));
     add("--bootstrap-expect", std::to_string(settings.nodes));
-    add("--join", "file:" + names_file(settings));
+    add("--join", "file:" + peer_list_file(settings));
     add("--join-token", "file:" + token_file(settings));
     add("--accept-join-token", "file:" + token_file(settings));
     add("--advertise", identity.host);
@@ -118,16 +119,18 @@ Result<void, aws::Failure> announce(aws::Service& events, const TaskSettings& se
     body.key("Resources").begin_array().string(identity.arn).end_array();
     body.key("Detail").string(detail.view());
     body.end_object().end_array().end_object();
-    TRY(const auto answer, events.call("PutEvents", body.view()));
+    TRY(const auto response, events.call("PutEvents", body.view()));
     // What the bus refused stands behind status 200.
-    if (number_of<uint32_t>(answer.root(), "FailedEntryCount") == 0) {
+    if (number_of<uint32_t>(response.root(), "FailedEntryCount") == 0) {
         return {};
     }
-    std::string why = "no reason given";
-    for (const Value refused : elements_of(answer.root(), "Entries")) {
-        why = fmt::format("{} {}", text_of(refused, "ErrorCode"), text_of(refused, "ErrorMessage"));
+    std::string reason = "no reason given";
+    for (const Value rejected : elements_of(response.root(), "Entries")) {
+        reason =
+            fmt::format("{} {}", text_of(rejected, "ErrorCode"), text_of(rejected, "ErrorMessage"));
     }
-    return Err(aws::Failure{.text = "the event bus refuses the event: " + why, .temporary = true});
+    return Err(
+        aws::Failure{.text = "the event bus refuses the event: " + reason, .temporary = true});
 }
 
 }  // namespace otento::cloud

@@ -40,12 +40,12 @@ struct TaskIdentity {
 
 /// How the node is started, whatever became of its disk: always the same.
 /// @param flags  Further ones; the last of two that are the same counts.
-[[nodiscard]] std::vector<std::string> node_line(const TaskSettings& settings,
-                                                 const TaskIdentity& identity,
-                                                 const std::vector<std::string>& flags);
+[[nodiscard]] std::vector<std::string> node_command_line(const TaskSettings& settings,
+                                                         const TaskIdentity& identity,
+                                                         const std::vector<std::string>& flags);
 /// Files in the folder of settings: who else there is, the ledger's genesis document, and by which
 /// token a node joins.
-[[nodiscard]] std::string names_file(const TaskSettings& settings);
+[[nodiscard]] std::string peer_list_file(const TaskSettings& settings);
 [[nodiscard]] std::string genesis_file(const TaskSettings& settings);
 [[nodiscard]] std::string token_file(const TaskSettings& settings);
 

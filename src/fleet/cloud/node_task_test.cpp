@@ -24,7 +24,7 @@ const Words TASK_VARIABLES{{"OTENTO_ENVIRONMENT", "prod"},
                            {"OTENTO_GENESIS", "s3://files/genesis.json"},
                            {"ECS_CONTAINER_METADATA_URI_V4", "http://127.0.0.1:1"}};
 
-TEST(NodeTask, is_told_what_its_settings_lack) {
+TEST(NodeTask, reports_missing_settings) {
     EXPECT_TRUE(settings_of(TASK_VARIABLES).has_value());
     Words variables = TASK_VARIABLES;
     variables.erase("OTENTO_GENESIS");
@@ -39,7 +39,7 @@ TEST(NodeTask, is_told_what_its_settings_lack) {
     EXPECT_EQ(settings_of(variables).error(), "OTENTO_RESTORE needs OTENTO_ARCHIVE");
 }
 
-TEST(NodeTask, learns_from_ecs_who_it_is) {
+TEST(NodeTask, reads_its_identity_from_ecs_metadata) {
     // The shape of the vendor's example for Fargate.
     const auto identity = read_identity(
         R"({"Cluster":"arn:aws:ecs:us-west-2:1:cluster/default","TaskARN":)"
@@ -54,9 +54,10 @@ TEST(NodeTask, learns_from_ecs_who_it_is) {
     }
 }
 
-TEST(NodeTask, starts_its_node_by_the_same_line_each_time) {
+TEST(NodeTask, always_uses_the_same_node_command_line) {
     const TaskSettings settings = *settings_of(TASK_VARIABLES);
-    const auto line = node_line(settings, {.arn = "a/b", .host = "10.0.0.1"}, {"--cache", "64"});
+    const auto line =
+        node_command_line(settings, {.arn = "a/b", .host = "10.0.0.1"}, {"--cache", "64"});
     const auto has = [&](const std::string& flag, const std::string& value) {
         const auto found = std::ranges::find(line, flag);
         return found != line.end() && found + 1 != line.end() && *(found + 1) == value;
@@ -82,15 +83,15 @@ class Announcement : public ::testing::Test {
     aws::Service events{aws::EVENTS, {}, credentials, http, clock};
 };
 
-TEST_F(Announcement, has_failed_where_the_bus_says_so_behind_status_200) {
-    http.answer(200, R"({"FailedEntryCount":0,"Entries":[{"EventId":"1"}]})");
+TEST_F(Announcement, fails_if_the_bus_rejects_it_with_status_200) {
+    http.add_response(200, R"({"FailedEntryCount":0,"Entries":[{"EventId":"1"}]})");
     EXPECT_TRUE(tell().has_value());
-    http.answer(200, R"({"FailedEntryCount":1,"Entries":[{"ErrorCode":"ThrottlingException",)"
-                     R"("ErrorMessage":"slow down"}]})");
-    const auto refused = tell();
-    ASSERT_FALSE(refused.has_value());
-    EXPECT_TRUE(refused.error().temporary);
-    EXPECT_EQ(refused.error().text,
+    http.add_response(200, R"({"FailedEntryCount":1,"Entries":[{"ErrorCode":"ThrottlingException",)"
+                           R"("ErrorMessage":"slow down"}]})");
+    const auto rejected = tell();
+    ASSERT_FALSE(rejected.has_value());
+    EXPECT_TRUE(rejected.error().temporary);
+    EXPECT_EQ(rejected.error().text,
               "the event bus refuses the event: ThrottlingException slow down");
 }
 

@@ -18,7 +18,7 @@ using jsonrpc::Value;
 
 constexpr uint32_t PAUSE_MS = 1'000;
 constexpr uint32_t PAUSE_MAX_MS = 5'000;
-constexpr int QUESTIONS_MAX = 20;  // About 90 seconds.
+constexpr int OPERATION_POLLS_MAX = 20;  // About 90 seconds.
 
 }  // namespace
 
@@ -32,21 +32,21 @@ Result<std::vector<reconcile::Entry>, aws::Failure> Registry::list() {
             body.key("NextToken").string(next);
         }
         body.end_object();
-        TRY(const auto answer, cloud_map_.call("ListInstances", body.view()));
-        if (!answer.root().find("Instances")) {
+        TRY(const auto response, cloud_map_.call("ListInstances", body.view()));
+        if (!response.root().find("Instances")) {
             return Err(aws::Failure{.text = "Cloud Map lists no instances", .temporary = true});
         }
-        for (const Value instance : elements_of(answer.root(), "Instances")) {
+        for (const Value instance : elements_of(response.root(), "Instances")) {
             if (const auto found = instance.find("Attributes")) {
                 out.push_back({.task = std::string(text_of(instance, "Id")),
-                               .place = {.host = std::string(text_of(*found, "IP")),
-                                         .port = number_of<uint16_t>(*found, "p2pPort")},
+                               .p2p_address = {.host = std::string(text_of(*found, "IP")),
+                                               .port = number_of<uint16_t>(*found, "p2pPort")},
                                .raft_id = number_of<uint64_t>(*found, "raftId"),
                                .key = std::string(text_of(*found, "publicKey")),
                                .voter = text_of(*found, "role") == "voter"});
             }
         }
-        const std::string_view more = text_of(answer.root(), "NextToken");
+        const std::string_view more = text_of(response.root(), "NextToken");
         next = more == next ? std::string_view{} : more;
     } while (!next.empty());
     return out;
@@ -79,16 +79,16 @@ Result<void, aws::Failure> Registry::remove(const std::string& task) {
 }
 
 Result<void, aws::Failure> Registry::finish(std::string_view call, std::string_view body) {
-    TRY(const auto answer, cloud_map_.call(call, body));
-    return await(std::string(text_of(answer.root(), "OperationId")));
+    TRY(const auto response, cloud_map_.call(call, body));
+    return await(std::string(text_of(response.root(), "OperationId")));
 }
 
 Result<void, aws::Failure> Registry::await(const std::string& operation) {
     const std::string body = fmt::format(R"({{"OperationId":"{}"}})", operation);
     uint32_t pause_ms = PAUSE_MS;
-    for (int question = 0; question < QUESTIONS_MAX; ++question) {
-        TRY(const auto answer, cloud_map_.call("GetOperation", body));
-        const auto state = answer.root().find("Operation");
+    for (int poll = 0; poll < OPERATION_POLLS_MAX; ++poll) {
+        TRY(const auto response, cloud_map_.call("GetOperation", body));
+        const auto state = response.root().find("Operation");
         const std::string_view status = state ? text_of(*state, "Status") : std::string_view{};
         if (status == "SUCCESS") {
             return {};

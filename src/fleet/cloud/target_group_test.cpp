@@ -20,7 +20,7 @@ std::string target(const char* host, const char* state, const char* reason = "")
            "</Reason></TargetHealth></member>";
 }
 
-TEST(TargetGroup, tells_who_is_asked) {
+TEST(TargetGroup, lists_targets_with_their_states) {
     using State = reconcile::Target::State;
     const std::string xml =
         health(target("10.0.0.1", "healthy") + target("10.0.0.2", "initial") +
@@ -47,14 +47,15 @@ TEST(TargetGroup, is_changed_by_address) {
         [](const std::string&) { return std::optional<std::string>("key"); }, clock, http);
     aws::Service balancers(aws::BALANCERS, {}, credentials, http, clock);
     TargetGroup group("arn:g", balancers);
-    http.answer(200, "<RegisterTargetsResponse/>");
+    http.add_response(200, "<RegisterTargetsResponse/>");
     EXPECT_TRUE(group.add("10.0.0.1:8545").has_value());
-    http.answer(400,
-                "<ErrorResponse><Error><Code>TargetGroupNotFound</Code><Message>One or more target "
-                "groups not found</Message></Error></ErrorResponse>");
+    http.add_response(
+        400,
+        "<ErrorResponse><Error><Code>TargetGroupNotFound</Code><Message>One or more target "
+        "groups not found</Message></Error></ErrorResponse>");
     EXPECT_NE(group.remove("10.0.0.1:8545").error().text.find("TargetGroupNotFound"),
               std::string::npos);
-    http.answer(200, "<html>");
+    http.add_response(200, "<html>");
     EXPECT_FALSE(group.list().has_value());
 }
 

@@ -16,13 +16,13 @@ void Variables::read_if_set(const char* name, std::string& to) const {
     to = environment_(name).value_or(std::move(to));
 }
 
-void Variables::complain(const char* name, const std::string& from, const std::string& up_to,
-                         const std::string& value) {
-    wrong_ = fmt::format("{} must be a number from {} to {}, not {}", name, from, up_to, value);
+void Variables::record_invalid(const char* name, const std::string& from, const std::string& up_to,
+                               const std::string& value) {
+    invalid_ = fmt::format("{} must be a number from {} to {}, not {}", name, from, up_to, value);
 }
 
-std::string Variables::trouble() const {
-    return missing_.empty() ? wrong_ : "the environment lacks " + missing_;
+std::string Variables::error() const {
+    return missing_.empty() ? invalid_ : "the environment lacks " + missing_;
 }
 
 }  // namespace otento::cloud

@@ -22,7 +22,7 @@ class Variables {
         const char* const end = value.data() + value.size();
         const auto [rest, error] = std::from_chars(value.data(), end, to);
         if (rest != end || error != std::errc() || to < from || to > up_to) {
-            complain(name, std::to_string(from), std::to_string(up_to), value);
+            record_invalid(name, std::to_string(from), std::to_string(up_to), value);
         }
     }
     void read_port(const char* name, uint16_t& to) {
@@ -30,15 +30,15 @@ class Variables {
     }
 
     /// Every variable that is missing, or one that is wrong; empty: all is well.
-    [[nodiscard]] std::string trouble() const;
+    [[nodiscard]] std::string error() const;
 
   private:
-    void complain(const char* name, const std::string& from, const std::string& up_to,
-                  const std::string& value);
+    void record_invalid(const char* name, const std::string& from, const std::string& up_to,
+                        const std::string& value);
 
     const aws::Environment& environment_;
     std::string missing_;
-    std::string wrong_;
+    std::string invalid_;
 };
 
 }  // namespace otento::cloud

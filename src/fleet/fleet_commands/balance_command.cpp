@@ -31,7 +31,7 @@ Result<void, std::string> run_balancer(const FleetOptions& options) {
     }
     const std::string path = std::string(folder) + "/haproxy.cfg";
     std::ofstream(path) << text;
-    TRY(const auto process, machine::start_here({haproxy::program(), "-db", "-f", path}));
+    TRY(const auto process, machine::start_attached({haproxy::program(), "-db", "-f", path}));
     std::optional<int> code;
     while (!(code = machine::exit_code(process)) && options.stop.pause_ms(1'000)) {
     }

@@ -1,7 +1,7 @@
 // otento-fleet health: the health check of a task on ECS, which stops an old task once it passes.
 #include <fleet/fleet_commands/cloud_commands.hpp>
 
-#include <fleet/roster/roster.hpp>
+#include <fleet/cluster_client/cluster_client.hpp>
 
 #include <fmt/core.h>
 
@@ -11,7 +11,7 @@
 namespace otento::fleet_commands {
 
 Result<void, std::string> check_health(const std::string& datadir) {
-    TRY(const roster::Word node, roster::ask_node(datadir));
+    TRY(const cluster_client::NodeStatus node, cluster_client::query_node(datadir));
     if (!node.ready) {
         return Err("the node is not ready: " + node.reason);
     }

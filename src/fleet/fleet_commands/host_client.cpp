@@ -23,21 +23,21 @@ using jsonrpc::elements_of;
 using jsonrpc::text_of;
 using jsonrpc::Value;
 
-constexpr uint32_t ANSWER_MS = 40'000;
+constexpr uint32_t HOST_CALL_TIMEOUT_MS = 40'000;
 
 /// A value as it came.
-void copy(jsonrpc::Writer& out, Value value) {
+void copy_json(jsonrpc::Writer& out, Value value) {
     if (value.is_object()) {
         out.begin_object();
         for (auto member = value.begin(); member != value.end(); ++member) {
             out.key(member.key());
-            copy(out, *member);
+            copy_json(out, *member);
         }
         out.end_object();
     } else if (value.is_array()) {
         out.begin_array();
         for (const Value item : value) {
-            copy(out, item);
+            copy_json(out, item);
         }
         out.end_array();
     } else {
@@ -100,15 +100,15 @@ void print_table(Value status) {
 
 }  // namespace
 
-Result<HostAnswer, std::string> ask_host(const FleetOptions& options, std::string_view method,
-                                         std::string_view argument, std::string_view option) {
+Result<HostResponse, std::string> call_host(const FleetOptions& options, std::string_view method,
+                                            std::string_view argument, std::string_view option) {
     const std::string socket = machine::socket_of(options.folder);
     std::error_code error;
     if (!std::filesystem::exists(socket, error)) {
         return Err(
             fmt::format("no fleet runs in {}: 'otento-fleet up' starts one", options.folder));
     }
-    const auto transport = client::open_transport(socket, {.timeout_ms = ANSWER_MS});
+    const auto transport = client::open_transport(socket, {.timeout_ms = HOST_CALL_TIMEOUT_MS});
     if (!transport) {
         return Err(transport.error().detail);
     }
@@ -123,12 +123,12 @@ Result<HostAnswer, std::string> ask_host(const FleetOptions& options, std::strin
         call.string(option);
     }
     call.end_array().end_object();
-    auto answer = (*transport)->exchange(call.view());
-    if (!answer) {
+    auto response = (*transport)->exchange(call.view());
+    if (!response) {
         return Err(fmt::format("the fleet of {} does not answer: 'otento-fleet up' goes on with it",
                                options.folder));
     }
-    auto document = jsonrpc::parse(*std::move(answer));
+    auto document = jsonrpc::parse(*std::move(response));
     if (!document) {
         return Err(std::string("the fleet's answer is no JSON"));
     }
@@ -138,23 +138,23 @@ Result<HostAnswer, std::string> ask_host(const FleetOptions& options, std::strin
     if (!document->root().find("result")) {
         return Err(std::string("the fleet's answer has no result"));
     }
-    return HostAnswer{*std::move(document)};
+    return HostResponse{*std::move(document)};
 }
 
 void print_json(Value value) {
     jsonrpc::Writer out;
-    copy(out, value);
+    copy_json(out, value);
     fmt::print("{}\n", out.view());
 }
 
 Result<void, std::string> show_status(const FleetOptions& options) {
     const bool on_screen = options.watch && !options.json && ::isatty(STDOUT_FILENO) == 1;
     do {
-        TRY(const HostAnswer answer, ask_host(options, "fleet_status"));
+        TRY(const HostResponse response, call_host(options, "fleet_status"));
         if (on_screen) {
             fmt::print("\x1b[H\x1b[2J");  // ECMA-48: to the corner, and erase what is there.
         }
-        options.json ? print_json(answer.result()) : print_table(answer.result());
+        options.json ? print_json(response.result()) : print_table(response.result());
         std::fflush(stdout);
     } while (options.watch && options.stop.pause_ms(1'000));
     return {};

@@ -8,14 +8,14 @@
 namespace otento::fleet_commands {
 
 /// An answer of the host; its text holds the result.
-struct HostAnswer {
+struct HostResponse {
     jsonrpc::Document document;
     [[nodiscard]] jsonrpc::Value result() const { return *document.root().find("result"); }
 };
-[[nodiscard]] Result<HostAnswer, std::string> ask_host(const FleetOptions& options,
-                                                       std::string_view method,
-                                                       std::string_view argument = {},
-                                                       std::string_view option = {});
+[[nodiscard]] Result<HostResponse, std::string> call_host(const FleetOptions& options,
+                                                          std::string_view method,
+                                                          std::string_view argument = {},
+                                                          std::string_view option = {});
 
 void print_json(jsonrpc::Value value);
 

@@ -28,13 +28,13 @@ using jsonrpc::text_of;
 using jsonrpc::Value;
 using Done = Result<void, std::string>;
 
-constexpr uint32_t ORDER_WITHIN_S = 600;  // Clients may have a minute at each node that leaves.
+constexpr uint32_t CHANGE_TIMEOUT_S = 600;  // Clients may have a minute at each node that leaves.
 
 /// What a subcommand asks of the host.
-struct FleetOrder {
+struct NodeCommand {
     std::string_view method;
-    std::string_view follows;  ///< What happens then, for people.
-    bool about_node = true;    ///< It names one that there is.
+    std::string_view outcome;  ///< What happens then, for people.
+    bool needs_node = true;    ///< It names one that there is.
     bool restarts = false;     ///< If true, the command is complete when the node has a new PID.
 };
 
@@ -48,26 +48,26 @@ uint64_t pid_of(Value status, std::string_view name) {
     return 0;
 }
 
-Done give_order(const FleetOptions& options, const FleetOrder& order) {
-    if (options.arguments.size() > 1 || (order.about_node && options.arguments.empty())) {
+Done run_node_command(const FleetOptions& options, const NodeCommand& command) {
+    if (options.arguments.size() > 1 || (command.needs_node && options.arguments.empty())) {
         return Err(std::string("name one node: 'otento-fleet status' lists them"));
     }
     const std::string node = options.arguments.empty() ? "" : options.arguments[0];
-    TRY(const HostAnswer before, ask_host(options, "fleet_status"));
+    TRY(const HostResponse before, call_host(options, "fleet_status"));
     const uint64_t pid = pid_of(before.result(), node);
-    TRY(const HostAnswer answer, ask_host(options, order.method, node));
+    TRY(const HostResponse response, call_host(options, command.method, node));
     if (options.wait) {
-        TRY_VOID(wait_for_fleet(options, ORDER_WITHIN_S, [&](Value status) {
-            return !order.restarts || pid_of(status, node) != pid;
+        TRY_VOID(wait_for_fleet(options, CHANGE_TIMEOUT_S, [&](Value status) {
+            return !command.restarts || pid_of(status, node) != pid;
         }));
         return show_status(options);
     }
     if (options.json) {
-        print_json(answer.result());
+        print_json(response.result());
         return {};
     }
     fmt::print("{} {}; 'otento-fleet status' tells how far it is\n",
-               printable(node.empty() ? answer.result().text() : node), order.follows);
+               printable(node.empty() ? response.result().text() : node), command.outcome);
     return {};
 }
 
@@ -97,10 +97,10 @@ bool all_run(Value status, const std::string& binary) {
 /// Returns when the upgrade to `binary` is complete. If it fails, waits for the rollback first.
 Done wait_for_upgrade(const FleetOptions& options, const std::string& binary, size_t nodes) {
     // Each node may restart twice, once for the upgrade and once for the rollback.
-    const auto within_s =
-        static_cast<uint32_t>(ORDER_WITHIN_S + 2 * nodes * options.upgrade_timeout_s);
+    const auto timeout_s =
+        static_cast<uint32_t>(CHANGE_TIMEOUT_S + 2 * nodes * options.upgrade_timeout_s);
     std::string error;
-    TRY_VOID(wait_for_fleet(options, within_s, [&](Value status) {
+    TRY_VOID(wait_for_fleet(options, timeout_s, [&](Value status) {
         const std::string_view state = upgrade_field(status, "state");
         if (state == "running" || state == "rollingBack") {
             return false;
@@ -129,12 +129,12 @@ Result<std::string, std::string> node_program(const FleetOptions& options) {
 }
 
 Done show_events(const FleetOptions& options) {
-    TRY(const HostAnswer answer, ask_host(options, "fleet_events"));
+    TRY(const HostResponse response, call_host(options, "fleet_events"));
     if (options.json) {
-        print_json(answer.result());
+        print_json(response.result());
         return {};
     }
-    for (const Value event : answer.result()) {
+    for (const Value event : response.result()) {
         fmt::print("{}  {}\n", utc_time_text(number_of<uint64_t>(event, "atMs") / 1000),
                    printable(text_of(event, "text")));
     }
@@ -142,33 +142,33 @@ Done show_events(const FleetOptions& options) {
 }
 
 Done add_node(const FleetOptions& options) {
-    return give_order(options,
-                      {.method = "fleet_add", .follows = "starts and joins", .about_node = false});
+    return run_node_command(
+        options, {.method = "fleet_add", .outcome = "starts and joins", .needs_node = false});
 }
 
 Done drain_node(const FleetOptions& options) {
-    return give_order(options, {.method = "fleet_drain", .follows = "leaves"});
+    return run_node_command(options, {.method = "fleet_drain", .outcome = "leaves"});
 }
 
 Done replace_node(const FleetOptions& options) {
-    return give_order(options,
-                      {.method = "fleet_replace", .follows = "leaves once its successor serves"});
+    return run_node_command(
+        options, {.method = "fleet_replace", .outcome = "leaves once its successor serves"});
 }
 
 Done restart_node(const FleetOptions& options) {
-    return give_order(
-        options, {.method = "fleet_restart", .follows = "ends and starts again", .restarts = true});
+    return run_node_command(
+        options, {.method = "fleet_restart", .outcome = "ends and starts again", .restarts = true});
 }
 
 Done upgrade_nodes(const FleetOptions& options) {
     TRY(const std::string binary, node_program(options));
-    if (!ask_host(options, "fleet_status")) {
+    if (!call_host(options, "fleet_status")) {
         TRY(auto fleet, machine::read_fleet(options.folder));
         if (fleet && !machine::runs(fleet->host)) {
             return upgrade_stopped(options, *std::move(fleet), binary);
         }
     }
-    TRY(const HostAnswer before, ask_host(options, "fleet_status"));
+    TRY(const HostResponse before, call_host(options, "fleet_status"));
     if (all_run(before.result(), binary)) {
         fmt::print(
             stderr,
@@ -179,12 +179,12 @@ Done upgrade_nodes(const FleetOptions& options) {
                    "notice: the fleet's host is of an earlier release, which ignores --timeout and "
                    "does not roll back; restart it to change that\n");
     }
-    TRY(const HostAnswer answer,
-        ask_host(options, "fleet_upgrade", binary, std::to_string(options.upgrade_timeout_s)));
+    TRY(const HostResponse response,
+        call_host(options, "fleet_upgrade", binary, std::to_string(options.upgrade_timeout_s)));
     if (options.wait) {
         return wait_for_upgrade(options, binary, elements_of(before.result(), "nodes").size());
     }
-    options.json ? print_json(answer.result())
+    options.json ? print_json(response.result())
                  : fmt::print("one node after the other gets {}\n", printable(binary));
     return {};
 }

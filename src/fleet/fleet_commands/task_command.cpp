@@ -6,8 +6,8 @@
 #include <common/base/printable.hpp>
 #include <fleet/cloud/node_task.hpp>
 #include <fleet/cloud/registry.hpp>
+#include <fleet/cluster_client/cluster_client.hpp>
 #include <fleet/machine/process.hpp>
-#include <fleet/roster/roster.hpp>
 
 #include <fmt/core.h>
 
@@ -27,22 +27,22 @@ constexpr int ARCHIVER_EVERY = 15;
 constexpr size_t GENESIS_BYTES_MAX = size_t{1} << 30;
 constexpr int ARCHIVE_ENDS_ELSEWHERE = 3;  // Exit code of `otento restore`.
 
-void tell(std::string_view text) {
+void print_line(std::string_view text) {
     fmt::print("{}\n", printable(text));
     std::fflush(stdout);
 }
 
 /// All or nothing; others cannot read it.
 Done write_file(const std::string& path, BytesView content) {
-    const std::string made = path + ".new";
-    std::ofstream file(made, std::ios::binary | std::ios::trunc);
+    const std::string temporary = path + ".new";
+    std::ofstream file(temporary, std::ios::binary | std::ios::trunc);
     std::error_code error;
-    fs::permissions(made, fs::perms::owner_read | fs::perms::owner_write, error);
+    fs::permissions(temporary, fs::perms::owner_read | fs::perms::owner_write, error);
     file.write(reinterpret_cast<const char*>(content.data()),
                static_cast<std::streamsize>(content.size()));
     file.close();
     if (file) {
-        fs::rename(made, path, error);
+        fs::rename(temporary, path, error);
     }
     return file && !error ? Done{} : Err(fmt::format("{} cannot be written", path));
 }
@@ -53,7 +53,7 @@ class NodeTask {
         : settings_(std::move(settings)), environment_(std::move(environment)), stop_(stop) {}
 
     Done run(const std::vector<std::string>& flags) {
-        TRY_VOID(learn_identity());
+        TRY_VOID(fetch_identity());
         std::error_code error;
         fs::create_directories(settings_.folder, error);
         TRY_VOID(write_file(settings_.folder + "/operators",
@@ -61,11 +61,11 @@ class NodeTask {
         TRY_VOID(write_file(cloud::token_file(settings_), bytes_of(settings_.fleet.token)));
         TRY_VOID(fetch_genesis());
         TRY_VOID(restore());
-        write_names();
-        auto line = cloud::node_line(settings_, identity_, flags);
+        write_peer_list();
+        auto line = cloud::node_command_line(settings_, identity_, flags);
         line[0] = node_program();
-        TRY(node_, machine::start_here(line));
-        return keep_company();
+        TRY(node_, machine::start_attached(line));
+        return supervise();
     }
 
   private:
@@ -83,15 +83,15 @@ class NodeTask {
                 clock_};
     }
 
-    Done learn_identity() {
-        const auto answer = http_->send({.endpoint = settings_.metadata, .path = "/task"}, {});
-        if (!answer || answer->status != 200) {
+    Done fetch_identity() {
+        const auto response = http_->send({.endpoint = settings_.metadata, .path = "/task"}, {});
+        if (!response || response->status != 200) {
             return Err(fmt::format(
                 "ECS does not say which task this is: {}",
-                answer ? fmt::format("status {}", answer->status) : answer.error().text));
+                response ? fmt::format("status {}", response->status) : response.error().text));
         }
-        TRY(identity_, cloud::read_identity(std::string(as_text(answer->body))));
-        tell(fmt::format("task {} at {}", identity_.id(), identity_.host));
+        TRY(identity_, cloud::read_identity(std::string(as_text(response->body))));
+        print_line(fmt::format("task {} at {}", identity_.id(), identity_.host));
         return {};
     }
 
@@ -115,10 +115,11 @@ class NodeTask {
                 return write_file(cloud::genesis_file(settings_), **document);
             }
             if (tries % 6 == 0) {
-                tell(document ? fmt::format("waits for {}: 'otento genesis' makes one, 'aws s3 cp' "
-                                            "uploads it",
-                                            url)
-                              : document.error().text);
+                print_line(
+                    document ? fmt::format("waits for {}: 'otento genesis' makes one, 'aws s3 cp' "
+                                           "uploads it",
+                                           url)
+                             : document.error().text);
             }
             if (!stop_.pause_ms(5'000)) {
                 return Err(std::string("stopped before there was a genesis document"));
@@ -133,8 +134,8 @@ class NodeTask {
             return {};
         }
         TRY(const auto process,
-            machine::start_here({node_program(), "restore", "--from", settings_.archive,
-                                 "--datadir", data, "--if-ends-at", settings_.restore}));
+            machine::start_attached({node_program(), "restore", "--from", settings_.archive,
+                                     "--datadir", data, "--if-ends-at", settings_.restore}));
         const int code = machine::exit_code(process, true).value_or(0);
         if (code != 0 && code != ARCHIVE_ENDS_ELSEWHERE) {
             return Err(fmt::format("{} could not be restored", settings_.archive));
@@ -142,35 +143,35 @@ class NodeTask {
         return {};
     }
 
-    void write_names() {
+    void write_peer_list() {
         const auto entries = registry_.list();
         std::string names;
         for (const reconcile::Entry& entry : entries ? *entries : std::vector<reconcile::Entry>{}) {
-            names += fmt::format("{}:{}\n", entry.place.host, entry.place.port);
+            names += fmt::format("{}:{}\n", entry.p2p_address.host, entry.p2p_address.port);
         }
         // A registry that does not answer changes nothing.
-        const auto written = entries ? write_file(cloud::names_file(settings_), bytes_of(names))
+        const auto written = entries ? write_file(cloud::peer_list_file(settings_), bytes_of(names))
                                      : Done(Err(entries.error().text));
         if (!written) {
-            tell(written.error());
+            print_line(written.error());
         }
     }
 
     /// Until the node has ended.
-    Done keep_company() {
-        for (int look = 1; stop_.pause_ms(STATE_EVERY_MS); ++look) {
+    Done supervise() {
+        for (int tick = 1; stop_.pause_ms(STATE_EVERY_MS); ++tick) {
             if (const auto code = machine::exit_code(node_)) {
                 return Err(fmt::format("the node has ended with code {}: it has said why", *code));
             }
-            if (look % NAMES_EVERY == 0) {
-                write_names();
+            if (tick % NAMES_EVERY == 0) {
+                write_peer_list();
             }
-            tell_changes();
-            if (look % ARCHIVER_EVERY == 0) {
+            announce_changes();
+            if (tick % ARCHIVER_EVERY == 0) {
                 keep_archiver();
             }
         }
-        tell("told to stop");
+        print_line("told to stop");
         machine::send_signal(node_, SIGTERM);
         announce("leaving");
         const int code = machine::exit_code(node_, true).value_or(0);
@@ -180,44 +181,45 @@ class NodeTask {
 
     /// Every node has one; they take turns, and all but one stand by.
     void keep_archiver() {
-        if (settings_.archive.empty() || told_state_ != "in sync" ||
+        if (settings_.archive.empty() || announced_state_ != "in sync" ||
             (archiver_.pid != 0 && !machine::exit_code(archiver_))) {
             return;
         }
         const auto started =
-            machine::start_here({node_program(), "archive", "--from", settings_.folder + "/data",
-                                 "--to", settings_.archive});
+            machine::start_attached({node_program(), "archive", "--from",
+                                     settings_.folder + "/data", "--to", settings_.archive});
         if (started) {
             archiver_ = *started;
         } else {
-            tell(started.error());
+            print_line(started.error());
         }
     }
 
-    void tell_changes() {
-        const auto word = roster::ask_node(settings_.folder + "/data");
-        reconcile::Entry now{.task = identity_.id(),
-                             .place = {.host = identity_.host, .port = settings_.fleet.p2p_port}};
+    void announce_changes() {
+        const auto status = cluster_client::query_node(settings_.folder + "/data");
+        reconcile::Entry now{
+            .task = identity_.id(),
+            .p2p_address = {.host = identity_.host, .port = settings_.fleet.p2p_port}};
         std::string state = "starting";
-        if (word && word->raft_id != 0) {
-            state = word->ready ? "in sync" : "syncing";
-            now.raft_id = word->raft_id;
-            for (const reconcile::Member& member : word->view.members) {
-                if (member.raft_id == word->raft_id) {
+        if (status && status->raft_id != 0) {
+            state = status->ready ? "in sync" : "syncing";
+            now.raft_id = status->raft_id;
+            for (const reconcile::Member& member : status->view.members) {
+                if (member.raft_id == status->raft_id) {
                     now.key = member.key;
                     now.voter = member.voter;
                 }
             }
         }
-        if (now != told_ || state != told_state_) {
-            told_ = std::move(now);
+        if (now != announced_ || state != announced_state_) {
+            announced_ = std::move(now);
             announce(state);
         }
     }
     void announce(const std::string& state) {
-        const auto done = cloud::announce(events_, settings_, identity_, told_, state);
-        tell(done ? "event: " + state : done.error().text);
-        told_state_ = done ? state : "";  // Or it is told again.
+        const auto done = cloud::announce(events_, settings_, identity_, announced_, state);
+        print_line(done ? "event: " + state : done.error().text);
+        announced_state_ = done ? state : "";  // Or it is told again.
     }
 
     const cloud::TaskSettings settings_;
@@ -232,8 +234,8 @@ class NodeTask {
     cloud::TaskIdentity identity_;
     machine::Process node_;
     machine::Process archiver_;
-    reconcile::Entry told_;
-    std::string told_state_;
+    reconcile::Entry announced_;
+    std::string announced_state_;
 };
 
 }  // namespace

@@ -7,9 +7,9 @@
 #include <common/base/printable.hpp>
 #include <common/base/random.hpp>
 #include <common/jsonrpc/response.hpp>
-#include <fleet/machine/former_cluster.hpp>
 #include <fleet/machine/host.hpp>
-#include <fleet/machine/node_line.hpp>
+#include <fleet/machine/legacy_cluster.hpp>
+#include <fleet/machine/node_launch.hpp>
 #include <fleet/machine/orphans.hpp>
 #include <fleet/machine/upgrade.hpp>
 
@@ -28,9 +28,9 @@ namespace fs = std::filesystem;
 using machine::Fleet;
 using Done = Result<void, std::string>;
 
-constexpr uint32_t UP_WITHIN_S = 90;
+constexpr uint32_t UP_TIMEOUT_S = 90;
 constexpr uint16_t WALLET_PORT = 8600;
-constexpr uint32_t NODES = 3;  // If nobody says how many.
+constexpr uint32_t DEFAULT_NODES = 3;  // If nobody says how many.
 
 std::string balancer_of(const FleetOptions& options) {
     if (options.balancer == "none") {
@@ -65,8 +65,8 @@ Done check_balancer(const Fleet& fleet) {
 }
 
 Result<Fleet, std::string> make_fleet(const FleetOptions& options) {
-    const uint32_t nodes = options.nodes == 0 ? NODES : options.nodes;
-    Fleet fleet{.founders = nodes,
+    const uint32_t nodes = options.nodes == 0 ? DEFAULT_NODES : options.nodes;
+    Fleet fleet{.initial_members = nodes,
                 .balancer = balancer_of(options),
                 .page = page_of(options),
                 .wallet = options.wallet ? wallet_of(options) : "",
@@ -84,7 +84,7 @@ Result<Fleet, std::string> make_fleet(const FleetOptions& options) {
     if (error) {
         return Err(fmt::format("{} cannot be made: {}", options.folder, error.message()));
     }
-    TRY_VOID(machine::make_ledger(options.folder, fleet.binary, options.organisation));
+    TRY_VOID(machine::create_genesis(options.folder, fleet.binary, options.organisation));
     for (uint32_t i = 0; i < nodes; ++i) {
         fleet.nodes.push_back(machine::make_node(fleet));
     }
@@ -98,7 +98,7 @@ Result<std::optional<Fleet>, std::string> find_fleet(const FleetOptions& options
         machine::adopt_orphans(options.folder, *fleet);
         return fleet;
     }
-    TRY(fleet, machine::read_former_cluster(options.folder));
+    TRY(fleet, machine::read_legacy_cluster(options.folder));
     if (fleet) {
         fleet->balancer = balancer_of(options);
         fleet->drain_s = options.drain_s;
@@ -116,21 +116,21 @@ bool has_processes(const Fleet& fleet) {
 }
 
 /// Also where the host was killed and the nodes go on without it.
-Result<std::optional<HostAnswer>, std::string> stop_all(const FleetOptions& options) {
-    auto answer = ask_host(options, "fleet_down");
-    if (answer) {
+Result<std::optional<HostResponse>, std::string> stop_all(const FleetOptions& options) {
+    auto response = call_host(options, "fleet_down");
+    if (response) {
         // It writes its file once more before it ends.
         TRY(const auto fleet, machine::read_fleet(options.folder));
         while (fleet && machine::runs(fleet->host) && options.stop.pause_ms(20)) {
         }
-        return std::optional(*std::move(answer));
+        return std::optional(*std::move(response));
     }
     TRY(auto fleet, find_fleet(options));
     if (!fleet || !has_processes(*fleet)) {
-        return Err(answer.error());
+        return Err(response.error());
     }
     TRY_VOID(machine::Host(options.folder, *std::move(fleet)).end());
-    return std::optional<HostAnswer>{};
+    return std::optional<HostResponse>{};
 }
 
 /// What a fleet has written, nodes that have left it included, and nothing else that lies there.
@@ -157,7 +157,7 @@ void remove_files(const std::string& folder) {
 Done check_ports(const Fleet& fleet) {
     const auto taken = [&](const std::string& address, bool fixed, const machine::Process& ours) {
         return (fixed || !fleet.any_ports) && address.find(':') != std::string::npos &&
-               !machine::runs(ours) && machine::answers_at(address);
+               !machine::runs(ours) && machine::is_listening(address);
     };
     const std::string address = taken(fleet.balancer, fleet.fixed_balancer, fleet.haproxy)
                                     ? fleet.balancer
@@ -173,7 +173,7 @@ Done check_ports(const Fleet& fleet) {
 
 /// Stores the command line's settings in an existing fleet, unless its processes are running.
 Done update_fleet(const FleetOptions& options, Fleet& fleet) {
-    const bool hosted = ask_host(options, "fleet_status").has_value();
+    const bool hosted = call_host(options, "fleet_status").has_value();
     Fleet updated = fleet;
     const std::vector<std::string> changed = apply_settings(options, updated);
     if (!hosted && (changed.empty() || !has_processes(fleet))) {
@@ -200,7 +200,7 @@ Done update_fleet(const FleetOptions& options, Fleet& fleet) {
 
 /// Returns the process that keeps the fleet, if it had to be started.
 Result<machine::Process, std::string> start_host(const FleetOptions& options) {
-    if (ask_host(options, "fleet_status")) {
+    if (call_host(options, "fleet_status")) {
         return machine::Process{};
     }
     std::error_code error;
@@ -212,7 +212,7 @@ Result<machine::Process, std::string> start_host(const FleetOptions& options) {
 
 Done fleet_up(const FleetOptions& options) {
     TRY(auto fleet, find_fleet(options));
-    const size_t new_nodes = options.nodes == 0 ? NODES : options.nodes;
+    const size_t new_nodes = options.nodes == 0 ? DEFAULT_NODES : options.nodes;
     TRY_VOID(check_settings(options, fleet && !options.fresh ? fleet->nodes.size() : new_nodes));
     if (fleet && options.fresh) {
         static_cast<void>(stop_all(options).has_value());  // Or it was not running.
@@ -259,9 +259,9 @@ Done fleet_up(const FleetOptions& options) {
     }
     TRY(const machine::Process host, start_host(options));
     // A pending upgrade may use up its timeout before the nodes return to the old program.
-    const uint32_t within_s =
-        UP_WITHIN_S + (machine::upgrade_active(*fleet) ? fleet->upgrade.timeout_s : 0);
-    TRY_VOID(wait_for_fleet(options, within_s, {}, [&] {
+    const uint32_t timeout_s =
+        UP_TIMEOUT_S + (machine::upgrade_active(*fleet) ? fleet->upgrade.timeout_s : 0);
+    TRY_VOID(wait_for_fleet(options, timeout_s, {}, [&] {
         return host.pid == 0 || machine::runs(host)
                    ? std::string()
                    : fmt::format("the fleet's host has ended; {}/fleet.log ends with: {}",

@@ -101,7 +101,7 @@ std::string describe_upgrade(Value status) {
                        upgrade_field(status, "from"), upgrade_field(status, "error"));
 }
 
-Result<void, std::string> wait_for_fleet(const FleetOptions& options, uint32_t within_s,
+Result<void, std::string> wait_for_fleet(const FleetOptions& options, uint32_t timeout_s,
                                          const std::function<bool(Value status)>& done,
                                          const std::function<std::string()>& fatal) {
     const auto began = std::chrono::steady_clock::now();
@@ -109,11 +109,11 @@ Result<void, std::string> wait_for_fleet(const FleetOptions& options, uint32_t w
     auto responded = began;
     ExitCounts exits;
     do {
-        const auto answer = ask_host(options, "fleet_status");
+        const auto response = call_host(options, "fleet_status");
         const auto now = std::chrono::steady_clock::now();
-        std::string cause = answer ? "" : answer.error();
-        if (answer) {
-            const Value status = answer->result();
+        std::string cause = response ? "" : response.error();
+        if (response) {
+            const Value status = response->result();
             const std::vector<std::string> obstacles = obstacles_in(status);
             if (obstacles.empty() && (!done || done(status))) {
                 return {};
@@ -130,7 +130,7 @@ Result<void, std::string> wait_for_fleet(const FleetOptions& options, uint32_t w
         if (std::string error = fatal ? fatal() : std::string(); !error.empty()) {
             return Err(std::move(error));
         }
-        if (now - began > std::chrono::seconds(within_s) || now - responded > HOST_TIMEOUT) {
+        if (now - began > std::chrono::seconds(timeout_s) || now - responded > HOST_TIMEOUT) {
             return Err(fmt::format("gave up after {} s (see {}/fleet.log): {}",
                                    (now - began) / std::chrono::seconds(1), options.folder, cause));
         }

@@ -13,7 +13,7 @@ namespace otento::fleet_commands {
 /// to standard error. Fails with the cause if a node, the balancer or the wallet keeps exiting.
 /// @param fatal  Returns an error that ends the wait, or an empty string.
 [[nodiscard]] Result<void, std::string> wait_for_fleet(
-    const FleetOptions& options, uint32_t within_s,
+    const FleetOptions& options, uint32_t timeout_s,
     const std::function<bool(jsonrpc::Value status)>& done,
     const std::function<std::string()>& fatal = {});
 

@@ -14,12 +14,12 @@
 namespace otento::haproxy {
 namespace {
 
-constexpr size_t ANSWER_BYTES_MAX = size_t{1} << 20;
+constexpr size_t RESPONSE_BYTES_MAX = size_t{1} << 20;
 /// A node gets no more requests after a second of failures: while leadership moves, which takes
 /// less, no node is in sync, and those that come then wait in a node for the next leader.
 constexpr std::string_view CHECKS = "check inter 200ms fall 5 rise 1";
 /// Instead of HAProxy's pages, which no client of JSON-RPC can read.
-constexpr std::string_view NO_ANSWER =
+constexpr std::string_view NO_NODE_RESPONSE =
     R"('{"jsonrpc":"2.0","id":null,"error":{"code":-32000,"message":"no node of the ledger answers at the moment: try again"}}')";
 /// The node decides which methods need the token, because only it parses the request body.
 constexpr std::string_view TOKEN_RULE =
@@ -55,7 +55,7 @@ class Socket {
         std::array<char, 16384> part;
         for (;;) {
             const ssize_t got = ::recv(number_, part.data(), part.size(), 0);
-            if (got <= 0 || out.size() > ANSWER_BYTES_MAX) {
+            if (got <= 0 || out.size() > RESPONSE_BYTES_MAX) {
                 return got == 0;
             }
             out.append(part.data(), static_cast<size_t>(got));
@@ -106,7 +106,7 @@ backend nodes
     option httpchk GET /readyz
     http-check expect status 200
 )",
-        fmt::arg("listen", listen), fmt::arg("no_answer", NO_ANSWER),
+        fmt::arg("listen", listen), fmt::arg("no_answer", NO_NODE_RESPONSE),
         fmt::arg("token_rule", require_token ? TOKEN_RULE : ""));
     for (const std::string& target : targets) {
         // A name that is not known yet, or leads elsewhere later, is asked for again.
@@ -116,29 +116,30 @@ backend nodes
     return out;
 }
 
-Result<std::string, std::string> Haproxy::ask(std::string_view command) const {
+Result<std::string, std::string> Haproxy::send_command(std::string_view command) const {
     const Socket socket;
-    std::string answer;
+    std::string response;
     if (!socket.connect(socket_) || !socket.send(fmt::format("{}\n", command)) ||
-        !socket.receive(answer)) {
+        !socket.receive(response)) {
         return Err(fmt::format("HAProxy does not answer at {}", socket_));
     }
-    return answer;
+    return response;
 }
 
-Result<void, std::string> Haproxy::tell(std::string_view command, std::string_view expected) const {
-    TRY(const std::string answer, ask(command));
-    const size_t end = answer.find_last_not_of(" \n");
-    const std::string_view said =
-        std::string_view(answer).substr(0, end == std::string::npos ? 0 : end + 1);
-    if (said != expected) {
-        return Err(fmt::format("HAProxy says to '{}': {}", command, said));
+Result<void, std::string> Haproxy::execute(std::string_view command,
+                                           std::string_view expected) const {
+    TRY(const std::string response, send_command(command));
+    const size_t end = response.find_last_not_of(" \n");
+    const std::string_view output =
+        std::string_view(response).substr(0, end == std::string::npos ? 0 : end + 1);
+    if (output != expected) {
+        return Err(fmt::format("HAProxy says to '{}': {}", command, output));
     }
     return {};
 }
 
 Result<std::vector<Server>, std::string> Haproxy::list() const {
-    TRY(const std::string table, ask("show stat nodes 4 -1"));  // 4: servers.
+    TRY(const std::string table, send_command("show stat nodes 4 -1"));  // 4: servers.
     return read_stat(table);
 }
 
@@ -146,9 +147,9 @@ Result<std::vector<reconcile::Target>, std::string> Haproxy::targets() {
     TRY(const auto servers, list());
     std::vector<reconcile::Target> out;
     for (const Server& server : servers) {
-        const bool leaves = server.state == reconcile::Target::State::leaving;
-        if (leaves && (server.sessions == 0 || server.unchanged_s >= drain_s_)) {
-            TRY_VOID(forget(server));
+        const bool leaving = server.state == reconcile::Target::State::leaving;
+        if (leaving && (server.sessions == 0 || server.unchanged_s >= drain_s_)) {
+            TRY_VOID(delete_server(server));
         } else {
             out.push_back({.address = server.address, .state = server.state});
         }
@@ -156,19 +157,19 @@ Result<std::vector<reconcile::Target>, std::string> Haproxy::targets() {
     return out;
 }
 
-Result<void, std::string> Haproxy::forget(const Server& server) const {
-    TRY_VOID(tell(fmt::format("set server nodes/{} state maint", server.address)));
+Result<void, std::string> Haproxy::delete_server(const Server& server) const {
+    TRY_VOID(execute(fmt::format("set server nodes/{} state maint", server.address)));
     if (server.sessions != 0) {
-        TRY_VOID(tell(fmt::format("shutdown sessions server nodes/{}", server.address)));
+        TRY_VOID(execute(fmt::format("shutdown sessions server nodes/{}", server.address)));
     }
-    return tell(fmt::format("del server nodes/{}", server.address), "Server deleted.");
+    return execute(fmt::format("del server nodes/{}", server.address), "Server deleted.");
 }
 
 Result<void, std::string> Haproxy::add(const std::string& address) {
-    TRY_VOID(tell(fmt::format("add server nodes/{0} {0} {1}", address, CHECKS),
-                  "New server registered."));
-    TRY_VOID(tell(fmt::format("enable health nodes/{}", address)));
-    return tell(fmt::format("enable server nodes/{}", address));
+    TRY_VOID(execute(fmt::format("add server nodes/{0} {0} {1}", address, CHECKS),
+                     "New server registered."));
+    TRY_VOID(execute(fmt::format("enable health nodes/{}", address)));
+    return execute(fmt::format("enable server nodes/{}", address));
 }
 
 Result<void, std::string> Haproxy::remove(const std::string& address) {
@@ -179,9 +180,9 @@ Result<void, std::string> Haproxy::remove(const std::string& address) {
     }
     // One that fails its checks has nothing to end, and would not be shown as draining.
     if (server->state == reconcile::Target::State::starting) {
-        return forget(*server);
+        return delete_server(*server);
     }
-    return tell(fmt::format("set server nodes/{} state drain", address));
+    return execute(fmt::format("set server nodes/{} state drain", address));
 }
 
 }  // namespace otento::haproxy

@@ -47,12 +47,12 @@ class Haproxy {
     [[nodiscard]] Result<void, std::string> remove(const std::string& address);
 
   private:
-    [[nodiscard]] Result<std::string, std::string> ask(std::string_view command) const;
+    [[nodiscard]] Result<std::string, std::string> send_command(std::string_view command) const;
     /// A command that says nothing if all is well.
-    [[nodiscard]] Result<void, std::string> tell(std::string_view command,
-                                                 std::string_view expected = {}) const;
+    [[nodiscard]] Result<void, std::string> execute(std::string_view command,
+                                                    std::string_view expected = {}) const;
     [[nodiscard]] Result<std::vector<Server>, std::string> list() const;
-    [[nodiscard]] Result<void, std::string> forget(const Server& server) const;
+    [[nodiscard]] Result<void, std::string> delete_server(const Server& server) const;
 
     std::string socket_;
     uint64_t drain_s_;

@@ -47,25 +47,25 @@ Result<std::vector<Server>, std::string> read_stat(std::string_view csv) {
     }
     head.remove_prefix(2);
     const auto names = split(head);
-    std::array<size_t, 4> places{};
+    std::array<size_t, 4> columns{};
     constexpr std::array<std::string_view, 4> WANTED{"svname", "status", "scur", "lastchg"};
     for (size_t i = 0; i < WANTED.size(); ++i) {
         const auto found = std::ranges::find(names, WANTED[i]);
         if (found == names.end()) {
             return Err("HAProxy's table has no column " + std::string(WANTED[i]));
         }
-        places[i] = static_cast<size_t>(found - names.begin());
+        columns[i] = static_cast<size_t>(found - names.begin());
     }
     std::vector<Server> out;
     while (!csv.empty()) {
         const auto cells = split(take_until(csv, '\n'));
-        if (cells.size() <= *std::ranges::max_element(places)) {
+        if (cells.size() <= *std::ranges::max_element(columns)) {
             continue;
         }
-        out.push_back({.address = std::string(cells[places[0]]),
-                       .state = state_of(cells[places[1]]),
-                       .sessions = number(cells[places[2]]),
-                       .unchanged_s = number(cells[places[3]])});
+        out.push_back({.address = std::string(cells[columns[0]]),
+                       .state = state_of(cells[columns[1]]),
+                       .sessions = number(cells[columns[2]]),
+                       .unchanged_s = number(cells[columns[3]])});
     }
     return out;
 }

@@ -11,13 +11,13 @@ namespace {
 constexpr uint32_t GRACE_MS = 1'000;
 constexpr int FAILED = -32000;
 
-std::string refusal(std::string_view id, std::string why) {
+std::string error_response(std::string_view id, std::string why) {
     jsonrpc::Writer out;
     jsonrpc::write_error(out, id, {.code = FAILED, .message = std::move(why)});
     return out.take();
 }
 
-void take(Inbox<Order>& orders, std::string message, net::MessageRespond respond) {
+void take(Inbox<ControlRequest>& requests, std::string message, net::MessageRespond respond) {
     const auto document = jsonrpc::parse(std::move(message));
     if (!document) {
         respond(jsonrpc::parse_error_response(document.error()));
@@ -32,26 +32,26 @@ void take(Inbox<Order>& orders, std::string message, net::MessageRespond respond
         respond(out.take());
         return;
     }
-    Order order{.method = std::string(request.method)};
+    ControlRequest control_request{.method = std::string(request.method)};
     if (request.params && request.params->size() != 0) {
-        order.argument = std::string((*request.params->begin()).text());
+        control_request.argument = std::string((*request.params->begin()).text());
     }
     if (request.params && request.params->size() > 1) {
-        order.option = std::string((*++request.params->begin()).text());
+        control_request.option = std::string((*++request.params->begin()).text());
     }
-    order.answer = [id, respond](Result<std::string, std::string> answer) {
-        if (!answer) {
-            respond(refusal(id, answer.error()));
+    control_request.respond = [id, respond](Result<std::string, std::string> response) {
+        if (!response) {
+            respond(error_response(id, response.error()));
             return;
         }
         jsonrpc::Writer out;
         jsonrpc::begin_result(out, id);
-        out.raw(*answer);
+        out.raw(*response);
         jsonrpc::end_result(out);
         respond(out.take());
     };
-    if (!orders.try_push(std::move(order))) {
-        respond(refusal(id, "the fleet's host is busy, or ends"));
+    if (!requests.try_push(std::move(control_request))) {
+        respond(error_response(id, "the fleet's host is busy, or ends"));
     }
 }
 
@@ -71,11 +71,11 @@ std::string socket_of(const std::string& folder) {
 }
 
 Result<std::unique_ptr<Control>, std::string> Control::open(const std::string& folder,
-                                                            Inbox<Order>& orders) {
+                                                            Inbox<ControlRequest>& requests) {
     auto server = net::IpcServer::start(
-        {.path = socket_of(folder)}, [&orders](const std::shared_ptr<net::MessagePeer>&,
-                                               std::string message, net::MessageRespond respond) {
-            take(orders, std::move(message), std::move(respond));
+        {.path = socket_of(folder)}, [&requests](const std::shared_ptr<net::MessagePeer>&,
+                                                 std::string message, net::MessageRespond respond) {
+            take(requests, std::move(message), std::move(respond));
         });
     if (!server) {
         return Err(fmt::format("{}: {}", socket_of(folder), net::to_string(server.error())));

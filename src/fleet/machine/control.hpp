@@ -12,18 +12,18 @@
 namespace otento::machine {
 
 /// What came in; `answer` may be called from any thread, once.
-struct Order {
+struct ControlRequest {
     std::string method{};
-    std::string argument{};                                          ///< The first parameter.
-    std::function<void(Result<std::string, std::string>)> answer{};  ///< JSON, or what is wrong.
-    std::string option{};                                            ///< The second parameter.
+    std::string argument{};                                           ///< The first parameter.
+    std::function<void(Result<std::string, std::string>)> respond{};  ///< JSON, or what is wrong.
+    std::string option{};                                             ///< The second parameter.
 };
 
 class Control {
   public:
     /// @param orders  Gets what comes in.
     [[nodiscard]] static Result<std::unique_ptr<Control>, std::string> open(
-        const std::string& folder, Inbox<Order>& orders);
+        const std::string& folder, Inbox<ControlRequest>& requests);
     virtual ~Control() = default;
 };
 

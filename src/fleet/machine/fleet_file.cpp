@@ -30,7 +30,7 @@ std::string file_of(const std::string& folder) {
 void write_process(Writer& out, const Process& process) {
     out.begin_object();
     out.key("pid").number(static_cast<uint64_t>(process.pid));
-    out.key("begun").number(process.begun);
+    out.key("begun").number(process.start_ticks);
     out.end_object();
 }
 
@@ -45,7 +45,7 @@ void write_node(Writer& out, const Node& node) {
     write_process(out, node.process);
     out.key("startedMs").number(node.started_ms);
     out.key("failedStarts").number(uint64_t{node.failed_starts});
-    out.key("leaves").boolean(node.leaves);
+    out.key("leaves").boolean(node.leaving);
     out.key("successor").string(node.successor);
     out.key("retired").boolean(node.retired);
     out.key("switching").boolean(node.switching);
@@ -74,7 +74,7 @@ std::string string_of(Value object, std::string_view key) {
 Process process_of(Value object, std::string_view key) {
     const auto process = object.find(key);
     return process ? Process{.pid = number_of<int32_t>(*process, "pid"),
-                             .begun = number_of<uint64_t>(*process, "begun")}
+                             .start_ticks = number_of<uint64_t>(*process, "begun")}
                    : Process{};
 }
 
@@ -87,7 +87,7 @@ Node node_of(Value value) {
             .process = process_of(value, "process"),
             .started_ms = number_of<uint64_t>(value, "startedMs"),
             .failed_starts = number_of<uint32_t>(value, "failedStarts"),
-            .leaves = text_of(value, "leaves") == "true",
+            .leaving = text_of(value, "leaves") == "true",
             .successor = string_of(value, "successor"),
             .retired = text_of(value, "retired") == "true",
             .switching = text_of(value, "switching") == "true",
@@ -124,8 +124,8 @@ std::string to_json(const Fleet& fleet) {
     Writer out;
     out.begin_object();
     out.key("version").number(uint64_t{1});
-    out.key("made").number(fleet.made);
-    out.key("founders").number(uint64_t{fleet.founders});
+    out.key("made").number(fleet.nodes_created);
+    out.key("founders").number(uint64_t{fleet.initial_members});
     out.key("binary").string(fleet.binary);
     out.key("balancer").string(fleet.balancer);
     out.key("page").string(fleet.page);
@@ -168,8 +168,8 @@ Result<Fleet, std::string> from_json(std::string text) {
         return Err(std::string("was written by a later release"));
     }
     Fleet out{.nodes = {},
-              .made = number_of<uint64_t>(root, "made"),
-              .founders = number_of<uint32_t>(root, "founders"),
+              .nodes_created = number_of<uint64_t>(root, "made"),
+              .initial_members = number_of<uint32_t>(root, "founders"),
               .binary = string_of(root, "binary"),
               .balancer = string_of(root, "balancer"),
               .page = string_of(root, "page"),

@@ -19,7 +19,7 @@ struct Node {
     Process process{};
     uint64_t started_ms = 0;     ///< Unix time.
     uint32_t failed_starts = 0;  ///< In a row.
-    bool leaves = false;         ///< Is to be no member any more, and then to end.
+    bool leaving = false;        ///< Is to be no member any more, and then to end.
     std::string successor{};     ///< It leaves once that one serves, and its folder goes.
     bool retired = false;        ///< The host has begun to remove it and never starts it again.
     bool switching = false;      ///< It stops, and then starts with Fleet::binary.
@@ -49,8 +49,8 @@ struct Upgrade {
 
 struct Fleet {
     std::vector<Node> nodes{};
-    uint64_t made = 0;  ///< Nodes that there ever were.
-    uint32_t founders = 3;
+    uint64_t nodes_created = 0;  ///< Nodes that there ever were.
+    uint32_t initial_members = 3;
     std::string binary{};    ///< What nodes are to run.
     std::string balancer{};  ///< HOST:PORT for clients; empty: no balancer.
     std::string page{};      ///< HOST:PORT of the fleet's page; "none": it has none.

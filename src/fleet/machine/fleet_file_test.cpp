@@ -14,11 +14,11 @@ Fleet example() {
                        .raft_port = 50401,
                        .http_port = 8545,
                        .binary = "/opt/otento \"1\"",
-                       .process = {.pid = 12, .begun = 345},
+                       .process = {.pid = 12, .start_ticks = 345},
                        .started_ms = 1'700'000'000'000},
                       {.name = "node4",
                        .failed_starts = 2,
-                       .leaves = true,
+                       .leaving = true,
                        .successor = "node5",
                        .retired = true,
                        .switching = true,
@@ -26,14 +26,14 @@ Fleet example() {
                        .ws_port = 8546,
                        .auth_port = 8551,
                        .log_offset = 77}},
-            .made = 5,
+            .nodes_created = 5,
             .binary = "/opt/otento",
             .balancer = "127.0.0.1:8500",
             .page = "none",
             .wallet = "127.0.0.1:8600",
-            .wallet_process = {.pid = 14, .begun = 347},
+            .wallet_process = {.pid = 14, .start_ticks = 347},
             .drain_s = 5,
-            .haproxy = {.pid = 13, .begun = 346},
+            .haproxy = {.pid = 13, .start_ticks = 346},
             .token = "secret",
             .flags = {"--txpool.globalslots", "5000"},
             .fixed_balancer = true,
@@ -47,13 +47,13 @@ Fleet example() {
                         .exits = 1}};
 }
 
-TEST(FleetFile, comes_back_as_it_was) {
+TEST(FleetFile, survives_a_round_trip) {
     const auto back = from_json(to_json(example()));
     ASSERT_TRUE(back) << back.error();
     EXPECT_EQ(*back, example());
 }
 
-TEST(FleetFile, is_refused_if_it_is_none) {
+TEST(FleetFile, is_rejected_if_malformed) {
     EXPECT_EQ(from_json("{").error(), "is no JSON object");
     EXPECT_EQ(from_json("[]").error(), "is no JSON object");
     EXPECT_EQ(from_json(R"({"version":2})").error(), "was written by a later release");

@@ -5,7 +5,7 @@
 #include <common/base/overloaded.hpp>
 #include <common/jsonrpc/writer.hpp>
 #include <fleet/machine/client_access.hpp>
-#include <fleet/machine/node_line.hpp>
+#include <fleet/machine/node_launch.hpp>
 #include <fleet/machine/page_server.hpp>
 #include <fleet/machine/upgrade.hpp>
 
@@ -28,14 +28,14 @@ namespace {
 namespace fs = std::filesystem;
 using jsonrpc::Writer;
 
-constexpr size_t ORDERS_MAX = 100;
+constexpr size_t REQUESTS_MAX = 100;
 constexpr size_t EVENTS_MAX = 500;
 constexpr size_t HISTORY_MAX = 2'000;
 constexpr uint64_t SOON_MS = 100;
 constexpr uint64_t IDLE_MS = 1'000;
 constexpr uint64_t WALLET_PAUSE_MS = 2'000;
 constexpr uint64_t BALANCER_PAUSE_MS = 1'000;
-constexpr uint64_t END_WITHIN_MS = 20'000;
+constexpr uint64_t STOP_TIMEOUT_MS = 20'000;
 
 uint64_t unix_ms() {
     return SystemClock().unix_ns() / NS_PER_MS;
@@ -51,7 +51,7 @@ bool is_name(std::string_view name) {
     return name.size() <= 40 && name.find_first_not_of(LETTERS) == std::string_view::npos;
 }
 
-std::string_view word_for(reconcile::Target::State state) {
+std::string_view target_state_name(reconcile::Target::State state) {
     switch (state) {
         case reconcile::Target::State::starting:
             return "checked";
@@ -68,35 +68,35 @@ std::string_view word_for(reconcile::Target::State state) {
 Host::Host(std::string folder, Fleet fleet)
     : folder_(std::move(folder)),
       fleet_(std::move(fleet)),
-      orders_(ORDERS_MAX),
+      requests_(REQUESTS_MAX),
       haproxy_(balancer_socket(folder_), fleet_.drain_s) {}
 
 Result<void, std::string> Host::run(bool (*stop_wanted)()) {
-    TRY(const auto control, Control::open(folder_, orders_));
+    TRY(const auto control, Control::open(folder_, requests_));
     resume();
     if (fleet_.any_ports && !fleet_.fixed_page) {
         fleet_.page = keep_free_port(fleet_.page);
     }
     std::unique_ptr<PageServer> page;
     if (fleet_.page != "none" && !fleet_.page.empty()) {
-        TRY(page, PageServer::open(fleet_.page, orders_));
+        TRY(page, PageServer::open(fleet_.page, requests_));
     }
     since_ms_ = unix_ms();
-    TRY_VOID(write_names(folder_, fleet_));
+    TRY_VOID(write_peer_list(folder_, fleet_));
     fleet_.host = this_process();
     TRY_VOID(save());
     uint64_t pause_ms = 0;
     while (!down_ && !stop_wanted()) {
         const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds(pause_ms);
-        for (Order& order : orders_.wait_until(until)) {
-            order.answer(obey(order));
+        for (ControlRequest& control_request : requests_.wait_until(until)) {
+            control_request.respond(handle_request(control_request));
         }
         if (down_) {
             break;
         }
         collect_exits();
-        end_overdue();
-        look();
+        kill_overdue();
+        observe();
         supervise_upgrade();
         log_warnings();
         pause_ms = act();
@@ -109,48 +109,48 @@ Result<void, std::string> Host::end() {
     return save();
 }
 
-void Host::look() {
-    seen_ = {.now_ms = unix_ms()};
+void Host::observe() {
+    observed_ = {.now_ms = unix_ms()};
     std::vector<std::string> urls;
     for (const Node& node : fleet_.nodes) {
         // A node starts again only after its exit was collected, which may change its program.
         if (runs(node.process) || children_.contains(node.name)) {
-            seen_.running.push_back(node.name);
+            observed_.running.push_back(node.name);
             urls.push_back("http://" + address_of(node));
         }
     }
-    roster_.set_nodes(std::move(urls));
-    if (auto view = roster_.look()) {
-        seen_.members = std::move(view->members);
-        seen_.leader = view->leader;
-        seen_.heads = std::move(view->heads);
-        seen_.ordered_by_etcd = view->ordered_by_etcd;
+    cluster_.set_nodes(std::move(urls));
+    if (auto view = cluster_.poll()) {
+        observed_.members = std::move(view->members);
+        observed_.leader = view->leader;
+        observed_.heads = std::move(view->heads);
+        observed_.ordered_by_etcd = view->ordered_by_etcd;
     }
     if (!fleet_.balancer.empty()) {
         if (auto targets = haproxy_.targets()) {
-            seen_.balancer = *std::move(targets);
+            observed_.balancer = *std::move(targets);
             failures_.erase(BALANCER);
         }
     }
-    if (failures_.contains(WALLET) && runs(fleet_.wallet_process) && answers_at(fleet_.wallet)) {
+    if (failures_.contains(WALLET) && runs(fleet_.wallet_process) && is_listening(fleet_.wallet)) {
         failures_.erase(WALLET);
     }
     for (Node& node : fleet_.nodes) {
-        const reconcile::Member* member = member_of(node, seen_);
-        if (member != nullptr && member->serves) {
+        const reconcile::Member* member = member_of(node, observed_);
+        if (member != nullptr && member->serving) {
             node.failed_starts = 0;
             failures_.erase(node.name);
-            ready_ms_.try_emplace(node.name, seen_.now_ms - node.started_ms);
+            ready_ms_.try_emplace(node.name, observed_.now_ms - node.started_ms);
         }
-        const auto response = roster_.responses().find("http://" + address_of(node));
-        if (response != roster_.responses().end() && response->second && response->second->ready) {
-            seen_.missing_blocks[node.name] = response->second->missing_blocks;
+        const auto response = cluster_.responses().find("http://" + address_of(node));
+        if (response != cluster_.responses().end() && response->second && response->second->ready) {
+            observed_.missing_blocks[node.name] = response->second->missing_blocks;
         }
     }
-    remember_states();
+    record_state_changes();
 }
 
-void Host::remember_states() {
+void Host::record_state_changes() {
     std::map<std::string, std::string_view> now;
     for (const Node& node : fleet_.nodes) {
         now[node.name] = state_of(node);
@@ -161,7 +161,7 @@ void Host::remember_states() {
     for (const auto& [name, state] : now) {
         if (const auto before = states_.find(name);
             before == states_.end() || before->second != state) {
-            history_.push_back({.at_ms = seen_.now_ms, .node = name, .state = state});
+            history_.push_back({.at_ms = observed_.now_ms, .node = name, .state = state});
         }
     }
     std::erase_if(now, [](const auto& one) { return one.second == "gone"; });
@@ -172,62 +172,63 @@ void Host::remember_states() {
 }
 
 std::string_view Host::state_of(const Node& node) const {
-    const reconcile::Member* member = member_of(node, seen_);
-    return !runs(node.process)                   ? "ended"
-           : node.leaves                         ? "leaving"
-           : member != nullptr && member->serves ? "in sync"
-                                                 : "starting";
+    const reconcile::Member* member = member_of(node, observed_);
+    return !runs(node.process)                    ? "ended"
+           : node.leaving                         ? "leaving"
+           : member != nullptr && member->serving ? "in sync"
+                                                  : "starting";
 }
 
 uint64_t Host::act() {
     if (!fleet_.balancer.empty() && !runs(fleet_.haproxy)) {
-        if (children_.contains(BALANCER) || seen_.now_ms < balancer_next_ms_) {
+        if (children_.contains(BALANCER) || observed_.now_ms < balancer_next_ms_) {
             return SOON_MS;
         }
-        balancer_next_ms_ = seen_.now_ms + BALANCER_PAUSE_MS;
+        balancer_next_ms_ = observed_.now_ms + BALANCER_PAUSE_MS;
         if (const auto started = start_balancer(); !started) {
             record_start_error(BALANCER, started.error());
-            waits_ = started.error();
+            wait_reason_ = started.error();
             return IDLE_MS;
         }
         return SOON_MS;
     }
-    if (!fleet_.wallet.empty() && seen_.leader != 0 && !runs(fleet_.wallet_process) &&
-        seen_.now_ms >= wallet_next_ms_) {
-        wallet_next_ms_ = seen_.now_ms + WALLET_PAUSE_MS;
+    if (!fleet_.wallet.empty() && observed_.leader != 0 && !runs(fleet_.wallet_process) &&
+        observed_.now_ms >= wallet_next_ms_) {
+        wallet_next_ms_ = observed_.now_ms + WALLET_PAUSE_MS;
         if (const auto started = start_wallet(); !started) {
             record_start_error(WALLET, started.error());
-            tell("the wallet does not start: " + started.error());  // Nodes do not wait for it.
+            log_event("the wallet does not start: " +
+                      started.error());  // Nodes do not wait for it.
         }
     }
-    const Deed deed = next_deed(fleet_, seen_);
-    if (const auto* step = std::get_if<reconcile::Step>(&deed)) {
+    const HostAction action = next_action(fleet_, observed_);
+    if (const auto* step = std::get_if<reconcile::Step>(&action)) {
         const bool done = std::holds_alternative<reconcile::Done>(step->action);
         if (done || std::holds_alternative<reconcile::Wait>(step->action)) {
-            if (std::string now = done ? "" : step->why; now != waits_) {
-                waits_ = std::move(now);
-                tell(waits_.empty() ? "all nodes serve" : "waits: " + waits_);
+            if (std::string now = done ? "" : step->why; now != wait_reason_) {
+                wait_reason_ = std::move(now);
+                log_event(wait_reason_.empty() ? "all nodes serve" : "waits: " + wait_reason_);
             }
             return done ? IDLE_MS : SOON_MS;
         }
     }
-    const bool again = deed == last_deed_;
-    last_deed_ = deed;
-    const auto done = carry_out(deed);
+    const bool again = action == last_action_;
+    last_action_ = action;
+    const auto done = execute(action);
     if (done) {
         return again ? SOON_MS : 0;  // What does not take effect at once is not hurried.
     }
-    if (waits_ != done.error()) {
-        waits_ = done.error();
-        tell(waits_);
+    if (wait_reason_ != done.error()) {
+        wait_reason_ = done.error();
+        log_event(wait_reason_);
     }
     return IDLE_MS;
 }
 
-Result<void, std::string> Host::carry_out(const Deed& deed) {
+Result<void, std::string> Host::execute(const HostAction& action) {
     return std::visit(
         Overloaded{
-            [this](const reconcile::Step& step) { return carry_out(step); },
+            [this](const reconcile::Step& step) { return execute(step); },
             [this](const StartNode& node) {
                 auto started = start(node.name);
                 if (!started) {
@@ -242,53 +243,54 @@ Result<void, std::string> Host::carry_out(const Deed& deed) {
                 stop(node.name);
                 return {};
             },
-            [this](const LeaveLedger& member) -> Result<void, std::string> {
+            [this](const LeaveCluster& member) -> Result<void, std::string> {
                 const std::string url = "http://" + address_of(*fleet_.find(member.name));
-                TRY_VOID(roster_.leave(url, member.raft_id));
-                tell(fmt::format("{} leaves the ledger when another one votes", member.name));
+                TRY_VOID(cluster_.leave(url, member.raft_id));
+                log_event(fmt::format("{} leaves the ledger when another one votes", member.name));
                 return {};
             },
             [this](const PromoteMember& member) -> Result<void, std::string> {
-                TRY_VOID(roster_.promote(member.raft_id));
-                tell(fmt::format("{} becomes a voter", member.name));
+                TRY_VOID(cluster_.promote(member.raft_id));
+                log_event(fmt::format("{} becomes a voter", member.name));
                 return {};
             },
             [this](const RemoveMember& member) -> Result<void, std::string> {
-                TRY_VOID(roster_.remove(member.raft_id));
-                tell(fmt::format("{} was taken out of the ledger", member.name));
+                TRY_VOID(cluster_.remove(member.raft_id));
+                log_event(fmt::format("{} was taken out of the ledger", member.name));
                 return retire(member.name);
             },
-            [this](const ForgetNode& gone) -> Result<void, std::string> {
-                const Node* node = fleet_.find(gone.name);
+            [this](const ForgetNode& removed) -> Result<void, std::string> {
+                const Node* node = fleet_.find(removed.name);
                 if (!node->successor.empty()) {
                     std::error_code error;
                     fs::remove_all(folder_ + "/" + node->name, error);
                 }
-                tell(fmt::format("{} has gone{}", gone.name,
-                                 node->successor.empty() ? "; its folder stays" : ""));
-                stopping_ms_.erase(gone.name);
-                failures_.erase(gone.name);
-                std::erase_if(fleet_.nodes, [&](const Node& one) { return one.name == gone.name; });
-                TRY_VOID(write_names(folder_, fleet_));
+                log_event(fmt::format("{} has gone{}", removed.name,
+                                      node->successor.empty() ? "; its folder stays" : ""));
+                stopping_ms_.erase(removed.name);
+                failures_.erase(removed.name);
+                std::erase_if(fleet_.nodes,
+                              [&](const Node& one) { return one.name == removed.name; });
+                TRY_VOID(write_peer_list(folder_, fleet_));
                 return save();
             },
         },
-        deed);
+        action);
 }
 
-Result<void, std::string> Host::carry_out(const reconcile::Step& step) {
+Result<void, std::string> Host::execute(const reconcile::Step& step) {
     using namespace reconcile;
     auto done = std::visit(
         Overloaded{
             [this](const AddTarget& target) { return haproxy_.add(target.address); },
             [this](const RemoveTarget& target) { return haproxy_.remove(target.address); },
-            [this](const ReportGone& member) { return roster_.report_gone(member.raft_id); },
+            [this](const ReportFailed& member) { return cluster_.report_failed(member.raft_id); },
             // One machine has no registry.
             [](const auto&) -> Result<void, std::string> { return {}; },
         },
         step.action);
     if (done) {
-        tell(step.why);
+        log_event(step.why);
     }
     return done;
 }
@@ -303,8 +305,8 @@ Result<void, std::string> Host::start(const std::string& name) {
     node->started_ms = unix_ms();
     ++node->failed_starts;
     if (fleet_.any_ports && !keep_free_ports(fleet_, *node)) {
-        tell(fmt::format("{} gets other ports, as somebody has taken its own", name));
-        TRY_VOID(write_names(folder_, fleet_));
+        log_event(fmt::format("{} gets other ports, as somebody has taken its own", name));
+        TRY_VOID(write_peer_list(folder_, fleet_));
     }
     assign_listener_ports(fleet_, *node);
     node->guarded = enforces_operator_token(node->binary);
@@ -313,16 +315,16 @@ Result<void, std::string> Host::start(const std::string& name) {
     TRY_VOID(save());  // If this host is killed now, the next one adopts the process.
     TRY(node->process, start_node(folder_, fleet_, *node));
     children_.add(node->process, name, std::move(log));
-    tell(node->failed_starts == 1
-             ? fmt::format("{} starts", name)
-             : fmt::format("{} starts again, attempt {}", name, node->failed_starts));
+    log_event(node->failed_starts == 1
+                  ? fmt::format("{} starts", name)
+                  : fmt::format("{} starts again, attempt {}", name, node->failed_starts));
     return save();
 }
 
 void Host::stop(const std::string& name) {
     if (stopping_ms_.try_emplace(name, unix_ms()).second) {
         send_signal(fleet_.find(name)->process, SIGTERM);
-        tell(fmt::format("{} is told to end", name));
+        log_event(fmt::format("{} is told to end", name));
     }
 }
 
@@ -335,19 +337,19 @@ Result<void, std::string> Host::retire(const std::string& name) {
 }
 
 Result<Process, std::string> Host::start_service(const std::string& name,
-                                                 const std::vector<std::string>& words,
+                                                 const std::vector<std::string>& arguments,
                                                  const std::string& log) {
     TRY_VOID(save());
     LogRange range = log_from_now(log);
-    TRY(const Process process, machine::start(words, log));
+    TRY(const Process process, machine::start(arguments, log));
     children_.add(process, name, std::move(range));
     return process;
 }
 
-void Host::end_overdue() {
+void Host::kill_overdue() {
     for (const auto& [name, since_ms] : stopping_ms_) {
         const Node* node = fleet_.find(name);
-        if (node != nullptr && unix_ms() - since_ms >= END_WITHIN_MS) {
+        if (node != nullptr && unix_ms() - since_ms >= STOP_TIMEOUT_MS) {
             send_signal(node->process, SIGKILL);
         }
     }
@@ -364,7 +366,7 @@ Result<void, std::string> Host::start_balancer() {
     file.close();
     TRY(fleet_.haproxy,
         start_service(BALANCER, {haproxy::program(), "-db", "-f", path}, folder_ + "/haproxy.log"));
-    tell(fmt::format("the balancer starts at {}", fleet_.balancer));
+    log_event(fmt::format("the balancer starts at {}", fleet_.balancer));
     return save();
 }
 
@@ -379,55 +381,56 @@ Result<void, std::string> Host::start_wallet() {
     const std::string program =
         (fs::path(stable_program(fleet_)).parent_path() / "otento-wallet").string();
     const std::string folder = folder_ + "/wallet";
-    std::vector<std::string> words{program, "init", "--demo", "--dir", folder, "--nodes", nodes};
+    std::vector<std::string> arguments{program, "init",    "--demo", "--dir",
+                                       folder,  "--nodes", nodes};
     std::error_code error;
     if (!fs::exists(folder + "/made", error)) {
-        TRY_VOID(machine::run(words));
+        TRY_VOID(machine::run(arguments));
         std::ofstream(folder + "/made").close();
     }
-    words[1] = "serve";
+    arguments[1] = "serve";
     if (!fleet_.balancer.empty()) {
-        words.back() = "http://" + fleet_.balancer;  // Nodes come and go.
+        arguments.back() = "http://" + fleet_.balancer;  // Nodes come and go.
     }
-    words.insert(words.end(), {"--listen", fleet_.wallet});
-    TRY(fleet_.wallet_process, start_service(WALLET, words, folder + "/wallet.log"));
-    tell(fmt::format("the wallet starts at {}", fleet_.wallet));
+    arguments.insert(arguments.end(), {"--listen", fleet_.wallet});
+    TRY(fleet_.wallet_process, start_service(WALLET, arguments, folder + "/wallet.log"));
+    log_event(fmt::format("the wallet starts at {}", fleet_.wallet));
     return save();
 }
 
-Host::Answer Host::obey(const Order& order) {
-    if (order.method == "fleet_status") {
+Host::Response Host::handle_request(const ControlRequest& control_request) {
+    if (control_request.method == "fleet_status") {
         return status();
     }
-    if (order.method == "fleet_events") {
+    if (control_request.method == "fleet_events") {
         return events();
     }
-    if (order.method == "fleet_page") {
+    if (control_request.method == "fleet_page") {
         return page();
     }
-    if (order.method == "fleet_add") {
-        return add(order.argument, {});
+    if (control_request.method == "fleet_add") {
+        return add(control_request.argument, {});
     }
-    if (order.method == "fleet_restart") {
-        return restart(order.argument);
+    if (control_request.method == "fleet_restart") {
+        return restart(control_request.argument);
     }
-    if (order.method == "fleet_drain") {
-        return let_go(order.argument);
+    if (control_request.method == "fleet_drain") {
+        return drain(control_request.argument);
     }
-    if (order.method == "fleet_replace") {
-        return add({}, order.argument);
+    if (control_request.method == "fleet_replace") {
+        return add({}, control_request.argument);
     }
-    if (order.method == "fleet_upgrade") {
-        return upgrade(order.argument, order.option);
+    if (control_request.method == "fleet_upgrade") {
+        return upgrade(control_request.argument, control_request.option);
     }
-    if (order.method == "fleet_down") {
+    if (control_request.method == "fleet_down") {
         stop_all();
         return status();
     }
-    return Err(fmt::format("the method {} does not exist", order.method));
+    return Err(fmt::format("the method {} does not exist", control_request.method));
 }
 
-Host::Answer Host::restart(const std::string& name) {
+Host::Response Host::restart(const std::string& name) {
     if (fleet_.find(name) == nullptr) {
         return Err(fmt::format("there is no node {}", name));
     }
@@ -437,12 +440,12 @@ Host::Answer Host::restart(const std::string& name) {
     return std::string("true");
 }
 
-Host::Answer Host::add(const std::string& wanted, const std::string& replaced) {
+Host::Response Host::add(const std::string& wanted, const std::string& replaced) {
     Node* const former = replaced.empty() ? nullptr : fleet_.find(replaced);
     if (former == nullptr && !replaced.empty()) {
         return Err(fmt::format("there is no node {}", replaced));
     }
-    if (former != nullptr && former->leaves) {
+    if (former != nullptr && former->leaving) {
         return Err(fmt::format("{} is leaving already", replaced));
     }
     if (!wanted.empty() && !is_name(wanted)) {
@@ -456,30 +459,30 @@ Host::Answer Host::add(const std::string& wanted, const std::string& replaced) {
     Node fresh = make_node(fleet_, wanted);
     std::string name = fresh.name;
     if (former != nullptr) {
-        former->leaves = true;
+        former->leaving = true;
         former->successor = name;
     }
     fleet_.nodes.push_back(std::move(fresh));
-    TRY_VOID(write_names(folder_, fleet_));
+    TRY_VOID(write_peer_list(folder_, fleet_));
     TRY_VOID(save());
     return fmt::format("\"{}\"", name);
 }
 
-Host::Answer Host::let_go(const std::string& name) {
+Host::Response Host::drain(const std::string& name) {
     Node* const node = fleet_.find(name);
     if (node == nullptr) {
         return Err(fmt::format("there is no node {}", name));
     }
-    if (!node->leaves && std::ranges::count(fleet_.nodes, false, &Node::leaves) == 1) {
+    if (!node->leaving && std::ranges::count(fleet_.nodes, false, &Node::leaving) == 1) {
         return Err(fmt::format("{} is the last node: 'otento-fleet down' stops it", name));
     }
-    node->leaves = true;
+    node->leaving = true;
     node->successor.clear();  // A drained node keeps its folder.
     TRY_VOID(save());
     return std::string("true");
 }
 
-Host::Answer Host::upgrade(const std::string& binary, const std::string& timeout) {
+Host::Response Host::upgrade(const std::string& binary, const std::string& timeout) {
     if (::access(binary.c_str(), X_OK) != 0) {
         return Err(fmt::format("{} is no program", binary));
     }
@@ -509,9 +512,10 @@ std::string Host::status() const {
     fleet_.page == "none" ? out.null() : out.string("http://" + fleet_.page);
     if (!fleet_.wallet.empty()) {
         out.key("wallet").string("http://" + fleet_.wallet);
-        out.key("walletAnswers").boolean(runs(fleet_.wallet_process) && answers_at(fleet_.wallet));
+        out.key("walletAnswers")
+            .boolean(runs(fleet_.wallet_process) && is_listening(fleet_.wallet));
     }
-    out.key("waits").string(waits_);
+    out.key("waits").string(wait_reason_);
     describe_health(out);
     out.key("nodes").begin_array();
     for (const Node& node : fleet_.nodes) {
@@ -522,27 +526,27 @@ std::string Host::status() const {
 }
 
 void Host::describe(const Node& node, Writer& out) const {
-    const reconcile::Member* member = member_of(node, seen_);
+    const reconcile::Member* member = member_of(node, observed_);
     const bool up = runs(node.process);
     const std::string address = address_of(node);
     out.begin_object();
     out.key("name").string(node.name);
     out.key("state").string(state_of(node));
-    out.key("role").string(member == nullptr                 ? ""
-                           : member->raft_id == seen_.leader ? "leader"
-                           : member->voter                   ? "voter"
-                                                             : "learner");
+    out.key("role").string(member == nullptr                     ? ""
+                           : member->raft_id == observed_.leader ? "leader"
+                           : member->voter                       ? "voter"
+                                                                 : "learner");
     const auto number = [&out](std::string_view key, std::optional<uint64_t> value) {
         out.key(key);
         value ? out.number(*value) : out.null();
     };
-    const auto head = seen_.heads.find(member == nullptr ? 0 : member->raft_id);
-    const bool answers = head != seen_.heads.end();
+    const auto head = observed_.heads.find(member == nullptr ? 0 : member->raft_id);
+    const bool has_head = head != observed_.heads.end();
     const auto newest =
-        std::ranges::max_element(seen_.heads, {}, [](const auto& one) { return one.second; });
+        std::ranges::max_element(observed_.heads, {}, [](const auto& one) { return one.second; });
     number("raftId", member == nullptr ? std::nullopt : std::optional(member->raft_id));
-    number("block", answers ? std::optional(head->second) : std::nullopt);
-    number("lag", answers ? std::optional(newest->second - head->second) : std::nullopt);
+    number("block", has_head ? std::optional(head->second) : std::nullopt);
+    number("lag", has_head ? std::optional(newest->second - head->second) : std::nullopt);
     out.key("rpc").string("http://" + address);
     out.key("ws").string(
         fmt::format("ws://127.0.0.1:{}", node.ws_port == 0 ? node.http_port : node.ws_port));
@@ -559,9 +563,9 @@ void Host::describe(const Node& node, Writer& out) const {
     const auto ready = ready_ms_.find(node.name);
     number("readyMs", ready == ready_ms_.end() ? std::nullopt : std::optional(ready->second));
     out.key("binary").string(node.binary);
-    const auto targets = seen_.balancer.value_or(std::vector<reconcile::Target>{});
+    const auto targets = observed_.balancer.value_or(std::vector<reconcile::Target>{});
     const auto target = std::ranges::find(targets, address, &reconcile::Target::address);
-    out.key("target").string(target == targets.end() ? "" : word_for(target->state));
+    out.key("target").string(target == targets.end() ? "" : target_state_name(target->state));
     out.end_object();
 }
 
@@ -598,7 +602,7 @@ std::string Host::page() const {
 
 void Host::stop_all() {
     down_ = true;
-    const uint64_t deadline_ms = unix_ms() + END_WITHIN_MS;
+    const uint64_t deadline_ms = unix_ms() + STOP_TIMEOUT_MS;
     const auto any_runs = [this] {
         return std::ranges::any_of(fleet_.nodes,
                                    [](const Node& node) { return runs(node.process); });
@@ -615,10 +619,10 @@ void Host::stop_all() {
     for (const Node& node : fleet_.nodes) {
         send_signal(node.process, SIGKILL);
     }
-    tell("everything was told to end");
+    log_event("everything was told to end");
 }
 
-void Host::tell(std::string text) {
+void Host::log_event(std::string text) {
     if (!events_.empty() && events_.back().text == text) {
         return;  // Members are seen with a delay of a second: it is asked for again until then.
     }

@@ -3,11 +3,11 @@
 #pragma once
 
 #include <common/jsonrpc/writer.hpp>
+#include <fleet/cluster_client/cluster_client.hpp>
 #include <fleet/haproxy/haproxy.hpp>
 #include <fleet/machine/children.hpp>
 #include <fleet/machine/control.hpp>
 #include <fleet/machine/plan.hpp>
-#include <fleet/roster/roster.hpp>
 
 #include <deque>
 #include <map>
@@ -43,7 +43,7 @@ class Host {
     /// Keys of `failures_` that no node can have as its name.
     static constexpr const char* BALANCER = "the balancer";
     static constexpr const char* WALLET = "the wallet";
-    using Answer = Result<std::string, std::string>;
+    using Response = Result<std::string, std::string>;
 
     // Defined in host_health.cpp.
     /// Continues from what an earlier host left in the folder.
@@ -64,32 +64,31 @@ class Host {
     /// Writes the fields `failures`, `warnings` and `upgrade` of the status.
     void describe_health(jsonrpc::Writer& out) const;
 
-    void look();
-    void remember_states();
+    void observe();
+    void record_state_changes();
     [[nodiscard]] std::string_view state_of(const Node& node) const;
     /// How long nothing more has to be done, if nobody says anything.
     [[nodiscard]] uint64_t act();
-    [[nodiscard]] Result<void, std::string> carry_out(const Deed& deed);
-    [[nodiscard]] Result<void, std::string> carry_out(const reconcile::Step& step);
+    [[nodiscard]] Result<void, std::string> execute(const HostAction& action);
+    [[nodiscard]] Result<void, std::string> execute(const reconcile::Step& step);
     [[nodiscard]] Result<void, std::string> start(const std::string& name);
     void stop(const std::string& name);
     /// Stops a leaving node and never starts it again.
     [[nodiscard]] Result<void, std::string> retire(const std::string& name);
     /// Starts the balancer or the wallet. Saves its address first, so that a later host finds it.
-    [[nodiscard]] Result<Process, std::string> start_service(const std::string& name,
-                                                             const std::vector<std::string>& words,
-                                                             const std::string& log);
+    [[nodiscard]] Result<Process, std::string> start_service(
+        const std::string& name, const std::vector<std::string>& arguments, const std::string& log);
     /// Who does not end when told to.
-    void end_overdue();
+    void kill_overdue();
     [[nodiscard]] Result<void, std::string> start_balancer();
     /// Makes its coin first, if there is none.
     [[nodiscard]] Result<void, std::string> start_wallet();
 
-    [[nodiscard]] Answer obey(const Order& order);
-    [[nodiscard]] Answer add(const std::string& name, const std::string& replaced);
-    [[nodiscard]] Answer restart(const std::string& name);
-    [[nodiscard]] Answer let_go(const std::string& name);
-    [[nodiscard]] Answer upgrade(const std::string& binary, const std::string& timeout);
+    [[nodiscard]] Response handle_request(const ControlRequest& control_request);
+    [[nodiscard]] Response add(const std::string& name, const std::string& replaced);
+    [[nodiscard]] Response restart(const std::string& name);
+    [[nodiscard]] Response drain(const std::string& name);
+    [[nodiscard]] Response upgrade(const std::string& binary, const std::string& timeout);
     [[nodiscard]] std::string status() const;
     void describe(const Node& node, jsonrpc::Writer& out) const;
     [[nodiscard]] std::string events() const;
@@ -97,17 +96,17 @@ class Host {
     [[nodiscard]] std::string page() const;
     void stop_all();
 
-    void tell(std::string text);
+    void log_event(std::string text);
     [[nodiscard]] Result<void, std::string> save();
 
     std::string folder_;
     Fleet fleet_;
-    Inbox<Order> orders_;
-    roster::Roster roster_;
+    Inbox<ControlRequest> requests_;
+    cluster_client::ClusterClient cluster_;
     haproxy::Haproxy haproxy_;
-    Seen seen_;
-    Deed last_deed_;
-    std::string waits_;  ///< For what, if nothing can be done.
+    HostObservation observed_;
+    HostAction last_action_;
+    std::string wait_reason_;  ///< For what, if nothing can be done.
     std::map<std::string, uint64_t> stopping_ms_;
     std::map<std::string, uint64_t> ready_ms_;  ///< From its start to its first answer in sync.
     Children children_;

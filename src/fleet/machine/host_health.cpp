@@ -3,7 +3,7 @@
 
 #include <common/base/logger.hpp>
 #include <fleet/machine/client_access.hpp>
-#include <fleet/machine/node_line.hpp>
+#include <fleet/machine/node_launch.hpp>
 #include <fleet/machine/orphans.hpp>
 #include <fleet/machine/upgrade.hpp>
 
@@ -32,7 +32,7 @@ void Host::collect_exits() {
             continue;
         }
         failures_[name] = {.exits = failures_[name].exits + 1, .cause = cause};
-        tell(fmt::format("{} {}", name, cause));
+        log_event(fmt::format("{} {}", name, cause));
         if (Node* node = fleet_.find(name);
             node != nullptr && handle_node_exit(fleet_, *node, cause)) {
             record_switch(*node, cause);
@@ -42,13 +42,13 @@ void Host::collect_exits() {
 
 void Host::supervise_upgrade() {
     for (Node& node : fleet_.nodes) {
-        const reconcile::Member* member = member_of(node, seen_);
-        if (!upgrade_active(fleet_) || (member != nullptr && member->serves) ||
-            (node.leaves && reason_to_stay(fleet_, node, seen_).empty())) {
+        const reconcile::Member* member = member_of(node, observed_);
+        if (!upgrade_active(fleet_) || (member != nullptr && member->serving) ||
+            (node.leaving && reason_to_stay(fleet_, node, observed_).empty())) {
             unready_since_ms_.erase(node.name);
         } else if (const uint64_t since_ms =
-                       unready_since_ms_.try_emplace(node.name, seen_.now_ms).first->second;
-                   seen_.now_ms >= since_ms + uint64_t{fleet_.upgrade.timeout_s} * 1'000) {
+                       unready_since_ms_.try_emplace(node.name, observed_.now_ms).first->second;
+                   observed_.now_ms >= since_ms + uint64_t{fleet_.upgrade.timeout_s} * 1'000) {
             const std::string cause = fmt::format(
                 "was not ready within {} s (--timeout) and {}; {}", fleet_.upgrade.timeout_s,
                 readiness_of(node),
@@ -61,24 +61,24 @@ void Host::supervise_upgrade() {
             stop(node.name);
         }
     }
-    if (finish_upgrade(fleet_, seen_)) {
-        tell(fmt::format("the {} is complete: all nodes run {}",
-                         fleet_.upgrade.state == Upgrade::State::done ? "upgrade" : "rollback",
-                         fleet_.binary));
+    if (finish_upgrade(fleet_, observed_)) {
+        log_event(fmt::format("the {} is complete: all nodes run {}",
+                              fleet_.upgrade.state == Upgrade::State::done ? "upgrade" : "rollback",
+                              fleet_.binary));
         save_or_log();
     }
 }
 
 void Host::record_switch(const Node& node, const std::string& cause) {
     failures_.erase(node.name);
-    tell(fmt::format("the upgrade to {} failed, so {} switches to {}: it {}", node.binary,
-                     node.name, fleet_.binary, cause));
+    log_event(fmt::format("the upgrade to {} failed, so {} switches to {}: it {}", node.binary,
+                          node.name, fleet_.binary, cause));
     save_or_log();
 }
 
 void Host::save_or_log() {
     if (const auto saved = save(); !saved) {
-        tell(saved.error());
+        log_event(saved.error());
     }
 }
 
@@ -102,8 +102,8 @@ void Host::log_warnings() {
 }
 
 std::string Host::readiness_of(const Node& node) const {
-    const auto response = roster_.responses().find("http://" + address_of(node));
-    if (response == roster_.responses().end()) {
+    const auto response = cluster_.responses().find("http://" + address_of(node));
+    if (response == cluster_.responses().end()) {
         return "is starting";
     }
     if (!response->second) {
@@ -116,16 +116,16 @@ std::string Host::readiness_of(const Node& node) const {
 }
 
 std::string Host::reason_of(const Node& node) const {
-    if (node.leaves) {
-        const std::string reason = reason_to_stay(fleet_, node, seen_);
-        return reason.empty() ? "is leaving: " + waits_ : reason;
+    if (node.leaving) {
+        const std::string reason = reason_to_stay(fleet_, node, observed_);
+        return reason.empty() ? "is leaving: " + wait_reason_ : reason;
     }
     if (!runs(node.process)) {
         const auto failure = failures_.find(node.name);
         return failure == failures_.end() ? "is not running" : failure->second.cause;
     }
-    const reconcile::Member* member = member_of(node, seen_);
-    if (member != nullptr && member->serves) {
+    const reconcile::Member* member = member_of(node, observed_);
+    if (member != nullptr && member->serving) {
         return {};
     }
     // A node that waits before it opens its HTTP port, for etcd for example, logs why.
@@ -137,7 +137,7 @@ void Host::describe_health(jsonrpc::Writer& out) const {
     out.key("failures").begin_array();
     for (const auto& [name, failure] : failures_) {
         const auto node = std::ranges::find(fleet_.nodes, name, &Node::name);
-        if (node != fleet_.nodes.end() && node->leaves) {
+        if (node != fleet_.nodes.end() && node->leaving) {
             continue;  // Replacing a broken node must not fail because that node is broken.
         }
         out.begin_object();

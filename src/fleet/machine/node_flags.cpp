@@ -1,7 +1,7 @@
 #include <fleet/machine/node_flags.hpp>
 
 #include <common/base/ascii.hpp>
-#include <fleet/machine/node_line.hpp>
+#include <fleet/machine/node_launch.hpp>
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 #include <fleet/machine/node_flags.hpp>
 
-#include <fleet/machine/node_line.hpp>
+#include <fleet/machine/node_launch.hpp>
 
 #include <gtest/gtest.h>
 

@@ -14,8 +14,8 @@ namespace {
 
 constexpr uint32_t PAGE_GRACE_MS = 200;
 
-void answer(Inbox<Order>& orders, const net::HttpRequest& request,
-            const net::HttpRespond& respond) {
+void serve_status_page(Inbox<ControlRequest>& requests, const net::HttpRequest& request,
+                       const net::HttpRespond& respond) {
     if (auto file = net::serve_page(page_files(), request)) {
         respond(*std::move(file));
         return;
@@ -24,8 +24,8 @@ void answer(Inbox<Order>& orders, const net::HttpRequest& request,
         respond({.status = 404, .content_type = "text/plain; charset=utf-8", .body = "not here\n"});
         return;
     }
-    const bool taken = orders.try_push(
-        {.method = "fleet_page", .answer = [respond](Result<std::string, std::string> result) {
+    const bool taken = requests.try_push(
+        {.method = "fleet_page", .respond = [respond](Result<std::string, std::string> result) {
              respond(result ? net::HttpResponse{.body = *std::move(result)}
                             : net::HttpResponse{.status = 503, .body = result.error()});
          }});
@@ -46,7 +46,7 @@ class Server final : public PageServer {
 }  // namespace
 
 Result<std::unique_ptr<PageServer>, std::string> PageServer::open(const std::string& address,
-                                                                  Inbox<Order>& orders) {
+                                                                  Inbox<ControlRequest>& requests) {
     const size_t colon = address.rfind(':');
     uint16_t port = 0;
     if (colon != std::string::npos) {
@@ -57,8 +57,8 @@ Result<std::unique_ptr<PageServer>, std::string> PageServer::open(const std::str
     }
     auto server = net::HttpServer::start(
         {.host = address.substr(0, colon), .port = port, .threads = 1},
-        [&orders](const net::HttpRequest& request, const net::HttpRespond& respond) {
-            machine::answer(orders, request, respond);
+        [&requests](const net::HttpRequest& request, const net::HttpRespond& respond) {
+            machine::serve_status_page(requests, request, respond);
         });
     if (!server) {
         return Err(fmt::format("the fleet's page cannot be served at {}: {}", address,

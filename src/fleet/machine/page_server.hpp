@@ -10,7 +10,7 @@ class PageServer {
     /// @param address  HOST:PORT.
     /// @param orders   Gets "fleet_page" for each look.
     [[nodiscard]] static Result<std::unique_ptr<PageServer>, std::string> open(
-        const std::string& address, Inbox<Order>& orders);
+        const std::string& address, Inbox<ControlRequest>& requests);
     virtual ~PageServer() = default;
 };
 

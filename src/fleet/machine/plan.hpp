@@ -9,7 +9,7 @@
 
 namespace otento::machine {
 
-struct Seen {
+struct HostObservation {
     std::vector<std::string> running{};                        ///< Names.
     std::optional<std::vector<reconcile::Member>> members{};   ///< Absent: nobody says.
     std::optional<std::vector<reconcile::Target>> balancer{};  ///< Absent: none, or no answer.
@@ -36,10 +36,10 @@ struct SwitchProgram {
     friend bool operator==(const SwitchProgram&, const SwitchProgram&) = default;
 };
 /// Tells the ledger that a living voter is to go: another one votes first.
-struct LeaveLedger {
+struct LeaveCluster {
     std::string name{};
     uint64_t raft_id = 0;
-    friend bool operator==(const LeaveLedger&, const LeaveLedger&) = default;
+    friend bool operator==(const LeaveCluster&, const LeaveCluster&) = default;
 };
 /// Makes a learner a voter, so that a voter can leave a cluster of fewer than three nodes.
 struct PromoteMember {
@@ -58,18 +58,19 @@ struct ForgetNode {
     std::string name{};
     friend bool operator==(const ForgetNode&, const ForgetNode&) = default;
 };
-using Deed = std::variant<reconcile::Step, StartNode, StopNode, SwitchProgram, LeaveLedger,
-                          PromoteMember, RemoveMember, ForgetNode>;
+using HostAction = std::variant<reconcile::Step, StartNode, StopNode, SwitchProgram, LeaveCluster,
+                                PromoteMember, RemoveMember, ForgetNode>;
 
-[[nodiscard]] Deed next_deed(const Fleet& fleet, const Seen& seen);
+[[nodiscard]] HostAction next_action(const Fleet& fleet, const HostObservation& observed);
 
 /// Returns why a leaving node must stay for now, or an empty string if it may go.
-[[nodiscard]] std::string reason_to_stay(const Fleet& fleet, const Node& node, const Seen& seen);
+[[nodiscard]] std::string reason_to_stay(const Fleet& fleet, const Node& node,
+                                         const HostObservation& observed);
 
 /// Where clients reach a node, and where other nodes do.
 [[nodiscard]] std::string address_of(const Node& node);
-[[nodiscard]] reconcile::Place place_of(const Node& node);
+[[nodiscard]] reconcile::PeerAddress p2p_address_of(const Node& node);
 /// Null: it is none, or nobody says.
-[[nodiscard]] const reconcile::Member* member_of(const Node& node, const Seen& seen);
+[[nodiscard]] const reconcile::Member* member_of(const Node& node, const HostObservation& observed);
 
 }  // namespace otento::machine

@@ -25,7 +25,7 @@ namespace {
 constexpr std::chrono::seconds QUERY_TIMEOUT{10};
 
 /// When the process began; empty if it has ended, also if nobody has been told of that yet.
-std::optional<uint64_t> begin_of(int32_t pid) {
+std::optional<uint64_t> start_ticks_of(int32_t pid) {
     std::ifstream file(fmt::format("/proc/{}/stat", pid));
     std::string line;
     std::getline(file, line);
@@ -42,14 +42,14 @@ std::optional<uint64_t> begin_of(int32_t pid) {
     for (int i = 0; i < BETWEEN; ++i) {
         fields >> skipped;
     }
-    uint64_t begun = 0;
-    fields >> begun;
-    return state == "Z" || state == "X" || !fields ? std::nullopt : std::optional(begun);
+    uint64_t start_ticks = 0;
+    fields >> start_ticks;
+    return state == "Z" || state == "X" || !fields ? std::nullopt : std::optional(start_ticks);
 }
 
 /// @param log  Empty: it stays in our session and prints where we print.
-Result<int32_t, std::string> spawn(const std::vector<std::string>& words, const std::string& log,
-                                   int log_flags) {
+Result<int32_t, std::string> spawn(const std::vector<std::string>& arguments,
+                                   const std::string& log, int log_flags) {
     posix_spawn_file_actions_t files;
     posix_spawn_file_actions_init(&files);
     posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
@@ -60,20 +60,21 @@ Result<int32_t, std::string> spawn(const std::vector<std::string>& words, const 
     }
     // Sockets of ours, which would stay open as long as a node runs.
     posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
-    posix_spawnattr_t how;
-    posix_spawnattr_init(&how);
-    posix_spawnattr_setflags(&how, log.empty() ? 0 : POSIX_SPAWN_SETSID);
+    posix_spawnattr_t attributes;
+    posix_spawnattr_init(&attributes);
+    posix_spawnattr_setflags(&attributes, log.empty() ? 0 : POSIX_SPAWN_SETSID);
     std::vector<char*> arguments;
-    for (const std::string& word : words) {
+    for (const std::string& word : arguments) {
         arguments.push_back(const_cast<char*>(word.c_str()));  // It does not write there.
     }
     arguments.push_back(nullptr);
     pid_t pid = 0;
-    const int wrong = posix_spawnp(&pid, arguments[0], &files, &how, arguments.data(), environ);
+    const int error =
+        posix_spawnp(&pid, arguments[0], &files, &attributes, arguments.data(), environ);
     posix_spawn_file_actions_destroy(&files);
-    posix_spawnattr_destroy(&how);
-    if (wrong != 0) {
-        return Err(fmt::format("{} cannot be started: {}", words[0], std::strerror(wrong)));
+    posix_spawnattr_destroy(&attributes);
+    if (error != 0) {
+        return Err(fmt::format("{} cannot be started: {}", arguments[0], std::strerror(error)));
     }
     return pid;
 }
@@ -93,7 +94,7 @@ std::optional<int> wait_for_exit(int32_t pid, std::chrono::steady_clock::time_po
 }
 
 /// Returns the program's output. If it fails, the error is the last line that it printed.
-Result<std::string, std::string> run_until(const std::vector<std::string>& words,
+Result<std::string, std::string> run_until(const std::vector<std::string>& arguments,
                                            std::chrono::steady_clock::time_point deadline) {
     char log[] = "/tmp/otento-fleet-XXXXXX";
     const int file = mkstemp(log);
@@ -101,7 +102,7 @@ Result<std::string, std::string> run_until(const std::vector<std::string>& words
         return Err(fmt::format("/tmp cannot be written to: {}", std::strerror(errno)));
     }
     ::close(file);
-    const auto pid = spawn(words, log, O_TRUNC);
+    const auto pid = spawn(arguments, log, O_TRUNC);
     const std::optional<int> status = pid ? wait_for_exit(*pid, deadline) : std::nullopt;
     const std::string last = last_line(log);
     std::stringstream output;
@@ -111,10 +112,10 @@ Result<std::string, std::string> run_until(const std::vector<std::string>& words
         return Err(pid.error());
     }
     if (!status) {
-        return Err(words[0] + " did not exit in time");
+        return Err(arguments[0] + " did not exit in time");
     }
     if (*status != 0) {
-        return Err(last.empty() ? words[0] + " " + describe_exit(*status) : last);
+        return Err(last.empty() ? arguments[0] + " " + describe_exit(*status) : last);
     }
     return output.str();
 }
@@ -122,20 +123,21 @@ Result<std::string, std::string> run_until(const std::vector<std::string>& words
 }  // namespace
 
 Process process_now(int32_t pid) {
-    return {.pid = pid, .begun = begin_of(pid).value_or(0)};
+    return {.pid = pid, .start_ticks = start_ticks_of(pid).value_or(0)};
 }
 
 Process this_process() {
     return process_now(::getpid());
 }
 
-Result<Process, std::string> start(const std::vector<std::string>& words, const std::string& log) {
-    TRY(const int32_t pid, spawn(words, log, O_APPEND));
+Result<Process, std::string> start(const std::vector<std::string>& arguments,
+                                   const std::string& log) {
+    TRY(const int32_t pid, spawn(arguments, log, O_APPEND));
     return process_now(pid);
 }
 
-Result<Process, std::string> start_here(const std::vector<std::string>& words) {
-    TRY(const int32_t pid, spawn(words, {}, 0));
+Result<Process, std::string> start_attached(const std::vector<std::string>& arguments) {
+    TRY(const int32_t pid, spawn(arguments, {}, 0));
     return process_now(pid);
 }
 
@@ -151,13 +153,13 @@ std::optional<int> exit_code(const Process& process, bool wait) {
     return WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
 }
 
-Result<void, std::string> run(const std::vector<std::string>& words) {
-    TRY_VOID(run_until(words, std::chrono::steady_clock::time_point::max()));
+Result<void, std::string> run(const std::vector<std::string>& arguments) {
+    TRY_VOID(run_until(arguments, std::chrono::steady_clock::time_point::max()));
     return {};
 }
 
-Result<std::string, std::string> output_of(const std::vector<std::string>& words) {
-    return run_until(words, std::chrono::steady_clock::now() + QUERY_TIMEOUT);
+Result<std::string, std::string> output_of(const std::vector<std::string>& arguments) {
+    return run_until(arguments, std::chrono::steady_clock::now() + QUERY_TIMEOUT);
 }
 
 std::string describe_exit(int status) {
@@ -190,7 +192,7 @@ std::string last_line(const std::string& path) {
 }
 
 bool runs(const Process& process) {
-    return process.pid != 0 && begin_of(process.pid) == process.begun;
+    return process.pid != 0 && start_ticks_of(process.pid) == process.start_ticks;
 }
 
 void send_signal(const Process& process, int signal) {

@@ -12,8 +12,9 @@
 namespace otento::machine {
 
 struct Process {
-    int32_t pid = 0;     ///< 0: none.
-    uint64_t begun = 0;  ///< As the kernel counts: another one may have the same number later.
+    int32_t pid = 0;  ///< 0: none.
+    uint64_t start_ticks =
+        0;  ///< As the kernel counts: another one may have the same number later.
     friend bool operator==(const Process&, const Process&) = default;
 };
 
@@ -22,16 +23,17 @@ struct Process {
 [[nodiscard]] Process process_now(int32_t pid);
 
 /// Starts a program in a session of its own. What it prints is appended to the file `log`.
-[[nodiscard]] Result<Process, std::string> start(const std::vector<std::string>& words,
+[[nodiscard]] Result<Process, std::string> start(const std::vector<std::string>& arguments,
                                                  const std::string& log);
 /// Starts a program as a part of this one: in its session, and printing where it prints.
-[[nodiscard]] Result<Process, std::string> start_here(const std::vector<std::string>& words);
+[[nodiscard]] Result<Process, std::string> start_attached(
+    const std::vector<std::string>& arguments);
 /// Of a child: its exit code, or 128 and the signal that ended it; empty while it runs.
 [[nodiscard]] std::optional<int> exit_code(const Process& process, bool wait = false);
 /// Runs a program to its end; the error is the last line that it printed.
-[[nodiscard]] Result<void, std::string> run(const std::vector<std::string>& words);
+[[nodiscard]] Result<void, std::string> run(const std::vector<std::string>& arguments);
 /// Runs a program that should exit at once, and returns its output. Kills it after ten seconds.
-[[nodiscard]] Result<std::string, std::string> output_of(const std::vector<std::string>& words);
+[[nodiscard]] Result<std::string, std::string> output_of(const std::vector<std::string>& arguments);
 /// Returns a status of waitpid() in words, such as "exited with code 70".
 [[nodiscard]] std::string describe_exit(int status);
 /// Refuses a program that cannot even say its version.

@@ -91,11 +91,11 @@ bool handle_node_exit(Fleet& fleet, Node& node, const std::string& cause) {
     return handle_node_failure(fleet, node, cause);
 }
 
-bool finish_upgrade(Fleet& fleet, const Seen& seen) {
+bool finish_upgrade(Fleet& fleet, const HostObservation& observed) {
     const auto finished = [&](const Node& node) {
-        const reconcile::Member* member = member_of(node, seen);
+        const reconcile::Member* member = member_of(node, observed);
         return node.binary == fleet.binary && !node.switching && member != nullptr &&
-               member->serves;
+               member->serving;
     };
     if (!upgrade_active(fleet) || !std::ranges::all_of(fleet.nodes, finished)) {
         return false;

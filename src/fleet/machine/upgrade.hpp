@@ -30,6 +30,6 @@ bool handle_node_exit(Fleet& fleet, Node& node, const std::string& cause);
 
 /// Ends the upgrade or the rollback once all nodes serve with the wanted program.
 /// @return  True if the state changed.
-[[nodiscard]] bool finish_upgrade(Fleet& fleet, const Seen& seen);
+[[nodiscard]] bool finish_upgrade(Fleet& fleet, const HostObservation& observed);
 
 }  // namespace otento::machine

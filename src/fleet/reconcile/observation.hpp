@@ -12,19 +12,19 @@ namespace otento::reconcile {
 
 /// Where a node listens for others. Tasks, members and the registry know it; a later node may have
 /// it, too.
-struct Place {
+struct PeerAddress {
     std::string host{};
     uint16_t port = 0;
-    friend auto operator<=>(const Place&, const Place&) = default;
+    friend auto operator<=>(const PeerAddress&, const PeerAddress&) = default;
 };
 
 /// A node as whoever runs it sees it. One that has ended for good is listed for a while, or not.
 struct Task {
     std::string id{};
-    Place place{};
+    PeerAddress p2p_address{};
     std::string address{};    ///< Where clients are sent, HOST:PORT.
     uint64_t started_ms = 0;  ///< Of two in one place the later one has it.
-    bool leaves = false;      ///< Is about to end, and finishes what it was asked; or starts anew.
+    bool leaving = false;     ///< Is about to end, and finishes what it was asked; or starts anew.
     bool ended = false;       ///< For good, with its disk.
     friend bool operator==(const Task&, const Task&) = default;
 };
@@ -33,17 +33,17 @@ struct Task {
 struct Member {
     uint64_t raft_id = 0;
     std::string key{};  ///< Public, in hex: what others know the node by.
-    Place place{};
+    PeerAddress p2p_address{};
     bool voter = false;
-    bool serves = false;  ///< Is in sync and wants to be asked.
-    bool gone = false;    ///< The ledger knows that it has ended, and looks for a successor.
+    bool serving = false;  ///< Is in sync and wants to be asked.
+    bool failed = false;   ///< The ledger knows that it has ended, and looks for a successor.
     friend bool operator==(const Member&, const Member&) = default;
 };
 
 /// A line of the registry, where others look nodes up.
 struct Entry {
     std::string task{};
-    Place place{};
+    PeerAddress p2p_address{};
     uint64_t raft_id = 0;  ///< 0: is no member yet.
     std::string key{};     ///< The member's.
     bool voter = false;

@@ -11,10 +11,10 @@ constexpr uint32_t SOON_S = 1;
 constexpr uint32_t LATER_S = 5;
 
 /// One look, with what follows from it.
-class Look {
+class Planner {
   public:
-    explicit Look(const Observation& seen) : seen_(seen) {
-        for (const Task& task : *seen.tasks) {
+    explicit Planner(const Observation& observed) : observed_(observed) {
+        for (const Task& task : *observed.tasks) {
             if (!task.ended) {
                 claim(task);
             }
@@ -23,13 +23,13 @@ class Look {
 
     [[nodiscard]] Step next() {
         // What clients would notice comes first: who must not be asked, then who can be.
-        if (auto step = take_targets_out()) {
+        if (auto step = remove_targets()) {
             return *std::move(step);
         }
-        if (auto step = put_targets_in()) {
+        if (auto step = add_targets()) {
             return *std::move(step);
         }
-        if (auto step = bury()) {
+        if (auto step = report_ended_members()) {
             return *std::move(step);
         }
         if (auto step = write_registry()) {
@@ -42,9 +42,9 @@ class Look {
     using Found = std::optional<Step>;
 
     void claim(const Task& task) {
-        const auto same = std::ranges::find(living_, task.place, &Task::place);
-        if (same == living_.end()) {
-            living_.push_back(task);
+        const auto same = std::ranges::find(live_tasks_, task.p2p_address, &Task::p2p_address);
+        if (same == live_tasks_.end()) {
+            live_tasks_.push_back(task);
         } else if (same->started_ms < task.started_ms) {
             *same = task;
         }
@@ -55,7 +55,7 @@ class Look {
     [[nodiscard]] const Member* member_of(const Task& task) const {
         const Member* found = nullptr;
         for (const Member& member : members()) {
-            if (member.place == task.place && !member.gone &&
+            if (member.p2p_address == task.p2p_address && !member.failed &&
                 (found == nullptr || found->raft_id < member.raft_id)) {
                 found = &member;
             }
@@ -64,14 +64,14 @@ class Look {
     }
     [[nodiscard]] const std::vector<Member>& members() const {
         static const std::vector<Member> NONE;
-        return seen_.members ? *seen_.members : NONE;
+        return observed_.members ? *observed_.members : NONE;
     }
-    [[nodiscard]] bool lives(const std::string& task) const {
-        return std::ranges::find(living_, task, &Task::id) != living_.end();
+    [[nodiscard]] bool is_live(const std::string& task) const {
+        return std::ranges::find(live_tasks_, task, &Task::id) != live_tasks_.end();
     }
     /// A living task has that id, or may have: then silence says nothing about its end.
     [[nodiscard]] bool claimed(uint64_t raft_id) const {
-        return std::ranges::any_of(living_, [&](const Task& task) {
+        return std::ranges::any_of(live_tasks_, [&](const Task& task) {
             const Member* member = member_of(task);
             return member != nullptr && member->raft_id == raft_id;
         });
@@ -83,9 +83,9 @@ class Look {
         }
     }
 
-    [[nodiscard]] Found take_targets_out() {
-        for (const Target& target : seen_.balancer.value_or(std::vector<Target>{})) {
-            const std::string why = why_out(target);
+    [[nodiscard]] Found remove_targets() {
+        for (const Target& target : observed_.balancer.value_or(std::vector<Target>{})) {
+            const std::string why = removal_reason(target);
             if (why.empty()) {
                 continue;
             }
@@ -97,15 +97,15 @@ class Look {
         return std::nullopt;
     }
     /// Why clients must not be sent there; empty: they may be.
-    [[nodiscard]] std::string why_out(const Target& target) {
-        const auto task = std::ranges::find(living_, target.address, &Task::address);
-        if (task == living_.end()) {
+    [[nodiscard]] std::string removal_reason(const Target& target) {
+        const auto task = std::ranges::find(live_tasks_, target.address, &Task::address);
+        if (task == live_tasks_.end()) {
             return fmt::format("nobody runs at {} any more", target.address);
         }
-        if (task->leaves) {
+        if (task->leaving) {
             return fmt::format("{} takes no more requests", task->id);
         }
-        if (!seen_.members || serving(*task)) {
+        if (!observed_.members || serving(*task)) {
             return {};
         }
         if (member_of(*task) == nullptr) {
@@ -120,17 +120,18 @@ class Look {
         return fmt::format("{} is not in sync", task->id);
     }
 
-    [[nodiscard]] Found put_targets_in() {
-        for (const Task& task : living_) {
+    [[nodiscard]] Found add_targets() {
+        for (const Task& task : live_tasks_) {
             if (!serving(task)) {
                 wait(LATER_S, fmt::format("{} is not in sync yet", task.id));
                 continue;
             }
-            if (!seen_.balancer) {
+            if (!observed_.balancer) {
                 continue;
             }
-            const auto target = std::ranges::find(*seen_.balancer, task.address, &Target::address);
-            if (target == seen_.balancer->end()) {
+            const auto target =
+                std::ranges::find(*observed_.balancer, task.address, &Target::address);
+            if (target == observed_.balancer->end()) {
                 return Step{AddTarget{task.address}, fmt::format("{} is in sync", task.id)};
             }
             if (target->state != Target::State::serving) {
@@ -141,17 +142,17 @@ class Look {
     }
     [[nodiscard]] bool serving(const Task& task) const {
         const Member* member = member_of(task);
-        return !task.leaves && member != nullptr && member->serves;
+        return !task.leaving && member != nullptr && member->serving;
     }
 
     /// Members whose task has ended, as the registry or the list of tasks remembers them.
-    [[nodiscard]] Found bury() {
-        if (!seen_.members) {
+    [[nodiscard]] Found report_ended_members() {
+        if (!observed_.members) {
             wait(LATER_S, "no node says who is a member");
             return std::nullopt;
         }
         for (const Member& member : members()) {
-            if (member.gone) {
+            if (member.failed) {
                 wait(LATER_S, fmt::format("member {} has ended and counts until another one can "
                                           "vote",
                                           member.raft_id));
@@ -159,7 +160,7 @@ class Look {
             }
             const std::string task = ended_task_of(member);
             if (!task.empty() && !claimed(member.raft_id)) {
-                return Step{ReportGone{member.raft_id},
+                return Step{ReportFailed{member.raft_id},
                             fmt::format("{} has ended, which was member {}", task, member.raft_id)};
             }
         }
@@ -167,13 +168,13 @@ class Look {
     }
     /// Empty: we know of none.
     [[nodiscard]] std::string ended_task_of(const Member& member) const {
-        for (const Entry& entry : seen_.registry.value_or(std::vector<Entry>{})) {
-            if (entry.raft_id == member.raft_id && !lives(entry.task)) {
+        for (const Entry& entry : observed_.registry.value_or(std::vector<Entry>{})) {
+            if (entry.raft_id == member.raft_id && !is_live(entry.task)) {
                 return entry.task;
             }
         }
-        for (const Task& task : *seen_.tasks) {
-            if (task.ended && task.place == member.place) {
+        for (const Task& task : *observed_.tasks) {
+            if (task.ended && task.p2p_address == member.p2p_address) {
                 return task.id;
             }
         }
@@ -181,18 +182,18 @@ class Look {
     }
 
     [[nodiscard]] Found write_registry() {
-        if (!seen_.registry) {
+        if (!observed_.registry) {
             return std::nullopt;
         }
-        for (const Task& task : living_) {
-            const auto known = std::ranges::find(*seen_.registry, task.id, &Entry::task);
-            const bool is_known = known != seen_.registry->end();
-            if (is_known && !seen_.members) {
+        for (const Task& task : live_tasks_) {
+            const auto known = std::ranges::find(*observed_.registry, task.id, &Entry::task);
+            const bool is_known = known != observed_.registry->end();
+            if (is_known && !observed_.members) {
                 continue;
             }
             const Member* member = member_of(task);
             const Entry wanted{.task = task.id,
-                               .place = task.place,
+                               .p2p_address = task.p2p_address,
                                .raft_id = member == nullptr ? 0 : member->raft_id,
                                .key = member == nullptr ? "" : member->key,
                                .voter = member != nullptr && member->voter};
@@ -202,8 +203,8 @@ class Look {
                                      : fmt::format("{} is not in the registry", task.id)};
             }
         }
-        for (const Entry& entry : *seen_.registry) {
-            if (!lives(entry.task) && !is_of_use(entry)) {
+        for (const Entry& entry : *observed_.registry) {
+            if (!is_live(entry.task) && !must_keep(entry)) {
                 return Step{RemoveEntry{entry.task},
                             fmt::format("{} has ended and is no member", entry.task)};
             }
@@ -213,34 +214,34 @@ class Look {
 
     /// An entry whose task has ended tells which member that was, as long as somebody may want to
     /// know. Others it only keeps from founding a ledger: all who are named have to be there.
-    [[nodiscard]] bool is_of_use(const Entry& entry) const {
+    [[nodiscard]] bool must_keep(const Entry& entry) const {
         if (entry.raft_id == 0) {
             return false;
         }
-        if (seen_.members) {
+        if (observed_.members) {
             return !claimed(entry.raft_id) &&
                    std::ranges::find(members(), entry.raft_id, &Member::raft_id) != members().end();
         }
         const auto ended = [&](const Task& task) { return task.id == entry.task && task.ended; };
-        const auto is_living_member = [&](const Entry& other) {
-            return other.raft_id != 0 && lives(other.task);
+        const auto is_live_member = [&](const Entry& other) {
+            return other.raft_id != 0 && is_live(other.task);
         };
-        return std::ranges::none_of(*seen_.tasks, ended) ||
-               std::ranges::any_of(*seen_.registry, is_living_member);
+        return std::ranges::none_of(*observed_.tasks, ended) ||
+               std::ranges::any_of(*observed_.registry, is_live_member);
     }
 
-    const Observation& seen_;
-    std::vector<Task> living_;
+    const Observation& observed_;
+    std::vector<Task> live_tasks_;
     std::optional<Step> waits_;
 };
 
 }  // namespace
 
-Step next_step(const Observation& seen) {
-    if (!seen.tasks) {
+Step next_step(const Observation& observed) {
+    if (!observed.tasks) {
         return {Wait{LATER_S}, "nobody says which tasks there are"};
     }
-    return Look(seen).next();
+    return Planner(observed).next();
 }
 
 }  // namespace otento::reconcile

@@ -27,9 +27,9 @@ struct RemoveTarget {
     friend bool operator==(const RemoveTarget&, const RemoveTarget&) = default;
 };
 /// Tells the leader that a member has ended. Who takes its place is the ledger's decision.
-struct ReportGone {
+struct ReportFailed {
     uint64_t raft_id = 0;
-    friend bool operator==(const ReportGone&, const ReportGone&) = default;
+    friend bool operator==(const ReportFailed&, const ReportFailed&) = default;
 };
 /// Nothing can be done before something else has happened: look again then.
 struct Wait {
@@ -40,7 +40,8 @@ struct Wait {
 struct Done {
     friend bool operator==(const Done&, const Done&) = default;
 };
-using Action = std::variant<Done, Wait, PutEntry, RemoveEntry, AddTarget, RemoveTarget, ReportGone>;
+using Action =
+    std::variant<Done, Wait, PutEntry, RemoveEntry, AddTarget, RemoveTarget, ReportFailed>;
 
 struct Step {
     Action action{};
@@ -49,6 +50,6 @@ struct Step {
 };
 
 /// What to do now. Every step can be taken twice, and by two at once.
-[[nodiscard]] Step next_step(const Observation& seen);
+[[nodiscard]] Step next_step(const Observation& observed);
 
 }  // namespace otento::reconcile

@@ -7,15 +7,15 @@ namespace {
 
 Task task(uint16_t n) {
     return {.id = "t" + std::to_string(n),
-            .place = {.host = "10.0.0." + std::to_string(n), .port = 30303},
+            .p2p_address = {.host = "10.0.0." + std::to_string(n), .port = 30303},
             .address = "10.0.0." + std::to_string(n) + ":8545",
             .started_ms = n};
 }
 Member member(uint16_t n) {
-    return {.raft_id = n, .place = task(n).place, .voter = true, .serves = true};
+    return {.raft_id = n, .p2p_address = task(n).p2p_address, .voter = true, .serving = true};
 }
 Entry entry(uint16_t n) {
-    return {.task = task(n).id, .place = task(n).place, .raft_id = n, .voter = true};
+    return {.task = task(n).id, .p2p_address = task(n).p2p_address, .raft_id = n, .voter = true};
 }
 Target target(uint16_t n) {
     return {.address = task(n).address, .state = Target::State::serving};
@@ -36,7 +36,7 @@ Observation agreement() {
     return out;
 }
 
-TEST(Reconcile, does_nothing_where_all_agree) {
+TEST(Reconcile, does_nothing_if_everything_is_consistent) {
     EXPECT_EQ(next_step(agreement()).action, Action(Done{}));
     Observation bare = agreement();
     bare.registry.reset();  // On one machine there is none.
@@ -44,111 +44,115 @@ TEST(Reconcile, does_nothing_where_all_agree) {
 }
 
 TEST(Reconcile, sends_clients_to_a_node_once_it_is_in_sync) {
-    Observation seen = agreement();
-    seen.balancer->pop_back();
-    seen.members->back().serves = false;
-    const Step waits = next_step(seen);
+    Observation observed = agreement();
+    observed.balancer->pop_back();
+    observed.members->back().serving = false;
+    const Step waits = next_step(observed);
     EXPECT_TRUE(std::holds_alternative<Wait>(waits.action));
     EXPECT_EQ(waits.why, "t3 is not in sync yet");
-    seen.members->back().serves = true;
-    EXPECT_EQ(next_step(seen).action, Action(AddTarget{task(3).address}));
-    seen.balancer->push_back({.address = task(3).address});
-    EXPECT_EQ(next_step(seen).why, "the balancer is to find t3 healthy");
+    observed.members->back().serving = true;
+    EXPECT_EQ(next_step(observed).action, Action(AddTarget{task(3).address}));
+    observed.balancer->push_back({.address = task(3).address});
+    EXPECT_EQ(next_step(observed).why, "the balancer is to find t3 healthy");
 }
 
-TEST(Reconcile, takes_out_who_is_behind_or_unknown) {
-    Observation seen = agreement();
-    seen.members->front().serves = false;
-    seen.balancer->front().state = Target::State::starting;
-    EXPECT_EQ(next_step(seen).action, Action(RemoveTarget{task(1).address}));
-    seen.balancer->front().state = Target::State::leaving;
-    EXPECT_TRUE(std::holds_alternative<Wait>(next_step(seen).action));
+TEST(Reconcile, removes_lagging_and_unknown_targets) {
+    Observation observed = agreement();
+    observed.members->front().serving = false;
+    observed.balancer->front().state = Target::State::starting;
+    EXPECT_EQ(next_step(observed).action, Action(RemoveTarget{task(1).address}));
+    observed.balancer->front().state = Target::State::leaving;
+    EXPECT_TRUE(std::holds_alternative<Wait>(next_step(observed).action));
 
-    seen = agreement();
-    seen.members->pop_back();
-    EXPECT_EQ(next_step(seen).why, "t3 is no member");
-    seen = agreement();
-    seen.balancer->push_back({.address = "10.9.9.9:1"});
-    EXPECT_EQ(next_step(seen).action, Action(RemoveTarget{"10.9.9.9:1"}));
-    seen = agreement();
-    seen.registry->push_back({.task = "t99", .place = {}, .raft_id = 99});
-    EXPECT_EQ(next_step(seen).action, Action(RemoveEntry{"t99"}));
+    observed = agreement();
+    observed.members->pop_back();
+    EXPECT_EQ(next_step(observed).why, "t3 is no member");
+    observed = agreement();
+    observed.balancer->push_back({.address = "10.9.9.9:1"});
+    EXPECT_EQ(next_step(observed).action, Action(RemoveTarget{"10.9.9.9:1"}));
+    observed = agreement();
+    observed.registry->push_back({.task = "t99", .p2p_address = {}, .raft_id = 99});
+    EXPECT_EQ(next_step(observed).action, Action(RemoveEntry{"t99"}));
 }
 
-TEST(Reconcile, takes_nobody_out_for_the_moment_in_which_leadership_moves) {
-    Observation seen = agreement();
-    for (Member& member : *seen.members) {
-        member.serves = false;
+TEST(Reconcile, removes_no_target_during_a_leader_change) {
+    Observation observed = agreement();
+    for (Member& member : *observed.members) {
+        member.serving = false;
     }
-    EXPECT_TRUE(std::holds_alternative<Wait>(next_step(seen).action));
+    EXPECT_TRUE(std::holds_alternative<Wait>(next_step(observed).action));
 }
 
-TEST(Reconcile, sends_no_more_clients_to_who_is_about_to_end) {
-    Observation seen = agreement();
-    seen.tasks->front().leaves = true;
-    EXPECT_EQ(next_step(seen).action, Action(RemoveTarget{task(1).address}));
-    seen.balancer->erase(seen.balancer->begin());
-    EXPECT_TRUE(std::holds_alternative<Wait>(next_step(seen).action))
+TEST(Reconcile, removes_the_target_of_a_stopping_task) {
+    Observation observed = agreement();
+    observed.tasks->front().leaving = true;
+    EXPECT_EQ(next_step(observed).action, Action(RemoveTarget{task(1).address}));
+    observed.balancer->erase(observed.balancer->begin());
+    EXPECT_TRUE(std::holds_alternative<Wait>(next_step(observed).action))
         << "and is not sent any again";
 }
 
-TEST(Reconcile, buries_an_ended_node_in_order) {
-    Observation seen = agreement();
-    seen.tasks->pop_back();  // No longer listed: the registry remembers whom it ran.
-    EXPECT_EQ(next_step(seen).action, Action(RemoveTarget{task(3).address}));
-    seen.balancer->pop_back();
-    EXPECT_EQ(next_step(seen).action, Action(ReportGone{3}));
-    seen.members->back().gone = true;
-    const Step waits = next_step(seen);
+TEST(Reconcile, cleans_up_an_ended_node_step_by_step) {
+    Observation observed = agreement();
+    observed.tasks->pop_back();  // No longer listed: the registry remembers whom it ran.
+    EXPECT_EQ(next_step(observed).action, Action(RemoveTarget{task(3).address}));
+    observed.balancer->pop_back();
+    EXPECT_EQ(next_step(observed).action, Action(ReportFailed{3}));
+    observed.members->back().failed = true;
+    const Step waits = next_step(observed);
     EXPECT_EQ(waits.why, "member 3 has ended and counts until another one can vote");
-    seen.members->pop_back();
-    EXPECT_EQ(next_step(seen).action, Action(RemoveEntry{"t3"}));
-    seen.registry->pop_back();
-    EXPECT_EQ(next_step(seen).action, Action(Done{}));
+    observed.members->pop_back();
+    EXPECT_EQ(next_step(observed).action, Action(RemoveEntry{"t3"}));
+    observed.registry->pop_back();
+    EXPECT_EQ(next_step(observed).action, Action(Done{}));
 }
 
 TEST(Reconcile, leaves_a_newer_task_at_the_same_address_alone) {
-    Observation seen = agreement();
-    seen.tasks->back().ended = true;
+    Observation observed = agreement();
+    observed.tasks->back().ended = true;
     Task newer = task(3);
     newer.id = "t4";
     newer.started_ms = 4;
-    seen.tasks->push_back(newer);
+    observed.tasks->push_back(newer);
     // Whether member 3 runs in it the ledger will say.
-    EXPECT_EQ(next_step(seen).action,
-              Action(PutEntry{{.task = "t4", .place = newer.place, .raft_id = 3, .voter = true}}));
-    seen.members->back() = {.raft_id = 4, .place = newer.place, .voter = false, .serves = true};
-    EXPECT_EQ(next_step(seen).action,
-              Action(PutEntry{{.task = "t4", .place = newer.place, .raft_id = 4, .voter = false}}));
+    EXPECT_EQ(next_step(observed).action,
+              Action(PutEntry{
+                  {.task = "t4", .p2p_address = newer.p2p_address, .raft_id = 3, .voter = true}}));
+    observed.members->back() = {
+        .raft_id = 4, .p2p_address = newer.p2p_address, .voter = false, .serving = true};
+    EXPECT_EQ(next_step(observed).action,
+              Action(PutEntry{
+                  {.task = "t4", .p2p_address = newer.p2p_address, .raft_id = 4, .voter = false}}));
 }
 
-TEST(Reconcile, names_no_ended_node_to_those_who_begin_anew) {
-    Observation seen = agreement();
-    seen.members.reset();
-    seen.balancer->clear();
-    seen.tasks->front().ended = true;
-    EXPECT_TRUE(std::holds_alternative<Wait>(next_step(seen).action)) << "others may know it";
-    for (Task& ended : *seen.tasks) {
+TEST(Reconcile, removes_ended_nodes_from_the_registry_before_a_new_bootstrap) {
+    Observation observed = agreement();
+    observed.members.reset();
+    observed.balancer->clear();
+    observed.tasks->front().ended = true;
+    EXPECT_TRUE(std::holds_alternative<Wait>(next_step(observed).action)) << "others may know it";
+    for (Task& ended : *observed.tasks) {
         ended.ended = true;
     }
-    EXPECT_EQ(next_step(seen).action, Action(RemoveEntry{"t1"}));
-    seen.tasks->clear();
-    EXPECT_TRUE(std::holds_alternative<Wait>(next_step(seen).action)) << "nobody says they ended";
-    seen.registry->back().raft_id = 0;
-    EXPECT_EQ(next_step(seen).action, Action(RemoveEntry{"t3"})) << "it never was a member";
+    EXPECT_EQ(next_step(observed).action, Action(RemoveEntry{"t1"}));
+    observed.tasks->clear();
+    EXPECT_TRUE(std::holds_alternative<Wait>(next_step(observed).action))
+        << "nobody says they ended";
+    observed.registry->back().raft_id = 0;
+    EXPECT_EQ(next_step(observed).action, Action(RemoveEntry{"t3"})) << "it never was a member";
 }
 
-TEST(Reconcile, changes_nothing_that_it_cannot_judge) {
-    Observation seen = agreement();
-    seen.tasks.reset();
-    EXPECT_TRUE(std::holds_alternative<Wait>(next_step(seen).action));
-    seen = agreement();
-    seen.members.reset();
-    const Step waits = next_step(seen);
+TEST(Reconcile, changes_nothing_that_depends_on_missing_data) {
+    Observation observed = agreement();
+    observed.tasks.reset();
+    EXPECT_TRUE(std::holds_alternative<Wait>(next_step(observed).action));
+    observed = agreement();
+    observed.members.reset();
+    const Step waits = next_step(observed);
     EXPECT_TRUE(std::holds_alternative<Wait>(waits.action)) << waits.why;
     // But clients are not sent to where nobody runs.
-    seen.tasks->pop_back();
-    EXPECT_EQ(next_step(seen).action, Action(RemoveTarget{task(3).address}));
+    observed.tasks->pop_back();
+    EXPECT_EQ(next_step(observed).action, Action(RemoveTarget{task(3).address}));
 }
 
 }  // namespace

@@ -10,7 +10,7 @@
 namespace otento::reconcile {
 namespace {
 
-TEST(ReconcileWorld, whatever_happens_ends_in_the_same_state) {
+TEST(ReconcileWorld, every_event_order_converges) {
     constexpr int DEPTH = 8;
     std::unordered_set<std::string> visited;
     std::vector<testing::World> frontier(1);

@@ -21,36 +21,36 @@ class FakeClock final : public Clock {
 
 class FakeHttp final : public Http {
   public:
-    void answer(long status, std::string_view body, Pairs headers = {}) {
-        answers_.push_back(
+    void add_response(long status, std::string_view body, Pairs headers = {}) {
+        responses_.push_back(
             {.status = status, .headers = std::move(headers), .body = to_bytes(bytes_of(body))});
     }
     /// Nobody is there once, or for good.
     void fail(bool temporary = true) {
-        failures_[answers_.size()] = temporary;
-        answers_.emplace_back();
+        failures_[responses_.size()] = temporary;
+        responses_.emplace_back();
     }
 
-    [[nodiscard]] Result<Answer, HttpFailure> send(const Request& request,
-                                                   const ExchangeOptions& exchange) override {
+    [[nodiscard]] Result<Response, HttpFailure> send(const Request& request,
+                                                     const ExchangeOptions& exchange) override {
         sent.push_back(request.method + " " + url_of(request) + exchange.raw_query);
         requests.push_back(request);
         requests.back().body = {};
-        if (next_ == answers_.size()) {
+        if (next_ == responses_.size()) {
             return Err(HttpFailure{.text = "the test has no more answers", .temporary = false});
         }
         const size_t at = next_++;
         if (const auto failure = failures_.find(at); failure != failures_.end()) {
             return Err(HttpFailure{.text = "nobody is there", .temporary = failure->second});
         }
-        return answers_[at];
+        return responses_[at];
     }
 
     std::vector<std::string> sent;  ///< "GET https://…"
     std::vector<Request> requests;  ///< Without their bodies.
 
   private:
-    std::vector<Answer> answers_;
+    std::vector<Response> responses_;
     std::map<size_t, bool> failures_;
     size_t next_ = 0;
 };

@@ -19,7 +19,7 @@ class World {
             nodes_.push_back({.task = port, .port = port, .raft_id = port, .synced = true});
             members_.push_back({.raft_id = port, .port = port, .voter = true});
             registry_.push_back({.task = fmt::format("t{}", port),
-                                 .place = {.host = "h", .port = port},
+                                 .p2p_address = {.host = "h", .port = port},
                                  .raft_id = port,
                                  .voter = true});
             balancer_.push_back(
@@ -41,7 +41,7 @@ class World {
                 return;
             case 4:
             case 5:
-                held_[which - 4] = next_step(look()).action;
+                held_[which - 4] = next_step(observe()).action;
                 return;
             default:  // Dies between the two, or acts, as late as it likes, or twice.
                 act(held_[which - 6]);
@@ -51,15 +51,15 @@ class World {
     /// Nothing else goes wrong, and one reconciler works: empty, or what is still not right.
     [[nodiscard]] std::string settle() {
         for (size_t port = 0; port < 3; ++port) {
-            if (!nodes_[port].lives) {
+            if (!nodes_[port].is_live) {
                 end_or_replace(port);
             }
         }
         Step step;
         for (int i = 0; i < 200 && problem_.empty(); ++i) {
-            step = next_step(look());
+            step = next_step(observe());
             if (std::holds_alternative<Done>(step.action)) {
-                return whole() ? "" : "says that all agree, which is wrong: " + key();
+                return converged() ? "" : "says that all agree, which is wrong: " + key();
             }
             std::holds_alternative<Wait>(step.action) ? pass_time() : act(step.action);
         }
@@ -73,11 +73,11 @@ class World {
         std::string out;
         for (const Node& node : nodes_) {
             out += fmt::format("n{}@{}:{}{}{} ", node.task, node.port, node.raft_id,
-                               node.lives ? '+' : '-', node.synced ? 's' : ' ');
+                               node.is_live ? '+' : '-', node.synced ? 's' : ' ');
         }
         for (const Known& member : members_) {
             out += fmt::format("m{}@{}{}{} ", member.raft_id, member.port, member.voter ? 'v' : ' ',
-                               member.gone ? 'g' : ' ');
+                               member.failed ? 'g' : ' ');
         }
         for (const Entry& entry : registry_) {
             out += fmt::format("e{}={}{} ", entry.task, entry.raft_id, entry.voter ? 'v' : ' ');
@@ -94,20 +94,20 @@ class World {
         uint16_t port = 0;
         uint64_t raft_id = 0;  ///< 0: has not joined.
         bool synced = false;
-        bool lives = true;
+        bool is_live = true;
     };
     struct Known {
         uint64_t raft_id = 0;
         uint16_t port = 0;
         bool voter = false;
-        bool gone = false;
+        bool failed = false;
     };
 
     /// A replacement has the address of the one before, but for the third node's.
     void end_or_replace(size_t which) {
         Node& node = nodes_[which];
-        if (node.lives) {
-            node.lives = false;
+        if (node.is_live) {
+            node.is_live = false;
             ended_.push_back(node);
         } else {
             const int apart = which == 2 ? 10 : 0;
@@ -117,7 +117,7 @@ class World {
 
     [[nodiscard]] const Node* node_of(uint64_t raft_id) const {
         const auto found = std::ranges::find_if(
-            nodes_, [&](const Node& node) { return node.lives && node.raft_id == raft_id; });
+            nodes_, [&](const Node& node) { return node.is_live && node.raft_id == raft_id; });
         return found == nodes_.end() ? nullptr : &*found;
     }
 
@@ -130,33 +130,33 @@ class World {
             });
         });
         for (Node& node : nodes_) {
-            if (!node.lives) {
+            if (!node.is_live) {
                 continue;
             }
             node.synced = node.raft_id != 0;
             if (node.raft_id == 0) {
                 for (Known& member : members_) {
-                    member.gone = member.gone || member.port == node.port;
+                    member.failed = member.failed || member.port == node.port;
                 }
                 node.raft_id = ++last_raft_id_;
                 members_.push_back({.raft_id = node.raft_id, .port = node.port});
             }
         }
-        const auto gone = std::ranges::find(members_, true, &Known::gone);
+        const auto failed = std::ranges::find(members_, true, &Known::failed);
         const auto spare = std::ranges::find_if(members_, [&](const Known& member) {
             const Node* node = node_of(member.raft_id);
-            return !member.voter && !member.gone && node != nullptr && node->synced;
+            return !member.voter && !member.failed && node != nullptr && node->synced;
         });
-        if (gone != members_.end() && (!gone->voter || spare != members_.end())) {
-            if (gone->voter) {
+        if (failed != members_.end() && (!failed->voter || spare != members_.end())) {
+            if (failed->voter) {
                 spare->voter = true;
             }
-            members_.erase(gone);
+            members_.erase(failed);
         }
         for (Target& target : balancer_) {
             if (target.state != Target::State::leaving) {
                 const bool healthy = std::ranges::any_of(nodes_, [&](const Node& node) {
-                    return node.lives && node.synced &&
+                    return node.is_live && node.synced &&
                            target.address == fmt::format("h:{}", node.port);
                 });
                 target.state = healthy ? Target::State::serving : Target::State::starting;
@@ -166,20 +166,20 @@ class World {
                       [](const Target& target) { return target.state == Target::State::leaving; });
     }
 
-    [[nodiscard]] Observation look() const {
+    [[nodiscard]] Observation observe() const {
         Observation out{.tasks = std::vector<Task>{},
                         .members = std::vector<Member>{},
                         .registry = registry_,
                         .balancer = balancer_};
         const auto add = [&](const Node& node, bool ended) {
             out.tasks->push_back({.id = fmt::format("t{}", node.task),
-                                  .place = {.host = "h", .port = node.port},
+                                  .p2p_address = {.host = "h", .port = node.port},
                                   .address = fmt::format("h:{}", node.port),
                                   .started_ms = node.task,
                                   .ended = ended});
         };
         for (const Node& node : nodes_) {
-            if (node.lives) {
+            if (node.is_live) {
                 add(node, false);
             }
         }
@@ -189,10 +189,10 @@ class World {
         for (const Known& member : members_) {
             const Node* node = node_of(member.raft_id);
             out.members->push_back({.raft_id = member.raft_id,
-                                    .place = {.host = "h", .port = member.port},
+                                    .p2p_address = {.host = "h", .port = member.port},
                                     .voter = member.voter,
-                                    .serves = node != nullptr && node->synced,
-                                    .gone = member.gone});
+                                    .serving = node != nullptr && node->synced,
+                                    .failed = member.failed});
         }
         return out;
     }
@@ -215,17 +215,17 @@ class World {
             if (found != balancer_.end()) {
                 found->state = Target::State::leaving;
             }
-        } else if (const auto* report = std::get_if<ReportGone>(&action)) {
+        } else if (const auto* report = std::get_if<ReportFailed>(&action)) {
             if (node_of(report->raft_id) != nullptr) {
                 problem_ = fmt::format("member {} lives and was said to be gone", report->raft_id);
             }
             for (Known& member : members_) {
-                member.gone = member.gone || member.raft_id == report->raft_id;
+                member.failed = member.failed || member.raft_id == report->raft_id;
             }
         }
     }
 
-    [[nodiscard]] bool whole() const {
+    [[nodiscard]] bool converged() const {
         const auto fits = [&](const Node& node) {
             const auto entry =
                 std::ranges::find(registry_, fmt::format("t{}", node.task), &Entry::task);
@@ -249,7 +249,7 @@ class World {
             out += add->address;
         } else if (const auto* take = std::get_if<RemoveTarget>(&action)) {
             out += take->address;
-        } else if (const auto* report = std::get_if<ReportGone>(&action)) {
+        } else if (const auto* report = std::get_if<ReportFailed>(&action)) {
             out += std::to_string(report->raft_id);
         }
         return out + ";";

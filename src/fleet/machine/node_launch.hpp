@@ -8,9 +8,9 @@ namespace otento::machine {
 
 /// The genesis file, funded accounts and their keys, in `folder`.
 /// @param organisation  Administers permissions through the first three accounts; empty: none.
-[[nodiscard]] Result<void, std::string> make_ledger(const std::string& folder,
-                                                    const std::string& binary,
-                                                    const std::string& organisation);
+[[nodiscard]] Result<void, std::string> create_genesis(const std::string& folder,
+                                                       const std::string& binary,
+                                                       const std::string& organisation);
 
 /// A node with a name and ports of its own, which are free now.
 /// @param name  Empty: the next number.
@@ -28,7 +28,8 @@ namespace otento::machine {
                                                       const Node& node);
 
 /// The file that tells nodes of each other.
-[[nodiscard]] Result<void, std::string> write_names(const std::string& folder, const Fleet& fleet);
+[[nodiscard]] Result<void, std::string> write_peer_list(const std::string& folder,
+                                                        const Fleet& fleet);
 
 /// A port of the loopback interface that nobody has: `wanted` if that is free and not 0, else any
 /// below those that connections are given.
@@ -43,6 +44,6 @@ namespace otento::machine {
 [[nodiscard]] std::string log_of(const std::string& folder, const Node& node);
 
 /// Whether anybody listens at HOST:PORT, an address of this machine.
-[[nodiscard]] bool answers_at(const std::string& address);
+[[nodiscard]] bool is_listening(const std::string& address);
 
 }  // namespace otento::machine

@@ -6,8 +6,8 @@
 namespace otento::machine {
 
 /// As a fleet, with the processes that still run. Empty: there is none in that folder.
-[[nodiscard]] Result<std::optional<Fleet>, std::string> read_former_cluster(
+[[nodiscard]] Result<std::optional<Fleet>, std::string> read_legacy_cluster(
     const std::string& folder);
-[[nodiscard]] Result<Fleet, std::string> from_former_json(std::string text);
+[[nodiscard]] Result<Fleet, std::string> from_legacy_json(std::string text);
 
 }  // namespace otento::machine

@@ -1,5 +1,5 @@
 // The only file that includes pugixml.
-#include <common/aws/s3_answer.hpp>
+#include <common/aws/s3_response.hpp>
 
 #include <pugixml.hpp>
 
@@ -49,7 +49,7 @@ Result<S3List, std::string> parse_list(BytesView xml) {
     return out;
 }
 
-std::optional<S3Trouble> parse_trouble(BytesView xml) {
+std::optional<S3Error> parse_error(BytesView xml) {
     pugi::xml_document document;
     if (!load(document, xml)) {
         return std::nullopt;
@@ -60,9 +60,9 @@ std::optional<S3Trouble> parse_trouble(BytesView xml) {
     if (!root) {
         return std::nullopt;
     }
-    return S3Trouble{.code = root.child_value("Code"),
-                     .message = root.child_value("Message"),
-                     .region = root.child_value("Region")};
+    return S3Error{.code = root.child_value("Code"),
+                   .message = root.child_value("Message"),
+                   .region = root.child_value("Region")};
 }
 
 }  // namespace otento::aws

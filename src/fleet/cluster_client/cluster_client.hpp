@@ -9,9 +9,9 @@
 #include <string_view>
 #include <vector>
 
-namespace otento::roster {
+namespace otento::cluster_client {
 
-struct View {
+struct ClusterView {
     std::vector<reconcile::Member> members{};
     uint64_t leader = 0;                   ///< Raft ID.
     std::map<uint64_t, uint64_t> heads{};  ///< By raft ID, of those who answered.
@@ -20,21 +20,21 @@ struct View {
 };
 
 /// What one node says, in one batch.
-struct Word {
+struct NodeStatus {
     uint64_t raft_id = 0;  ///< Its own; 0: is no member.
     bool ready = false;    ///< Has what is committed, and wants to be asked.
     uint64_t head = 0;     ///< Number of its newest block.
-    View view{};           ///< Without members if it does not know who leads: they may be old.
+    ClusterView view{};    ///< Without members if it does not know who leads: they may be old.
     std::string reason{};  ///< Why the node is ready or not, as /readyz reports it.
     uint64_t missing_blocks = 0;  ///< Old blocks that the node has not fetched yet.
 };
-[[nodiscard]] Result<Word, std::string> read_word(std::string answer);
+[[nodiscard]] Result<NodeStatus, std::string> parse_node_status(std::string response);
 /// @param endpoint  URL or local socket.
-[[nodiscard]] Result<Word, std::string> ask_node(const std::string& endpoint,
-                                                 const std::string& bearer = {});
+[[nodiscard]] Result<NodeStatus, std::string> query_node(const std::string& endpoint,
+                                                         const std::string& bearer = {});
 
 /// One thread.
-class Roster {
+class ClusterClient {
   public:
     /// Where nodes may listen: URLs.
     void set_nodes(std::vector<std::string> urls) { urls_ = std::move(urls); }
@@ -42,13 +42,13 @@ class Roster {
     void set_bearer(std::string token) { bearer_ = std::move(token); }
 
     /// Asks all of them. A member serves if it says so itself.
-    [[nodiscard]] Result<View, std::string> look();
+    [[nodiscard]] Result<ClusterView, std::string> poll();
     /// Returns each node's response to the last look(), or the error of the request, by URL.
-    [[nodiscard]] const std::map<std::string, Result<Word, std::string>>& responses() const {
+    [[nodiscard]] const std::map<std::string, Result<NodeStatus, std::string>>& responses() const {
         return responses_;
     }
     /// A member's task has ended for good.
-    [[nodiscard]] Result<void, std::string> report_gone(uint64_t raft_id);
+    [[nodiscard]] Result<void, std::string> report_failed(uint64_t raft_id);
     /// A living member is to go once another one votes: only itself may say so.
     [[nodiscard]] Result<void, std::string> leave(const std::string& url, uint64_t raft_id);
     /// Makes a learner a voter.
@@ -62,7 +62,7 @@ class Roster {
 
     std::vector<std::string> urls_;
     std::string bearer_;
-    std::map<std::string, Result<Word, std::string>> responses_;
+    std::map<std::string, Result<NodeStatus, std::string>> responses_;
 };
 
-}  // namespace otento::roster
+}  // namespace otento::cluster_client

@@ -22,7 +22,7 @@ struct S3List {
     friend bool operator==(const S3List&, const S3List&) = default;
 };
 
-struct S3Trouble {
+struct S3Error {
     std::string code;  ///< "NoSuchKey"
     std::string message = {};
     std::string region = {};  ///< Where the bucket is, if that is what is wrong.
@@ -31,6 +31,6 @@ struct S3Trouble {
 /// The answer to ListObjectsV2. The error is a sentence.
 [[nodiscard]] Result<S3List, std::string> parse_list(BytesView xml);
 /// Empty if it is no error. S3 puts some behind status 200, too.
-[[nodiscard]] std::optional<S3Trouble> parse_trouble(BytesView xml);
+[[nodiscard]] std::optional<S3Error> parse_error(BytesView xml);
 
 }  // namespace otento::aws

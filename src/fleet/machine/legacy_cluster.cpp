@@ -1,4 +1,4 @@
-#include <fleet/machine/former_cluster.hpp>
+#include <fleet/machine/legacy_cluster.hpp>
 
 #include <common/jsonrpc/response.hpp>
 
@@ -17,17 +17,17 @@ using jsonrpc::text_of;
 using jsonrpc::Value;
 
 /// The file names a process by its number alone, which another one may have by now.
-Process former_process(int32_t pid, const std::string& datadir) {
+Process legacy_process(int32_t pid, const std::string& datadir) {
     std::ifstream file(fmt::format("/proc/{}/cmdline", pid));
-    std::stringstream words;
-    words << file.rdbuf();
-    const bool is_node = pid > 0 && words.str().find(datadir) != std::string::npos;
+    std::stringstream arguments;
+    arguments << file.rdbuf();
+    const bool is_node = pid > 0 && arguments.str().find(datadir) != std::string::npos;
     return is_node ? process_now(pid) : Process{};
 }
 
 }  // namespace
 
-Result<Fleet, std::string> from_former_json(std::string text) {
+Result<Fleet, std::string> from_legacy_json(std::string text) {
     const auto document = jsonrpc::parse(std::move(text));
     if (!document || !document->root().find("nodes")) {
         return Err(std::string("lists no nodes"));
@@ -43,18 +43,18 @@ Result<Fleet, std::string> from_former_json(std::string text) {
                              .p2p_port = number_of<uint16_t>(node, "p2pPort"),
                              .raft_port = number_of<uint16_t>(node, "raftPort"),
                              .http_port = number_of<uint16_t>(node, "rpcPort"),
-                             .process = former_process(number_of<int32_t>(node, "pid"),
+                             .process = legacy_process(number_of<int32_t>(node, "pid"),
                                                        std::string(text_of(node, "datadir")))});
         if (out.nodes.back().name.empty() || out.nodes.back().p2p_port == 0) {
             return Err(std::string("has a node without name or port"));
         }
     }
-    out.made = out.nodes.size();
-    out.founders = static_cast<uint32_t>(out.nodes.size());
+    out.nodes_created = out.nodes.size();
+    out.initial_members = static_cast<uint32_t>(out.nodes.size());
     return out;
 }
 
-Result<std::optional<Fleet>, std::string> read_former_cluster(const std::string& folder) {
+Result<std::optional<Fleet>, std::string> read_legacy_cluster(const std::string& folder) {
     const std::string path = folder + "/cluster.json";
     std::error_code error;
     if (!std::filesystem::exists(path, error)) {
@@ -63,7 +63,7 @@ Result<std::optional<Fleet>, std::string> read_former_cluster(const std::string&
     std::ifstream file(path);
     std::stringstream text;
     text << file.rdbuf();
-    auto fleet = from_former_json(text.str());
+    auto fleet = from_legacy_json(text.str());
     if (!fleet) {
         return Err(fmt::format("{} {}", path, fleet.error()));
     }

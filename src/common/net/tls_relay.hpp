@@ -11,6 +11,6 @@ namespace otento::net {
 /// Takes over an accepted socket.
 /// @return  What carries its plain bytes, on the same thread; it ends when the client has gone, or
 ///          has not got through. Empty: no file descriptors are left.
-[[nodiscard]] std::optional<TcpSocket> pass(TlsTerminator& door, TcpSocket client);
+[[nodiscard]] std::optional<TcpSocket> relay_tls(TlsTerminator& tls_terminator, TcpSocket client);
 
 }  // namespace otento::net

@@ -1,4 +1,4 @@
-#include <fleet/machine/node_line.hpp>
+#include <fleet/machine/node_launch.hpp>
 
 #include <common/base/random.hpp>
 #include <fleet/machine/client_access.hpp>
@@ -24,7 +24,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string names_file(const std::string& folder) {
+std::string peer_list_file(const std::string& folder) {
     return folder + "/nodes.txt";
 }
 
@@ -44,14 +44,14 @@ std::string read_all(const std::string& path) {
 }
 
 /// All nodes keep the same genesis document; one with another is of another ledger.
-Result<void, std::string> check_ledger(const std::string& folder, const Fleet& fleet,
-                                       const Node& node) {
-    const auto kept = [&](const Node& of) {
+Result<void, std::string> check_same_genesis(const std::string& folder, const Fleet& fleet,
+                                             const Node& node) {
+    const auto genesis_of = [&](const Node& of) {
         return read_all(fmt::format("{}/{}/geth/genesis.json", folder, of.name));
     };
-    const std::string ours = kept(node);
+    const std::string ours = genesis_of(node);
     for (const Node& other : fleet.nodes) {
-        const std::string theirs = other.name == node.name ? std::string() : kept(other);
+        const std::string theirs = other.name == node.name ? std::string() : genesis_of(other);
         if (!ours.empty() && !theirs.empty() && ours != theirs) {
             return Err(
                 fmt::format("{}/{} is the folder of another ledger than {}'s: take it away, "
@@ -106,7 +106,7 @@ std::string log_of(const std::string& folder, const Node& node) {
     return fmt::format("{}/{}/otento.log", folder, node.name);
 }
 
-bool answers_at(const std::string& address) {
+bool is_listening(const std::string& address) {
     const size_t colon = address.rfind(':');
     sockaddr_in to{};
     to.sin_family = AF_INET;
@@ -132,14 +132,14 @@ uint16_t free_port(uint16_t wanted, const std::vector<uint16_t>& taken) {
 
 bool keep_free_ports(const Fleet& fleet, Node& node) {
     std::vector<uint16_t> taken = ports_of(fleet, node.name);  // Also by nodes that do not run now.
-    bool kept = true;
+    bool unchanged = true;
     for (uint16_t* const port : {&node.p2p_port, &node.raft_port, &node.http_port}) {
         wait_until_free(*port);
         const uint16_t wanted = std::exchange(*port, free_port(*port, taken));
-        kept = kept && *port == wanted;
+        unchanged = unchanged && *port == wanted;
         taken.push_back(*port);
     }
-    return kept;
+    return unchanged;
 }
 
 std::string keep_free_port(const std::string& address) {
@@ -152,46 +152,46 @@ std::string keep_free_port(const std::string& address) {
 }
 
 Node make_node(Fleet& fleet, const std::string& name) {
-    uint64_t place = fleet.made++;
-    while (name.empty() && fleet.find(fmt::format("node{}", fleet.made)) != nullptr) {
-        place = fleet.made++;
+    uint64_t index = fleet.nodes_created++;
+    while (name.empty() && fleet.find(fmt::format("node{}", fleet.nodes_created)) != nullptr) {
+        index = fleet.nodes_created++;
     }
-    const auto port = [&](uint64_t usual) {
-        return fleet.any_ports ? uint16_t{0} : static_cast<uint16_t>(usual);
+    const auto port = [&](uint64_t default_port) {
+        return fleet.any_ports ? uint16_t{0} : static_cast<uint16_t>(default_port);
     };
-    Node out{.name = name.empty() ? fmt::format("node{}", fleet.made) : name,
-             .p2p_port = port(30303 + place),
-             .raft_port = port(50401 + place),
-             .http_port = port(8545 + 2 * place)};
+    Node out{.name = name.empty() ? fmt::format("node{}", fleet.nodes_created) : name,
+             .p2p_port = port(30303 + index),
+             .raft_port = port(50401 + index),
+             .http_port = port(8545 + 2 * index)};
     static_cast<void>(keep_free_ports(fleet, out));  // Others than the usual ones are as good.
     return out;
 }
 
-Result<void, std::string> make_ledger(const std::string& folder, const std::string& binary,
-                                      const std::string& organisation) {
+Result<void, std::string> create_genesis(const std::string& folder, const std::string& binary,
+                                         const std::string& organisation) {
     // It makes the folder of a member, too, which nobody needs: nodes find each other.
-    std::vector<std::string> words{binary, "devnet", "--dir",
-                                   folder, "--node", "127.0.0.1:30303:50400"};
+    std::vector<std::string> arguments{binary, "devnet", "--dir",
+                                       folder, "--node", "127.0.0.1:30303:50400"};
     if (!organisation.empty()) {
-        words.insert(words.end(), {"--organisation", organisation});
+        arguments.insert(arguments.end(), {"--organisation", organisation});
     }
-    TRY_VOID(run(words));
+    TRY_VOID(run(arguments));
     std::error_code error;
     fs::remove_all(folder + "/node1", error);
     return {};
 }
 
-Result<void, std::string> write_names(const std::string& folder, const Fleet& fleet) {
+Result<void, std::string> write_peer_list(const std::string& folder, const Fleet& fleet) {
     std::string names;
     for (const Node& node : fleet.nodes) {
         names += fmt::format("127.0.0.1:{}\n", node.p2p_port);
     }
-    return replace_file(names_file(folder), names);
+    return replace_file(peer_list_file(folder), names);
 }
 
 Result<Process, std::string> start_node(const std::string& folder, const Fleet& fleet,
                                         const Node& node) {
-    TRY_VOID(check_ledger(folder, fleet, node));
+    TRY_VOID(check_same_genesis(folder, fleet, node));
     TRY_VOID(write_token(folder, fleet));
     const std::string datadir = fmt::format("{}/{}", folder, node.name);
     std::error_code error;
@@ -199,41 +199,41 @@ Result<Process, std::string> start_node(const std::string& folder, const Fleet& 
         fs::create_directories(datadir, error);
         TRY_VOID(run({node.binary, "--datadir", datadir, "init", folder + "/genesis.json"}));
     }
-    std::vector<std::string> words{node.binary,
-                                   "--datadir",
-                                   datadir,
-                                   "--networkid",
-                                   "1337",
-                                   "--bootstrap-expect",
-                                   std::to_string(fleet.founders),
-                                   "--join",
-                                   "file:" + names_file(folder),
-                                   "--join-token",
-                                   "file:" + token_file(folder),
-                                   "--accept-join-token",
-                                   "file:" + token_file(folder),
-                                   "--listen.addr",
-                                   "127.0.0.1",
-                                   "--port",
-                                   std::to_string(node.p2p_port),
-                                   "--raftport",
-                                   std::to_string(node.raft_port),
-                                   "--raftblocktime",
-                                   std::to_string(fleet.block_time_ms),
-                                   "--http",
-                                   "--http.addr",
-                                   "127.0.0.1",
-                                   "--http.port",
-                                   std::to_string(node.http_port),
-                                   "--http.api",
-                                   "eth,net,web3,raft,otento,txpool,quorumPermission",
-                                   "--http.corsdomain",
-                                   "*"};
+    std::vector<std::string> arguments{node.binary,
+                                       "--datadir",
+                                       datadir,
+                                       "--networkid",
+                                       "1337",
+                                       "--bootstrap-expect",
+                                       std::to_string(fleet.initial_members),
+                                       "--join",
+                                       "file:" + peer_list_file(folder),
+                                       "--join-token",
+                                       "file:" + token_file(folder),
+                                       "--accept-join-token",
+                                       "file:" + token_file(folder),
+                                       "--listen.addr",
+                                       "127.0.0.1",
+                                       "--port",
+                                       std::to_string(node.p2p_port),
+                                       "--raftport",
+                                       std::to_string(node.raft_port),
+                                       "--raftblocktime",
+                                       std::to_string(fleet.block_time_ms),
+                                       "--http",
+                                       "--http.addr",
+                                       "127.0.0.1",
+                                       "--http.port",
+                                       std::to_string(node.http_port),
+                                       "--http.api",
+                                       "eth,net,web3,raft,otento,txpool,quorumPermission",
+                                       "--http.corsdomain",
+                                       "*"};
     TRY(const NodeFlags access, access_flags(folder, fleet, node));
     for (const NodeFlags& flags : {access, fleet.flags, listener_flags(node)}) {
-        words.insert(words.end(), flags.begin(), flags.end());
+        arguments.insert(arguments.end(), flags.begin(), flags.end());
     }
-    return start(words, log_of(folder, node));
+    return start(arguments, log_of(folder, node));
 }
 
 }  // namespace otento::machine

@@ -1,4 +1,4 @@
-#include <fleet/machine/node_line.hpp>
+#include <fleet/machine/node_launch.hpp>
 
 #include <gtest/gtest.h>
 
@@ -26,7 +26,7 @@ int listen_at(uint16_t port) {
     return out;
 }
 
-TEST(NodeLine, a_node_that_was_killed_gets_its_ports_back_once_they_are_let_go) {
+TEST(NodeLaunch, a_killed_node_gets_its_ports_back_once_they_are_released) {
     Fleet fleet;
     Node node{.name = "node1",
               .p2p_port = free_port(0),
@@ -42,7 +42,7 @@ TEST(NodeLine, a_node_that_was_killed_gets_its_ports_back_once_they_are_let_go) 
     EXPECT_EQ(node.p2p_port, before);
 }
 
-TEST(NodeLine, starting_a_node_does_not_overwrite_the_token_that_another_is_reading) {
+TEST(NodeLaunch, starting_a_node_does_not_overwrite_the_token_that_another_is_reading) {
     char name[] = "/tmp/otento-node-line-XXXXXX";
     const std::string folder = mkdtemp(name);
     ASSERT_TRUE(start_node(folder, {.token = "first"}, {.name = "node4", .binary = "true"}));

@@ -1,4 +1,4 @@
-#include <common/aws/courier.hpp>
+#include <common/aws/retrying_client.hpp>
 
 #include <common/aws/signer.hpp>
 
@@ -33,52 +33,54 @@ bool is_temporary(long status, std::string_view code) noexcept {
            std::ranges::binary_search(CODES, code);
 }
 
-Courier::Courier(CourierOptions options, CredentialSource& credentials, Http& http,
-                 const Clock& clock)
+RetryingClient::RetryingClient(RetryOptions options, CredentialSource& credentials, Http& http,
+                               const Clock& clock)
     : options_(std::move(options)),
       credentials_(credentials),
       http_(http),
       clock_(clock),
       random_(clock.monotonic_ns()) {}
 
-Result<Answer, Verdict> Courier::attempt(Request request, size_t answer_bytes_max,
-                                         const Judge& judge) {
+Result<Response, AttemptError> RetryingClient::attempt(Request request, size_t response_bytes_max,
+                                                       const ResponseCheck& check_response) {
     const auto credentials = credentials_.get();
     if (!credentials) {
-        return Err(Verdict{.text = credentials.error()});
+        return Err(AttemptError{.text = credentials.error()});
     }
     sign(request, *credentials, {.region = options_.region, .service = options_.service},
          clock_.unix_ns() / NS_PER_SECOND);
-    auto answer = http_.send(request, {.answer_bytes_max = answer_bytes_max});
-    if (!answer) {
-        const HttpFailure& failure = answer.error();
+    auto response = http_.send(request, {.response_bytes_max = response_bytes_max});
+    if (!response) {
+        const HttpFailure& failure = response.error();
         return Err(
-            Verdict{.text = failure.text, .again = failure.temporary && !failure.interrupted});
+            AttemptError{.text = failure.text, .retry = failure.temporary && !failure.interrupted});
     }
-    if (auto verdict = judge(*answer)) {
-        return Err(*std::move(verdict));
+    if (auto error = check_response(*response)) {
+        return Err(*std::move(error));
     }
-    return *std::move(answer);
+    return *std::move(response);
 }
 
-Result<Answer, Failure> Courier::exchange(const Request& request, size_t answer_bytes_max,
-                                          const Judge& judge) {
+Result<Response, Failure> RetryingClient::exchange(const Request& request,
+                                                   size_t response_bytes_max,
+                                                   const ResponseCheck& check_response) {
     for (uint32_t tries = 1;; ++tries) {
-        auto answer = attempt(request, answer_bytes_max, judge);
-        if (answer) {
-            return *std::move(answer);
+        auto response = attempt(request, response_bytes_max, check_response);
+        if (response) {
+            return *std::move(response);
         }
-        const Verdict& verdict = answer.error();
-        if (verdict.credentials_ended) {
-            credentials_.forget();
+        const AttemptError& error = response.error();
+        if (error.credentials_expired) {
+            credentials_.invalidate();
         }
-        const bool helps = verdict.again || verdict.credentials_ended;
+        const bool retryable = error.retry || error.credentials_expired;
         // Waits longer each time, and for a time of chance, so that many do not come back at once.
-        const uint32_t most = std::min(PAUSE_MS << std::min(tries, 10U), PAUSE_MAX_MS);
-        const bool again = helps && tries < options_.tries && options_.pause &&
-                           options_.pause(static_cast<uint32_t>(random_.between(most / 2, most)));
-        if (!again) {
-            return Err(Failure{.text = verdict.text, .temporary = helps, .code = verdict.code});
+        const uint32_t backoff_max_ms = std::min(PAUSE_MS << std::min(tries, 10U), PAUSE_MAX_MS);
+        const bool retry = retryable && tries < options_.tries && options_.pause &&
+                           options_.pause(static_cast<uint32_t>(
+                               random_.between(backoff_max_ms / 2, backoff_max_ms)));
+        if (!retry) {
+            return Err(Failure{.text = error.text, .temporary = retryable, .code = error.code});
         }
     }
 }

@@ -12,7 +12,7 @@
 
 namespace otento::aws {
 
-struct CourierOptions {
+struct RetryOptions {
     std::string region = "us-east-1";
     std::string service{};  ///< By the name that signatures have for it: "s3", "ecs", …
     uint32_t tries = 6;
@@ -27,30 +27,32 @@ struct Failure {
 };
 
 /// What is wrong with an answer.
-struct Verdict {
+struct AttemptError {
     std::string text{};
-    bool again = false;              ///< Another try may do better.
-    bool credentials_ended = false;  ///< It may, with others.
+    bool retry = false;                ///< Another try may do better.
+    bool credentials_expired = false;  ///< It may, with others.
     std::string code{};
 };
 
 /// One thread.
-class Courier {
+class RetryingClient {
   public:
     /// @param credentials, http, clock  Outlive this.
-    Courier(CourierOptions options, CredentialSource& credentials, Http& http, const Clock& clock);
+    RetryingClient(RetryOptions options, CredentialSource& credentials, Http& http,
+                   const Clock& clock);
 
     /// Empty: the answer is for the caller.
-    using Judge = std::function<std::optional<Verdict>(const Answer&)>;
+    using ResponseCheck = std::function<std::optional<AttemptError>(const Response&)>;
     /// Until there is an answer that further tries would not change.
-    [[nodiscard]] Result<Answer, Failure> exchange(const Request& request, size_t answer_bytes_max,
-                                                   const Judge& judge);
+    [[nodiscard]] Result<Response, Failure> exchange(const Request& request,
+                                                     size_t response_bytes_max,
+                                                     const ResponseCheck& check_response);
 
   private:
-    [[nodiscard]] Result<Answer, Verdict> attempt(Request request, size_t answer_bytes_max,
-                                                  const Judge& judge);
+    [[nodiscard]] Result<Response, AttemptError> attempt(Request request, size_t response_bytes_max,
+                                                         const ResponseCheck& check_response);
 
-    const CourierOptions options_;
+    const RetryOptions options_;
     CredentialSource& credentials_;
     Http& http_;
     const Clock& clock_;

@@ -1,4 +1,4 @@
-#include <common/aws/s3_answer.hpp>
+#include <common/aws/s3_response.hpp>
 
 #include <gtest/gtest.h>
 
@@ -12,7 +12,7 @@ S3List list_of(std::string_view xml) {
 }
 
 // The form of the documentation of ListObjectsV2.
-TEST(S3Answer, lists_objects_and_tells_whether_there_are_more) {
+TEST(S3Response, parses_objects_and_the_continuation_token) {
     const S3List page = list_of(R"(<?xml version="1.0" encoding="UTF-8"?>
 <ListBucketResult xmlns="http://s3.amazonaws.com/doc/2006-03-01/"><Name>b</Name><KeyCount>2</KeyCount>
   <IsTruncated>true</IsTruncated><NextContinuationToken>1ueGcx/+=</NextContinuationToken>
@@ -24,7 +24,7 @@ TEST(S3Answer, lists_objects_and_tells_whether_there_are_more) {
               S3List{});
 }
 
-TEST(S3Answer, refuses_what_is_no_list) {
+TEST(S3Response, rejects_a_malformed_list) {
     for (const char* xml :
          {"", "<", "{}", "<Error><Code>SlowDown</Code></Error>",
           "<ListBucketResult><Contents><Key>a</Key></Contents></ListBucketResult>",
@@ -36,14 +36,14 @@ TEST(S3Answer, refuses_what_is_no_list) {
     }
 }
 
-TEST(S3Answer, tells_an_error_from_everything_else) {
-    const auto trouble = parse_trouble(bytes_of(
+TEST(S3Response, recognizes_only_error_documents) {
+    const auto s3_error = parse_error(bytes_of(
         "<Error><Code>SlowDown</Code><Message>Please reduce your request rate.</Message></Error>"));
-    ASSERT_TRUE(trouble.has_value());
-    EXPECT_EQ(trouble->code, "SlowDown");
-    EXPECT_EQ(trouble->message, "Please reduce your request rate.");
-    EXPECT_FALSE(parse_trouble(bytes_of("")).has_value());
-    EXPECT_FALSE(parse_trouble(bytes_of("<ListBucketResult/>")).has_value());
+    ASSERT_TRUE(s3_error.has_value());
+    EXPECT_EQ(s3_error->code, "SlowDown");
+    EXPECT_EQ(s3_error->message, "Please reduce your request rate.");
+    EXPECT_FALSE(parse_error(bytes_of("")).has_value());
+    EXPECT_FALSE(parse_error(bytes_of("<ListBucketResult/>")).has_value());
 }
 
 }  // namespace

@@ -1,5 +1,0 @@
-otento_module(roster
-  DEPS client reconcile
-  LIBS fmt::fmt
-  SOURCES roster.cpp
-  TESTS roster_test.cpp)
