@@ -3,6 +3,7 @@
 #include <common/base/overloaded.hpp>
 #include <common/jsonrpc/writer.hpp>
 #include <common/jwt/sign.hpp>
+#include <fleet/cloud/error_codes.hpp>
 
 #include <fmt/format.h>
 
@@ -50,6 +51,9 @@ std::string to_json(const Outcome& outcome) {
     out.key("done").boolean(outcome.done);
     out.key("waitSeconds").number(uint64_t{outcome.wait_s});
     out.key("told").string(outcome.message);
+    if (!outcome.code.empty()) {
+        out.key("code").string(outcome.code);
+    }
     return out.end_object().take();
 }
 
@@ -71,7 +75,7 @@ Outcome AwsFleet::step() {
     reconcile::Observation observed{
         .tasks = value_or_record(list_tasks(ecs_, settings_.tasks), last_error)};
     if (!observed.tasks) {
-        return {.wait_s = LATER_S, .message = last_error};
+        return {.wait_s = LATER_S, .message = last_error, .code = FLEET_AWS_READ_FAILED.name};
     }
     observed.registry = value_or_record(registry_.list(), last_error);
     observed.balancer = value_or_record(targets_.list(), last_error);
@@ -95,11 +99,14 @@ Outcome AwsFleet::step() {
     if (std::holds_alternative<reconcile::Done>(next.action)) {
         // What did not answer may not agree.
         return last_error.empty() ? Outcome{.done = true, .message = next.why}
-                                  : Outcome{.wait_s = LATER_S, .message = last_error};
+                                  : Outcome{.wait_s = LATER_S,
+                                            .message = last_error,
+                                            .code = FLEET_AWS_READ_FAILED.name};
     }
     const auto done = act(next.action);
     return done ? Outcome{.message = next.why}
-                : Outcome{.wait_s = LATER_S, .message = done.error()};
+                : Outcome{
+                      .wait_s = LATER_S, .message = done.error(), .code = FLEET_STEP_FAILED.name};
 }
 
 Result<void, std::string> AwsFleet::act(const reconcile::Action& action) {

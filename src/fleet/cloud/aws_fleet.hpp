@@ -21,9 +21,10 @@ struct FleetSettings {
 
 /// What became of one look.
 struct Outcome {
-    bool done = false;      ///< All agree.
-    uint32_t wait_s = 0;    ///< When to look again, if not.
-    std::string message{};  ///< What was done, or is waited for.
+    bool done = false;        ///< All agree.
+    uint32_t wait_s = 0;      ///< When to look again, if not.
+    std::string message{};    ///< What was done, or is waited for.
+    std::string_view code{};  ///< Name of an error in error_codes.hpp. Empty if nothing failed.
 };
 [[nodiscard]] std::string to_json(const Outcome& outcome);
 

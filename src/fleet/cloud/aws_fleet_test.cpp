@@ -75,6 +75,22 @@ TEST_F(AwsFleetStep, removes_a_target_without_a_task) {
               R"({"done":false,"waitSeconds":0,"told":"nobody runs at 10.0.0.1:8545 any more"})");
 }
 
+TEST_F(AwsFleetStep, reports_a_failed_read_with_a_code) {
+    http.add_response(503, "");
+    EXPECT_TRUE(to_json(step()).ends_with(R"(,"code":"FLEET_AWS_READ_FAILED"})"));
+}
+
+TEST_F(AwsFleetStep, reports_a_failed_change_with_a_code) {
+    no_tasks();
+    http.add_response(200, R"({"Instances":[{"Id":"t1","Attributes":{"IP":"10.0.0.1"}}]})");
+    http.add_response(200,
+                      "<DescribeTargetHealthResponse><DescribeTargetHealthResult>"
+                      "<TargetHealthDescriptions/></DescribeTargetHealthResult>"
+                      "</DescribeTargetHealthResponse>");
+    http.add_response(403, "");
+    EXPECT_TRUE(to_json(step()).ends_with(R"(,"code":"FLEET_STEP_FAILED"})"));
+}
+
 TEST(Lambda, handles_events_until_the_runtime_api_fails) {
     aws::testing::FakeHttp http;
     http.add_response(200, "{}", {{"lambda-runtime-aws-request-id", "1"}});

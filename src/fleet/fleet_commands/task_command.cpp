@@ -8,6 +8,7 @@
 #include <fleet/cloud/registry.hpp>
 #include <fleet/cluster_client/cluster_client.hpp>
 #include <fleet/machine/process.hpp>
+#include <fleet/reconcile/node_state.hpp>
 
 #include <fmt/core.h>
 
@@ -173,7 +174,7 @@ class NodeTask {
         }
         print_line("told to stop");
         machine::send_signal(node_, SIGTERM);
-        announce("leaving");
+        announce(reconcile::NODE_LEAVING);
         const int code = machine::exit_code(node_, true).value_or(0);
         machine::send_signal(archiver_, SIGTERM);
         return code == 0 ? Done{} : Err(fmt::format("the node has ended with code {}", code));
@@ -181,7 +182,7 @@ class NodeTask {
 
     /// Every node has one; they take turns, and all but one stand by.
     void keep_archiver() {
-        if (settings_.archive.empty() || announced_state_ != "in sync" ||
+        if (settings_.archive.empty() || announced_state_ != reconcile::NODE_IN_SYNC ||
             (archiver_.pid != 0 && !machine::exit_code(archiver_))) {
             return;
         }
@@ -200,9 +201,9 @@ class NodeTask {
         reconcile::Entry now{
             .task = identity_.id(),
             .p2p_address = {.host = identity_.host, .port = settings_.fleet.p2p_port}};
-        std::string state = "starting";
+        std::string_view state = reconcile::NODE_STARTING;
         if (status && status->raft_id != 0) {
-            state = status->ready ? "in sync" : "syncing";
+            state = status->ready ? reconcile::NODE_IN_SYNC : reconcile::NODE_SYNCING;
             now.raft_id = status->raft_id;
             for (const reconcile::Member& member : status->view.members) {
                 if (member.raft_id == status->raft_id) {
@@ -216,9 +217,9 @@ class NodeTask {
             announce(state);
         }
     }
-    void announce(const std::string& state) {
+    void announce(std::string_view state) {
         const auto done = cloud::announce(events_, settings_, identity_, announced_, state);
-        print_line(done ? "event: " + state : done.error().text);
+        print_line(done ? fmt::format("event: {}", state) : done.error().text);
         announced_state_ = done ? state : "";  // Or it is told again.
     }
 

@@ -4,6 +4,8 @@
 
 #include <common/base/printable.hpp>
 #include <common/jsonrpc/response.hpp>
+#include <fleet/machine/control.hpp>
+#include <fleet/reconcile/node_state.hpp>
 
 #include <fmt/format.h>
 
@@ -37,19 +39,19 @@ std::string service_cause(Value status, std::string_view name, std::string_view 
 
 /// Returns a sentence for each part of the fleet that does not serve.
 std::vector<std::string> obstacles_in(Value status) {
-    std::vector<std::string> out{service_cause(status, "the balancer", "")};
+    std::vector<std::string> out{service_cause(status, machine::BALANCER_NAME, "")};
     const bool balanced = !text_of(status, "balancer").empty();
     for (const Value node : elements_of(status, "nodes")) {
         const std::string_view name = text_of(node, "name");
         const std::string_view reason = text_of(node, "reason");
-        if (text_of(node, "state") != "in sync") {
+        if (text_of(node, "state") != reconcile::NODE_IN_SYNC) {
             out.push_back(fmt::format("{} {}", name, reason.empty() ? "is not in sync" : reason));
         } else if (balanced && text_of(node, "target") != "serving") {
             out.push_back(fmt::format("the balancer sends no clients to {}", name));
         }
     }
     if (text_of(status, "walletAnswers") == "false") {
-        out.push_back(service_cause(status, "the wallet", "the wallet does not respond"));
+        out.push_back(service_cause(status, machine::WALLET_NAME, "the wallet does not respond"));
     }
     std::erase(out, std::string());
     return out;

@@ -2,6 +2,7 @@
 
 #include <common/jsonrpc/envelope.hpp>
 #include <common/net/ipc_server.hpp>
+#include <fleet/machine/error_codes.hpp>
 
 #include <fmt/format.h>
 
@@ -11,9 +12,12 @@ namespace {
 constexpr uint32_t GRACE_MS = 1'000;
 constexpr int FAILED = -32000;
 
-std::string error_response(std::string_view id, std::string why) {
+std::string error_response(std::string_view id, const ControlError& error) {
     jsonrpc::Writer out;
-    jsonrpc::write_error(out, id, {.code = FAILED, .message = std::move(why)});
+    jsonrpc::write_error(out, id,
+                         {.code = FAILED,
+                          .message = error.message,
+                          .data = fmt::format(R"({{"code":"{}"}})", error.code.name)});
     return out.take();
 }
 
@@ -39,7 +43,7 @@ void take(Inbox<ControlRequest>& requests, std::string message, net::MessageResp
     if (request.params && request.params->size() > 1) {
         control_request.option = std::string((*++request.params->begin()).text());
     }
-    control_request.respond = [id, respond](Result<std::string, std::string> response) {
+    control_request.respond = [id, respond](ControlResponse response) {
         if (!response) {
             respond(error_response(id, response.error()));
             return;
@@ -51,7 +55,7 @@ void take(Inbox<ControlRequest>& requests, std::string message, net::MessageResp
         respond(out.take());
     };
     if (!requests.try_push(std::move(control_request))) {
-        respond(error_response(id, "the fleet's host is busy, or ends"));
+        respond(error_response(id, {FLEET_HOST_BUSY, "the fleet's host is busy, or ends"}));
     }
 }
 

@@ -2,6 +2,7 @@
 // folder.
 #pragma once
 
+#include <common/base/error_code.hpp>
 #include <common/base/inbox.hpp>
 #include <common/base/result.hpp>
 
@@ -11,12 +12,26 @@
 
 namespace otento::machine {
 
+/// The names of the load balancer and the wallet in the `failures` list of the fleet's status. They
+/// contain a space, so no node can have the same name.
+inline constexpr const char* BALANCER_NAME = "the balancer";
+inline constexpr const char* WALLET_NAME = "the wallet";
+
+/// Describes why a control request failed.
+struct ControlError {
+    ErrorCode code{};       ///< Stable code for programs, from error_codes.hpp.
+    std::string message{};  ///< Explanation for users. Its wording may change.
+};
+
+/// The result of a control request as JSON text, or its error.
+using ControlResponse = Result<std::string, ControlError>;
+
 /// What came in; `answer` may be called from any thread, once.
 struct ControlRequest {
     std::string method{};
-    std::string argument{};                                           ///< The first parameter.
-    std::function<void(Result<std::string, std::string>)> respond{};  ///< JSON, or what is wrong.
-    std::string option{};                                             ///< The second parameter.
+    std::string argument{};                          ///< The first parameter.
+    std::function<void(ControlResponse)> respond{};  ///< JSON, or what is wrong.
+    std::string option{};                            ///< The second parameter.
 };
 
 class Control {

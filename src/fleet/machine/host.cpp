@@ -5,9 +5,11 @@
 #include <common/base/overloaded.hpp>
 #include <common/jsonrpc/writer.hpp>
 #include <fleet/machine/client_access.hpp>
+#include <fleet/machine/error_codes.hpp>
 #include <fleet/machine/node_launch.hpp>
 #include <fleet/machine/page_server.hpp>
 #include <fleet/machine/upgrade.hpp>
+#include <fleet/reconcile/node_state.hpp>
 
 #include <fmt/format.h>
 
@@ -43,6 +45,14 @@ uint64_t unix_ms() {
 
 std::string balancer_socket(const std::string& folder) {
     return folder + "/haproxy.sock";
+}
+
+/// Returns `result` with `code` added to its error, if it has one.
+Result<void, ControlError> with_code(const ErrorCode& code, Result<void, std::string> result) {
+    if (!result) {
+        return Err(ControlError{code, std::move(result).error()});
+    }
+    return {};
 }
 
 bool is_name(std::string_view name) {
@@ -129,11 +139,12 @@ void Host::observe() {
     if (!fleet_.balancer.empty()) {
         if (auto targets = haproxy_.targets()) {
             observed_.balancer = *std::move(targets);
-            failures_.erase(BALANCER);
+            failures_.erase(BALANCER_NAME);
         }
     }
-    if (failures_.contains(WALLET) && runs(fleet_.wallet_process) && is_listening(fleet_.wallet)) {
-        failures_.erase(WALLET);
+    if (failures_.contains(WALLET_NAME) && runs(fleet_.wallet_process) &&
+        is_listening(fleet_.wallet)) {
+        failures_.erase(WALLET_NAME);
     }
     for (Node& node : fleet_.nodes) {
         const reconcile::Member* member = member_of(node, observed_);
@@ -156,7 +167,7 @@ void Host::record_state_changes() {
         now[node.name] = state_of(node);
     }
     for (const auto& [name, state] : states_) {
-        now.try_emplace(name, "gone");
+        now.try_emplace(name, reconcile::NODE_REMOVED);
     }
     for (const auto& [name, state] : now) {
         if (const auto before = states_.find(name);
@@ -164,7 +175,7 @@ void Host::record_state_changes() {
             history_.push_back({.at_ms = observed_.now_ms, .node = name, .state = state});
         }
     }
-    std::erase_if(now, [](const auto& one) { return one.second == "gone"; });
+    std::erase_if(now, [](const auto& one) { return one.second == reconcile::NODE_REMOVED; });
     states_ = std::move(now);
     while (history_.size() > HISTORY_MAX) {
         history_.pop_front();
@@ -173,20 +184,20 @@ void Host::record_state_changes() {
 
 std::string_view Host::state_of(const Node& node) const {
     const reconcile::Member* member = member_of(node, observed_);
-    return !runs(node.process)                    ? "ended"
-           : node.leaving                         ? "leaving"
-           : member != nullptr && member->serving ? "in sync"
-                                                  : "starting";
+    return !runs(node.process)                    ? reconcile::NODE_ENDED
+           : node.leaving                         ? reconcile::NODE_LEAVING
+           : member != nullptr && member->serving ? reconcile::NODE_IN_SYNC
+                                                  : reconcile::NODE_STARTING;
 }
 
 uint64_t Host::act() {
     if (!fleet_.balancer.empty() && !runs(fleet_.haproxy)) {
-        if (children_.contains(BALANCER) || observed_.now_ms < balancer_next_ms_) {
+        if (children_.contains(BALANCER_NAME) || observed_.now_ms < balancer_next_ms_) {
             return SOON_MS;
         }
         balancer_next_ms_ = observed_.now_ms + BALANCER_PAUSE_MS;
         if (const auto started = start_balancer(); !started) {
-            record_start_error(BALANCER, started.error());
+            record_start_error(BALANCER_NAME, started.error());
             wait_reason_ = started.error();
             return IDLE_MS;
         }
@@ -196,7 +207,7 @@ uint64_t Host::act() {
         observed_.now_ms >= wallet_next_ms_) {
         wallet_next_ms_ = observed_.now_ms + WALLET_PAUSE_MS;
         if (const auto started = start_wallet(); !started) {
-            record_start_error(WALLET, started.error());
+            record_start_error(WALLET_NAME, started.error());
             log_event("the wallet does not start: " +
                       started.error());  // Nodes do not wait for it.
         }
@@ -364,8 +375,8 @@ Result<void, std::string> Host::start_balancer() {
     file << haproxy::configuration(fleet_.balancer, balancer_socket(folder_), {},
                                    balancer_requires_token(fleet_));
     file.close();
-    TRY(fleet_.haproxy,
-        start_service(BALANCER, {haproxy::program(), "-db", "-f", path}, folder_ + "/haproxy.log"));
+    TRY(fleet_.haproxy, start_service(BALANCER_NAME, {haproxy::program(), "-db", "-f", path},
+                                      folder_ + "/haproxy.log"));
     log_event(fmt::format("the balancer starts at {}", fleet_.balancer));
     return save();
 }
@@ -393,7 +404,7 @@ Result<void, std::string> Host::start_wallet() {
         arguments.back() = "http://" + fleet_.balancer;  // Nodes come and go.
     }
     arguments.insert(arguments.end(), {"--listen", fleet_.wallet});
-    TRY(fleet_.wallet_process, start_service(WALLET, arguments, folder + "/wallet.log"));
+    TRY(fleet_.wallet_process, start_service(WALLET_NAME, arguments, folder + "/wallet.log"));
     log_event(fmt::format("the wallet starts at {}", fleet_.wallet));
     return save();
 }
@@ -427,12 +438,13 @@ Host::Response Host::handle_request(const ControlRequest& control_request) {
         stop_all();
         return status();
     }
-    return Err(fmt::format("the method {} does not exist", control_request.method));
+    return Err(ControlError{FLEET_UNKNOWN_METHOD,
+                            fmt::format("the method {} does not exist", control_request.method)});
 }
 
 Host::Response Host::restart(const std::string& name) {
     if (fleet_.find(name) == nullptr) {
-        return Err(fmt::format("there is no node {}", name));
+        return Err(ControlError{FLEET_NODE_NOT_FOUND, fmt::format("there is no node {}", name)});
     }
     fleet_.find(name)->failed_starts = 0;  // It starts without a backoff.
     failures_.erase(name);
@@ -443,19 +455,25 @@ Host::Response Host::restart(const std::string& name) {
 Host::Response Host::add(const std::string& wanted, const std::string& replaced) {
     Node* const former = replaced.empty() ? nullptr : fleet_.find(replaced);
     if (former == nullptr && !replaced.empty()) {
-        return Err(fmt::format("there is no node {}", replaced));
+        return Err(
+            ControlError{FLEET_NODE_NOT_FOUND, fmt::format("there is no node {}", replaced)});
     }
     if (former != nullptr && former->leaving) {
-        return Err(fmt::format("{} is leaving already", replaced));
+        return Err(
+            ControlError{FLEET_NODE_LEAVING, fmt::format("{} is leaving already", replaced)});
     }
     if (!wanted.empty() && !is_name(wanted)) {
-        return Err(fmt::format("{} is no name for a node: want letters, digits, - and _", wanted));
+        return Err(ControlError{
+            FLEET_INVALID_NODE_NAME,
+            fmt::format("{} is no name for a node: want letters, digits, - and _", wanted)});
     }
     std::error_code error;
     if (fleet_.find(wanted) != nullptr || fs::exists(folder_ + "/" + wanted + "/geth", error)) {
-        return Err(fmt::format("there is, or was, a node {}", wanted));
+        return Err(ControlError{FLEET_NODE_NAME_IN_USE,
+                                fmt::format("there is, or was, a node {}", wanted)});
     }
-    TRY_VOID(check_node_flags(fleet_.flags, fleet_.nodes.size() + 1));
+    TRY_VOID(with_code(FLEET_NODE_FLAGS_CONFLICT,
+                       check_node_flags(fleet_.flags, fleet_.nodes.size() + 1)));
     Node fresh = make_node(fleet_, wanted);
     std::string name = fresh.name;
     if (former != nullptr) {
@@ -463,30 +481,32 @@ Host::Response Host::add(const std::string& wanted, const std::string& replaced)
         former->successor = name;
     }
     fleet_.nodes.push_back(std::move(fresh));
-    TRY_VOID(write_peer_list(folder_, fleet_));
-    TRY_VOID(save());
+    TRY_VOID(with_code(FLEET_STATE_WRITE_FAILED, write_peer_list(folder_, fleet_)));
+    TRY_VOID(with_code(FLEET_STATE_WRITE_FAILED, save()));
     return fmt::format("\"{}\"", name);
 }
 
 Host::Response Host::drain(const std::string& name) {
     Node* const node = fleet_.find(name);
     if (node == nullptr) {
-        return Err(fmt::format("there is no node {}", name));
+        return Err(ControlError{FLEET_NODE_NOT_FOUND, fmt::format("there is no node {}", name)});
     }
     if (!node->leaving && std::ranges::count(fleet_.nodes, false, &Node::leaving) == 1) {
-        return Err(fmt::format("{} is the last node: 'otento-fleet down' stops it", name));
+        return Err(
+            ControlError{FLEET_LAST_NODE,
+                         fmt::format("{} is the last node: 'otento-fleet down' stops it", name)});
     }
     node->leaving = true;
     node->successor.clear();  // A drained node keeps its folder.
-    TRY_VOID(save());
+    TRY_VOID(with_code(FLEET_STATE_WRITE_FAILED, save()));
     return std::string("true");
 }
 
 Host::Response Host::upgrade(const std::string& binary, const std::string& timeout) {
     if (::access(binary.c_str(), X_OK) != 0) {
-        return Err(fmt::format("{} is no program", binary));
+        return Err(ControlError{FLEET_INVALID_BINARY, fmt::format("{} is no program", binary)});
     }
-    TRY_VOID(check_program(binary));
+    TRY_VOID(with_code(FLEET_INVALID_BINARY, check_program(binary)));
     uint32_t timeout_s = Upgrade::DEFAULT_TIMEOUT_S;
     std::from_chars(timeout.data(), timeout.data() + timeout.size(), timeout_s);
     begin_upgrade(fleet_, binary, timeout_s, false);
@@ -499,7 +519,7 @@ Host::Response Host::upgrade(const std::string& binary, const std::string& timeo
             failures_.erase(failure);
         }
     }
-    TRY_VOID(save());
+    TRY_VOID(with_code(FLEET_STATE_WRITE_FAILED, save()));
     return std::string("true");
 }
 

@@ -40,10 +40,7 @@ class Host {
         uint32_t exits = 0;   ///< In a row.
         std::string cause{};  ///< Continues the process's name.
     };
-    /// Keys of `failures_` that no node can have as its name.
-    static constexpr const char* BALANCER = "the balancer";
-    static constexpr const char* WALLET = "the wallet";
-    using Response = Result<std::string, std::string>;
+    using Response = ControlResponse;
 
     // Defined in host_health.cpp.
     /// Continues from what an earlier host left in the folder.

@@ -25,9 +25,9 @@ void serve_status_page(Inbox<ControlRequest>& requests, const net::HttpRequest& 
         return;
     }
     const bool taken = requests.try_push(
-        {.method = "fleet_page", .respond = [respond](Result<std::string, std::string> result) {
+        {.method = "fleet_page", .respond = [respond](ControlResponse result) {
              respond(result ? net::HttpResponse{.body = *std::move(result)}
-                            : net::HttpResponse{.status = 503, .body = result.error()});
+                            : net::HttpResponse{.status = 503, .body = result.error().message});
          }});
     if (!taken) {
         respond({.status = 503, .body = "the fleet's host is busy, or ends"});
