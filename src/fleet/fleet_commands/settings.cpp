@@ -25,7 +25,7 @@ Result<void, std::string> check_address(std::string_view flag, const std::string
 
 Result<void, std::string> check_settings(const FleetOptions& options, size_t nodes) {
     TRY_VOID(check_address("balancer", options.balancer));
-    TRY_VOID(check_address("page", options.page));
+    TRY_VOID(check_address("status-page", options.page));
     return machine::check_node_flags(options.arguments, nodes);
 }
 
@@ -39,13 +39,13 @@ std::vector<std::string> apply_settings(const FleetOptions& options, machine::Fl
     };
     apply("balancer", fleet.balancer,
           options.balancer == "none" ? std::string() : options.balancer);
-    apply("page", fleet.page, options.page);
+    apply("status-page", fleet.page, options.page);
     apply("drain-seconds", fleet.drain_s, options.drain_s);
     apply("raftblocktime", fleet.block_time_ms, options.block_time_ms);
-    apply("any-ports", fleet.any_ports, options.any_ports);
+    apply("random-ports", fleet.any_ports, options.any_ports);
     apply("operator-token", fleet.operator_token, options.operator_token);
     fleet.fixed_balancer = fleet.fixed_balancer || options.given.contains("balancer");
-    fleet.fixed_page = fleet.fixed_page || options.given.contains("page");
+    fleet.fixed_page = fleet.fixed_page || options.given.contains("status-page");
     if (!options.arguments.empty() && options.arguments != fleet.flags) {
         fleet.flags = options.arguments;
         for (machine::Node& node : fleet.nodes) {

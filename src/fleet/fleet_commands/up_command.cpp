@@ -42,7 +42,7 @@ std::string balancer_of(const FleetOptions& options) {
 }
 
 std::string page_of(const FleetOptions& options) {
-    return options.any_ports && !options.given.contains("page")
+    return options.any_ports && !options.given.contains("status-page")
                ? fmt::format("127.0.0.1:{}", machine::free_port(0))
                : options.page;
 }
