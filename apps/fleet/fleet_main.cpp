@@ -1,4 +1,4 @@
-// otento-fleet: a ledger of several nodes on this machine, kept running, with a balancer in front.
+// The entry point of otento-fleet: parses the command line and runs the selected subcommand.
 #include <apps/fleet/fleet_program.hpp>
 #include <apps/shared/stop_signal.hpp>
 

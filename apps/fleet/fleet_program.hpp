@@ -1,4 +1,4 @@
-// The command line of `otento-fleet`, for the program and for its manual.
+// The subcommands and flags of `otento-fleet`. The parser and the manual both use these tables.
 #pragma once
 
 #include <common/cli/flag.hpp>
@@ -11,7 +11,8 @@ namespace otento::apps {
 using fleet_commands::FleetOptions;
 
 [[nodiscard]] const cli::Program& fleet_program();
-/// @param options  Get what flags say; outlive them.
+/// Returns the flag table of `otento-fleet`. Parsing stores the flags' values in `options`, which
+/// must outlive the table.
 [[nodiscard]] std::vector<cli::Flag> fleet_flags(FleetOptions& options);
 
 }  // namespace otento::apps

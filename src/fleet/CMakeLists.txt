@@ -1,4 +1,4 @@
-# What keeps tasks, members, registry and balancer of a cluster in step. Never links the ledger.
+# The modules of otento-fleet. They reach nodes only through JSON-RPC and never link the node's code.
 add_subdirectory(reconcile)
 add_subdirectory(cluster_client)
 add_subdirectory(haproxy)

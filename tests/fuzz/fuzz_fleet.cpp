@@ -1,5 +1,5 @@
-// Any bytes as what a fleet hears and finds: HAProxy's table, a node's answers, its own files, what
-// ECS and load balancers say.
+// Feeds arbitrary bytes to the fleet's parsers: HAProxy's statistics, a node's responses, the
+// fleet's own files, and responses of ECS and the load balancer.
 #include <fleet/cloud/node_task.hpp>
 #include <fleet/cloud/target_group.hpp>
 #include <fleet/cluster_client/cluster_client.hpp>

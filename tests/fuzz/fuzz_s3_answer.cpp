@@ -1,4 +1,4 @@
-// Any XML as an answer of an object store.
+// Feeds arbitrary bytes to the parsers of S3's XML responses.
 #include <common/aws/s3_response.hpp>
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {

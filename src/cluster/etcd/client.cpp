@@ -13,7 +13,8 @@ constexpr uint32_t CONNECT_TIMEOUT_MS = 1'000;
 constexpr uint32_t STALL_TIMEOUT_S = 2;
 constexpr uint32_t REQUEST_TIMEOUT_MS = 30'000;
 constexpr size_t RESPONSE_BYTES_MAX = size_t{64} << 20;
-constexpr int LOG_INS = 2;  // A token runs out; a second one that does not help is refused.
+// Maximum number of logins per call. An expired token causes one more login.
+constexpr int LOG_INS = 2;
 
 bool says(std::string_view text, std::string_view words) {
     return text.find(words) != std::string_view::npos;
@@ -25,7 +26,8 @@ Failure read_failure(const std::string& server, const std::string& body) {
     const auto document = jsonrpc::parse(body.substr(0, body.find('\n')));
     std::string said;
     if (document && document->root().is_object()) {
-        const auto inner = document->root().find("error");  // A stream has it one level deeper.
+        // A streamed response nests the message inside an "error" object.
+        const auto inner = document->root().find("error");
         said = inner && inner->is_object()
                    ? std::string(jsonrpc::text_of(*inner, "message"))
                    : std::string(jsonrpc::text_of(document->root(), "error"));
@@ -33,7 +35,7 @@ Failure read_failure(const std::string& server, const std::string& body) {
     if (said.empty() && !body.starts_with('<')) {
         said = body.substr(0, std::min<size_t>(body.find('\n'), 200));
     }
-    // etcd's own words (server/etcdserver/api/v3rpc/rpctypes).
+    // These are etcd's own error messages (server/etcdserver/api/v3rpc/rpctypes).
     const Failure::Kind kind = says(said, "database space exceeded")     ? Failure::no_space
                                : says(said, "request is too large")      ? Failure::too_large
                                : says(said, "larger than max")           ? Failure::too_large

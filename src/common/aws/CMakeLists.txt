@@ -1,4 +1,4 @@
-# What speaks to the services of AWS, and to others that speak their protocols.
+# Clients for AWS services and compatible servers.
 otento_module(aws DEPS jsonrpc net
   LIBS OpenSSL::Crypto pugixml::pugixml
   SOURCES retrying_client.cpp credentials.cpp http.cpp request.cpp s3.cpp s3_response.cpp service.cpp signer.cpp

@@ -14,9 +14,11 @@
 namespace otento::aws {
 namespace {
 
-/// Of tasks on ECS; only AWS_CONTAINER_CREDENTIALS_RELATIVE_URI leads there.
+/// The credentials endpoint of ECS tasks. It is used only if AWS_CONTAINER_CREDENTIALS_RELATIVE_URI
+/// is set.
 constexpr std::string_view CONTAINER_HOST = "http://169.254.170.2";
-/// Hosts that a full address without TLS may name: the machine itself, ECS and EKS.
+/// The hosts from which credentials may be fetched without TLS: the local machine, and the
+/// link-local endpoints of ECS and EKS.
 constexpr std::string_view PLAIN_HOSTS[] = {"localhost",     "127.0.0.1",      "[::1]",
                                             "169.254.170.2", "169.254.170.23", "[fd00:ec2::23]"};
 constexpr size_t CREDENTIALS_BYTES_MAX = 64u << 10;
@@ -51,7 +53,7 @@ std::string profile_of(const Environment& environment) {
     return environment("AWS_PROFILE").value_or("default");
 }
 
-/// Who reads along on the way would have the keys.
+/// Returns true if credentials can be fetched from `url` without exposing them on the network.
 bool is_safe_for_credentials(const std::string& url) {
     if (url.starts_with("https://")) {
         return true;
@@ -108,7 +110,7 @@ std::optional<std::string> find_region(const Environment& environment) {
     }
     const auto file = read_file(file_of(environment, "AWS_CONFIG_FILE", "/.aws/config"));
     const std::string profile = profile_of(environment);
-    // Only the default profile goes without the word.
+    // In the config file, every section name except "default" has the prefix "profile ".
     return file ? profile_value(*file, profile == "default" ? profile : "profile " + profile,
                                 "region")
                 : std::nullopt;
@@ -120,7 +122,8 @@ Result<Credentials, std::string> CredentialSource::get() {
         (cached_->expires_s != UINT64_MAX && now_s + RENEW_BEFORE_S >= cached_->expires_s)) {
         auto found = find();
         if (!found && cached_ && now_s < cached_->expires_s) {
-            return *cached_;  // They serve a little longer, and the source may be back by then.
+            // They have not expired yet, and the source may recover before they do.
+            return *cached_;
         }
         TRY(cached_, std::move(found));
     }
@@ -183,7 +186,7 @@ Result<Credentials, std::string> CredentialSource::fetch_from_container(const st
     const size_t path = std::min(url.find('/', url.find("://") + 3), url.size());
     request.endpoint = url.substr(0, path);
     request.path = path < url.size() ? url.substr(path) : "/";
-    // A query of the address is sent as it came.
+    // The URL's query string is sent unchanged.
     const size_t query_begin = std::min(request.path.find('?'), request.path.size());
     const std::string query = request.path.substr(query_begin);
     request.path.resize(query_begin);

@@ -1,8 +1,8 @@
-// Whose keys sign: looked for where the tools of AWS look, in their order.
+// Finds AWS credentials in the same locations and in the same order as the AWS tools.
 // https://docs.aws.amazon.com/sdkref/latest/guide/standardized-credentials.html
-//   1. AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN
-//   2. the profile (AWS_PROFILE, "default") of AWS_SHARED_CREDENTIALS_FILE, ~/.aws/credentials
-//   3. the endpoint that a container is told of: AWS_CONTAINER_CREDENTIALS_RELATIVE_URI, …_FULL_URI
+//   1. AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN.
+//   2. The profile AWS_PROFILE (or "default") in AWS_SHARED_CREDENTIALS_FILE or ~/.aws/credentials.
+//   3. The container endpoint in AWS_CONTAINER_CREDENTIALS_RELATIVE_URI or …_FULL_URI.
 #pragma once
 
 #include <common/aws/http.hpp>
@@ -19,32 +19,36 @@ struct Credentials {
     std::string access_key_id;
     std::string secret_access_key;
     std::string session_token = {};
-    uint64_t expires_s = UINT64_MAX;  ///< Unix time.
+    uint64_t expires_s = UINT64_MAX;  ///< Expiry time in Unix seconds. UINT64_MAX means never.
 };
 
-/// A variable's value; empty where it is not set, or set to nothing.
+/// Looks up an environment variable. Returns nothing if the variable is unset or empty.
 using Environment = std::function<std::optional<std::string>(const std::string& name)>;
+/// Returns a lookup function for the environment variables of the current process.
 [[nodiscard]] Environment process_environment();
 
-/// The value of `key` in a section of a file of AWS's tools ("[name]", "key = value"); empty if it
-/// has none.
+/// Returns the value of `key` in `section` of an AWS configuration file, or nothing if it is
+/// missing. `file` is the file's text, with lines of the form "[section]" and "key = value".
 [[nodiscard]] std::optional<std::string> profile_value(std::string_view file,
                                                        std::string_view section,
                                                        std::string_view key);
 
-/// --region's default: AWS_REGION, AWS_DEFAULT_REGION, or the profile in ~/.aws/config.
+/// Returns the default AWS region from AWS_REGION, AWS_DEFAULT_REGION or the profile in
+/// ~/.aws/config, in that order. Returns nothing if none of them sets a region.
 [[nodiscard]] std::optional<std::string> find_region(const Environment& environment);
 
-/// Finds credentials when they are first wanted, and anew shortly before they end. One thread.
+/// Loads AWS credentials on first use, caches them, and reloads them five minutes before they
+/// expire. Not thread-safe.
 class CredentialSource {
   public:
-    /// @param clock, http  Outlive this.
+    /// Creates a source with an empty cache. `clock` and `http` must outlive it.
     CredentialSource(Environment environment, const Clock& clock, Http& http)
         : environment_(std::move(environment)), clock_(clock), http_(http) {}
 
-    /// An error says where was looked, or what is wrong there.
+    /// Returns valid credentials. The error lists the locations that were searched, or explains
+    /// what is wrong with one of them.
     [[nodiscard]] Result<Credentials, std::string> get();
-    /// The service does not know them any more.
+    /// Discards the cached credentials. Call it when a service rejects them as expired.
     void invalidate() noexcept { cached_.reset(); }
 
   private:

@@ -1,4 +1,4 @@
-// HTTP requests, one after another, over connections that stay open.
+// The HTTP interface of the AWS clients. It sends one request at a time and reuses connections.
 #pragma once
 
 #include <common/aws/request.hpp>
@@ -13,33 +13,37 @@ namespace otento::aws {
 
 struct HttpOptions {
     uint32_t connect_timeout_ms = 5'000;
-    /// File of the authorities that servers are believed; empty: AWS_CA_BUNDLE, or the system's.
+    /// File of CA certificates that verify servers. Empty selects AWS_CA_BUNDLE or, if that is not
+    /// set, the system's certificates.
     std::string ca_file{};
-    uint32_t stall_timeout_s = 20;  ///< An exchange that moves nothing for so long has failed.
-    /// Asked at least once a second while an answer is awaited; true ends the exchange.
+    /// A request fails if it transfers no data for this many seconds.
+    uint32_t stall_timeout_s = 20;
+    /// Called at least once a second during a request. Returning true cancels the request.
     std::function<bool()> interrupted = {};
 };
 
 struct Response {
     long status = 0;
-    Pairs headers = {};  ///< Names in small letters.
+    Pairs headers = {};  ///< Response headers with lowercase names.
     Bytes body = {};
 
+    /// Returns the value of the first header with this lowercase name, or nothing if there is none.
     [[nodiscard]] std::optional<std::string> header(std::string_view name) const;
 };
 
 struct HttpFailure {
-    std::string text;          ///< A sentence that names the server.
-    bool temporary = true;     ///< Another try may do better.
-    bool interrupted = false;  ///< As HttpOptions::interrupted wanted.
+    std::string text;          ///< Error message that names the server.
+    bool temporary = true;     ///< True if a retry may succeed.
+    bool interrupted = false;  ///< True if HttpOptions::interrupted cancelled the request.
 };
 
 struct ExchangeOptions {
     size_t response_bytes_max = size_t{8} << 20;
-    std::string raw_query = {};  ///< Goes behind the path as it is, with its question mark.
+    /// Query string, including its "?", that is appended to the URL unchanged.
+    std::string raw_query = {};
 };
 
-/// One thread.
+/// Sends HTTP requests for the AWS clients, so that tests can replace the network. Not thread-safe.
 class Http {
   public:
     Http() = default;
@@ -51,7 +55,8 @@ class Http {
                                                              const ExchangeOptions& exchange) = 0;
 };
 
-/// The real one. It follows no redirection: what is signed for one host means nothing to another.
+/// Returns an Http that uses the network. It does not follow redirects, because a signature is
+/// valid for one host only.
 [[nodiscard]] std::unique_ptr<Http> make_http(HttpOptions options = {});
 
 }  // namespace otento::aws

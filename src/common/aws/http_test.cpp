@@ -1,4 +1,4 @@
-// Over real sockets, with the server of net on the other side.
+// Tests the Http implementation over loopback sockets against net's HTTP server.
 #include <common/aws/http.hpp>
 #include <common/net/http.hpp>
 

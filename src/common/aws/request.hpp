@@ -1,4 +1,4 @@
-// A request to a service of AWS before it is signed and sent.
+// An HTTP request to an AWS service, before it is signed and sent.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -14,21 +14,24 @@ using Pairs = std::vector<std::pair<std::string, std::string>>;
 
 struct Request {
     std::string method = "GET";
-    std::string endpoint;  ///< "https://s3.eu-central-1.amazonaws.com", without a slash behind it.
-    std::string path = "/";  ///< As it is meant, without escapes; so are names and values of:
+    /// Scheme and host without a trailing slash, such as "https://s3.eu-central-1.amazonaws.com".
+    std::string endpoint;
+    std::string path = "/";  ///< URL path without percent-encoding.
+    /// Query parameters, with names and values not yet percent-encoded.
     Pairs query = {};
-    Pairs headers = {};  ///< Names in small letters.
+    Pairs headers = {};  ///< Request headers with lowercase names.
     BytesView body = {};
 };
 
-/// Everything but letters, digits and "-._~" as %XX, the slash too unless it is kept.
+/// Returns `text` with every byte except letters, digits and "-._~" encoded as %XX. Slashes stay
+/// unchanged if `keep_slash` is true.
 [[nodiscard]] std::string uri_encode(std::string_view text, bool keep_slash = false);
 
-/// "a=1&b=": sorted, as it is signed.
+/// Returns the canonical query string used for signing: percent-encoded and sorted, as in "a=1&b=".
 [[nodiscard]] std::string query_text(const Pairs& query);
 
 [[nodiscard]] std::string url_of(const Request& request);
-/// What HTTP names in the header `Host`: without a port that goes without saying.
+/// Returns the value of the Host header for `endpoint`. It omits the scheme's default port.
 [[nodiscard]] std::string host_of(std::string_view endpoint);
 
 }  // namespace otento::aws

@@ -13,7 +13,7 @@ constexpr uint32_t PAUSE_MAX_MS = 10'000;
 }  // namespace
 
 bool is_temporary(long status, std::string_view code) noexcept {
-    // What the standard retry mode of the SDKs takes for temporary, and S3's own.
+    // The error codes that the AWS SDKs retry in standard mode, plus S3's own. Keep them sorted.
     constexpr std::string_view CODES[] = {"InternalError",
                                           "LimitExceededException",
                                           "OperationAborted",
@@ -74,7 +74,7 @@ Result<Response, Failure> RetryingClient::exchange(const Request& request,
             credentials_.invalidate();
         }
         const bool retryable = error.retry || error.credentials_expired;
-        // Waits longer each time, and for a time of chance, so that many do not come back at once.
+        // Use exponential backoff with jitter, so that many clients do not retry at the same time.
         const uint32_t backoff_max_ms = std::min(PAUSE_MS << std::min(tries, 10U), PAUSE_MAX_MS);
         const bool retry = retryable && tries < options_.tries && options_.pause &&
                            options_.pause(static_cast<uint32_t>(

@@ -1,4 +1,4 @@
-// Takes requests to a service: signs them, and tries again where that helps.
+// Signs and sends requests to an AWS service, and retries them after temporary errors.
 #pragma once
 
 #include <common/aws/credentials.hpp>
@@ -14,36 +14,41 @@ namespace otento::aws {
 
 struct RetryOptions {
     std::string region = "us-east-1";
-    std::string service{};  ///< By the name that signatures have for it: "s3", "ecs", …
+    std::string service{};  ///< The service's name in signatures, such as "s3" or "ecs".
     uint32_t tries = 6;
-    /// Waits between tries; false ends them. Empty: there is but one try.
+    /// Sleeps for `ms` milliseconds before a retry, and returns false to stop retrying. If it is
+    /// empty, each request is attempted only once.
     std::function<bool(uint32_t ms)> pause = {};
 };
 
 struct Failure {
-    std::string text{};      ///< A sentence for the operator: cause and way out.
-    bool temporary = false;  ///< Later it may go well.
-    std::string code{};      ///< By the service's own name: "ThrottlingException"; may be empty.
-};
-
-/// What is wrong with an answer.
-struct AttemptError {
-    std::string text{};
-    bool retry = false;                ///< Another try may do better.
-    bool credentials_expired = false;  ///< It may, with others.
+    std::string text{};      ///< Error message for the operator, with the cause and any remedy.
+    bool temporary = false;  ///< True if the same request may succeed later.
+    /// The service's error code, such as "ThrottlingException". Empty if it sent none.
     std::string code{};
 };
 
-/// One thread.
+/// Describes why one attempt at a request failed, and whether to retry it.
+struct AttemptError {
+    std::string text{};
+    bool retry = false;  ///< True if a retry may succeed.
+    /// True if a retry may succeed after reloading the credentials.
+    bool credentials_expired = false;
+    std::string code{};
+};
+
+/// Sends signed requests to one AWS service and retries them with backoff. Not thread-safe.
 class RetryingClient {
   public:
-    /// @param credentials, http, clock  Outlive this.
+    /// Creates a client. `credentials`, `http` and `clock` must outlive it.
     RetryingClient(RetryOptions options, CredentialSource& credentials, Http& http,
                    const Clock& clock);
 
-    /// Empty: the answer is for the caller.
+    /// Examines a response. Returns an error if the attempt failed, or nothing if the response
+    /// should be returned to the caller.
     using ResponseCheck = std::function<std::optional<AttemptError>(const Response&)>;
-    /// Until there is an answer that further tries would not change.
+    /// Sends `request` and returns the first response that `check_response` accepts. Fails after a
+    /// permanent error, or when the attempts are used up.
     [[nodiscard]] Result<Response, Failure> exchange(const Request& request,
                                                      size_t response_bytes_max,
                                                      const ResponseCheck& check_response);
@@ -59,7 +64,8 @@ class RetryingClient {
     Random random_;
 };
 
-/// Whether a service says by status or code that it is only busy.
+/// Returns true if the HTTP status or the AWS error code indicates a temporary error, such as
+/// throttling.
 [[nodiscard]] bool is_temporary(long status, std::string_view code) noexcept;
 
 }  // namespace otento::aws

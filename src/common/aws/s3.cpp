@@ -12,7 +12,8 @@
 namespace otento::aws {
 namespace {
 
-constexpr size_t LIST_BYTES_MAX = size_t{16} << 20;  ///< A thousand keys of 1024 bytes, escaped.
+/// Size limit of one list response. It fits 1,000 XML-escaped keys of 1,024 bytes.
+constexpr size_t LIST_BYTES_MAX = size_t{16} << 20;
 constexpr size_t SMALL_BYTES_MAX = size_t{1} << 20;
 
 std::string amazon_endpoint(const std::string& region) {
@@ -53,8 +54,8 @@ Request S3::request_for(std::string method, const std::string& key) const {
     Request out;
     out.method = std::move(method);
     out.path = "/" + key;
-    // TLS certificates cover one label in front of the region, and other services know no hosts for
-    // buckets.
+    // Put the bucket in the path if its name contains a dot, because Amazon's TLS certificate
+    // covers only one extra label. Other S3 services do not have a host name per bucket.
     const bool by_path =
         !options_.endpoint.empty() || options_.bucket.find('.') != std::string::npos;
     const std::string endpoint =
@@ -79,15 +80,17 @@ Result<Response, Failure> S3::exchange(const Request& request, size_t response_b
 std::optional<AttemptError> S3::check_response(const Request& request,
                                                const Response& response) const {
     const auto s3_error = request.method == "GET" && response.status == OK && request.query.empty()
-                              ? std::nullopt  // An object, which may be XML as well.
+                              // The body is the object itself, which may look like an XML error.
+                              ? std::nullopt
                               : parse_error(response.body);
     const std::string code = s3_error ? s3_error->code : "";
     if (response.status / 100 == 2 && !s3_error) {
         return std::nullopt;
     }
-    // Some web server's 404 must not pass for "there is no such object".
+    // A 404 from some other web server must not count as a missing object.
     const bool absent = response.status == NOT_FOUND &&
-                        (request.method == "HEAD" || code == "NoSuchKey");  // HEAD has no body.
+                        // A response to HEAD has no body.
+                        (request.method == "HEAD" || code == "NoSuchKey");
     const bool conditional = std::ranges::any_of(
         request.headers, [](const auto& header) { return header.first == IF_NONE_MATCH; });
     if (absent || (conditional && (response.status == PRECONDITION_FAILED ||
@@ -99,7 +102,7 @@ std::optional<AttemptError> S3::check_response(const Request& request,
                             .credentials_expired = true,
                             .code = code};
     }
-    // 409 is what one of two gets who create the same object at once.
+    // If two clients create the same object at once, one gets status 409 and should retry.
     return AttemptError{.text = explain(request, response, s3_error.value_or(S3Error{})),
                         .retry = is_temporary(response.status, code) || response.status == CONFLICT,
                         .code = code};

@@ -1,4 +1,4 @@
-// The only file that includes pugixml.
+// The only file of this module that includes pugixml.
 #include <common/aws/s3_response.hpp>
 
 #include <pugixml.hpp>
@@ -8,7 +8,7 @@
 namespace otento::aws {
 namespace {
 
-/// @return  False where it is no XML.
+/// Parses `xml` into `document`. Returns false if it is not well-formed XML.
 bool load(pugi::xml_document& document, BytesView xml) {
     return static_cast<bool>(document.load_buffer(
         xml.data(), xml.size(), pugi::parse_default | pugi::parse_ws_pcdata_single,
@@ -54,7 +54,7 @@ std::optional<S3Error> parse_error(BytesView xml) {
     if (!load(document, xml)) {
         return std::nullopt;
     }
-    // S3 says it bare, services that take forms within a response.
+    // S3 uses <Error> as the root. Services with the Query protocol wrap it in <ErrorResponse>.
     const pugi::xml_node bare = document.child("Error");
     const pugi::xml_node root = bare ? bare : document.child("ErrorResponse").child("Error");
     if (!root) {

@@ -1,4 +1,4 @@
-// What S3 says in XML: lists of objects, and errors, which other services say alike.
+// Parses S3's XML responses: object lists, and errors, which other AWS services format alike.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -18,19 +18,21 @@ struct S3Object {
 
 struct S3List {
     std::vector<S3Object> objects;
-    std::string next = {};  ///< Token for the next page; empty: this was the last one.
+    std::string next = {};  ///< Continuation token for the next page. Empty on the last page.
     friend bool operator==(const S3List&, const S3List&) = default;
 };
 
 struct S3Error {
-    std::string code;  ///< "NoSuchKey"
+    std::string code;  ///< The service's error code, such as "NoSuchKey".
     std::string message = {};
-    std::string region = {};  ///< Where the bucket is, if that is what is wrong.
+    /// The bucket's actual region if the request went to the wrong one, otherwise empty.
+    std::string region = {};
 };
 
-/// The answer to ListObjectsV2. The error is a sentence.
+/// Parses one page of a ListObjectsV2 response. Returns an error message if it is malformed.
 [[nodiscard]] Result<S3List, std::string> parse_list(BytesView xml);
-/// Empty if it is no error. S3 puts some behind status 200, too.
+/// Parses an XML error response. Returns nothing if `xml` is not an error document. S3 sends some
+/// errors with HTTP status 200.
 [[nodiscard]] std::optional<S3Error> parse_error(BytesView xml);
 
 }  // namespace otento::aws

@@ -11,7 +11,7 @@ S3List list_of(std::string_view xml) {
     return out.value_or(S3List{});
 }
 
-// The form of the documentation of ListObjectsV2.
+// The input follows the example in the ListObjectsV2 documentation.
 TEST(S3Response, parses_objects_and_the_continuation_token) {
     const S3List page = list_of(R"(<?xml version="1.0" encoding="UTF-8"?>
 <ListBucketResult xmlns="http://s3.amazonaws.com/doc/2006-03-01/"><Name>b</Name><KeyCount>2</KeyCount>

@@ -97,7 +97,7 @@ TEST_F(S3Test, creates_an_object_once) {
     EXPECT_EQ(http.requests.back().headers.front(), (Pairs::value_type{"if-none-match", "*"}));
     http.add_response(412, error("PreconditionFailed"));
     EXPECT_FALSE(*s3.create("a", {}));
-    // Who does not know conditions is asked first.
+    // If the store does not implement conditional writes, the client checks with HEAD first.
     http.add_response(501, error("NotImplemented"));
     http.add_response(200, "", {{"content-length", "5"}});
     EXPECT_FALSE(*s3.create("a", {}));

@@ -21,8 +21,9 @@ std::string text_of(const jsonrpc::Document& document, std::string_view key) {
     return member && member->is_string() ? std::string(member->text()) : std::string();
 }
 
-/// Errors in JSON name themselves "com.amazonaws.ecs#ThrottlingException", or without what stands
-/// before the #; a header may do so instead, with an address behind a colon.
+/// Extracts the error code and message from an XML or JSON error response. A JSON code may have a
+/// prefix, as in "com.amazonaws.ecs#ThrottlingException". The code may instead be in the header
+/// x-amzn-errortype, followed by a colon and a URL.
 ServiceError service_error_of(const Response& response) {
     if (const auto xml_error = parse_error(response.body)) {
         return {.code = xml_error->code, .message = xml_error->message};

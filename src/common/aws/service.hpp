@@ -1,5 +1,6 @@
-// Services that take all their calls at one address: in JSON (ECS, Cloud Map, EventBridge), or as
-// forms that are answered in XML (load balancers).
+// A client for AWS services that receive all calls at one URL. It supports the JSON protocol (ECS,
+// Cloud Map, EventBridge) and the Query protocol, which posts forms and returns XML (load
+// balancers).
 // https://smithy.io/2.0/aws/protocols/aws-json-1_1-protocol.html
 // https://smithy.io/2.0/aws/protocols/aws-query-protocol.html
 #pragma once
@@ -13,9 +14,13 @@
 namespace otento::aws {
 
 struct ServiceName {
-    std::string_view signing_name;  ///< In signatures, and in Amazon's host names.
-    std::string_view variable;      ///< AWS_ENDPOINT_URL_… of its own.
-    std::string_view version;       ///< JSON: the prefix of operations. Forms: the API's date.
+    /// The service's name in signatures and in Amazon's host names.
+    std::string_view signing_name;
+    /// Suffix of the variable AWS_ENDPOINT_URL_<SERVICE>, which overrides the service's URL.
+    std::string_view variable;
+    /// For the JSON protocol, the prefix of operation names. For the Query protocol, the API
+    /// version.
+    std::string_view version;
 };
 inline constexpr ServiceName ECS{"ecs", "ECS", "AmazonEC2ContainerServiceV20141113"};
 inline constexpr ServiceName CLOUD_MAP{"servicediscovery", "SERVICEDISCOVERY",
@@ -26,25 +31,28 @@ inline constexpr ServiceName BALANCERS{"elasticloadbalancing", "ELASTIC_LOAD_BAL
 
 struct ServiceOptions {
     std::string region = "us-east-1";
-    std::string endpoint{};  ///< Empty: Amazon's, of that region.
+    std::string endpoint{};  ///< URL of the service. Empty selects Amazon's endpoint in `region`.
     uint32_t tries = 6;
     std::function<bool(uint32_t ms)> pause = {};
 };
 
-/// AWS_ENDPOINT_URL_<SERVICE>, AWS_ENDPOINT_URL, or empty.
+/// Returns the service's URL from AWS_ENDPOINT_URL_<SERVICE> or else AWS_ENDPOINT_URL. Returns an
+/// empty string if neither is set.
 [[nodiscard]] std::string find_endpoint(const Environment& environment, const ServiceName& name);
 
-/// One thread.
+/// Calls the operations of one AWS service, and retries temporary errors. Not thread-safe.
 class Service {
   public:
-    /// @param credentials, http, clock  Outlive this.
+    /// Creates a client for the service `name`. `credentials`, `http` and `clock` must outlive it.
     Service(const ServiceName& name, const ServiceOptions& options, CredentialSource& credentials,
             Http& http, const Clock& clock);
 
-    /// @param body  A JSON object.
+    /// Calls `operation` with the JSON protocol and returns the parsed response. `body` is a JSON
+    /// object with the operation's parameters.
     [[nodiscard]] Result<jsonrpc::Document, Failure> call(std::string_view operation,
                                                           std::string_view body);
-    /// @return  XML.
+    /// Calls `operation` with the Query protocol, sending `fields` as a form. Returns the XML
+    /// response.
     [[nodiscard]] Result<Bytes, Failure> call_form(std::string_view operation, Pairs fields);
 
   private:

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::string_view ALGORITHM = "AWS4-HMAC-SHA256";
 
-/// RFC 2104.
+/// Returns the HMAC-SHA256 of `text` under `key` (RFC 2104).
 Hash hmac_sha256(BytesView key, std::string_view text) {
     constexpr size_t BLOCK_BYTES = 64;
     Bytes padded = to_bytes(key.size() > BLOCK_BYTES ? BytesView(crypto::sha256(key)) : key);
@@ -27,7 +27,7 @@ Hash hmac_sha256(BytesView key, std::string_view text) {
     return crypto::sha256(outer);
 }
 
-/// Without spaces at the ends, and one for each run of them.
+/// Returns a header value in the form used for signing: trimmed, with runs of spaces collapsed.
 std::string canonical_value(std::string_view value) {
     std::string out;
     for (const char c : value) {
@@ -41,7 +41,7 @@ std::string canonical_value(std::string_view value) {
     return out;
 }
 
-/// "20130524T000000Z".
+/// Formats a Unix time as signatures require, for example "20130524T000000Z".
 std::string date_text(uint64_t unix_s) {
     std::string out = utc_time_text(unix_s);
     std::erase_if(out, [](char c) { return c == '-' || c == ':'; });
@@ -75,7 +75,7 @@ void sign(Request& request, const Credentials& credentials, const SigningScope& 
         names.append(names.empty() ? "" : ";").append(name);
     }
 
-    // S3 signs the path as it is sent; all others escape it a second time.
+    // S3 signs the path as it is sent. All other services percent-encode it a second time.
     const std::string path = uri_encode(request.path, true);
     const std::string canonical_request =
         request.method + "\n" + (for_s3 ? path : uri_encode(path, true)) + "\n" +

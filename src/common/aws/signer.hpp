@@ -1,4 +1,5 @@
-// AWS Signature Version 4 in headers: who asks, and that nobody has changed the request.
+// Signs requests with AWS Signature Version 4, which authenticates the sender and protects the
+// request against changes.
 // https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_sigv-create-signed-request.html
 #pragma once
 
@@ -11,12 +12,12 @@ namespace otento::aws {
 
 struct SigningScope {
     std::string region;
-    std::string service;  ///< "s3", "ecs", …
+    std::string service;  ///< The service's name in signatures, such as "s3" or "ecs".
 };
 
-/// Adds the headers `x-amz-date`, `authorization` and what goes with them, and signs these and all
-/// that are there.
-/// @param unix_s  Now; services refuse what is a quarter of an hour off.
+/// Signs `request` by adding `x-amz-date`, `authorization` and related headers. The signature
+/// covers all headers that the request already has.
+/// @param unix_s  The current time. Services reject a signature that is more than 15 minutes off.
 void sign(Request& request, const Credentials& credentials, const SigningScope& scope,
           uint64_t unix_s);
 

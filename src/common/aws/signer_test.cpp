@@ -1,5 +1,5 @@
-// Against the examples of the S3 documentation ("Signature Calculations for the Authorization
-// Header") and, where they show nothing of the kind, against botocore 1.43.
+// Checks the signer against the examples in the S3 documentation ("Signature Calculations for the
+// Authorization Header"), and against botocore 1.43 for cases that those do not cover.
 #include <common/aws/signer.hpp>
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// The local socket: JSON texts one after another.
+// The IPC transport, which exchanges consecutive JSON texts over a Unix socket.
 #include <common/client/transport.hpp>
 #include <common/net/json_framer.hpp>
 
@@ -34,7 +34,8 @@ class IpcTransport final : public Transport {
     [[nodiscard]] Result<std::string, TransportFailure> exchange(std::string_view text) override {
         auto response = try_exchange(text);
         if (!response) {
-            disconnect();  // Whatever comes late belongs to a question that nobody asks any more.
+            // A late response must not be mistaken for the response to the next call.
+            disconnect();
         }
         return response;
     }
@@ -45,7 +46,7 @@ class IpcTransport final : public Transport {
         TRY_VOID(send(text));
         for (;;) {
             TRY(auto message, receive());
-            // Notifications of subscriptions are nobody's answer.
+            // Skip subscription notifications, which are not responses.
             if (message.find("\"eth_subscription\"") == std::string::npos ||
                 message.find("\"id\"") != std::string::npos) {
                 return message;
@@ -115,7 +116,7 @@ class IpcTransport final : public Transport {
         }
     }
 
-    // Waits in pieces, so that an interruption is noticed.
+    // Waits in short slices, so that it notices an interruption.
     Result<void, TransportFailure> await_input() const {
         for (uint32_t left_ms = options_.timeout_ms; left_ms != 0;) {
             const uint32_t slice_ms = std::min(left_ms, POLL_MS);

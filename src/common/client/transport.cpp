@@ -34,7 +34,7 @@ Err<TransportFailure> bad_endpoint(std::string detail) {
     return Err(TransportFailure{TransportError::bad_endpoint, std::move(detail)});
 }
 
-/// HOST:PORT, [IPV6]:PORT or :PORT, and nothing of that name on disk.
+/// Returns true if `text` has the form HOST:PORT, [IPV6]:PORT or :PORT.
 bool is_address(std::string_view text) {
     const size_t colon = text.rfind(':');
     if (colon == std::string_view::npos || text.find('/') != std::string_view::npos) {
@@ -46,7 +46,7 @@ bool is_address(std::string_view text) {
            port.find_first_not_of("0123456789") == std::string_view::npos;
 }
 
-/// The socket that a node has in its data directory, unless --ipcpath says otherwise.
+/// Returns the path of geth.ipc in a node's data directory, or an error if it does not exist.
 Result<std::string, TransportFailure> socket_of(const std::string& folder) {
     std::string socket = folder + (folder.ends_with('/') ? "" : "/") + "geth.ipc";
     std::error_code error;

@@ -1,4 +1,4 @@
-// Exchanges over both transports with the servers of net/ on the other side.
+// Tests both transports against the servers of the net module.
 #include <common/client/transport.hpp>
 #include <common/net/http.hpp>
 #include <common/net/ipc_server.hpp>

@@ -8,8 +8,8 @@ bool TcpClientEnd::gone() const noexcept {
     if (closed_) {
         return true;
     }
-    // TCP does not tell a client that has closed its half only from one that is gone; Go's HTTP
-    // server, and so geth, takes both for gone.
+    // TCP cannot distinguish a client that closed only its sending side from one that disconnected.
+    // Like Go's HTTP server, and therefore geth, treat both as disconnected.
     pollfd probe{.fd = socket_, .events = POLLRDHUP, .revents = 0};
     return ::poll(&probe, 1, 0) == 1;
 }

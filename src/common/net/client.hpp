@@ -1,11 +1,11 @@
-// Whether somebody still waits for an answer: for those whose work on one takes long.
+// Lets a slow request handler check whether its client is still waiting for the response.
 #pragma once
 
 #include <atomic>
 
 namespace otento::net {
 
-/// The far end of a connection. Any thread may ask, at any time.
+/// The remote end of a server connection. Any thread may query it at any time.
 class Client {
   public:
     Client() = default;
@@ -13,16 +13,17 @@ class Client {
     Client& operator=(const Client&) = delete;
     virtual ~Client() = default;
 
-    /// It has hung up. Costs a system call.
+    /// Returns true if the client has disconnected. Each call may cost a system call.
     [[nodiscard]] virtual bool gone() const noexcept = 0;
 };
 
-/// One that is reached over TCP.
+/// A client that is connected over TCP.
 class TcpClientEnd final : public Client {
   public:
     explicit TcpClientEnd(int socket) noexcept : socket_(socket) {}
 
-    /// To call before the socket is closed: its number may soon be another's.
+    /// Marks the client as disconnected. Call it before closing the socket, because the descriptor
+    /// may be reused at once.
     void close() noexcept { closed_ = true; }
     [[nodiscard]] bool gone() const noexcept override;
 

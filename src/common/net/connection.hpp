@@ -1,4 +1,5 @@
-// What a server knows of its connections, whatever they speak. Private to net: includes Asio.
+// The protocol-independent interface through which a server manages its connections. It includes
+// Asio, so it is private to net.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -11,7 +12,7 @@ namespace otento::net {
 using TcpSocket =
     boost::asio::basic_stream_socket<boost::asio::ip::tcp, boost::asio::io_context::executor_type>;
 
-/// Lives on the thread that owns it.
+/// One client connection of a server. Only the thread that owns it may use it.
 class Connection {
   public:
     Connection() = default;
@@ -19,10 +20,10 @@ class Connection {
     Connection& operator=(const Connection&) = delete;
     virtual ~Connection() = default;
 
-    /// Takes nothing more; closes when what is in flight is answered and written.
+    /// Stops accepting requests, and closes the connection once all pending responses are written.
     virtual void finish() = 0;
     virtual void close() = 0;
-    /// Milliseconds for which it has been of no use; 0 while it is.
+    /// Returns how many milliseconds the connection has been idle, or 0 if it is in use.
     [[nodiscard]] virtual uint64_t idle_ms(uint64_t now_ms) const noexcept = 0;
 };
 

@@ -7,12 +7,14 @@ namespace otento::net {
 
 struct HttpRequest;
 
-/// All fields are empty for a client of the local socket.
+/// The data that identifies the client of a request. All fields are empty for an IPC client.
 struct Credentials {
-    std::string remote = {};         ///< IP address of the TCP peer.
-    std::string origin = {};         ///< Browsers send this header with every POST and handshake.
+    std::string remote = {};  ///< IP address of the TCP peer.
+    /// Value of the Origin header, which browsers send with every POST and WebSocket handshake.
+    std::string origin = {};
     std::string authorization = {};  ///< Value of the Authorization header.
-    /// The request has the header Otento-Require-Token, which a proxy adds for untrusted clients.
+    /// True if the request has the header Otento-Require-Token, which a proxy adds for untrusted
+    /// clients.
     bool token_required = false;
 };
 

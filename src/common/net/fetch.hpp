@@ -1,4 +1,4 @@
-// A document from a URL.
+// Downloads a small document over HTTP or HTTPS.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -12,11 +12,13 @@ namespace otento::net {
 struct FetchOptions {
     uint32_t timeout_ms = 5'000;
     size_t bytes_max = size_t{1} << 20;
-    std::string bearer = {};  ///< A token that says who asks.
-    std::string form = {};    ///< Goes along by POST, as application/x-www-form-urlencoded.
+    std::string bearer = {};  ///< Bearer token that authenticates the request. Empty sends none.
+    /// Body of type application/x-www-form-urlencoded. If it is not empty, the request is a POST.
+    std::string form = {};
 };
 
-/// GET, which follows no redirection. An error is a sentence that names the URL.
+/// Requests `url` and returns the response body. Does not follow redirects. Any status other than
+/// 200 is an error, and the error message names the URL.
 [[nodiscard]] Result<std::string, std::string> fetch(const std::string& url,
                                                      const FetchOptions& options = {});
 

@@ -15,7 +15,8 @@ Mailbox::Mailbox(boost::asio::io_context& io) : io_(io) {
         return;
     }
     try {
-        wakeup_.emplace(io, descriptor);  // The first of an io_context takes further descriptors.
+        // This can throw, because the first descriptor of an io_context allocates further ones.
+        wakeup_.emplace(io, descriptor);
     } catch (const boost::system::system_error&) {
         ::close(descriptor);
         return;
@@ -33,8 +34,8 @@ void Mailbox::post(std::function<void()> task) {
         return tasks.size() == 1;
     });
     if (is_first) {
-        static_cast<void>(
-            ::eventfd_write(wakeup_->native_handle(), 1));  // Fails only if it rings already.
+        // A failure means that a wakeup is already pending.
+        static_cast<void>(::eventfd_write(wakeup_->native_handle(), 1));
     }
 }
 
@@ -53,7 +54,7 @@ void Mailbox::run_tasks() {
         try {
             taken_.front()();
         } catch (const std::exception& error) {
-            // Out of memory, most likely; the others go on.
+            // The likely cause is lack of memory. The remaining tasks still run.
             logger::error("net", "Task failed error={}", error.what());
         }
     }

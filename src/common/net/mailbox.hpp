@@ -1,6 +1,6 @@
-// Tasks from other threads for the thread of an io_context. asio::post wakes that thread while it
-// holds the lock that the thread needs next: on a busy machine they change places four times, and a
-// thread of high priority waits for an ordinary one. Private to net.
+// Passes tasks from other threads to the thread of an io_context. asio::post wakes that thread
+// while holding the lock that the thread needs next. On a busy machine this costs four context
+// switches and makes a high-priority thread wait for an ordinary one. Private to net.
 #pragma once
 
 #include <common/base/inbox.hpp>
@@ -14,14 +14,16 @@
 
 namespace otento::net {
 
-/// Must end before its io_context, and while that does not run; tasks that are left are dropped.
+/// A queue of tasks that run on an io_context's thread. Destroy it before the io_context, and while
+/// the io_context is not running. Tasks that have not run by then are dropped.
 class Mailbox {
   public:
     explicit Mailbox(boost::asio::io_context& io);
     Mailbox(const Mailbox&) = delete;
     Mailbox& operator=(const Mailbox&) = delete;
 
-    /// Any thread. Tasks run in the order of posting, and none while the io_context is stopped.
+    /// Queues `task`. Any thread may call this. Tasks run in the order of posting, and none runs
+    /// while the io_context is stopped.
     void post(std::function<void()> task);
 
   private:
@@ -31,7 +33,8 @@ class Mailbox {
     void run_tasks();
 
     boost::asio::io_context& io_;
-    /// An eventfd. Empty if the process had no descriptors to spare: then asio::post does it.
+    /// The eventfd that wakes the io_context's thread. It is empty if the process had no free file
+    /// descriptors, and post() then falls back to asio::post.
     std::optional<boost::asio::posix::stream_descriptor> wakeup_;
     uint64_t wakeup_count_ = 0;
     Guarded<Tasks> posted_;

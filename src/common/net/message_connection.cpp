@@ -12,8 +12,9 @@ namespace otento::net {
 
 namespace asio = boost::asio;
 
-/// The connection as other threads know it. They must not hold the connection itself: its socket
-/// ends with the io_context, which a subscriber or a late answer may outlive.
+/// The handle through which other threads use the connection. They must not hold the connection
+/// itself, because its socket is destroyed with the io_context, which a subscriber or a late
+/// response may outlive.
 class MessageConnection::Peer final : public MessagePeer {
   public:
     Peer(std::weak_ptr<asio::io_context> io, std::weak_ptr<MessageConnection> connection,
@@ -47,7 +48,7 @@ class MessageConnection::Peer final : public MessagePeer {
     [[nodiscard]] bool gone() const noexcept override { return closed_; }
     [[nodiscard]] Credentials credentials() const override { return credentials_; }
 
-    /// Runs a task on the connection's thread, if it is open by then.
+    /// Runs `task` on the connection's thread, unless the connection has closed by then.
     template <typename Task>
     void post(Task task) const {
         if (const auto io = io_.lock()) {
@@ -70,12 +71,13 @@ class MessageConnection::Peer final : public MessagePeer {
     const std::weak_ptr<MessageConnection> connection_;
     const MessageLimits limits_;
     const Credentials credentials_;
-    std::atomic<size_t> count_ = 0;  ///< Of messages on their way.
+    std::atomic<size_t> count_ = 0;  ///< Number of pushed messages that are not written yet.
     std::atomic<size_t> bytes_ = 0;
     std::atomic<bool> closed_ = false;
 };
 
-/// The duty to answer one message; dropping it answers nothing, but frees its place.
+/// Tracks one request until its response is given. Destroying it without a response sends nothing,
+/// but frees the request's slot in the in-flight limit.
 struct MessageConnection::Exchange {
     Exchange(std::shared_ptr<Peer> to, size_t bytes) : peer(std::move(to)), request_bytes(bytes) {}
     Exchange(const Exchange&) = delete;

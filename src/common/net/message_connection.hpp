@@ -1,5 +1,5 @@
-// What a WebSocket and a connection of the local socket have in common: messages in flight, answers
-// in the order in which they are given, bounds on all of it. Private to net: includes Asio.
+// The logic shared by WebSocket and IPC connections: it tracks requests in flight, writes responses
+// in completion order, and enforces the limits. It includes Asio, so it is private to net.
 #pragma once
 
 #include <common/net/connection.hpp>
@@ -16,30 +16,35 @@ namespace otento::net {
 class MessageConnection : public Connection,
                           public std::enable_shared_from_this<MessageConnection> {
   public:
-    /// @param io  Of the connection's thread; what owns it owns limits and handler, too.
+    /// Creates a connection that runs on the thread of `io`. The owner of `io` must also own
+    /// `limits` and `handler`, so that they live equally long.
     MessageConnection(std::weak_ptr<boost::asio::io_context> io, const MessageLimits& limits,
                       const MessageHandler& handler, Credentials credentials = {});
     ~MessageConnection() override;
 
     void finish() final;
     void close() final;
-    /// It waits for what the server has to tell.
+    /// Returns 0. The connection never counts as idle, because its client may be waiting for
+    /// notifications.
     [[nodiscard]] uint64_t idle_ms(uint64_t /*now_ms*/) const noexcept final { return 0; }
 
   protected:
-    /// Hands a message over for its answer.
+    /// Passes a received message to the handler.
     void take(std::string message);
     [[nodiscard]] bool may_take() const noexcept;
-    /// The last message has been written.
+    /// Continues with the next output. A subclass calls it when the write begun by transmit() is
+    /// complete.
     void written();
 
-    /// Receives more while may_take(), unless that is under way.
+    /// Starts reading the next message if may_take() is true and no read is in progress.
     virtual void receive() = 0;
-    /// Sends one message; calls written() later, never from inside.
+    /// Starts writing one message. It must call written() when done, but never from within this
+    /// call.
     virtual void transmit(const std::string& message) = 0;
-    /// Once. Operations under way end with an error.
+    /// Closes the underlying stream, which makes pending operations fail. It is called once.
     virtual void close_stream() = 0;
-    /// All is answered after finish(): says goodbye and ends in close().
+    /// Performs the protocol's closing handshake, if any, and then calls close(). It is called
+    /// after finish(), once all responses are written.
     virtual void leave() { close(); }
 
   private:
@@ -58,8 +63,9 @@ class MessageConnection : public Connection,
     const MessageLimits& limits_;
     const MessageHandler& handler_;
     const Credentials credentials_;
-    std::shared_ptr<Peer> peer_;  ///< From the first message on.
-    std::deque<Output> output_;   ///< The first one is being written.
+    /// Handle for other threads. Null until the first message arrives.
+    std::shared_ptr<Peer> peer_;
+    std::deque<Output> output_;  ///< Messages waiting to be sent. The first one is being written.
     size_t output_bytes_ = 0;
     size_t in_flight_ = 0;
     size_t in_flight_bytes_ = 0;

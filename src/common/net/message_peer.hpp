@@ -1,4 +1,4 @@
-// Connections that carry messages both ways at any time: WebSockets and the local socket.
+// Types for connections on which either side may send a message at any time: WebSocket and IPC.
 #pragma once
 
 #include <common/net/client.hpp>
@@ -10,34 +10,36 @@
 
 namespace otento::net {
 
-/// The far end of such a connection. Any thread.
+/// The client of a WebSocket or IPC connection. Thread-safe.
 class MessagePeer : public Client {
   public:
-    /// Sends what the peer did not ask for, behind all answers given before. Never waits: a peer
-    /// that leaves too much unread is cut off.
-    /// @return  False if it is gone.
+    /// Sends an unsolicited message, such as a notification, after all earlier responses. Never
+    /// blocks. If the client leaves too many messages unread, its connection is closed.
+    /// @return  False if the connection is closed.
     virtual bool push(std::shared_ptr<const std::string> message) = 0;
 
     /// Returns the credentials of the handshake that opened the connection.
     [[nodiscard]] virtual Credentials credentials() const { return {}; }
 };
 
-/// Answers one message: any thread, once; an empty text answers nothing.
+/// Sends the response to one message. Call it once, from any thread. An empty string sends nothing.
 using MessageRespond = std::function<void(std::string)>;
 
-/// Called on the connection's thread.
+/// Handles one message from a client. The server calls it on the connection's thread.
 using MessageHandler = std::function<void(const std::shared_ptr<MessagePeer>& peer,
                                           std::string message, MessageRespond respond)>;
 
-/// What a connection may cost.
+/// Resource limits for one WebSocket or IPC connection.
 struct MessageLimits {
     size_t message_bytes_max = size_t{32} << 20;
-    /// Messages answered at a time, with about message_bytes_max in all; more wait in the socket.
+    /// Maximum number of requests being handled at once. Together they may hold about
+    /// `message_bytes_max` bytes. Further requests wait in the socket.
     size_t in_flight_max = 64;
-    /// Unread output above which no further message is taken.
+    /// The server stops reading requests while this many bytes of output are not yet written.
     size_t output_bytes_soft_max = size_t{1} << 20;
-    /// Unread messages from push(), and their bytes, above which the connection is closed.
+    /// The connection is closed if more pushed messages than this are not yet written.
     size_t pushed_max = 20'000;
+    /// The connection is closed if the unwritten pushed messages exceed this many bytes.
     size_t pushed_bytes_max = size_t{64} << 20;
 };
 

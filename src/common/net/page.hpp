@@ -1,4 +1,4 @@
-// Web pages whose files are part of the program: web/build.mjs packs them.
+// Serves web pages whose files are embedded in the program by web/build.mjs.
 #pragma once
 
 #include <common/net/http.hpp>
@@ -15,7 +15,8 @@ struct PageFile {
     std::string_view gzip;
 };
 
-/// @return  Empty: nothing of the page is there, or a program asks and not a browser.
+/// Returns the response for the embedded file that `request` asks for. Returns nothing if there is
+/// no such file, or if a client that does not accept HTML requests "/".
 [[nodiscard]] std::optional<HttpResponse> serve_page(std::span<const PageFile> files,
                                                      const HttpRequest& request);
 

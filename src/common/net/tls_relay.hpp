@@ -1,4 +1,4 @@
-// A connection's way through a TlsTerminator. Private to net: includes Asio.
+// Connects an accepted socket to a TlsTerminator. It includes Asio, so it is private to net.
 #pragma once
 
 #include <common/net/connection.hpp>
@@ -8,9 +8,9 @@
 
 namespace otento::net {
 
-/// Takes over an accepted socket.
-/// @return  What carries its plain bytes, on the same thread; it ends when the client has gone, or
-///          has not got through. Empty: no file descriptors are left.
+/// Takes ownership of an accepted socket and relays its TLS traffic on the same thread.
+/// @return  A socket that carries the plaintext. It reaches end of file when the client disconnects
+/// or fails the handshake. Returns nothing if the process has no free file descriptors.
 [[nodiscard]] std::optional<TcpSocket> relay_tls(TlsTerminator& tls_terminator, TcpSocket client);
 
 }  // namespace otento::net

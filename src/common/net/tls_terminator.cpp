@@ -28,9 +28,11 @@ using LocalSocket =
     asio::basic_stream_socket<asio::local::stream_protocol, asio::io_context::executor_type>;
 
 constexpr std::chrono::seconds HANDSHAKE_TIME{10};
-/// A client that takes nothing for so long is gone. The connection behind has shorter limits.
+/// A client that accepts no data for this long is disconnected. The HTTP connection behind the
+/// relay has shorter timeouts of its own.
 constexpr std::chrono::seconds WRITE_TIME{60};
-/// After our last word: see LINGER in http_connection.cpp.
+/// Time for which the relay keeps reading after it has sent close_notify. See LINGER in
+/// http_connection.cpp.
 constexpr std::chrono::seconds SHUTDOWN_TIME{2};
 constexpr uint64_t RELOAD_CHECK_INTERVAL_MS = 1'000;
 
@@ -41,7 +43,7 @@ Result<SslContext, std::string> load(const TlsFiles& files) {
         return Err(file + ": " + std::string(what) + ": " + ec.message());
     };
     SSL_CTX_set_min_proto_version(out->native_handle(), TLS1_2_VERSION);
-    // Sessions to go on with would outlive a change of the certificate authority.
+    // Disable session resumption, because a resumed session would bypass a changed client CA.
     SSL_CTX_set_session_cache_mode(out->native_handle(), SSL_SESS_CACHE_OFF);
     SSL_CTX_set_options(out->native_handle(), SSL_OP_NO_TICKET);
     SSL_CTX_set_num_tickets(out->native_handle(), 0);
@@ -63,7 +65,8 @@ Result<SslContext, std::string> load(const TlsFiles& files) {
     return out;
 }
 
-/// What changes when a file is written or another one put in its place.
+/// Returns the file's inode, size and modification time, which change when it is written or
+/// replaced.
 std::array<int64_t, 4> version_of(const std::string& file) {
     struct stat info{};
     if (file.empty() || ::stat(file.c_str(), &info) != 0) {
@@ -81,7 +84,8 @@ class ReloadingTerminator final : public TlsTerminator {
         });
     }
 
-    /// What a new connection goes by.
+    /// Returns the TLS context for a new connection. Checks at most once a second whether the
+    /// certificate files have changed, and reloads them if so.
     SslContext context() {
         return state_.with([this](State& state) {
             const uint64_t now_ms = monotonic_ms();
@@ -116,7 +120,7 @@ class ReloadingTerminator final : public TlsTerminator {
         if (loaded) {
             state.context = *std::move(loaded);
             logger::info("net", "TLS certificate read again file={}", files_.certificate);
-        } else {  // Half written, most likely: the files will change once more.
+        } else {  // The files are probably half written and will change again.
             logger::warn("net", "TLS files not taken, the ones before go on to count reason=\"{}\"",
                          loaded.error());
         }
@@ -126,7 +130,8 @@ class ReloadingTerminator final : public TlsTerminator {
     Guarded<State> state_;
 };
 
-/// Carries bytes both ways until both ends have had their last word.
+/// Copies data between a TLS client and the plaintext server socket until both directions have
+/// ended.
 class TlsRelay : public std::enable_shared_from_this<TlsRelay> {
   public:
     TlsRelay(TcpSocket client, LocalSocket server, SslContext context)
@@ -167,11 +172,12 @@ class TlsRelay : public std::enable_shared_from_this<TlsRelay> {
                     return;
                 }
                 if (ec) {
-                    error_code ignored;  // The server may still answer.
+                    // Shut down only this direction, because the server may still respond.
+                    error_code ignored;
                     self->server_.shutdown(LocalSocket::shutdown_send, ignored);
                     return;
                 }
-                // What the server does not take any more is only taken away, see leave().
+                // If the server has stopped reading, discard the data. See leave().
                 asio::async_write(self->server_, asio::buffer(self->in_.data(), size),
                                   [self](const error_code&, size_t) { self->relay_from_client(); });
             });
@@ -197,8 +203,9 @@ class TlsRelay : public std::enable_shared_from_this<TlsRelay> {
             });
     }
 
-    /// RFC 8446 6.1: the last word is an alert, or a client cannot tell an end from a cut. One that
-    /// is still sending goes on for a moment: closing at once could destroy what it was told.
+    /// Sends the close_notify alert, which lets the client tell a normal end from truncation (RFC
+    /// 8446 6.1). The socket stays open briefly, because closing it while the client is still
+    /// sending could discard the response.
     void leave() {
         leaving_ = true;
         limit(SHUTDOWN_TIME);
@@ -209,7 +216,7 @@ class TlsRelay : public std::enable_shared_from_this<TlsRelay> {
         });
     }
 
-    /// What comes after our last word is no concern of TLS any more.
+    /// Reads and discards raw bytes after close_notify, until the client closes the socket.
     void drain() {
         client_.next_layer().async_read_some(
             asio::buffer(in_), [self = shared_from_this()](const error_code& ec, size_t) {
@@ -252,7 +259,7 @@ std::optional<TcpSocket> relay_tls(TlsTerminator& tls_terminator, TcpSocket clie
     }
     const auto executor = client.get_executor();
     LocalSocket server(executor, asio::local::stream_protocol(), pair[0]);
-    // Asio only wants to know that it is a stream.
+    // The descriptor is a Unix socket, but Asio only requires it to be a stream.
     TcpSocket plain(executor, asio::ip::tcp::v4(), pair[1]);
     std::make_shared<TlsRelay>(std::move(client), std::move(server),
                                static_cast<ReloadingTerminator&>(tls_terminator).context())

@@ -1,6 +1,6 @@
-// HTTPS for an HTTP server. TLS ends at the door: what comes in is decrypted and goes on through a
-// pair of connected sockets, so that behind it a connection is like any other. That costs a copy
-// and suits ports for operators.
+// Adds HTTPS to an HTTP server. The terminator decrypts each connection and forwards the plaintext
+// through a socket pair, so the server handles it like any other connection. This costs one copy,
+// which is acceptable for operator ports.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -10,18 +10,22 @@
 
 namespace otento::net {
 
-/// PEM files. They are read again when they change, so a renewed certificate needs no restart.
+/// Paths of a TLS server's PEM files. They are reloaded when they change, so a renewed certificate
+/// needs no restart.
 struct TlsFiles {
-    std::string certificate;  ///< With what lies between it and its root.
+    /// The server's certificate, followed by any intermediate certificates.
+    std::string certificate;
     std::string key;
-    /// Whoever connects has to prove a certificate that these have issued; empty: nobody.
+    /// CA certificates that must have issued each client's certificate. If it is empty, clients
+    /// need no certificate.
     std::string client_ca = {};
 };
 
-/// Thread-safe.
+/// Holds the certificates with which an HTTP server accepts TLS connections. Thread-safe.
 class TlsTerminator {
   public:
-    /// An error names the file and what is wrong with it.
+    /// Loads the PEM files and returns a terminator. The error names the invalid file and the
+    /// cause.
     [[nodiscard]] static Result<std::shared_ptr<TlsTerminator>, std::string> open(TlsFiles files);
     TlsTerminator() = default;
     TlsTerminator(const TlsTerminator&) = delete;

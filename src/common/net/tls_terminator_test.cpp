@@ -50,7 +50,8 @@ struct TlsTerminatorTest : ::testing::Test {
                  }).value();
     }
 
-    /// What the server answers to `request`, up to its end; empty: it does not.
+    /// Sends `request` and returns everything that the server responds, or an empty string if
+    /// nothing.
     std::string ask(const std::string& request, const std::string& identity = {}) const {
         asio::io_context io;
         asio::ssl::context context(asio::ssl::context::tls_client);

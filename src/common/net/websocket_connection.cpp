@@ -22,10 +22,10 @@ namespace websocket = boost::beast::websocket;
 using boost::system::error_code;
 using Handshake = http::request<http::empty_body>;
 
-/// A buffer that has grown beyond this for a large message is given back.
+/// The input buffer is freed after a message that made it grow beyond this size.
 constexpr size_t BUFFER_BYTES_KEPT = size_t{64} << 10;
-/// Larger messages leave in frames of this size, so that a ping gets through to a client that takes
-/// minutes for an answer.
+/// Larger messages are sent in frames of this size, so that pings still reach a client that takes
+/// minutes to read a response.
 constexpr size_t FRAME_BYTES = size_t{64} << 10;
 
 Handshake handshake_of(const ParsedRequest& request) {
@@ -33,7 +33,7 @@ Handshake handshake_of(const ParsedRequest& request) {
     out.set(http::field::host, request.host);
     out.set(http::field::connection, "upgrade");
     out.set(http::field::upgrade, "websocket");
-    // Beast tells a missing header from an empty one, which is as bad.
+    // Leave an empty header out. Beast distinguishes it from a missing one, but both are invalid.
     if (!request.websocket->key.empty()) {
         out.set(http::field::sec_websocket_key, request.websocket->key);
     }
@@ -53,7 +53,7 @@ class WebSocketConnection final : public MessageConnection {
         const std::chrono::milliseconds ping_interval(context.options->ping_ms);
         stream_.set_option(websocket::stream_base::timeout{
             .handshake_timeout = std::chrono::milliseconds(context.options->read_timeout_ms),
-            .idle_timeout = 2 * ping_interval,  // Beast pings when half of it has passed.
+            .idle_timeout = 2 * ping_interval,  // Beast sends a ping after half of this time.
             .keep_alive_pings = true});
         stream_.set_option(
             websocket::stream_base::decorator([](websocket::response_type& response) {
@@ -136,7 +136,7 @@ class WebSocketConnection final : public MessageConnection {
         on_closed_();
     }
 
-    websocket::stream<TcpSocket, false> stream_;  // Without compression.
+    websocket::stream<TcpSocket, false> stream_;  // `false` disables compression.
     boost::beast::flat_buffer input_;
     const std::function<void()> on_closed_;
     bool open_ = false;

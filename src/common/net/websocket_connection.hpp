@@ -1,4 +1,5 @@
-// A WebSocket (RFC 6455) that took over an HTTP connection. Private to net: includes Asio.
+// A WebSocket connection (RFC 6455) that was upgraded from HTTP. It includes Asio, so it is private
+// to net.
 #pragma once
 
 #include <common/net/connection.hpp>
@@ -10,16 +11,18 @@
 
 namespace otento::net {
 
-/// What a connection needs of the thread that owns it.
+/// The resources that a WebSocket connection uses from the server thread that owns it.
 struct WebSocketContext {
-    std::weak_ptr<boost::asio::io_context> io;  ///< What owns it owns the others, too.
+    /// The thread's event loop. Its owner also owns `options` and `handler`.
+    std::weak_ptr<boost::asio::io_context> io;
     const HttpOptions* options = nullptr;
     const MessageHandler* handler = nullptr;
-    std::function<void()> on_closed;  ///< Once: forget it.
+    /// Called once when the connection closes, so that the server can drop it.
+    std::function<void()> on_closed;
 };
 
-/// Answers the handshake and goes on from there.
-/// @param request  Asks for a WebSocket, and its origin may.
+/// Completes the WebSocket handshake on `socket` and starts receiving messages.
+/// @param request  An upgrade request whose origin the caller has already allowed.
 [[nodiscard]] std::shared_ptr<Connection> accept_websocket(TcpSocket socket,
                                                            const ParsedRequest& request,
                                                            WebSocketContext context);

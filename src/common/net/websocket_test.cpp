@@ -1,5 +1,5 @@
-// WebSockets over real loopback sockets, with Beast's client on the other side. Timings never
-// decide, only generous upper bounds.
+// Tests WebSockets over loopback sockets against Beast's client. The tests depend only on generous
+// upper bounds, not on exact timing.
 #include <common/net/http.hpp>
 #include <common/net/testing/loopback.hpp>
 #include <common/net/testing/tcp_client.hpp>
@@ -54,13 +54,13 @@ class Client {
     void send(std::string_view message) {
         stream_.write(asio::buffer(message.data(), message.size()), failure_);
     }
-    /// The next message; empty when the connection is over.
+    /// Returns the next message, or an empty string if the connection has closed.
     std::string receive() {
         boost::beast::flat_buffer buffer;
         stream_.read(buffer, failure_);
         return failure_ ? std::string() : boost::beast::buffers_to_string(buffer.data());
     }
-    /// What the server has given as its reason to close.
+    /// Returns the status code with which the server closed the connection.
     std::optional<uint16_t> close_code() {
         while (!failure_) {
             (void)receive();
@@ -111,7 +111,7 @@ TEST(WebSocket, a_connection_may_upgrade_after_http_requests) {
     client.send(HANDSHAKE);
     const std::string answer = client.receive_until("\r\n\r\n");
     EXPECT_TRUE(answer.starts_with("HTTP/1.1 101 Switching Protocols\r\n")) << answer;
-    // RFC 6455 1.3 has key and answer.
+    // The key and the expected value are from RFC 6455 1.3.
     EXPECT_NE(answer.find("Sec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n"),
               std::string::npos);
     const std::string masked("\x81\x82\0\0\0\0hi", 8);
@@ -127,7 +127,7 @@ TEST(WebSocket, is_unavailable_without_a_message_handler) {
     EXPECT_EQ(client.status(), 200u);
 }
 
-// A browser lets any page try, and says which one it is.
+// A browser lets any page open a WebSocket, and reports the page's origin.
 TEST(WebSocket, checks_the_origin_but_not_the_host_name) {
     HttpOptions options = loopback();
     options.websocket_origins = {"https://app.example", "localhost"};
@@ -154,7 +154,7 @@ TEST(WebSocket, bad_handshakes_are_refused) {
     EXPECT_EQ(status("Version: 13", "Version: 8"), "426");
     EXPECT_EQ(status("Sec-WebSocket-Version: 13\r\n", ""), "400");
     EXPECT_EQ(status("Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n", ""), "400");
-    // RFC 6455 4.1: a client waits for the answer.
+    // RFC 6455 4.1: a client must wait for the handshake response before it sends data.
     EXPECT_EQ(status("13\r\n\r\n", "13\r\n\r\nearly"), "400");
 }
 
@@ -168,9 +168,9 @@ TEST(WebSocket, responses_from_any_thread_are_sent_in_completion_order) {
         if (held.size() == 3) {
             std::thread([responds = std::move(held)] {
                 responds[2]("third");
-                responds[1]("");  // Nothing to say.
+                responds[1]("");  // An empty response sends nothing.
                 responds[0]("first");
-                responds[0]("twice");  // Ignored.
+                responds[0]("twice");  // A second response is ignored.
             }).detach();
         }
     });
@@ -224,7 +224,7 @@ TEST(WebSocket, pushed_messages_follow_earlier_responses) {
     client.reset();
     const auto peer = asked.get_future().get();
     const auto more = std::make_shared<const std::string>("more");
-    while (peer->push(more)) {  // Until the server has seen that the client is gone.
+    while (peer->push(more)) {  // Push until the server notices that the client has disconnected.
         std::this_thread::yield();
     }
 }
@@ -245,7 +245,7 @@ TEST(WebSocket, a_client_that_leaves_too_much_unread_is_cut_off) {
         ++pushed;
     }
     EXPECT_GE(pushed, 16u);
-    EXPECT_LT(pushed, 100u);  // The kernel's buffers take a few.
+    EXPECT_LT(pushed, 100u);  // The kernel's buffers hold a few messages.
     EXPECT_EQ(client.close_code(), std::nullopt);
 }
 
@@ -266,7 +266,8 @@ TEST(WebSocket, messages_in_flight_and_unread_output_are_bounded) {
         client.send("x");
     }
     std::this_thread::sleep_for(std::chrono::milliseconds(200));
-    EXPECT_LT(taken.load(), 30u);  // Nobody reads: the kernel's buffer and ours are full.
+    // The client does not read, so both the kernel's and the server's buffers fill up.
+    EXPECT_LT(taken.load(), 30u);
     for (int i = 0; i < 100; ++i) {
         ASSERT_EQ(client.receive().size(), big.size());
     }

@@ -19,7 +19,8 @@ aws::ServiceOptions options_for(const aws::Environment& environment, const aws::
             .pause = pause};
 }
 
-/// What a system says, or why it says nothing.
+/// Returns the value of `response`. If it is an error, stores the message in `last_error` and
+/// returns nothing.
 template <typename T>
 std::optional<T> value_or_record(Result<T, aws::Failure> response, std::string& last_error) {
     if (!response) {
@@ -97,7 +98,7 @@ Outcome AwsFleet::step() {
         return {.wait_s = wait->seconds, .message = next.why};
     }
     if (std::holds_alternative<reconcile::Done>(next.action)) {
-        // What did not answer may not agree.
+        // A service that could not be read may still need changes.
         return last_error.empty() ? Outcome{.done = true, .message = next.why}
                                   : Outcome{.wait_s = LATER_S,
                                             .message = last_error,

@@ -1,4 +1,5 @@
-// A fleet on AWS: one look at tasks, members, registry and target group, and the next step.
+// Reconciles a fleet on AWS: reads the ECS tasks, cluster members, Cloud Map registry and target
+// group, and applies one corrective step.
 #pragma once
 
 #include <fleet/cloud/ecs_tasks.hpp>
@@ -13,29 +14,33 @@ namespace otento::cloud {
 
 struct FleetSettings {
     TasksOptions tasks{};
-    std::string target_group{};  ///< ARN.
+    std::string target_group{};  ///< ARN of the load balancer's target group.
 };
 
-/// From the variables of deploy/aws/template.yaml. The error names what is missing or wrong.
+/// Reads the Lambda function's settings from the environment variables that
+/// deploy/aws/template.yaml sets. The error names the missing or invalid variables.
 [[nodiscard]] Result<FleetSettings, std::string> read_settings(const aws::Environment& environment);
 
-/// What became of one look.
+/// The result of one reconciliation step, which the Lambda function returns to its workflow.
 struct Outcome {
-    bool done = false;        ///< All agree.
-    uint32_t wait_s = 0;      ///< When to look again, if not.
-    std::string message{};    ///< What was done, or is waited for.
+    bool done = false;    ///< True if the fleet needs no further changes.
+    uint32_t wait_s = 0;  ///< Seconds to wait before the next step, if `done` is false.
+    /// Describes the change made, the reason for waiting, or the error. Its JSON field is "told".
+    std::string message{};
     std::string_view code{};  ///< Name of an error in error_codes.hpp. Empty if nothing failed.
 };
 [[nodiscard]] std::string to_json(const Outcome& outcome);
 
 class AwsFleet {
   public:
-    /// @param credentials, http, clock  Outlive this.
+    /// Creates the clients for the fleet's AWS services. `pause` sleeps between retries.
+    /// `credentials`, `http` and `clock` must outlive this object.
     AwsFleet(const FleetSettings& settings, const aws::Environment& environment,
              std::function<bool(uint32_t ms)> pause, aws::CredentialSource& credentials,
              aws::Http& http, const Clock& clock);
 
-    /// Looks once and takes one step. What does not answer is waited for.
+    /// Reads the fleet's current state and makes at most one change. If a service is unavailable,
+    /// the outcome asks the caller to wait and try again.
     [[nodiscard]] Outcome step();
 
   private:

@@ -14,9 +14,10 @@ using jsonrpc::elements_of;
 using jsonrpc::text_of;
 using jsonrpc::Value;
 
-constexpr size_t DESCRIBED_MAX = 100;  // Of one call.
+constexpr size_t DESCRIBED_MAX = 100;  // Maximum number of tasks in one DescribeTasks call.
 
-/// ECS writes moments as seconds with a fraction, also with an exponent.
+/// Returns an ECS timestamp field in Unix milliseconds, or 0 if it is invalid. ECS sends seconds
+/// with a fraction, sometimes in exponent notation.
 uint64_t timestamp_ms(Value object, std::string_view key) {
     const std::string_view text = text_of(object, key);
     double seconds = 0;
@@ -24,7 +25,7 @@ uint64_t timestamp_ms(Value object, std::string_view key) {
     return seconds > 0 && seconds < 1e11 ? static_cast<uint64_t>(seconds * 1000) : 0;
 }
 
-/// The task's own address in the network.
+/// Returns the task's private IPv4 address, or an empty string if it has none.
 std::string address_of(Value task) {
     for (const Value attachment : elements_of(task, "attachments")) {
         for (const Value detail : elements_of(attachment, "details")) {
@@ -38,7 +39,7 @@ std::string address_of(Value task) {
 
 Result<void, aws::Failure> add_names(aws::Service& ecs, const TasksOptions& options,
                                      std::string_view status, std::vector<std::string>& out) {
-    std::string next;  // A page's name; the last page names none.
+    std::string next;  // Pagination token. It is empty after the last page.
     do {
         jsonrpc::Writer body;
         body.begin_object();
@@ -74,7 +75,7 @@ Result<std::vector<reconcile::Task>, aws::Failure> list_tasks(aws::Service& ecs,
             body.string(names[i]);
         }
         body.end_array().end_object();
-        // Tasks that are gone by now stand under "failures", behind status 200.
+        // Tasks that no longer exist are listed under "failures", with HTTP status 200.
         TRY(const auto response, ecs.call("DescribeTasks", body.view()));
         if (!response.root().find("tasks")) {
             return Err(aws::Failure{.text = "ECS describes no tasks", .temporary = true});
@@ -82,7 +83,7 @@ Result<std::vector<reconcile::Task>, aws::Failure> list_tasks(aws::Service& ecs,
         for (const Value task : elements_of(response.root(), "tasks")) {
             const std::string host = address_of(task);
             if (host.empty()) {
-                continue;  // It has no network yet, or never had one.
+                continue;  // The task has no network interface yet, or never had one.
             }
             const std::string_view name = text_of(task, "taskArn");
             out.push_back({.id = std::string(name.substr(name.rfind('/') + 1)),

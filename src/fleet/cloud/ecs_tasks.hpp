@@ -1,4 +1,4 @@
-// The tasks of an ECS service, as reconcile sees them.
+// Lists the tasks of an ECS service in the form that the reconciler uses.
 // https://docs.aws.amazon.com/AmazonECS/latest/APIReference/API_DescribeTasks.html
 #pragma once
 
@@ -13,11 +13,12 @@ namespace otento::cloud {
 
 struct TasksOptions {
     FleetNames fleet{};
-    std::string cluster{};  ///< Name or ARN.
-    std::string service{};  ///< Whose tasks are nodes.
+    std::string cluster{};  ///< Name or ARN of the ECS cluster.
+    std::string service{};  ///< Name of the ECS service whose tasks run the nodes.
 };
 
-/// Running ones, and those that have ended within the hour.
+/// Returns the service's running tasks and those that stopped within the last hour. Omits tasks
+/// that have no IP address.
 [[nodiscard]] Result<std::vector<reconcile::Task>, aws::Failure> list_tasks(
     aws::Service& ecs, const TasksOptions& options);
 

@@ -19,7 +19,7 @@ Bytes operator_secret(const FleetNames& fleet) {
 }
 
 aws::Pairs attributes_of(const reconcile::Entry& entry, const FleetNames& fleet) {
-    // Nothing that changes by itself: every writing may wake whoever waits for changes.
+    // Omit values that change constantly, because each write may wake the registry's watchers.
     const std::string raft_id = std::to_string(entry.raft_id);
     aws::Pairs out{{"IP", entry.p2p_address.host},
                    {"env", fleet.environment},

@@ -1,4 +1,4 @@
-// What all parts of one fleet on AWS agree about: its name, its registry, its ports, its secret.
+// The settings that the node tasks and the Lambda function of one AWS fleet share.
 #pragma once
 
 #include <common/aws/http.hpp>
@@ -10,24 +10,27 @@
 namespace otento::cloud {
 
 struct FleetNames {
-    std::string environment{};  ///< The fleet's name, for whoever looks nodes up.
-    std::string registry{};     ///< Id or ARN of a Cloud Map service.
-    std::string token{};        ///< By which a node joins.
-    // The same in every task: each has an address of its own.
+    /// The fleet's name, which appears as "env" in registry entries and events.
+    std::string environment{};
+    std::string registry{};  ///< ID or ARN of the Cloud Map service that lists the nodes.
+    std::string token{};     ///< Secret token that a new node presents to join the cluster.
+    // Every task has its own IP address, so all tasks use the same ports.
     uint16_t p2p_port = 30303;
     uint16_t raft_port = 50400;
-    uint16_t http_port = 8545;      ///< For clients.
-    uint16_t operator_port = 8551;  ///< For the fleet itself, which proves who it is.
+    uint16_t http_port = 8545;      ///< Port on which nodes serve JSON-RPC to clients.
+    uint16_t operator_port = 8551;  ///< Authenticated JSON-RPC port that the Lambda function uses.
 };
 
-/// OTENTO_ENVIRONMENT, OTENTO_REGISTRY, OTENTO_JOIN_TOKEN, and where others than the usual ports
-/// are wanted OTENTO_P2P_PORT, OTENTO_RAFT_PORT, OTENTO_HTTP_PORT and OTENTO_OPERATOR_PORT.
+/// Reads the required variables OTENTO_ENVIRONMENT, OTENTO_REGISTRY and OTENTO_JOIN_TOKEN, and the
+/// optional OTENTO_P2P_PORT, OTENTO_RAFT_PORT, OTENTO_HTTP_PORT and OTENTO_OPERATOR_PORT. Errors
+/// are recorded in `from`.
 void read_fleet_names(Variables& from, FleetNames& to);
 
-/// Opens the port for operators of every node: made of the token that all of them have.
+/// Returns the JWT secret of the nodes' operator port. It is derived from the join token, which all
+/// nodes and the Lambda function have.
 [[nodiscard]] Bytes operator_secret(const FleetNames& fleet);
 
-/// What the registry and events say about a node.
+/// Returns the attributes that describe a node in Cloud Map and in events. Omits empty values.
 [[nodiscard]] aws::Pairs attributes_of(const reconcile::Entry& entry, const FleetNames& fleet);
 
 }  // namespace otento::cloud

@@ -1,4 +1,4 @@
-// The loop of a Lambda function with a runtime of its own: takes an event, answers, takes the next.
+// The event loop of a Lambda function with a custom runtime.
 // https://docs.aws.amazon.com/lambda/latest/dg/runtimes-api.html
 #pragma once
 
@@ -9,13 +9,13 @@
 
 namespace otento::cloud {
 
-/// JSON for the event, or a sentence on why there is none.
+/// Handles one Lambda event. Returns the JSON response, or an error message.
 using LambdaHandler = std::function<Result<std::string, std::string>(std::string_view event)>;
 
-/// Answers events until the runtime is gone.
-/// @param api   HOST:PORT, as AWS_LAMBDA_RUNTIME_API says.
-/// @param http  Must wait for an event as long as it takes.
-/// @return      Why it ended.
+/// Passes Lambda events to `handler` and posts its results, until the runtime API fails.
+/// @param api   HOST:PORT of the runtime API, from AWS_LAMBDA_RUNTIME_API.
+/// @param http  Must not time out while it waits for the next event.
+/// @return      The error that ended the loop.
 std::string serve_lambda(const std::string& api, aws::Http& http, const LambdaHandler& handler);
 
 }  // namespace otento::cloud

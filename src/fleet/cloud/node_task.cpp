@@ -88,11 +88,11 @@ std::vector<std::string> node_command_line(const TaskSettings& settings,
     add("--raftport", std::to_string(fleet.raft_port));
     add("--http.addr", "0.0.0.0");
     add("--http.port", std::to_string(fleet.http_port));
-    add("--http.vhosts", "*");  // The balancer's name is whatever clients call it.
+    add("--http.vhosts", "*");  // Clients may reach the load balancer under any host name.
     add("--authrpc.addr", "0.0.0.0");
     add("--authrpc.port", std::to_string(fleet.operator_port));
     add("--authrpc.jwtsecret", settings.folder + "/operators");
-    add("--shutdown.delay", "15");  // The balancer looks every five seconds.
+    add("--shutdown.delay", "15");  // The load balancer checks health every five seconds.
     if (!settings.archive.empty()) {
         add("--archive", settings.archive);
     }
@@ -120,7 +120,7 @@ Result<void, aws::Failure> announce(aws::Service& events, const TaskSettings& se
     body.key("Detail").string(detail.view());
     body.end_object().end_array().end_object();
     TRY(const auto response, events.call("PutEvents", body.view()));
-    // What the bus refused stands behind status 200.
+    // EventBridge reports a rejected event with HTTP status 200.
     if (number_of<uint32_t>(response.root(), "FailedEntryCount") == 0) {
         return {};
     }

@@ -1,4 +1,4 @@
-// A node that runs as a task of ECS: what its container is told, and what it tells about itself.
+// Support for a node that runs as an ECS task: its settings, its command line and its state events.
 // https://docs.aws.amazon.com/AmazonECS/latest/developerguide/task-metadata-endpoint-v4-fargate.html
 #pragma once
 
@@ -14,42 +14,47 @@ namespace otento::cloud {
 
 struct TaskSettings {
     FleetNames fleet{};
-    std::string metadata{};  ///< URL of what ECS says about the task.
-    std::string genesis{};   ///< Where the genesis document lies: s3://BUCKET/KEY.
-    std::string archive{};   ///< Place of the ledger's archive; empty: none.
-    /// The archive's last block: a task without a chain begins with it. Empty: it does not.
+    std::string metadata{};  ///< URL of the ECS task metadata endpoint.
+    std::string genesis{};   ///< Location of the genesis file, as s3://BUCKET/KEY.
+    std::string archive{};   ///< Location of the chain's archive. Empty disables archiving.
+    /// Number of the archive's last block. If it is set, a task without a chain first restores the
+    /// archive, provided that the archive ends at this block. Empty disables restoring.
     std::string restore{};
     std::string folder = "/var/lib/otento";
-    uint32_t nodes = 3;  ///< Found the ledger together.
+    uint32_t nodes = 3;  ///< Number of nodes that bootstrap the cluster together.
     std::string event_source = "otento";
     std::string event_type = "Otento Node State Change";
 };
 
-/// From the variables of deploy/aws/template.yaml. The error names what is missing or wrong.
+/// Reads a node task's settings from the environment variables that deploy/aws/template.yaml sets.
+/// The error names the missing or invalid variables.
 [[nodiscard]] Result<TaskSettings, std::string> read_task_settings(
     const aws::Environment& environment);
 
 struct TaskIdentity {
     std::string arn{};
-    std::string host{};  ///< The address that other tasks and the balancer reach.
+    std::string host{};  ///< IP address at which other tasks and the load balancer reach this task.
 
-    /// What the registry has it under.
+    /// Returns the task ID, which is the last part of the ARN and the task's key in the registry.
     [[nodiscard]] std::string id() const { return arn.substr(arn.rfind('/') + 1); }
 };
 [[nodiscard]] Result<TaskIdentity, std::string> read_identity(std::string metadata);
 
-/// How the node is started, whatever became of its disk: always the same.
-/// @param flags  Further ones; the last of two that are the same counts.
+/// Returns the command line that starts the task's node. It is the same whether or not the node
+/// already has data.
+/// @param flags  Additional node flags. They come last, so they override the defaults.
 [[nodiscard]] std::vector<std::string> node_command_line(const TaskSettings& settings,
                                                          const TaskIdentity& identity,
                                                          const std::vector<std::string>& flags);
-/// Files in the folder of settings: who else there is, the ledger's genesis document, and by which
-/// token a node joins.
+/// Returns the path of the file that lists the other nodes' addresses for --join.
 [[nodiscard]] std::string peer_list_file(const TaskSettings& settings);
+/// Returns the path at which the task stores the downloaded genesis file.
 [[nodiscard]] std::string genesis_file(const TaskSettings& settings);
+/// Returns the path of the file that holds the join token.
 [[nodiscard]] std::string token_file(const TaskSettings& settings);
 
-/// Tells the event bus in which state a node is now; rules start the fleet's workflow on it.
+/// Publishes the node's state to EventBridge, where a rule starts the fleet's reconciliation
+/// workflow.
 /// @param state  "starting", "syncing", "in sync" or "leaving".
 [[nodiscard]] Result<void, aws::Failure> announce(aws::Service& events,
                                                   const TaskSettings& settings,

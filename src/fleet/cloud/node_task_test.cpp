@@ -40,7 +40,7 @@ TEST(NodeTask, reports_missing_settings) {
 }
 
 TEST(NodeTask, reads_its_identity_from_ecs_metadata) {
-    // The shape of the vendor's example for Fargate.
+    // The input follows the example for Fargate in the AWS documentation.
     const auto identity = read_identity(
         R"({"Cluster":"arn:aws:ecs:us-west-2:1:cluster/default","TaskARN":)"
         R"("arn:aws:ecs:us-west-2:1:task/default/e9028f8d5d8e4f258373e7b93ce9a3c3","Containers":)"

@@ -18,7 +18,7 @@ using jsonrpc::Value;
 
 constexpr uint32_t PAUSE_MS = 1'000;
 constexpr uint32_t PAUSE_MAX_MS = 5'000;
-constexpr int OPERATION_POLLS_MAX = 20;  // About 90 seconds.
+constexpr int OPERATION_POLLS_MAX = 20;  // With the pauses above, this waits for about 90 seconds.
 
 }  // namespace
 

@@ -1,4 +1,4 @@
-// The registry of a fleet on AWS: instances of a Cloud Map service, one for each task.
+// The node registry of a fleet on AWS: a Cloud Map service with one instance per task.
 // https://docs.aws.amazon.com/cloud-map/latest/api/API_RegisterInstance.html
 #pragma once
 
@@ -13,24 +13,26 @@ namespace otento::cloud {
 
 struct RegistryOptions {
     FleetNames fleet{};
-    /// Waits between questions about an operation; false ends them.
+    /// Sleeps for `ms` milliseconds between polls of a pending Cloud Map operation, and returns
+    /// false to stop polling.
     std::function<bool(uint32_t ms)> pause = {};
 };
 
 class Registry {
   public:
-    /// @param cloud_map  Outlives this.
+    /// Creates a client for the fleet's registry. `cloud_map` must outlive it.
     Registry(RegistryOptions options, aws::Service& cloud_map)
         : options_(std::move(options)), cloud_map_(cloud_map) {}
 
     [[nodiscard]] Result<std::vector<reconcile::Entry>, aws::Failure> list();
-    /// Returns when it is written.
+    /// Creates or replaces the task's entry, and waits until Cloud Map has applied the change.
     [[nodiscard]] Result<void, aws::Failure> put(const reconcile::Entry& entry);
-    /// Fine if there is none.
+    /// Deletes the task's entry, and waits until Cloud Map has applied the change. Succeeds if
+    /// there is no such entry.
     [[nodiscard]] Result<void, aws::Failure> remove(const std::string& task);
 
   private:
-    /// Cloud Map answers with an operation that goes on: its end is what counts.
+    /// Sends the Cloud Map request `call` and waits for the asynchronous operation that it starts.
     [[nodiscard]] Result<void, aws::Failure> finish(std::string_view call, std::string_view body);
     [[nodiscard]] Result<void, aws::Failure> await(const std::string& operation);
 

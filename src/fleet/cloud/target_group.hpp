@@ -1,4 +1,5 @@
-// A target group of an application load balancer: the nodes that clients are sent to.
+// The target group of an Application Load Balancer, which lists the nodes that receive client
+// requests.
 // https://docs.aws.amazon.com/elasticloadbalancing/latest/APIReference/API_DescribeTargetHealth.html
 #pragma once
 
@@ -10,12 +11,13 @@
 
 namespace otento::cloud {
 
-/// The targets in an answer to DescribeTargetHealth. The error is a sentence.
+/// Parses the targets in a DescribeTargetHealth response. Returns an error message if it is
+/// malformed.
 [[nodiscard]] Result<std::vector<reconcile::Target>, std::string> read_target_health(BytesView xml);
 
 class TargetGroup {
   public:
-    /// @param balancers  Outlives this.
+    /// Creates a client for the target group `arn`. `balancers` must outlive it.
     TargetGroup(std::string arn, aws::Service& balancers)
         : arn_(std::move(arn)), balancers_(balancers) {}
 

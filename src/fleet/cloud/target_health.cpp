@@ -9,7 +9,7 @@ namespace {
 using State = reconcile::Target::State;
 
 State state_of(std::string_view state) {
-    // "unused" and "unavailable" are there, too, and get no requests.
+    // Other states, such as "unused" and "unavailable", are registered but receive no requests.
     return state == "healthy"            ? State::serving
            : state.ends_with("draining") ? State::leaving
                                          : State::starting;
@@ -30,7 +30,7 @@ Result<std::vector<reconcile::Target>, std::string> read_target_health(BytesView
     std::vector<reconcile::Target> out;
     for (const pugi::xml_node& entry : list.children("member")) {
         const pugi::xml_node health = entry.child("TargetHealth");
-        // One that was taken out is described for as long as it was asked for by name.
+        // AWS still describes a deregistered target if a request names it.
         if (std::string_view(health.child_value("Reason")) == "Target.NotRegistered") {
             continue;
         }

@@ -1,4 +1,4 @@
-// Settings of a process that a cloud starts: environment variables, and what is wrong with them.
+// Reads settings from environment variables and collects the errors.
 #pragma once
 
 #include <common/aws/credentials.hpp>
@@ -12,9 +12,9 @@ class Variables {
   public:
     explicit Variables(const aws::Environment& environment) : environment_(environment) {}
 
-    /// One that has to be there.
+    /// Stores the required variable `name` in `to`. If it is not set, error() reports it.
     void read(const char* name, std::string& to);
-    /// One that may be left out; `to` stays as it is then.
+    /// Stores the optional variable `name` in `to`. Leaves `to` unchanged if it is not set.
     void read_if_set(const char* name, std::string& to) const;
     template <typename T>
     void read_number(const char* name, T& to, T from, T up_to) {
@@ -29,7 +29,8 @@ class Variables {
         read_number(name, to, uint16_t{1}, uint16_t{65535});
     }
 
-    /// Every variable that is missing, or one that is wrong; empty: all is well.
+    /// Returns a message that names all missing variables, or else one invalid variable. Returns an
+    /// empty string if there were no errors.
     [[nodiscard]] std::string error() const;
 
   private:

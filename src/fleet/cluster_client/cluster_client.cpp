@@ -46,7 +46,8 @@ reconcile::Member read_member(Value listed) {
                             .port = number_of<uint16_t>(listed, "p2pPort")}};
 }
 
-/// Reads the members of a cluster that etcd orders, where any member may lead.
+/// Returns the members of a cluster whose blocks etcd orders, where any member may become leader.
+/// Returns an empty view if there is no leader or `own_id` is not a member.
 ClusterView read_etcd_view(Value members, uint64_t own_id) {
     ClusterView out{.ordered_by_etcd = true};
     for (const Value listed : jsonrpc::elements_of(members, "members")) {
@@ -77,7 +78,7 @@ Result<NodeStatus, std::string> parse_node_status(std::string response) {
     const auto members = result_of(document->root(), "1");
     const auto autopilot = result_of(document->root(), "2");
     if (members && !autopilot &&
-        out.ready) {  // Only under etcd does a ready member lack an autopilot.
+        out.ready) {  // A ready member lacks an autopilot only if etcd orders the blocks.
         out.view = read_etcd_view(*members, out.raft_id);
     }
     if (!members || !autopilot) {
@@ -157,7 +158,7 @@ Result<void, std::string> ClusterClient::call(const std::vector<std::string>& ur
             why = "the answer is no JSON";
             continue;
         }
-        // Whoever answers has asked the leader: another one would say the same.
+        // The node forwarded the call to the leader, so another node would return the same result.
         TRY_VOID(result_of(document->root(), "1"));
         return {};
     }

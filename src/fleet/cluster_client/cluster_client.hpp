@@ -1,4 +1,4 @@
-// Who the members of a ledger are, by the word of any of its nodes, and what it is told about them.
+// Reads and changes the membership of a cluster through the JSON-RPC API of its nodes.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -13,47 +13,56 @@ namespace otento::cluster_client {
 
 struct ClusterView {
     std::vector<reconcile::Member> members{};
-    uint64_t leader = 0;                   ///< Raft ID.
-    std::map<uint64_t, uint64_t> heads{};  ///< By raft ID, of those who answered.
-    /// etcd orders the blocks. A node is then a member while it runs, and nobody has to remove it.
+    uint64_t leader = 0;  ///< Raft ID of the leader. 0 means that none is known.
+    /// Latest block number of each node that responded, by Raft ID.
+    std::map<uint64_t, uint64_t> heads{};
+    /// True if etcd orders the blocks. A node is then a member only while it runs, so the fleet
+    /// does not have to remove it.
     bool ordered_by_etcd = false;
 };
 
-/// What one node says, in one batch.
+/// One node's status and its view of the cluster, read in one JSON-RPC batch.
 struct NodeStatus {
-    uint64_t raft_id = 0;  ///< Its own; 0: is no member.
-    bool ready = false;    ///< Has what is committed, and wants to be asked.
-    uint64_t head = 0;     ///< Number of its newest block.
-    ClusterView view{};    ///< Without members if it does not know who leads: they may be old.
-    std::string reason{};  ///< Why the node is ready or not, as /readyz reports it.
-    uint64_t missing_blocks = 0;  ///< Old blocks that the node has not fetched yet.
+    uint64_t raft_id = 0;  ///< The node's own Raft ID. 0 means that it is not a member.
+    bool ready = false;    ///< True if the node is in sync and accepts client requests.
+    uint64_t head = 0;     ///< Number of the node's latest block.
+    /// The cluster as this node sees it. It has no members if the node knows no leader, because the
+    /// node's list may then be stale.
+    ClusterView view{};
+    std::string reason{};         ///< Why the node is ready or not, as /readyz reports it.
+    uint64_t missing_blocks = 0;  ///< Number of old blocks that the node has not fetched yet.
 };
+/// Parses a node's response to the batch of otento_members, otento_autopilot and otento_status.
 [[nodiscard]] Result<NodeStatus, std::string> parse_node_status(std::string response);
-/// @param endpoint  URL or local socket.
+/// Requests the status of the node at `endpoint`, which is a URL, an IPC socket or a data
+/// directory.
 [[nodiscard]] Result<NodeStatus, std::string> query_node(const std::string& endpoint,
                                                          const std::string& bearer = {});
 
-/// One thread.
+/// Queries the nodes of one cluster and sends them membership changes. Not thread-safe.
 class ClusterClient {
   public:
-    /// Where nodes may listen: URLs.
+    /// Sets the JSON-RPC URLs of the nodes to contact.
     void set_nodes(std::vector<std::string> urls) { urls_ = std::move(urls); }
-    /// A token that opens them; empty: none is needed.
+    /// Sets the bearer token for requests to the nodes. Empty sends none.
     void set_bearer(std::string token) { bearer_ = std::move(token); }
 
-    /// Asks all of them. A member serves if it says so itself.
+    /// Queries all nodes and returns the member list of the first one that knows a leader. A member
+    /// counts as serving only if it reports itself as ready. Fails if no node knows a leader.
     [[nodiscard]] Result<ClusterView, std::string> poll();
-    /// Returns each node's response to the last look(), or the error of the request, by URL.
+    /// Returns each node's response to the last poll(), or the error of the request, by URL.
     [[nodiscard]] const std::map<std::string, Result<NodeStatus, std::string>>& responses() const {
         return responses_;
     }
-    /// A member's task has ended for good.
+    /// Reports to the cluster that a member has failed permanently, so that the cluster replaces
+    /// it.
     [[nodiscard]] Result<void, std::string> report_failed(uint64_t raft_id);
-    /// A living member is to go once another one votes: only itself may say so.
+    /// Asks the running member at `url` to leave once another member can take over its vote. The
+    /// cluster accepts this request only from the leaving member itself.
     [[nodiscard]] Result<void, std::string> leave(const std::string& url, uint64_t raft_id);
-    /// Makes a learner a voter.
+    /// Promotes a learner to a voter.
     [[nodiscard]] Result<void, std::string> promote(uint64_t raft_id);
-    /// Takes a member out that may still run.
+    /// Removes a member from the cluster, even if it is still running.
     [[nodiscard]] Result<void, std::string> remove(uint64_t raft_id);
 
   private:

@@ -40,7 +40,7 @@ TEST(ClusterClient, ignores_the_member_list_of_a_node_without_a_leader) {
     ASSERT_TRUE(status);
     EXPECT_TRUE(status->view.members.empty());
     std::string removed = response(R"("error":{"code":-32000,"message":"is no member"})");
-    removed.replace(removed.rfind('7'), 1, "9");  // Its own ID is not among the members.
+    removed.replace(removed.rfind('7'), 1, "9");  // The node's own ID is not among the members.
     const auto outside = parse_node_status(removed);
     ASSERT_TRUE(outside);
     EXPECT_TRUE(outside->view.members.empty());

@@ -1,4 +1,4 @@
-// otento-fleet balance: HAProxy in front of nodes on other machines, which run by themselves.
+// otento-fleet balance: runs HAProxy in front of nodes on other machines, without managing them.
 #include <fleet/fleet_commands/commands.hpp>
 
 #include <fleet/haproxy/haproxy.hpp>

@@ -1,4 +1,4 @@
-// The subcommands of `otento-fleet` that AWS starts: deploy/aws/template.yaml sets their variables.
+// The `otento-fleet` subcommands that run on AWS. deploy/aws/template.yaml sets their environment.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -9,11 +9,13 @@
 
 namespace otento::fleet_commands {
 
-/// Answers events until the Lambda function ends. The error says why it ended.
+/// Runs the fleet's Lambda function, which takes one reconciliation step per event. Returns only
+/// with the error that ended it.
 [[nodiscard]] Result<void, std::string> run_lambda(const StopSignal& stop);
 
-/// Runs a node until the task is told to stop, and tells the fleet how it is.
-/// @param flags  Further ones of the node.
+/// Runs a node inside an ECS task until a stop signal arrives, and publishes the node's state
+/// changes to EventBridge.
+/// @param flags  Additional flags for the node.
 [[nodiscard]] Result<void, std::string> run_task(const std::vector<std::string>& flags,
                                                  const StopSignal& stop);
 

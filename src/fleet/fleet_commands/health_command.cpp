@@ -1,4 +1,5 @@
-// otento-fleet health: the health check of a task on ECS, which stops an old task once it passes.
+// otento-fleet health: the health check of an ECS task. During a deployment, ECS stops an old task
+// once the new one passes this check.
 #include <fleet/fleet_commands/cloud_commands.hpp>
 
 #include <fleet/cluster_client/cluster_client.hpp>

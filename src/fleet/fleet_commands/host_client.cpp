@@ -25,7 +25,7 @@ using jsonrpc::Value;
 
 constexpr uint32_t HOST_CALL_TIMEOUT_MS = 40'000;
 
-/// A value as it came.
+/// Writes `value` to `out` unchanged.
 void copy_json(jsonrpc::Writer& out, Value value) {
     if (value.is_object()) {
         out.begin_object();
@@ -152,7 +152,7 @@ Result<void, std::string> show_status(const FleetOptions& options) {
     do {
         TRY(const HostResponse response, call_host(options, "fleet_status"));
         if (on_screen) {
-            fmt::print("\x1b[H\x1b[2J");  // ECMA-48: to the corner, and erase what is there.
+            fmt::print("\x1b[H\x1b[2J");  // ECMA-48: move the cursor home and clear the screen.
         }
         options.json ? print_json(response.result()) : print_table(response.result());
         std::fflush(stdout);

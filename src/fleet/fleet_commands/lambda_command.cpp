@@ -17,7 +17,8 @@ Result<void, std::string> run_lambda(const StopSignal& stop) {
     const auto http = aws::make_http();
     aws::CredentialSource credentials(environment, clock, *http);
     cloud::AwsFleet fleet(settings, environment, stop.pause_ms, credentials, *http, clock);
-    constexpr uint32_t NO_TIMEOUT_S = 1U << 30;  // Lambda freezes whoever waits.
+    // Lambda freezes the process while it waits for an event, so the wait must not time out.
+    constexpr uint32_t NO_TIMEOUT_S = 1U << 30;
     const auto runtime = aws::make_http({.stall_timeout_s = NO_TIMEOUT_S});
     return Err(cloud::serve_lambda(*api, *runtime, [&](std::string_view) {
         return Result<std::string, std::string>(cloud::to_json(fleet.step()));

@@ -28,17 +28,20 @@ using jsonrpc::text_of;
 using jsonrpc::Value;
 using Done = Result<void, std::string>;
 
-constexpr uint32_t CHANGE_TIMEOUT_S = 600;  // Clients may have a minute at each node that leaves.
+// Time limit for --wait. Draining may take a minute for each node that leaves.
+constexpr uint32_t CHANGE_TIMEOUT_S = 600;
 
-/// What a subcommand asks of the host.
+/// Describes a subcommand that asks the host process to add, remove or restart a node.
 struct NodeCommand {
     std::string_view method;
-    std::string_view outcome;  ///< What happens then, for people.
-    bool needs_node = true;    ///< It names one that there is.
-    bool restarts = false;     ///< If true, the command is complete when the node has a new PID.
+    /// Text printed after the node's name to tell the user what happens next.
+    std::string_view outcome;
+    bool needs_node = true;  ///< If true, the user must name an existing node.
+    bool restarts = false;   ///< If true, the command is complete when the node has a new PID.
 };
 
-/// Of a node in the status; 0: it has none, or is not there.
+/// Returns the PID of the named node in the fleet's status, or 0 if it is not running or not
+/// listed.
 uint64_t pid_of(Value status, std::string_view name) {
     for (const Value node : elements_of(status, "nodes")) {
         if (text_of(node, "name") == name) {

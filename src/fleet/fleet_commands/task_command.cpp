@@ -1,4 +1,4 @@
-// otento-fleet task: the entry point of a container in which a node runs.
+// otento-fleet task: the entry point of an ECS container that runs a node.
 #include <fleet/fleet_commands/cloud_commands.hpp>
 
 #include <common/aws/s3.hpp>
@@ -23,17 +23,18 @@ namespace fs = std::filesystem;
 using Done = Result<void, std::string>;
 
 constexpr uint32_t STATE_EVERY_MS = 1'000;
-constexpr int NAMES_EVERY = 10;  // Looks.
+constexpr int NAMES_EVERY = 10;  // The peer list is refreshed once in this many status polls.
 constexpr int ARCHIVER_EVERY = 15;
 constexpr size_t GENESIS_BYTES_MAX = size_t{1} << 30;
-constexpr int ARCHIVE_ENDS_ELSEWHERE = 3;  // Exit code of `otento restore`.
+// Exit code of `otento restore` if the archive does not end at the block in --if-ends-at.
+constexpr int ARCHIVE_ENDS_ELSEWHERE = 3;
 
 void print_line(std::string_view text) {
     fmt::print("{}\n", printable(text));
     std::fflush(stdout);
 }
 
-/// All or nothing; others cannot read it.
+/// Replaces the file at `path` atomically. Only its owner can read the new file.
 Done write_file(const std::string& path, BytesView content) {
     const std::string temporary = path + ".new";
     std::ofstream file(temporary, std::ios::binary | std::ios::trunc);
@@ -96,7 +97,7 @@ class NodeTask {
         return {};
     }
 
-    /// Waits for whoever has to upload it.
+    /// Downloads the genesis file from S3, and waits if the operator has not uploaded it yet.
     Done fetch_genesis() {
         constexpr std::string_view SCHEME = "s3://";
         const std::string& url = settings_.genesis;
@@ -128,7 +129,8 @@ class NodeTask {
         }
     }
 
-    /// Begins with the archive's blocks, if the operator has named the last one of them.
+    /// Restores the chain from the archive if OTENTO_RESTORE is set and the node has no Raft log
+    /// yet.
     Done restore() {
         const std::string data = settings_.folder + "/data";
         if (settings_.restore.empty() || fs::exists(data + "/raft-wal")) {
@@ -150,7 +152,7 @@ class NodeTask {
         for (const reconcile::Entry& entry : entries ? *entries : std::vector<reconcile::Entry>{}) {
             names += fmt::format("{}:{}\n", entry.p2p_address.host, entry.p2p_address.port);
         }
-        // A registry that does not answer changes nothing.
+        // Keep the existing peer list if the registry cannot be read.
         const auto written = entries ? write_file(cloud::peer_list_file(settings_), bytes_of(names))
                                      : Done(Err(entries.error().text));
         if (!written) {
@@ -158,7 +160,7 @@ class NodeTask {
         }
     }
 
-    /// Until the node has ended.
+    /// Monitors the node until it exits or a stop signal arrives, and then shuts it down.
     Done supervise() {
         for (int tick = 1; stop_.pause_ms(STATE_EVERY_MS); ++tick) {
             if (const auto code = machine::exit_code(node_)) {
@@ -180,7 +182,8 @@ class NodeTask {
         return code == 0 ? Done{} : Err(fmt::format("the node has ended with code {}", code));
     }
 
-    /// Every node has one; they take turns, and all but one stand by.
+    /// Starts the archiver process if the node is in sync and none is running. Every task has an
+    /// archiver, but only one writes at a time while the others stand by.
     void keep_archiver() {
         if (settings_.archive.empty() || announced_state_ != reconcile::NODE_IN_SYNC ||
             (archiver_.pid != 0 && !machine::exit_code(archiver_))) {
@@ -220,7 +223,8 @@ class NodeTask {
     void announce(std::string_view state) {
         const auto done = cloud::announce(events_, settings_, identity_, announced_, state);
         print_line(done ? fmt::format("event: {}", state) : done.error().text);
-        announced_state_ = done ? state : "";  // Or it is told again.
+        // After a failure, the next poll sends the event again.
+        announced_state_ = done ? state : "";
     }
 
     const cloud::TaskSettings settings_;

@@ -1,4 +1,4 @@
-// otento-fleet up, down and host: a machine's fleet is made, kept and ended.
+// otento-fleet up, down and host: create, supervise and stop a fleet on the local machine.
 #include <fleet/fleet_commands/host_client.hpp>
 #include <fleet/fleet_commands/settings.hpp>
 #include <fleet/fleet_commands/wait.hpp>
@@ -30,7 +30,7 @@ using Done = Result<void, std::string>;
 
 constexpr uint32_t UP_TIMEOUT_S = 90;
 constexpr uint16_t WALLET_PORT = 8600;
-constexpr uint32_t DEFAULT_NODES = 3;  // If nobody says how many.
+constexpr uint32_t DEFAULT_NODES = 3;  // Size of a new fleet without --nodes.
 
 std::string balancer_of(const FleetOptions& options) {
     if (options.balancer == "none") {
@@ -91,7 +91,8 @@ Result<Fleet, std::string> make_fleet(const FleetOptions& options) {
     return fleet;
 }
 
-/// What there is in the folder, also of an earlier release.
+/// Loads the fleet from its directory, or converts a legacy cluster.json. Returns nothing if the
+/// directory has neither.
 Result<std::optional<Fleet>, std::string> find_fleet(const FleetOptions& options) {
     TRY(auto fleet, machine::read_fleet(options.folder));
     if (fleet) {
@@ -115,11 +116,12 @@ bool has_processes(const Fleet& fleet) {
            std::ranges::any_of(fleet.nodes, machine::runs, &machine::Node::process);
 }
 
-/// Also where the host was killed and the nodes go on without it.
+/// Stops all processes of the fleet, even if its host process was killed. Returns the final status
+/// if a host process responded.
 Result<std::optional<HostResponse>, std::string> stop_all(const FleetOptions& options) {
     auto response = call_host(options, "fleet_down");
     if (response) {
-        // It writes its file once more before it ends.
+        // Wait for the host process to exit, because it writes fleet.json once more.
         TRY(const auto fleet, machine::read_fleet(options.folder));
         while (fleet && machine::runs(fleet->host) && options.stop.pause_ms(20)) {
         }
@@ -133,7 +135,8 @@ Result<std::optional<HostResponse>, std::string> stop_all(const FleetOptions& op
     return std::optional<HostResponse>{};
 }
 
-/// What a fleet has written, nodes that have left it included, and nothing else that lies there.
+/// Deletes the files that a fleet created in `folder`, including the data of removed nodes. Leaves
+/// all other files alone.
 void remove_files(const std::string& folder) {
     std::error_code error;
     std::vector<fs::path> nodes;
@@ -153,7 +156,8 @@ void remove_files(const std::string& folder) {
     }
 }
 
-/// Another fleet, for instance, with the same ports.
+/// Fails if another program, such as a second fleet, listens on the address of this fleet's load
+/// balancer, status page or wallet.
 Done check_ports(const Fleet& fleet) {
     const auto taken = [&](const std::string& address, bool fixed, const machine::Process& ours) {
         return (fixed || !fleet.any_ports) && address.find(':') != std::string::npos &&
@@ -191,14 +195,14 @@ Done update_fleet(const FleetOptions& options, Fleet& fleet) {
         fleet.wallet = wallet_of(options);
     }
     if (fleet.page.empty()) {
-        fleet.page = page_of(options);  // It was made before there were pages.
+        fleet.page = page_of(options);  // An older fleet.json has no status page setting.
     }
     TRY_VOID(check_balancer(fleet));
     TRY_VOID(check_ports(fleet));
     return machine::write_fleet(options.folder, fleet);
 }
 
-/// Returns the process that keeps the fleet, if it had to be started.
+/// Starts the fleet's host process and returns it. Returns an empty Process if one already runs.
 Result<machine::Process, std::string> start_host(const FleetOptions& options) {
     if (call_host(options, "fleet_status")) {
         return machine::Process{};
@@ -215,7 +219,8 @@ Done fleet_up(const FleetOptions& options) {
     const size_t new_nodes = options.nodes == 0 ? DEFAULT_NODES : options.nodes;
     TRY_VOID(check_settings(options, fleet && !options.fresh ? fleet->nodes.size() : new_nodes));
     if (fleet && options.fresh) {
-        static_cast<void>(stop_all(options).has_value());  // Or it was not running.
+        // An error means that the fleet was not running.
+        static_cast<void>(stop_all(options).has_value());
         remove_files(options.folder);
         fleet.reset();
     }

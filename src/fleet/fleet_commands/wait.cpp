@@ -57,8 +57,9 @@ std::vector<std::string> obstacles_in(Value status) {
     return out;
 }
 
-/// Returns an error for a process that keeps exiting. Its last exit must be newer than `before`,
-/// because the user may have removed the cause of earlier ones.
+/// Returns an error message if a process keeps exiting, or else an empty string. Only an exit that
+/// is not yet counted in `before` triggers it, because the user may have fixed the cause of earlier
+/// exits.
 std::string repeated_exit(Value status, ExitCounts& before, bool first_status) {
     for (const Value failure : elements_of(status, "failures")) {
         const std::string name(text_of(failure, "name"));

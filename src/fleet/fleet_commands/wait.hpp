@@ -1,4 +1,4 @@
-// Waits until a fleet serves, and reports the cause while it does not.
+// Waits until all nodes of a fleet serve clients, and reports what delays them.
 #pragma once
 
 #include <fleet/fleet_commands/commands.hpp>
@@ -17,7 +17,8 @@ namespace otento::fleet_commands {
     const std::function<bool(jsonrpc::Value status)>& done,
     const std::function<std::string()>& fatal = {});
 
-/// Returns a field of the status's `upgrade` object. It is empty for a host of release ec390ea.
+/// Returns a field of the `upgrade` object in the fleet's status. Returns an empty string if the
+/// host process is of release ec390ea, which reports no such object.
 [[nodiscard]] std::string_view upgrade_field(jsonrpc::Value status, std::string_view key);
 /// Returns a sentence about an upgrade that is running or has failed, or an empty string.
 [[nodiscard]] std::string describe_upgrade(jsonrpc::Value status);

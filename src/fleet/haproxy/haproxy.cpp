@@ -15,13 +15,16 @@ namespace otento::haproxy {
 namespace {
 
 constexpr size_t RESPONSE_BYTES_MAX = size_t{1} << 20;
-/// A node gets no more requests after a second of failures: while leadership moves, which takes
-/// less, no node is in sync, and those that come then wait in a node for the next leader.
+/// HAProxy's health check settings. A node stops receiving requests after one second of failed
+/// checks. A leader change makes all nodes unready but takes less than that, and the nodes hold
+/// requests until the new leader is elected.
 constexpr std::string_view CHECKS = "check inter 200ms fall 5 rise 1";
-/// Instead of HAProxy's pages, which no client of JSON-RPC can read.
+/// The response body that HAProxy sends if no node is available. JSON-RPC clients cannot parse its
+/// default HTML error pages.
 constexpr std::string_view NO_NODE_RESPONSE =
     R"('{"jsonrpc":"2.0","id":null,"error":{"code":-32000,"message":"no node of the ledger answers at the moment: try again"}}')";
-/// The node decides which methods need the token, because only it parses the request body.
+/// The HAProxy rule that marks every request as needing the operator token. The node decides which
+/// methods require the token, because only the node parses the request body.
 constexpr std::string_view TOKEN_RULE =
     "    # Nodes require the operator's token for calls that change the cluster.\n"
     "    http-request set-header Otento-Require-Token true\n";
@@ -50,7 +53,8 @@ class Socket {
         return ::send(number_, text.data(), text.size(), MSG_NOSIGNAL) ==
                static_cast<ssize_t>(text.size());
     }
-    /// All that comes until the other side closes.
+    /// Appends all received data to `out` until the peer closes. Returns false on an error, a
+    /// timeout or an oversized response.
     [[nodiscard]] bool receive(std::string& out) const {
         std::array<char, 16384> part;
         for (;;) {
@@ -109,7 +113,7 @@ backend nodes
         fmt::arg("listen", listen), fmt::arg("no_answer", NO_NODE_RESPONSE),
         fmt::arg("token_rule", require_token ? TOKEN_RULE : ""));
     for (const std::string& target : targets) {
-        // A name that is not known yet, or leads elsewhere later, is asked for again.
+        // HAProxy keeps resolving the name, in case it is not yet known or its address changes.
         out += fmt::format("    server {0} {0} {1} resolvers system init-addr last,libc,none\n",
                            target, CHECKS);
     }
@@ -139,7 +143,7 @@ Result<void, std::string> Haproxy::execute(std::string_view command,
 }
 
 Result<std::vector<Server>, std::string> Haproxy::list() const {
-    TRY(const std::string table, send_command("show stat nodes 4 -1"));  // 4: servers.
+    TRY(const std::string table, send_command("show stat nodes 4 -1"));  // Type 4 selects servers.
     return read_stat(table);
 }
 
@@ -178,7 +182,7 @@ Result<void, std::string> Haproxy::remove(const std::string& address) {
     if (server == servers.end()) {
         return {};
     }
-    // One that fails its checks has nothing to end, and would not be shown as draining.
+    // A server that fails its checks has no requests to finish and would not show as draining.
     if (server->state == reconcile::Target::State::starting) {
         return delete_server(*server);
     }

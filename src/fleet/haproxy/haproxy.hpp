@@ -1,5 +1,5 @@
-// HAProxy in front of nodes: the file that it starts with, and its Runtime API (management guide
-// 2.6, section 9.3), by which targets come and go without a restart.
+// Configures HAProxy as the nodes' load balancer. Its Runtime API (management guide 2.6, section
+// 9.3) adds and removes targets without a restart.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -11,44 +11,47 @@
 
 namespace otento::haproxy {
 
-/// What it is started with: HTTP and WebSocket on one port.
-/// @param listen   HOST:PORT for clients.
-/// @param socket   Of the Runtime API; only its owner may open it. Empty: it has none.
-/// @param targets  HOST:PORT of nodes that are there from the beginning.
-/// @param require_token  Marks all requests, so that nodes require the operator's token to change
-/// the cluster.
+/// Returns an HAProxy configuration that serves HTTP and WebSocket on one port.
+/// @param listen   HOST:PORT on which clients connect.
+/// @param socket   Path of the Runtime API's socket, which only its owner may open. Empty omits it.
+/// @param targets  HOST:PORT of each node that is configured from the start.
+/// @param require_token  If true, HAProxy marks all requests so that nodes require the operator
+/// token for changes to the cluster.
 [[nodiscard]] std::string configuration(std::string_view listen, std::string_view socket,
                                         const std::vector<std::string>& targets = {},
                                         bool require_token = false);
 
-/// Debian has it where only root looks.
+/// Returns the command that starts HAProxy. Prefers Debian's /usr/sbin/haproxy, because /usr/sbin
+/// is not in an ordinary user's PATH.
 [[nodiscard]] std::string program();
 
-/// A line of `show stat`.
+/// One backend server in the output of HAProxy's `show stat` command.
 struct Server {
     std::string address{};
     reconcile::Target::State state = reconcile::Target::State::starting;
     uint64_t sessions = 0;
-    uint64_t unchanged_s = 0;  ///< Since when its state is what it is.
+    uint64_t unchanged_s = 0;  ///< Seconds since the server's state last changed.
 };
-/// The servers in an answer to `show stat`, by the names of its columns.
+/// Parses the servers in the CSV output of HAProxy's `show stat` command.
 [[nodiscard]] Result<std::vector<Server>, std::string> read_stat(std::string_view csv);
 
-/// Targets by the Runtime API. One thread; each call waits a second at most.
+/// Lists, adds and removes load balancer targets through HAProxy's Runtime API. Each socket
+/// operation times out after one second. Not thread-safe.
 class Haproxy {
   public:
-    /// @param drain_s  How long a target that leaves may end what clients have open.
+    /// Creates a client for the Runtime API at `socket`. A removed target has `drain_s` seconds to
+    /// finish its open connections.
     Haproxy(std::string socket, uint64_t drain_s) : socket_(std::move(socket)), drain_s_(drain_s) {}
 
-    /// Those that have served their last request, or have had their time for it, are gone from then
-    /// on.
+    /// Returns the current targets. It also deletes each draining target that has no connections
+    /// left or whose drain time has expired.
     [[nodiscard]] Result<std::vector<reconcile::Target>, std::string> targets();
     [[nodiscard]] Result<void, std::string> add(const std::string& address);
     [[nodiscard]] Result<void, std::string> remove(const std::string& address);
 
   private:
     [[nodiscard]] Result<std::string, std::string> send_command(std::string_view command) const;
-    /// A command that says nothing if all is well.
+    /// Sends a Runtime API command, and fails unless its output equals `expected`.
     [[nodiscard]] Result<void, std::string> execute(std::string_view command,
                                                     std::string_view expected = {}) const;
     [[nodiscard]] Result<std::vector<Server>, std::string> list() const;

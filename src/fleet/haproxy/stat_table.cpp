@@ -1,4 +1,5 @@
-// The CSV that `show stat` answers with. Columns are found by name: releases add new ones.
+// Parses the CSV output of HAProxy's `show stat`. Columns are located by name, because new releases
+// add columns.
 #include <fleet/haproxy/haproxy.hpp>
 
 #include <algorithm>
@@ -25,7 +26,8 @@ std::vector<std::string_view> split(std::string_view line) {
     return out;
 }
 
-/// "UP 1/2" is on its way down and serves.
+/// Converts HAProxy's status column to a target state. "UP 1/2" means that checks have begun to
+/// fail but the server still receives requests.
 State state_of(std::string_view status) {
     return status.starts_with("UP")                           ? State::serving
            : status.starts_with("DRAIN") || status == "MAINT" ? State::leaving

@@ -10,24 +10,29 @@ namespace otento::machine {
 /// The part of a log file that one process wrote.
 struct LogRange {
     std::string path{};
-    uint64_t offset = 0;  ///< Size of the file when the process started.
+    uint64_t offset = 0;  ///< Size of the log file in bytes when the process started.
 };
 
 /// Returns the range that a process will write if it starts now.
 [[nodiscard]] LogRange log_from_now(const std::string& path);
-/// Returns the last `count` lines of the range as one printable line that can end a sentence.
+/// Returns a phrase such as "its log ends with: …" that quotes the last `count` lines of the range
+/// on one line.
 [[nodiscard]] std::string describe_log(const LogRange& log, size_t count = 8);
 
-/// Belongs to the host's thread.
+/// Tracks the child processes of the fleet's host process and reports their exits. Only the host's
+/// main thread may use it.
 class Children {
   public:
     struct Exit {
         std::string name{};
-        std::string cause{};  ///< Continues the name: "exited with code 70; its log ends with: …".
+        /// Phrase that follows the process's name, such as "exited with code 70; its log ends with:
+        /// …".
+        std::string cause{};
     };
 
     void add(const Process& process, std::string name, LogRange log);
-    /// Returns true from add() until collect() has reported the exit.
+    /// Returns true if a child with this name was added and collect() has not reported its exit
+    /// yet.
     [[nodiscard]] bool contains(std::string_view name) const;
     /// Reaps the children that have exited. Never blocks.
     [[nodiscard]] std::vector<Exit> collect();

@@ -27,7 +27,7 @@ Result<void, std::string> create_secret(const std::string& path, const std::stri
     if (std::filesystem::exists(path, error)) {
         return {};
     }
-    // Tokens stay valid for a node that has created its own secret for --authrpc.
+    // Reuse a secret that the node has created for --authrpc, so that existing tokens stay valid.
     std::string secret;
     std::ifstream(datadir + "/geth/jwtsecret") >> secret;
     if (secret.empty()) {
@@ -50,7 +50,7 @@ bool balancer_requires_token(const Fleet& fleet) {
 }
 
 bool enforces_operator_token(const std::string& program) {
-    // If the help fails, passing the flag is the safe choice: no node starts unprotected.
+    // If --help fails, assume that the flag is supported, so that no node starts unprotected.
     const auto help = output_of({program, "--help"});
     return !help || help->find(TOKEN_FLAG) != std::string::npos;
 }

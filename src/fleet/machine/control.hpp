@@ -1,5 +1,5 @@
-// What a fleet's host is told and asked while it runs: JSON-RPC at the socket fleet.sock in its
-// folder.
+// The control API of a fleet's host process: JSON-RPC over the socket fleet.sock in the fleet's
+// directory.
 #pragma once
 
 #include <common/base/error_code.hpp>
@@ -26,17 +26,19 @@ struct ControlError {
 /// The result of a control request as JSON text, or its error.
 using ControlResponse = Result<std::string, ControlError>;
 
-/// What came in; `answer` may be called from any thread, once.
+/// A call to the control API, queued for the main thread of the fleet's host process.
 struct ControlRequest {
     std::string method{};
-    std::string argument{};                          ///< The first parameter.
-    std::function<void(ControlResponse)> respond{};  ///< JSON, or what is wrong.
-    std::string option{};                            ///< The second parameter.
+    std::string argument{};  ///< The call's first parameter, or an empty string.
+    /// Sends the response to the caller. Call it once, from any thread.
+    std::function<void(ControlResponse)> respond{};
+    std::string option{};  ///< The call's second parameter, or an empty string.
 };
 
 class Control {
   public:
-    /// @param orders  Gets what comes in.
+    /// Listens on fleet.sock in `folder` and queues each call in `requests`, until the returned
+    /// object is destroyed.
     [[nodiscard]] static Result<std::unique_ptr<Control>, std::string> open(
         const std::string& folder, Inbox<ControlRequest>& requests);
     virtual ~Control() = default;

@@ -1,5 +1,5 @@
-// What a fleet of one machine is to be, and which processes it has: kept in fleet.json, so that its
-// host can end at any moment and go on.
+// The desired state and the processes of a local fleet. They are stored in fleet.json, so that the
+// host process can be killed at any time and a new one can continue.
 #pragma once
 
 #include <fleet/machine/process.hpp>
@@ -11,36 +11,44 @@
 namespace otento::machine {
 
 struct Node {
-    std::string name{};  ///< Of its folder, too. Never used again.
+    std::string name{};  ///< Name of the node and of its data directory. Names are never reused.
     uint16_t p2p_port = 0;
     uint16_t raft_port = 0;
     uint16_t http_port = 0;
-    std::string binary{};  ///< What runs, or ran last.
+    std::string binary{};  ///< Path of the program that the node runs, or ran last.
     Process process{};
-    uint64_t started_ms = 0;     ///< Unix time.
-    uint32_t failed_starts = 0;  ///< In a row.
-    bool leaving = false;        ///< Is to be no member any more, and then to end.
-    std::string successor{};     ///< It leaves once that one serves, and its folder goes.
-    bool retired = false;        ///< The host has begun to remove it and never starts it again.
-    bool switching = false;      ///< It stops, and then starts with Fleet::binary.
-    bool guarded = false;        ///< Its process enforces the operator's token.
-    uint16_t ws_port = 0;        ///< 0: the node flags do not include --ws.
-    uint16_t auth_port = 0;      ///< 0: the node flags do not include --authrpc.
-    uint64_t log_offset = 0;     ///< Size of its log file when the last process started.
+    uint64_t started_ms = 0;  ///< Time of the node's last start, in Unix milliseconds.
+    /// Number of starts since the node was last in sync. It determines the restart backoff.
+    uint32_t failed_starts = 0;
+    bool leaving = false;  ///< True if the node is to be removed from the cluster and then stopped.
+    /// Name of the node that replaces this one, or empty. Once the replacement serves clients, this
+    /// node leaves and its data directory is deleted.
+    std::string successor{};
+    /// True once the host process has begun to remove the node, which then never starts again.
+    bool retired = false;
+    /// True if the node is to be stopped and restarted with Fleet::binary.
+    bool switching = false;
+    bool guarded = false;  ///< True if the node's process enforces the operator token.
+    uint16_t ws_port = 0;  ///< WebSocket port. 0 if the node flags do not include --ws.
+    /// Authenticated RPC port. 0 if the node flags do not include --authrpc.
+    uint16_t auth_port = 0;
+    /// Size of the node's log file in bytes when its process last started.
+    uint64_t log_offset = 0;
     friend bool operator==(const Node&, const Node&) = default;
 };
 
-/// The latest change of the nodes' program; see upgrade.hpp.
+/// The state of the latest rolling upgrade of the nodes' program. See upgrade.hpp.
 struct Upgrade {
     enum class State : uint8_t { none, running, done, rolling_back, rolled_back };
     static constexpr uint32_t DEFAULT_TIMEOUT_S = 60;
 
     State state = State::none;
-    std::string from{};  ///< The program that a rollback restores.
+    std::string from{};  ///< Path of the previous program, which a rollback restores.
     std::string to{};
-    std::string error{};                     ///< Cause of the rollback.
-    uint32_t timeout_s = DEFAULT_TIMEOUT_S;  ///< Longest time that an upgraded node may be unready.
-    uint32_t exits = 0;                      ///< Unexpected exits of the new program.
+    std::string error{};  ///< Cause of the rollback. Empty if there was none.
+    /// Seconds that an upgraded node may stay unready before the upgrade is rolled back.
+    uint32_t timeout_s = DEFAULT_TIMEOUT_S;
+    uint32_t exits = 0;  ///< Number of unexpected exits of the new program.
     friend bool operator==(const Upgrade&, const Upgrade&) = default;
 };
 
@@ -49,23 +57,29 @@ struct Upgrade {
 
 struct Fleet {
     std::vector<Node> nodes{};
-    uint64_t nodes_created = 0;  ///< Nodes that there ever were.
+    /// Number of nodes ever created. It determines the next node's default name and ports.
+    uint64_t nodes_created = 0;
     uint32_t initial_members = 3;
-    std::string binary{};    ///< What nodes are to run.
-    std::string balancer{};  ///< HOST:PORT for clients; empty: no balancer.
-    std::string page{};      ///< HOST:PORT of the fleet's page; "none": it has none.
-    std::string wallet{};    ///< HOST:PORT of a wallet for demonstrations; empty: there is none.
+    std::string binary{};  ///< Path of the program that all nodes should run.
+    /// HOST:PORT of the load balancer. Empty means that the fleet has none.
+    std::string balancer{};
+    std::string page{};    ///< HOST:PORT of the status page. "none" disables the page.
+    std::string wallet{};  ///< HOST:PORT of the demo wallet. Empty means that the fleet has none.
     Process wallet_process{};
-    uint32_t drain_s = 60;  ///< For what clients have open at a node that leaves.
+    uint32_t drain_s = 60;  ///< Seconds that clients may stay connected to a leaving node.
     Process haproxy{};
-    Process host{};       ///< Whoever keeps all this in step.
-    std::string token{};  ///< By which a node joins.
+    Process host{};       ///< The host process, which supervises the fleet.
+    std::string token{};  ///< Secret token that a new node presents to join the cluster.
     uint32_t block_time_ms = 50;
-    bool any_ports = false;  ///< Not the usual ones, so that other fleets can run beside it.
-    std::vector<std::string> flags{};  ///< Further ones of every node.
-    bool fixed_balancer = false;  ///< The user chose the address, so `any_ports` never changes it.
-    bool fixed_page = false;      ///< Likewise for the page.
-    /// Who needs the operator's token: "browsers", "remote" or "all"; see client_access.hpp.
+    /// If true, the fleet uses random free ports, so that several fleets can run on one machine.
+    bool any_ports = false;
+    std::vector<std::string> flags{};  ///< Additional command-line flags for every node.
+    /// True if the user chose the load balancer's address, so that `any_ports` never changes it.
+    bool fixed_balancer = false;
+    /// True if the user chose the status page's address, so that `any_ports` never changes it.
+    bool fixed_page = false;
+    /// Selects the clients that need the operator token to change the cluster: "browsers", "remote"
+    /// or "all". See client_access.hpp.
     std::string operator_token = "browsers";
     Upgrade upgrade{};
     friend bool operator==(const Fleet&, const Fleet&) = default;
@@ -76,9 +90,9 @@ struct Fleet {
 [[nodiscard]] std::string to_json(const Fleet& fleet);
 [[nodiscard]] Result<Fleet, std::string> from_json(std::string text);
 
-/// Empty: there is no fleet in that folder.
+/// Reads fleet.json in `folder`. Returns nothing if the file does not exist.
 [[nodiscard]] Result<std::optional<Fleet>, std::string> read_fleet(const std::string& folder);
-/// All or nothing.
+/// Replaces fleet.json in `folder` atomically.
 [[nodiscard]] Result<void, std::string> write_fleet(const std::string& folder, const Fleet& fleet);
 
 /// Replaces a file atomically, so that a reader never sees it empty. Only its owner can read it.

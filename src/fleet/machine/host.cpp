@@ -209,7 +209,7 @@ uint64_t Host::act() {
         if (const auto started = start_wallet(); !started) {
             record_start_error(WALLET_NAME, started.error());
             log_event("the wallet does not start: " +
-                      started.error());  // Nodes do not wait for it.
+                      started.error());  // The nodes do not wait for the wallet.
         }
     }
     const HostAction action = next_action(fleet_, observed_);
@@ -227,7 +227,8 @@ uint64_t Host::act() {
     last_action_ = action;
     const auto done = execute(action);
     if (done) {
-        return again ? SOON_MS : 0;  // What does not take effect at once is not hurried.
+        // Pause before repeating an action that has not taken effect yet.
+        return again ? SOON_MS : 0;
     }
     if (wait_reason_ != done.error()) {
         wait_reason_ = done.error();
@@ -296,7 +297,7 @@ Result<void, std::string> Host::execute(const reconcile::Step& step) {
             [this](const AddTarget& target) { return haproxy_.add(target.address); },
             [this](const RemoveTarget& target) { return haproxy_.remove(target.address); },
             [this](const ReportFailed& member) { return cluster_.report_failed(member.raft_id); },
-            // One machine has no registry.
+            // A local fleet has no registry.
             [](const auto&) -> Result<void, std::string> { return {}; },
         },
         step.action);
@@ -323,7 +324,8 @@ Result<void, std::string> Host::start(const std::string& name) {
     node->guarded = enforces_operator_token(node->binary);
     LogRange log = log_from_now(log_of(folder_, *node));
     node->log_offset = log.offset;
-    TRY_VOID(save());  // If this host is killed now, the next one adopts the process.
+    // If the host process is killed after this, the next one adopts the node's process.
+    TRY_VOID(save());
     TRY(node->process, start_node(folder_, fleet_, *node));
     children_.add(node->process, name, std::move(log));
     log_event(node->failed_starts == 1
@@ -385,7 +387,8 @@ Result<void, std::string> Host::start_wallet() {
     if (fleet_.any_ports) {
         fleet_.wallet = keep_free_port(fleet_.wallet);
     }
-    std::string nodes;  // The balancer may know none of them yet.
+    // Initialize through the nodes, because the load balancer may have no targets yet.
+    std::string nodes;
     for (const Node& node : fleet_.nodes) {
         nodes += (nodes.empty() ? "http://" : ",http://") + address_of(node);
     }
@@ -401,7 +404,8 @@ Result<void, std::string> Host::start_wallet() {
     }
     arguments[1] = "serve";
     if (!fleet_.balancer.empty()) {
-        arguments.back() = "http://" + fleet_.balancer;  // Nodes come and go.
+        // Serve through the load balancer, because the set of nodes may change.
+        arguments.back() = "http://" + fleet_.balancer;
     }
     arguments.insert(arguments.end(), {"--listen", fleet_.wallet});
     TRY(fleet_.wallet_process, start_service(WALLET_NAME, arguments, folder + "/wallet.log"));
@@ -446,7 +450,7 @@ Host::Response Host::restart(const std::string& name) {
     if (fleet_.find(name) == nullptr) {
         return Err(ControlError{FLEET_NODE_NOT_FOUND, fmt::format("there is no node {}", name)});
     }
-    fleet_.find(name)->failed_starts = 0;  // It starts without a backoff.
+    fleet_.find(name)->failed_starts = 0;  // A requested restart skips the backoff.
     failures_.erase(name);
     stop(name);
     return std::string("true");
@@ -573,7 +577,7 @@ void Host::describe(const Node& node, Writer& out) const {
     number("authrpcPort",
            node.auth_port == 0 ? std::nullopt : std::optional<uint64_t>(node.auth_port));
     out.key("reason").string(reason_of(node));
-    // Not 0, which whoever sends signals would take for its own group.
+    // Report null rather than 0, because a script that calls kill(0) would signal its own group.
     number("pid", up ? std::optional(static_cast<uint64_t>(node.process.pid)) : std::nullopt);
     out.key("datadir").string(folder_ + "/" + node.name);
     out.key("enode").string(member == nullptr
@@ -644,7 +648,7 @@ void Host::stop_all() {
 
 void Host::log_event(std::string text) {
     if (!events_.empty() && events_.back().text == text) {
-        return;  // Members are seen with a delay of a second: it is asked for again until then.
+        return;  // Membership changes take a second to become visible, so an action may repeat.
     }
     logger::info("fleet", "{}", text);
     events_.push_back({.at_ms = unix_ms(), .text = std::move(text)});

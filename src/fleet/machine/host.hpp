@@ -1,5 +1,6 @@
-// The host of a machine's fleet: looks at processes, members and balancer, does the next deed, and
-// hears what people want. One thread; what it knows is in the folder, so it may end at any moment.
+// The host process of a local fleet. It observes the nodes, the cluster's members and the load
+// balancer, performs the next action, and serves the control API. It runs on one thread and stores
+// its state in the fleet's directory, so it may be killed at any time.
 #pragma once
 
 #include <common/jsonrpc/writer.hpp>
@@ -14,14 +15,16 @@
 
 namespace otento::machine {
 
+/// Supervises the nodes, load balancer and demo wallet of one local fleet.
 class Host {
   public:
     Host(std::string folder, Fleet fleet);
 
-    /// Until somebody says `down`, or `stop_wanted` (then nodes and balancer go on without it).
+    /// Supervises the fleet until a client calls fleet_down or `stop_wanted` returns true. In the
+    /// second case, the nodes and the load balancer keep running.
     [[nodiscard]] Result<void, std::string> run(bool (*stop_wanted)());
 
-    /// Ends nodes and balancer that run without a host.
+    /// Stops the processes of a fleet whose host process is no longer running.
     [[nodiscard]] Result<void, std::string> end();
 
   private:
@@ -29,7 +32,8 @@ class Host {
         uint64_t at_ms = 0;
         std::string text{};
     };
-    /// From then on a node was in that state.
+    /// Records that `node` entered `state` at Unix time `at_ms`, for the history on the status
+    /// page.
     struct Change {
         uint64_t at_ms = 0;
         std::string node{};
@@ -37,19 +41,21 @@ class Host {
     };
     /// Why a node, the balancer or the wallet has failed since it last worked.
     struct Failure {
-        uint32_t exits = 0;   ///< In a row.
-        std::string cause{};  ///< Continues the process's name.
+        uint32_t exits = 0;  ///< Number of exits since the process last worked.
+        /// Phrase that follows the process's name, such as "exited with code 70".
+        std::string cause{};
     };
     using Response = ControlResponse;
 
     // Defined in host_health.cpp.
-    /// Continues from what an earlier host left in the folder.
+    /// Resumes from the state that the previous host process left, and adopts its running
+    /// processes.
     void resume();
-    /// Records why children exited, and rolls the upgrade back if the new program did.
+    /// Records why child processes exited, and rolls an upgrade back if the new program has failed.
     void collect_exits();
-    /// Ends the upgrade, or rolls it back if an upgraded node stays unready.
+    /// Marks a finished upgrade as complete, or rolls it back if an upgraded node stays unready.
     void supervise_upgrade();
-    /// Logs and saves that `node` changes its program because of `cause`.
+    /// Logs that `node` switches to another program because of `cause`, and saves the fleet.
     void record_switch(const Node& node, const std::string& cause);
     void record_start_error(const std::string& name, const std::string& error);
     void save_or_log();
@@ -64,7 +70,8 @@ class Host {
     void observe();
     void record_state_changes();
     [[nodiscard]] std::string_view state_of(const Node& node) const;
-    /// How long nothing more has to be done, if nobody says anything.
+    /// Performs the next pending action. Returns the milliseconds to wait before the next check,
+    /// unless a control request arrives earlier.
     [[nodiscard]] uint64_t act();
     [[nodiscard]] Result<void, std::string> execute(const HostAction& action);
     [[nodiscard]] Result<void, std::string> execute(const reconcile::Step& step);
@@ -72,13 +79,14 @@ class Host {
     void stop(const std::string& name);
     /// Stops a leaving node and never starts it again.
     [[nodiscard]] Result<void, std::string> retire(const std::string& name);
-    /// Starts the balancer or the wallet. Saves its address first, so that a later host finds it.
+    /// Starts the load balancer or the wallet. Saves its address first, so that the next host
+    /// process can find it after a crash.
     [[nodiscard]] Result<Process, std::string> start_service(
         const std::string& name, const std::vector<std::string>& arguments, const std::string& log);
-    /// Who does not end when told to.
+    /// Sends SIGKILL to each node that has not exited within 20 seconds after SIGTERM.
     void kill_overdue();
     [[nodiscard]] Result<void, std::string> start_balancer();
-    /// Makes its coin first, if there is none.
+    /// Starts the demo wallet. On the first start, it initializes the wallet and deploys its coin.
     [[nodiscard]] Result<void, std::string> start_wallet();
 
     [[nodiscard]] Response handle_request(const ControlRequest& control_request);
@@ -89,7 +97,7 @@ class Host {
     [[nodiscard]] std::string status() const;
     void describe(const Node& node, jsonrpc::Writer& out) const;
     [[nodiscard]] std::string events() const;
-    /// All that the page shows.
+    /// Returns the JSON for the status page: the status, the recent events and the state history.
     [[nodiscard]] std::string page() const;
     void stop_all();
 
@@ -103,19 +111,23 @@ class Host {
     haproxy::Haproxy haproxy_;
     HostObservation observed_;
     HostAction last_action_;
-    std::string wait_reason_;  ///< For what, if nothing can be done.
+    /// Describes what the host process is waiting for. Empty if it is not waiting.
+    std::string wait_reason_;
     std::map<std::string, uint64_t> stopping_ms_;
-    std::map<std::string, uint64_t> ready_ms_;  ///< From its start to its first answer in sync.
+    /// Milliseconds that each node took from its last start until it was in sync, by name.
+    std::map<std::string, uint64_t> ready_ms_;
     Children children_;
     std::map<std::string, Failure> failures_;
     std::map<std::string, uint64_t> unready_since_ms_;
-    std::vector<std::string> warnings_;  ///< Those that are in the log already.
+    /// The current access warnings, which have already been logged.
+    std::vector<std::string> warnings_;
     std::deque<Event> events_;
     std::deque<Change> history_;
     std::map<std::string, std::string_view> states_;
     uint64_t since_ms_ = 0;
-    uint64_t wallet_next_ms_ = 0;    ///< Not started again before.
-    uint64_t balancer_next_ms_ = 0;  ///< Likewise.
+    uint64_t wallet_next_ms_ = 0;  ///< Earliest Unix time for the next start of the wallet.
+    /// Earliest Unix time for the next start of the load balancer.
+    uint64_t balancer_next_ms_ = 0;
     bool down_ = false;
 };
 

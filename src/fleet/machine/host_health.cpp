@@ -20,7 +20,7 @@ void Host::resume() {
         if (runs(node.process)) {
             stopped = false;
         } else {
-            node.failed_starts = 0;  // The user may have removed the cause.
+            node.failed_starts = 0;  // Skip the backoff, because the user may have fixed the cause.
         }
     }
     resume_unrecorded_upgrade(fleet_, stopped);

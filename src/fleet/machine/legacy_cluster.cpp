@@ -16,7 +16,8 @@ using jsonrpc::number_of;
 using jsonrpc::text_of;
 using jsonrpc::Value;
 
-/// The file names a process by its number alone, which another one may have by now.
+/// Returns the running process `pid` if its command line contains `datadir`, or else an empty
+/// Process. cluster.json stores only the PID, which may have been reused.
 Process legacy_process(int32_t pid, const std::string& datadir) {
     std::ifstream file(fmt::format("/proc/{}/cmdline", pid));
     std::stringstream arguments;

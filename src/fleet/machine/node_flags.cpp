@@ -11,7 +11,7 @@
 namespace otento::machine {
 namespace {
 
-/// An optional listener of a node.
+/// Describes an optional server of a node (--ws or --authrpc): its flags and its port.
 struct Listener {
     std::string_view toggle;
     std::string_view port_flag;
@@ -41,7 +41,7 @@ bool is_switched_on(const NodeFlags& flags, std::string_view name) {
     return value && !equal_ignoring_case(*value, "false") && *value != "0";
 }
 
-/// Returns the port that the flags name, or 0 if they name none.
+/// Returns the port that `flags` set for `listener`, or 0 if they set none.
 uint16_t named_port(const NodeFlags& flags, const Listener& listener) {
     const std::string text =
         flag_value(flags, {listener.port_flag, listener.port_alias}).value_or("");

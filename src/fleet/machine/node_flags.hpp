@@ -22,7 +22,8 @@ using NodeFlags = std::vector<std::string>;
 /// Gives the node its own ports for --ws and --authrpc. The first node gets the port that the flags
 /// name, and further nodes get the next free ones.
 void assign_listener_ports(const Fleet& fleet, Node& node);
-/// Returns the flags that select these ports. They must follow the user's flags to override them.
+/// Returns the flags that set the node's own --ws and --authrpc ports. They must follow the user's
+/// flags to override them.
 [[nodiscard]] NodeFlags listener_flags(const Node& node);
 
 }  // namespace otento::machine

@@ -32,7 +32,7 @@ std::string token_file(const std::string& folder) {
     return folder + "/join.token";
 }
 
-/// For nodes, and for nobody else who looks at this machine's processes.
+/// Writes the join token to a private file, so that it does not appear on the nodes' command lines.
 Result<void, std::string> write_token(const std::string& folder, const Fleet& fleet) {
     // A node that started a moment ago may be reading it. With an empty token it would never join.
     return replace_file(token_file(folder), fleet.token + '\n');
@@ -43,7 +43,8 @@ std::string read_all(const std::string& path) {
     return {std::istreambuf_iterator<char>(file), {}};
 }
 
-/// All nodes keep the same genesis document; one with another is of another ledger.
+/// Fails if the node's data directory has a different genesis file than another node's, which means
+/// that it belongs to another chain.
 Result<void, std::string> check_same_genesis(const std::string& folder, const Fleet& fleet,
                                              const Node& node) {
     const auto genesis_of = [&](const Node& of) {
@@ -62,8 +63,8 @@ Result<void, std::string> check_same_genesis(const std::string& folder, const Fl
     return {};
 }
 
-/// The node that had it may have been killed a moment ago: its sockets outlive it a little, and the
-/// ledger knows it by that port.
+/// Waits up to two seconds for `port` to become free. A killed node's sockets stay open briefly,
+/// and the cluster identifies the node by its port.
 void wait_until_free(uint16_t port) {
     constexpr int TRIES = 100;
     constexpr std::chrono::milliseconds PAUSE{20};
@@ -123,15 +124,16 @@ uint16_t free_port(uint16_t wanted, const std::vector<uint16_t>& taken) {
     Random random(random_seed());
     uint16_t port = wanted;
     while (port == 0 || std::ranges::find(taken, port) != taken.end() || !is_free(port)) {
-        // Below those that outgoing connections are given: Linux takes these from 32768 on, gVisor
-        // from 16000 on. Above those that browsers and fetch() refuse, the last of which is 10080.
+        // Stay below the ephemeral ports, which start at 32768 on Linux and at 16000 on gVisor.
+        // Stay above the ports that browsers and fetch() block, the highest of which is 10080.
         port = static_cast<uint16_t>(random.between(10'100, 11'999));
     }
     return port;
 }
 
 bool keep_free_ports(const Fleet& fleet, Node& node) {
-    std::vector<uint16_t> taken = ports_of(fleet, node.name);  // Also by nodes that do not run now.
+    // This includes the ports of stopped nodes.
+    std::vector<uint16_t> taken = ports_of(fleet, node.name);
     bool unchanged = true;
     for (uint16_t* const port : {&node.p2p_port, &node.raft_port, &node.http_port}) {
         wait_until_free(*port);
@@ -145,7 +147,7 @@ bool keep_free_ports(const Fleet& fleet, Node& node) {
 std::string keep_free_port(const std::string& address) {
     const size_t colon = address.rfind(':');
     if (colon == std::string::npos) {
-        return address;  // 'none', or nothing.
+        return address;  // The address is "none" or empty.
     }
     const auto wanted = static_cast<uint16_t>(std::atoi(address.c_str() + colon + 1));
     return fmt::format("{}:{}", address.substr(0, colon), free_port(wanted));
@@ -163,13 +165,14 @@ Node make_node(Fleet& fleet, const std::string& name) {
              .p2p_port = port(30303 + index),
              .raft_port = port(50401 + index),
              .http_port = port(8545 + 2 * index)};
-    static_cast<void>(keep_free_ports(fleet, out));  // Others than the usual ones are as good.
+    // If a default port is taken, any free port will do.
+    static_cast<void>(keep_free_ports(fleet, out));
     return out;
 }
 
 Result<void, std::string> create_genesis(const std::string& folder, const std::string& binary,
                                          const std::string& organisation) {
-    // It makes the folder of a member, too, which nobody needs: nodes find each other.
+    // devnet also creates the directory node1. It is deleted, because nodes bootstrap themselves.
     std::vector<std::string> arguments{binary, "devnet", "--dir",
                                        folder, "--node", "127.0.0.1:30303:50400"};
     if (!organisation.empty()) {

@@ -1,38 +1,39 @@
-// How a node of this machine is made and started. The line is the same for a first start, a
-// restart and a new node.
+// Creates and starts the nodes of a local fleet. A node gets the same command line for its first
+// start, for a restart, and for joining an existing cluster.
 #pragma once
 
 #include <fleet/machine/fleet_file.hpp>
 
 namespace otento::machine {
 
-/// The genesis file, funded accounts and their keys, in `folder`.
-/// @param organisation  Administers permissions through the first three accounts; empty: none.
+/// Creates the genesis file and the funded accounts with their keys in `folder`.
+/// @param organisation  Enables on-chain permissions, which the first three accounts administer for
+/// this organisation. Empty disables them.
 [[nodiscard]] Result<void, std::string> create_genesis(const std::string& folder,
                                                        const std::string& binary,
                                                        const std::string& organisation);
 
-/// A node with a name and ports of its own, which are free now.
-/// @param name  Empty: the next number.
+/// Returns a new node with ports that are currently free. Does not add it to `fleet.nodes`.
+/// @param name  The node's name. Empty selects the next name of the form "nodeN".
 [[nodiscard]] Node make_node(Fleet& fleet, const std::string& name = {});
 
-/// Of a fleet that takes any ports: another one for each that somebody has taken since it was
-/// chosen.
-/// @return  Whether all are the same still.
+/// Replaces each of the node's p2p, Raft and HTTP ports that is unset or in use by a free one.
+/// @return  True if no port changed.
 [[nodiscard]] bool keep_free_ports(const Fleet& fleet, Node& node);
-/// The same for HOST:PORT; what is no address stays as it is.
+/// Returns the HOST:PORT `address`, with a free port substituted if its port is in use. Returns a
+/// value without a port, such as "none", unchanged.
 [[nodiscard]] std::string keep_free_port(const std::string& address);
 
-/// Starts it, after making its folder where there is none.
+/// Starts the node's process. Initializes its data directory first if it has no chain yet.
 [[nodiscard]] Result<Process, std::string> start_node(const std::string& folder, const Fleet& fleet,
                                                       const Node& node);
 
-/// The file that tells nodes of each other.
+/// Writes nodes.txt, the list of p2p addresses through which the nodes find each other.
 [[nodiscard]] Result<void, std::string> write_peer_list(const std::string& folder,
                                                         const Fleet& fleet);
 
-/// A port of the loopback interface that nobody has: `wanted` if that is free and not 0, else any
-/// below those that connections are given.
+/// Returns a free loopback port that is not in `taken`. Prefers `wanted` unless it is 0, and
+/// otherwise picks a random port below the ephemeral range.
 [[nodiscard]] uint16_t free_port(uint16_t wanted, const std::vector<uint16_t>& taken = {});
 
 /// Returns true if a program can listen on this port of the loopback interface.
@@ -43,7 +44,7 @@ namespace otento::machine {
 /// Returns the path of the node's log file.
 [[nodiscard]] std::string log_of(const std::string& folder, const Node& node);
 
-/// Whether anybody listens at HOST:PORT, an address of this machine.
+/// Returns true if a TCP connection to the local IPv4 address HOST:PORT succeeds.
 [[nodiscard]] bool is_listening(const std::string& address);
 
 }  // namespace otento::machine

@@ -11,7 +11,8 @@
 namespace otento::machine {
 namespace {
 
-/// Replaces a stopped `process` by the session leader that has these consecutive arguments.
+/// If `process` is not running, looks for a session leader whose command line contains `arguments`
+/// in sequence, and stores it in `process`.
 void adopt(Process& process, const std::vector<std::string>& arguments) {
     if (runs(process)) {
         return;

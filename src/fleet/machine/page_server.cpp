@@ -8,7 +8,7 @@
 
 namespace otento::machine {
 
-[[nodiscard]] std::span<const net::PageFile> page_files() noexcept;  // Made of web/fleet.
+[[nodiscard]] std::span<const net::PageFile> page_files() noexcept;  // Generated from web/fleet.
 
 namespace {
 

@@ -1,4 +1,4 @@
-// The fleet in a browser: a page of its own, which looks and changes nothing.
+// Serves the fleet's read-only status page to browsers.
 #pragma once
 
 #include <fleet/machine/control.hpp>
@@ -7,8 +7,8 @@ namespace otento::machine {
 
 class PageServer {
   public:
-    /// @param address  HOST:PORT.
-    /// @param orders   Gets "fleet_page" for each look.
+    /// Serves the status page at `address` (HOST:PORT) until the returned object is destroyed. Each
+    /// time a browser refreshes the data, a "fleet_page" call is queued in `requests`.
     [[nodiscard]] static Result<std::unique_ptr<PageServer>, std::string> open(
         const std::string& address, Inbox<ControlRequest>& requests);
     virtual ~PageServer() = default;

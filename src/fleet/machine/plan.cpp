@@ -8,8 +8,8 @@ namespace otento::machine {
 namespace {
 
 constexpr uint64_t FIRST_PAUSE_MS = 250;
-constexpr uint32_t PAUSE_DOUBLINGS_MAX = 7;  // 32 s.
-constexpr int VOTERS_MIN = 3;                // The autopilot's default.
+constexpr uint32_t PAUSE_DOUBLINGS_MAX = 7;  // The longest backoff is 32 s.
+constexpr int VOTERS_MIN = 3;                // The autopilot's default minimum number of voters.
 
 bool runs_now(const Node& node, const HostObservation& observed) {
     return std::ranges::find(observed.running, node.name) != observed.running.end();
@@ -26,7 +26,7 @@ bool is_balancer_target(const Node& node, const HostObservation& observed) {
                observed.balancer->end();
 }
 
-/// Clients do reach it, where they come by the balancer.
+/// Returns true if the node is in sync and the load balancer, if there is one, sends it requests.
 bool receives_clients(const Node& node, const HostObservation& observed) {
     if (!serving(node, observed) || !observed.balancer) {
         return serving(node, observed);
@@ -36,7 +36,8 @@ bool receives_clients(const Node& node, const HostObservation& observed) {
     return target != observed.balancer->end() && target->state == reconcile::Target::State::serving;
 }
 
-/// A node that stops at once again and again is not started without a pause.
+/// Returns true if the node's restart backoff has expired. The backoff doubles with each failed
+/// start.
 bool may_start(const Node& node, const HostObservation& observed) {
     const uint32_t doublings = std::min(node.failed_starts, PAUSE_DOUBLINGS_MAX);
     return node.failed_starts == 0 ||
@@ -48,13 +49,13 @@ uint64_t missing_blocks_of(const Node& node, const HostObservation& observed) {
     return found == observed.missing_blocks.end() ? 0 : found->second;
 }
 
-/// Returns why `heir` cannot take over from `node` yet, or an empty string if it can.
+/// Returns why `replacement` cannot take over from `node` yet, or an empty string if it can.
 std::string takeover_obstacle(const Node& node, const Node& replacement,
                               const HostObservation& observed) {
     if (!receives_clients(replacement, observed)) {
         return fmt::format("stays until {} serves", replacement.name);
     }
-    // Nodes fetch blocks from newest to oldest. If no node has them all, nobody can reach zero.
+    // Nodes fetch blocks from newest to oldest. Blocks that no node has cannot be fetched.
     uint64_t unavailable = missing_blocks_of(node, observed);
     for (const auto& [name, count] : observed.missing_blocks) {
         unavailable = std::min(unavailable, count);
@@ -68,13 +69,13 @@ bool may_go(const Fleet& fleet, const Node& node, const HostObservation& observe
     return node.leaving && reason_to_stay(fleet, node, observed).empty();
 }
 
-/// The node that is to run another program, when its turn has come: one at a time, while all
-/// others serve, the leader last.
+/// Returns the node to upgrade next, or null if no node may be upgraded now. Nodes are upgraded one
+/// at a time, only while all others serve clients, and the leader goes last.
 const Node* next_upgrade(const Fleet& fleet, const HostObservation& observed) {
     const Node* next = nullptr;
     if (std::ranges::find(*observed.members, true, &reconcile::Member::failed) !=
         observed.members->end()) {
-        return nullptr;  // A voter is missing until another one has its place.
+        return nullptr;  // The cluster lacks a voter until the failed member is replaced.
     }
     for (const Node& node : fleet.nodes) {
         if (!serving(node, observed) || node.switching) {
@@ -93,7 +94,8 @@ const Node* next_upgrade(const Fleet& fleet, const HostObservation& observed) {
     return std::ranges::all_of(fleet.nodes, is_fine) ? next : nullptr;
 }
 
-/// Who is at the node's place by the ledger's list, also if it is to go.
+/// Returns the last member listed at the node's p2p address, even if it is marked as failed.
+/// Returns null if there is none.
 const reconcile::Member* listed(const Node& node, const HostObservation& observed) {
     const reconcile::Member* found = nullptr;
     for (const reconcile::Member& member : *observed.members) {
@@ -102,15 +104,17 @@ const reconcile::Member* listed(const Node& node, const HostObservation& observe
     return found;
 }
 
-/// Whether those that stay can do without a voter that the ledger would rather keep.
+/// Returns true if every node that is not leaving is an in-sync voter, so that a leaving voter can
+/// be removed without a replacement.
 bool remaining_nodes_vote(const Fleet& fleet, const HostObservation& observed) {
     return std::ranges::all_of(fleet.nodes, [&](const Node& node) {
         return node.leaving || (serving(node, observed) && member_of(node, observed)->voter);
     });
 }
 
-/// Out of the balancer, out of the ledger, ended, forgotten: the next of these. Empty: reconcile's,
-/// or it has to wait.
+/// Returns the next action that removes a leaving node. The node leaves the load balancer, leaves
+/// the cluster, stops, and is deleted from fleet.json, in that order. Returns nothing if the next
+/// step is the reconciler's or must wait.
 std::optional<HostAction> drain(const Fleet& fleet, const Node& node,
                                 const HostObservation& observed) {
     if (is_balancer_target(node, observed) || !observed.members) {
@@ -122,7 +126,8 @@ std::optional<HostAction> drain(const Fleet& fleet, const Node& node,
         return up ? HostAction(StopNode{node.name}) : HostAction(ForgetNode{node.name});
     }
     if (up && !member->voter) {
-        return StopNode{node.name};  // Nothing depends on it, and it would join again.
+        // Stop a learner first: no quorum needs it, and it would rejoin while it runs.
+        return StopNode{node.name};
     }
     if (member->failed) {
         return std::nullopt;
@@ -161,7 +166,8 @@ const reconcile::Member* member_of(const Node& node, const HostObservation& obse
     }
     for (const reconcile::Member& member : *observed.members) {
         if (member.p2p_address == p2p_address_of(node) && !member.failed) {
-            found = &member;  // The last one: a later one has taken the place over.
+            // Keep the last match, because a newer member may have reused the address.
+            found = &member;
         }
     }
     return found;

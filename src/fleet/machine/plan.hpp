@@ -1,5 +1,5 @@
-// What the host of a machine does next: keeps processes running, lets nodes go and exchanges
-// programs, and leaves the rest to reconcile. Pure.
+// Decides the next action of a local fleet's host process: starting, removing and upgrading nodes.
+// It leaves load balancer targets and failed members to the reconciler. These functions do no I/O.
 #pragma once
 
 #include <fleet/machine/fleet_file.hpp>
@@ -9,13 +9,16 @@
 
 namespace otento::machine {
 
+/// The state of a local fleet as its host process observed it in one poll.
 struct HostObservation {
-    std::vector<std::string> running{};                        ///< Names.
-    std::optional<std::vector<reconcile::Member>> members{};   ///< Absent: nobody says.
-    std::optional<std::vector<reconcile::Target>> balancer{};  ///< Absent: none, or no answer.
+    std::vector<std::string> running{};  ///< Names of the nodes whose process is running.
+    /// The cluster's members. Absent if no node could report them.
+    std::optional<std::vector<reconcile::Member>> members{};
+    /// The load balancer's targets. Absent if there is no load balancer or it did not respond.
+    std::optional<std::vector<reconcile::Target>> balancer{};
     uint64_t leader = 0;
-    std::map<uint64_t, uint64_t> heads{};  ///< Newest blocks by raft ID.
-    uint64_t now_ms = 0;                   ///< Unix time.
+    std::map<uint64_t, uint64_t> heads{};  ///< Latest block number of each node, by Raft ID.
+    uint64_t now_ms = 0;                   ///< Time of the observation, in Unix milliseconds.
     bool ordered_by_etcd = false;
     /// Number of old blocks that each ready node has not fetched yet, by name.
     std::map<std::string, uint64_t> missing_blocks{};
@@ -25,35 +28,37 @@ struct StartNode {
     std::string name{};
     friend bool operator==(const StartNode&, const StartNode&) = default;
 };
-/// Ends its process, which starts again if the node is to stay.
+/// An action that stops a leaving node's process permanently.
 struct StopNode {
     std::string name{};
     friend bool operator==(const StopNode&, const StopNode&) = default;
 };
-/// Stops a node and starts it with Fleet::binary.
+/// An action that stops a node and restarts it with Fleet::binary.
 struct SwitchProgram {
     std::string name{};
     friend bool operator==(const SwitchProgram&, const SwitchProgram&) = default;
 };
-/// Tells the ledger that a living voter is to go: another one votes first.
+/// An action that asks a running voter to leave the cluster once another member can take over its
+/// vote.
 struct LeaveCluster {
     std::string name{};
     uint64_t raft_id = 0;
     friend bool operator==(const LeaveCluster&, const LeaveCluster&) = default;
 };
-/// Makes a learner a voter, so that a voter can leave a cluster of fewer than three nodes.
+/// An action that promotes a learner, so that a voter can leave a cluster of fewer than three
+/// nodes.
 struct PromoteMember {
     std::string name{};
     uint64_t raft_id = 0;
     friend bool operator==(const PromoteMember&, const PromoteMember&) = default;
 };
-/// Takes a voter out though fewer are left than the ledger wants to have.
+/// An action that removes a voter even though the cluster drops below its minimum number of voters.
 struct RemoveMember {
     std::string name{};
     uint64_t raft_id = 0;
     friend bool operator==(const RemoveMember&, const RemoveMember&) = default;
 };
-/// There is nothing left of it but its folder, or not even that.
+/// An action that deletes a stopped node from fleet.json. It also deletes a replaced node's data.
 struct ForgetNode {
     std::string name{};
     friend bool operator==(const ForgetNode&, const ForgetNode&) = default;
@@ -61,16 +66,20 @@ struct ForgetNode {
 using HostAction = std::variant<reconcile::Step, StartNode, StopNode, SwitchProgram, LeaveCluster,
                                 PromoteMember, RemoveMember, ForgetNode>;
 
+/// Returns the one action that the host process should perform next to bring `observed` closer to
+/// `fleet`.
 [[nodiscard]] HostAction next_action(const Fleet& fleet, const HostObservation& observed);
 
 /// Returns why a leaving node must stay for now, or an empty string if it may go.
 [[nodiscard]] std::string reason_to_stay(const Fleet& fleet, const Node& node,
                                          const HostObservation& observed);
 
-/// Where clients reach a node, and where other nodes do.
+/// Returns the HOST:PORT at which the node serves JSON-RPC over HTTP.
 [[nodiscard]] std::string address_of(const Node& node);
+/// Returns the address at which the node accepts connections from other nodes.
 [[nodiscard]] reconcile::PeerAddress p2p_address_of(const Node& node);
-/// Null: it is none, or nobody says.
+/// Returns the cluster member that runs on `node`. Returns null if the node is not a member, is
+/// marked as failed, or the membership is unknown.
 [[nodiscard]] const reconcile::Member* member_of(const Node& node, const HostObservation& observed);
 
 }  // namespace otento::machine

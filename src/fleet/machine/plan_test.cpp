@@ -80,7 +80,7 @@ TEST_F(Plan, drains_a_node_step_by_step) {
     members().erase(members().begin());
     EXPECT_EQ(next(), HostAction(StopNode{"node1"}));
 
-    // It has joined once more before it ended.
+    // The node joined again before it exited.
     members().push_back(
         {.raft_id = 9, .p2p_address = p2p_address_of(fleet_.nodes[0]), .serving = true});
     EXPECT_EQ(next(), HostAction(StopNode{"node1"}));
@@ -132,7 +132,7 @@ TEST_F(Plan, upgrades_nodes_one_by_one_the_leader_last) {
     EXPECT_EQ(step(), reconcile::Action(reconcile::RemoveTarget{"127.0.0.1:8002"}));
     targets().erase(targets().begin() + 1);
     EXPECT_EQ(next(), HostAction(SwitchProgram{"node2"}));
-    // It does not come back: the others keep what they have.
+    // It never becomes ready, so the other nodes keep their program.
     members()[1].serving = false;
     EXPECT_TRUE(std::holds_alternative<reconcile::Wait>(step()));
     fleet_.nodes[1].binary = "new";

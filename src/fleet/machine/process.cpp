@@ -24,12 +24,14 @@ namespace {
 
 constexpr std::chrono::seconds QUERY_TIMEOUT{10};
 
-/// When the process began; empty if it has ended, also if nobody has been told of that yet.
+/// Returns the process's start time in clock ticks since boot. Returns nothing if the process has
+/// exited, even if it has not been reaped yet.
 std::optional<uint64_t> start_ticks_of(int32_t pid) {
     std::ifstream file(fmt::format("/proc/{}/stat", pid));
     std::string line;
     std::getline(file, line);
-    // The name, in parentheses, may hold anything (proc(5)); the state is field 3, the begin 22.
+    // The name in parentheses may contain any character (proc(5)). The state is field 3, and the
+    // start time is field 22.
     const size_t name_end = line.rfind(')');
     if (pid <= 0 || name_end == std::string::npos) {
         return std::nullopt;
@@ -47,7 +49,8 @@ std::optional<uint64_t> start_ticks_of(int32_t pid) {
     return state == "Z" || state == "X" || !fields ? std::nullopt : std::optional(start_ticks);
 }
 
-/// @param log  Empty: it stays in our session and prints where we print.
+/// Starts a program and returns its PID. It runs in a new session and writes its output to `log`.
+/// If `log` is empty, it shares this process's session and output instead.
 Result<int32_t, std::string> spawn(const std::vector<std::string>& arguments,
                                    const std::string& log, int log_flags) {
     posix_spawn_file_actions_t files;
@@ -58,19 +61,19 @@ Result<int32_t, std::string> spawn(const std::vector<std::string>& arguments,
                                          O_WRONLY | O_CREAT | log_flags, 0644);
         posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO);
     }
-    // Sockets of ours, which would stay open as long as a node runs.
+    // Close this process's sockets in the child, or they would stay open as long as it runs.
     posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
     posix_spawnattr_t attributes;
     posix_spawnattr_init(&attributes);
     posix_spawnattr_setflags(&attributes, log.empty() ? 0 : POSIX_SPAWN_SETSID);
-    std::vector<char*> arguments;
+    std::vector<char*> argv;
     for (const std::string& word : arguments) {
-        arguments.push_back(const_cast<char*>(word.c_str()));  // It does not write there.
+        // posix_spawnp does not modify the strings.
+        argv.push_back(const_cast<char*>(word.c_str()));
     }
-    arguments.push_back(nullptr);
+    argv.push_back(nullptr);
     pid_t pid = 0;
-    const int error =
-        posix_spawnp(&pid, arguments[0], &files, &attributes, arguments.data(), environ);
+    const int error = posix_spawnp(&pid, argv[0], &files, &attributes, argv.data(), environ);
     posix_spawn_file_actions_destroy(&files);
     posix_spawnattr_destroy(&attributes);
     if (error != 0) {
@@ -79,12 +82,13 @@ Result<int32_t, std::string> spawn(const std::vector<std::string>& arguments,
     return pid;
 }
 
-/// Returns the child's status, or nothing if it had to be killed at the deadline.
+/// Waits for a child to exit and returns its wait status. If the deadline passes first, kills the
+/// child and returns nothing.
 std::optional<int> wait_for_exit(int32_t pid, std::chrono::steady_clock::time_point deadline) {
     int status = 0;
     while (waitpid(pid, &status, WNOHANG) == 0) {
         if (std::chrono::steady_clock::now() >= deadline) {
-            ::kill(-pid, SIGKILL);  // It leads its own process group.
+            ::kill(-pid, SIGKILL);  // The child leads its own process group.
             waitpid(pid, nullptr, 0);
             return std::nullopt;
         }
@@ -93,7 +97,8 @@ std::optional<int> wait_for_exit(int32_t pid, std::chrono::steady_clock::time_po
     return status;
 }
 
-/// Returns the program's output. If it fails, the error is the last line that it printed.
+/// Runs a program and returns its output, or kills it at `deadline`. If the program fails, the
+/// error is the last line that it printed.
 Result<std::string, std::string> run_until(const std::vector<std::string>& arguments,
                                            std::chrono::steady_clock::time_point deadline) {
     char log[] = "/tmp/otento-fleet-XXXXXX";

@@ -10,7 +10,8 @@ namespace {
 
 using UpgradeState = Upgrade::State;
 
-/// A node whose own program failed this often gets the new one out of turn: it may be the repair.
+/// After this many failed starts with the old program, a node gets the new program before its turn,
+/// because the upgrade may fix it.
 constexpr uint32_t STARTS_BEFORE_EARLY_SWITCH = 3;
 
 void roll_back(Fleet& fleet, std::string error) {

@@ -6,26 +6,30 @@
 
 namespace otento::machine {
 
-/// Returns true while nodes change their program, in either direction.
+/// Returns true while an upgrade or its rollback is in progress.
 [[nodiscard]] bool upgrade_active(const Fleet& fleet);
 /// Returns the last program that all nodes ran.
 [[nodiscard]] const std::string& stable_program(const Fleet& fleet);
-/// Returns the program for the node's next start. Until its turn comes, a node keeps its program.
+/// Returns the program for the node's next start. During an upgrade, a node keeps its old program
+/// until its turn comes.
 [[nodiscard]] std::string program_for_start(const Fleet& fleet, const Node& node);
 
-/// Starts an upgrade. The stable program as `binary` cancels a running upgrade.
-/// @param stopped  No node runs, so all of them get the program at their next start.
+/// Starts an upgrade to `binary`. If `binary` is the program that all nodes ran before a running
+/// upgrade, rolls that upgrade back instead.
+/// @param stopped  True if no node is running, so that all get the program at their next start.
 void begin_upgrade(Fleet& fleet, const std::string& binary, uint32_t timeout_s, bool stopped);
-/// Records an upgrade that release ec390ea began, which stored only the new program.
+/// Reconstructs the state of an upgrade that release ec390ea started. That release stored only the
+/// new program's path.
 void resume_unrecorded_upgrade(Fleet& fleet, bool stopped);
 
-/// Handles a node that cannot start or stays unready. Starts the rollback if the node has the new
-/// program, and switches it at once.
-/// @param cause  Continues the node's name, as in "did not become ready".
+/// Handles a node that cannot start or stays unready. If the node runs the new program, starts the
+/// rollback and switches the node back at once.
+/// @param cause  Phrase that follows the node's name, such as "did not become ready".
 /// @return       True if the node switches to another program.
 bool handle_node_failure(Fleet& fleet, Node& node, const std::string& cause);
-/// Handles an exit that the host did not request. The new program may exit once after it was
-/// ready, because a user or the kernel may have killed it. Returns what handle_node_failure does.
+/// Handles a node's unexpected exit. The new program may exit once after it was ready without
+/// causing a rollback, because a user or the kernel may have killed it.
+/// @return  True if the node switches to another program.
 bool handle_node_exit(Fleet& fleet, Node& node, const std::string& cause);
 
 /// Ends the upgrade or the rollback once all nodes serve with the wanted program.

@@ -1,5 +1,5 @@
-// What there is of a cluster, as each system that knows a part of it says now. Nothing in here is
-// remembered from an earlier look.
+// The reconciler's input: the current tasks, cluster members, registry entries and load balancer
+// targets. Nothing is carried over from an earlier observation.
 #pragma once
 
 #include <compare>
@@ -10,59 +10,66 @@
 
 namespace otento::reconcile {
 
-/// Where a node listens for others. Tasks, members and the registry know it; a later node may have
-/// it, too.
+/// The address at which a node accepts connections from other nodes. It links a task to its member
+/// and its registry entry. A later node may reuse the address.
 struct PeerAddress {
     std::string host{};
     uint16_t port = 0;
     friend auto operator<=>(const PeerAddress&, const PeerAddress&) = default;
 };
 
-/// A node as whoever runs it sees it. One that has ended for good is listed for a while, or not.
+/// A node's process or container, as its supervisor (ECS or the local host process) reports it. A
+/// task that has ended may stay listed for a while.
 struct Task {
     std::string id{};
     PeerAddress p2p_address{};
-    std::string address{};    ///< Where clients are sent, HOST:PORT.
-    uint64_t started_ms = 0;  ///< Of two in one place the later one has it.
-    bool leaving = false;     ///< Is about to end, and finishes what it was asked; or starts anew.
-    bool ended = false;       ///< For good, with its disk.
+    std::string address{};  ///< HOST:PORT to which the load balancer sends client requests.
+    /// Start time in Unix milliseconds. If two tasks have the same p2p address, the newer one owns
+    /// it.
+    uint64_t started_ms = 0;
+    /// True if the task is about to stop or restart, and should receive no new requests.
+    bool leaving = false;
+    bool ended = false;  ///< True if the task has stopped permanently and its disk is lost.
     friend bool operator==(const Task&, const Task&) = default;
 };
 
-/// A node as the ledger sees it.
+/// A node as the cluster's member list describes it.
 struct Member {
     uint64_t raft_id = 0;
-    std::string key{};  ///< Public, in hex: what others know the node by.
+    std::string key{};  ///< The node's public key in hexadecimal, which identifies it to its peers.
     PeerAddress p2p_address{};
     bool voter = false;
-    bool serving = false;  ///< Is in sync and wants to be asked.
-    bool failed = false;   ///< The ledger knows that it has ended, and looks for a successor.
+    bool serving = false;  ///< True if the node is in sync and accepts client requests.
+    /// True if the cluster has marked the member as permanently failed and is waiting to replace
+    /// it.
+    bool failed = false;
     friend bool operator==(const Member&, const Member&) = default;
 };
 
-/// A line of the registry, where others look nodes up.
+/// An entry of the registry (AWS Cloud Map), through which nodes and other programs discover nodes.
 struct Entry {
     std::string task{};
     PeerAddress p2p_address{};
-    uint64_t raft_id = 0;  ///< 0: is no member yet.
-    std::string key{};     ///< The member's.
+    uint64_t raft_id = 0;  ///< The node's Raft ID. 0 means that it is not a member yet.
+    std::string key{};     ///< The member's public key in hexadecimal. Empty if it is not a member.
     bool voter = false;
     friend bool operator==(const Entry&, const Entry&) = default;
 };
 
-/// An address that the balancer sends clients to.
+/// A node address that is registered with the load balancer.
 struct Target {
     enum class State : uint8_t {
-        starting,  ///< Is there, and not found healthy yet.
+        starting,  ///< The target is registered but does not pass its health checks.
         serving,
-        leaving,  ///< Gets no new requests; those that run may end.
+        leaving,  ///< The target receives no new requests, but may finish those in progress.
     };
     std::string address{};
     State state = State::starting;
     friend bool operator==(const Target&, const Target&) = default;
 };
 
-/// A system that there is none of, or that does not answer, is absent.
+/// A snapshot of the systems that make up a fleet. A field is absent if the fleet has no such
+/// system or the system did not respond.
 struct Observation {
     std::optional<std::vector<Task>> tasks{};
     std::optional<std::vector<Member>> members{};

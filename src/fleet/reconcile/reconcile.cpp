@@ -10,7 +10,7 @@ namespace {
 constexpr uint32_t SOON_S = 1;
 constexpr uint32_t LATER_S = 5;
 
-/// One look, with what follows from it.
+/// Derives the next reconciliation step from one observation.
 class Planner {
   public:
     explicit Planner(const Observation& observed) : observed_(observed) {
@@ -22,7 +22,7 @@ class Planner {
     }
 
     [[nodiscard]] Step next() {
-        // What clients would notice comes first: who must not be asked, then who can be.
+        // Do first what clients would notice: remove bad targets, then add good ones.
         if (auto step = remove_targets()) {
             return *std::move(step);
         }
@@ -50,8 +50,8 @@ class Planner {
         }
     }
 
-    /// The member that the task runs; null: none yet, or nobody says who is one. Of two in one
-    /// place the later one has taken it over.
+    /// Returns the member that runs in `task`, or null if it has not joined or the membership is
+    /// unknown. If two members have the task's address, returns the newer one.
     [[nodiscard]] const Member* member_of(const Task& task) const {
         const Member* found = nullptr;
         for (const Member& member : members()) {
@@ -69,7 +69,8 @@ class Planner {
     [[nodiscard]] bool is_live(const std::string& task) const {
         return std::ranges::find(live_tasks_, task, &Task::id) != live_tasks_.end();
     }
-    /// A living task has that id, or may have: then silence says nothing about its end.
+    /// Returns true if a live task has the p2p address of this member. The member may then still be
+    /// running, so it must not be reported as failed.
     [[nodiscard]] bool claimed(uint64_t raft_id) const {
         return std::ranges::any_of(live_tasks_, [&](const Task& task) {
             const Member* member = member_of(task);
@@ -96,7 +97,8 @@ class Planner {
         }
         return std::nullopt;
     }
-    /// Why clients must not be sent there; empty: they may be.
+    /// Returns why `target` must be removed from the load balancer, or an empty string if it may
+    /// stay.
     [[nodiscard]] std::string removal_reason(const Target& target) {
         const auto task = std::ranges::find(live_tasks_, target.address, &Task::address);
         if (task == live_tasks_.end()) {
@@ -111,8 +113,8 @@ class Planner {
         if (member_of(*task) == nullptr) {
             return fmt::format("{} is no member", task->id);
         }
-        // While leadership moves no node is in sync. Who would be taken out for such a moment may
-        // not be able to come back for minutes, so the balancer's own checks have to agree.
+        // No node is in sync during a leader change. A removed target may take minutes to return,
+        // so remove it only if the load balancer's own health checks fail too.
         if (target.state == Target::State::serving) {
             wait(SOON_S, fmt::format("{} is not in sync, perhaps for a moment", task->id));
             return {};
@@ -145,7 +147,8 @@ class Planner {
         return !task.leaving && member != nullptr && member->serving;
     }
 
-    /// Members whose task has ended, as the registry or the list of tasks remembers them.
+    /// Returns a step that reports a member as permanently failed, if the registry or the task list
+    /// shows that its task has ended.
     [[nodiscard]] Found report_ended_members() {
         if (!observed_.members) {
             wait(LATER_S, "no node says who is a member");
@@ -166,7 +169,7 @@ class Planner {
         }
         return std::nullopt;
     }
-    /// Empty: we know of none.
+    /// Returns the ID of the ended task that ran `member`, or an empty string if none is known.
     [[nodiscard]] std::string ended_task_of(const Member& member) const {
         for (const Entry& entry : observed_.registry.value_or(std::vector<Entry>{})) {
             if (entry.raft_id == member.raft_id && !is_live(entry.task)) {
@@ -212,8 +215,9 @@ class Planner {
         return std::nullopt;
     }
 
-    /// An entry whose task has ended tells which member that was, as long as somebody may want to
-    /// know. Others it only keeps from founding a ledger: all who are named have to be there.
+    /// Returns true if the registry entry of an ended task is still needed to identify the member
+    /// that it ran. Other stale entries must be deleted, because a new cluster bootstraps only when
+    /// all listed nodes are reachable.
     [[nodiscard]] bool must_keep(const Entry& entry) const {
         if (entry.raft_id == 0) {
             return false;

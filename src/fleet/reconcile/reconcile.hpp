@@ -1,6 +1,6 @@
-// The one function that makes the world agree with the ledger: from what there is now to the next
-// step. It remembers nothing, so whoever calls it may die, come twice or look late. Pure: no
-// threads, clock or sockets.
+// The reconciler, which keeps the registry, the load balancer and the cluster's membership
+// consistent with the running tasks. It is a pure function from an observation to the next step, so
+// its caller may crash, run twice or act on an old observation.
 #pragma once
 
 #include <fleet/reconcile/observation.hpp>
@@ -26,17 +26,17 @@ struct RemoveTarget {
     std::string address{};
     friend bool operator==(const RemoveTarget&, const RemoveTarget&) = default;
 };
-/// Tells the leader that a member has ended. Who takes its place is the ledger's decision.
+/// An action that reports a member as permanently failed. The cluster chooses its replacement.
 struct ReportFailed {
     uint64_t raft_id = 0;
     friend bool operator==(const ReportFailed&, const ReportFailed&) = default;
 };
-/// Nothing can be done before something else has happened: look again then.
+/// Means that no change is possible yet. The caller should observe the fleet again after `seconds`.
 struct Wait {
     uint32_t seconds = 1;
     friend bool operator==(const Wait&, const Wait&) = default;
 };
-/// All agree.
+/// Means that tasks, members, registry and load balancer are consistent, so no change is needed.
 struct Done {
     friend bool operator==(const Done&, const Done&) = default;
 };
@@ -45,11 +45,12 @@ using Action =
 
 struct Step {
     Action action{};
-    std::string why{};  ///< For people; what a history of the fleet is made of.
+    std::string why{};  ///< Reason for the action, which users see in the fleet's event history.
     friend bool operator==(const Step&, const Step&) = default;
 };
 
-/// What to do now. Every step can be taken twice, and by two at once.
+/// Returns the next step that makes the fleet consistent. Every step is safe to apply twice, and
+/// safe for two reconcilers to apply at the same time.
 [[nodiscard]] Step next_step(const Observation& observed);
 
 }  // namespace otento::reconcile

@@ -21,7 +21,7 @@ Target target(uint16_t n) {
     return {.address = task(n).address, .state = Target::State::serving};
 }
 
-/// Three nodes, and everybody agrees.
+/// Returns a consistent fleet of three nodes.
 Observation agreement() {
     Observation out{.tasks = std::vector<Task>{},
                     .members = std::vector<Member>{},
@@ -39,7 +39,7 @@ Observation agreement() {
 TEST(Reconcile, does_nothing_if_everything_is_consistent) {
     EXPECT_EQ(next_step(agreement()).action, Action(Done{}));
     Observation bare = agreement();
-    bare.registry.reset();  // On one machine there is none.
+    bare.registry.reset();  // A local fleet has no registry.
     EXPECT_EQ(next_step(bare).action, Action(Done{}));
 }
 
@@ -94,7 +94,8 @@ TEST(Reconcile, removes_the_target_of_a_stopping_task) {
 
 TEST(Reconcile, cleans_up_an_ended_node_step_by_step) {
     Observation observed = agreement();
-    observed.tasks->pop_back();  // No longer listed: the registry remembers whom it ran.
+    // The task is no longer listed, but the registry records which member it ran.
+    observed.tasks->pop_back();
     EXPECT_EQ(next_step(observed).action, Action(RemoveTarget{task(3).address}));
     observed.balancer->pop_back();
     EXPECT_EQ(next_step(observed).action, Action(ReportFailed{3}));
@@ -114,7 +115,7 @@ TEST(Reconcile, leaves_a_newer_task_at_the_same_address_alone) {
     newer.id = "t4";
     newer.started_ms = 4;
     observed.tasks->push_back(newer);
-    // Whether member 3 runs in it the ledger will say.
+    // Only the cluster can tell whether member 3 runs in the new task.
     EXPECT_EQ(next_step(observed).action,
               Action(PutEntry{
                   {.task = "t4", .p2p_address = newer.p2p_address, .raft_id = 3, .voter = true}}));
@@ -150,7 +151,7 @@ TEST(Reconcile, changes_nothing_that_depends_on_missing_data) {
     observed.members.reset();
     const Step waits = next_step(observed);
     EXPECT_TRUE(std::holds_alternative<Wait>(waits.action)) << waits.why;
-    // But clients are not sent to where nobody runs.
+    // A target without a running task is still removed.
     observed.tasks->pop_back();
     EXPECT_EQ(next_step(observed).action, Action(RemoveTarget{task(3).address}));
 }

@@ -1,6 +1,6 @@
-// Goal: events that come late, twice, in another order or never, two reconcilers at once, and one
-// that dies before or after a step all end in the same state. Method: whatever can happen in eight
-// moves, each state once, and then calm.
+// Goal: the fleet converges to the same state if events arrive late, twice, out of order or never,
+// if two reconcilers run at once, and if one crashes before or after a step. Method: visit every
+// state reachable in eight moves, and let the fleet settle from each.
 #include <fleet/reconcile/testing/world.hpp>
 
 #include <gtest/gtest.h>

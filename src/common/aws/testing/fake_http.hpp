@@ -1,4 +1,5 @@
-// Answers that a test has laid out, and what was asked for them.
+// Test doubles for the AWS clients: a clock, and an Http that replays responses and records
+// requests.
 #pragma once
 
 #include <common/aws/http.hpp>
@@ -25,7 +26,7 @@ class FakeHttp final : public Http {
         responses_.push_back(
             {.status = status, .headers = std::move(headers), .body = to_bytes(bytes_of(body))});
     }
-    /// Nobody is there once, or for good.
+    /// Queues a network failure in place of a response. `temporary` marks it as worth retrying.
     void fail(bool temporary = true) {
         failures_[responses_.size()] = temporary;
         responses_.emplace_back();
@@ -46,8 +47,8 @@ class FakeHttp final : public Http {
         return responses_[at];
     }
 
-    std::vector<std::string> sent;  ///< "GET https://…"
-    std::vector<Request> requests;  ///< Without their bodies.
+    std::vector<std::string> sent;  ///< Method and URL of each request, such as "GET https://…".
+    std::vector<Request> requests;  ///< Each request that was sent, without its body.
 
   private:
     std::vector<Response> responses_;

@@ -1,4 +1,4 @@
-// Certificates for tests of TLS, made on the spot.
+// Generates certificates for TLS tests.
 #pragma once
 
 #include <openssl/evp.h>
@@ -14,7 +14,8 @@ namespace otento::net::testing {
 /// A P-256 key and its certificate, valid from an hour ago for a day.
 class Certificate {
   public:
-    /// @param issuer  Null: itself, as an authority has it.
+    /// Creates a certificate for the host `name`, signed by `issuer`. A null `issuer` creates a
+    /// self-signed CA certificate.
     explicit Certificate(const std::string& name, const Certificate* issuer = nullptr)
         : key_(EVP_EC_gen("P-256"), EVP_PKEY_free), x509_(X509_new(), X509_free) {
         static long serial = 0;

@@ -1,4 +1,4 @@
-// Servers of tests: where they listen, and what they answer.
+// Helpers for test servers.
 #pragma once
 
 #include <common/net/http.hpp>
@@ -9,14 +9,14 @@
 
 namespace otento::net::testing {
 
-/// Any free port of loopback.
+/// Returns options for a server that listens on any free loopback port.
 [[nodiscard]] inline HttpOptions loopback() {
     HttpOptions options;
     options.port = 0;
     return options;
 }
 
-/// Answers a message with itself.
+/// Handles a message by sending it back unchanged.
 inline void echo(const std::shared_ptr<MessagePeer>& /*peer*/, std::string message,
                  const MessageRespond& respond) {
     respond(std::move(message));

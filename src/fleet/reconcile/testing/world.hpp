@@ -1,6 +1,6 @@
-// A small cluster whose nodes end and are replaced, with a ledger, a registry and a balancer that
-// take their time. Two reconcilers look at it; what one has seen may be old when it acts. Every
-// state can be compared, so that all of them can be visited.
+// A model of a three-node fleet for exhaustive tests. Nodes end and are replaced, and the cluster,
+// registry and load balancer react with a delay. Two reconcilers may act on stale observations.
+// States are comparable, so a test can visit each one once.
 #pragma once
 
 #include <fleet/reconcile/reconcile.hpp>
@@ -28,7 +28,8 @@ class World {
     }
 
     static constexpr size_t MOVES = 8;
-    /// Everything that can happen next.
+    /// Applies event number `which` (below MOVES): a node ends or is replaced, time passes, or a
+    /// reconciler observes or acts.
     void move(size_t which) {
         switch (which) {
             case 0:
@@ -43,12 +44,13 @@ class World {
             case 5:
                 held_[which - 4] = next_step(observe()).action;
                 return;
-            default:  // Dies between the two, or acts, as late as it likes, or twice.
+            default:  // A reconciler applies its planned action: late, twice, or never.
                 act(held_[which - 6]);
         }
     }
 
-    /// Nothing else goes wrong, and one reconciler works: empty, or what is still not right.
+    /// Runs one reconciler without further faults. Returns an empty string if the fleet converges,
+    /// or else a description of the problem.
     [[nodiscard]] std::string settle() {
         for (size_t port = 0; port < 3; ++port) {
             if (!nodes_[port].is_live) {
@@ -68,7 +70,7 @@ class World {
 
     [[nodiscard]] const std::string& problem() const noexcept { return problem_; }
 
-    /// Equal for equal states.
+    /// Returns a string that identifies the model's state: equal states have equal keys.
     [[nodiscard]] std::string key() const {
         std::string out;
         for (const Node& node : nodes_) {
@@ -92,7 +94,7 @@ class World {
     struct Node {
         uint64_t task = 0;
         uint16_t port = 0;
-        uint64_t raft_id = 0;  ///< 0: has not joined.
+        uint64_t raft_id = 0;  ///< 0 means that the node has not joined yet.
         bool synced = false;
         bool is_live = true;
     };
@@ -103,7 +105,8 @@ class World {
         bool failed = false;
     };
 
-    /// A replacement has the address of the one before, but for the third node's.
+    /// Ends the node if it is live, and otherwise replaces it. The replacement reuses the old
+    /// address, except for the third node.
     void end_or_replace(size_t which) {
         Node& node = nodes_[which];
         if (node.is_live) {
@@ -121,9 +124,9 @@ class World {
         return found == nodes_.end() ? nullptr : &*found;
     }
 
-    /// The ledger takes a step, and so does the balancer.
+    /// Advances the cluster and the load balancer by one step each.
     void pass_time() {
-        // Ended tasks are listed for an hour: longer than the registry takes to know them.
+        // ECS lists ended tasks for an hour, which is longer than it takes to register them.
         std::erase_if(ended_, [&](const Node& node) {
             return std::ranges::any_of(registry_, [&](const Entry& entry) {
                 return entry.task == fmt::format("t{}", node.task) && entry.raft_id == node.raft_id;
