@@ -8,33 +8,37 @@ namespace {
 using enum cli::ValueKind;
 
 constexpr cli::Command COMMANDS[] = {
-    {"", "COMMAND", "", "Keeps a ledger of several nodes running, with a balancer in front."},
+    {"", "COMMAND", "", "Runs and supervises a cluster of Otento nodes behind a load balancer."},
     {"up", "", "[-- [NODE-FLAGS…]]",
-     "Start the fleet, made anew where there is none, and return when every node serves"},
-    {"down", "", "", "Stop it; its data stays, and 'up' goes on with it"},
-    {"status", "", "", "Say who runs, who is in sync, and whom clients are sent to"},
-    {"add", "", "[NAME]", "Start one more node; it joins by itself"},
+     "Start the fleet, creating it if necessary, and wait until every node serves clients"},
+    {"down", "", "", "Stop the fleet and keep its data; 'up' starts it again"},
+    {"status", "", "", "Show each node's state, role, latest block and load balancer status"},
+    {"add", "", "[NAME]", "Start an additional node, which joins the cluster automatically"},
     {"drain", "", "NODE",
-     "Let a node go: out of the balancer, then out of the ledger; its folder stays"},
+     "Remove a node from the load balancer and then from the cluster; its data directory is kept"},
     {"replace", "", "NODE",
-     "Start a new node, and let the old one and its folder go once that serves"},
-    {"restart", "", "NODE", "End a node and start it again"},
+     "Start a new node; once it serves clients, remove the old node and delete its data directory"},
+    {"restart", "", "NODE", "Stop a node and start it again"},
     {"upgrade", "--binary FILE", "",
-     "Give all nodes another program, one by one, the leader last; if a node fails with it, all "
-     "return to the old one"},
+     "Switch the nodes to another program one at a time, the leader last; roll back if a node "
+     "fails with the new program"},
     {"token", "", "",
      "Print an operator token, valid for one minute, for calls that change the cluster"},
-    {"events", "", "", "Tell what was done, and why"},
+    {"events", "", "", "List the fleet's recent actions and their reasons"},
     {"balance", "", "HOST:PORT…",
-     "Run HAProxy in front of nodes on other machines: clients reach those in sync"},
+     "Run HAProxy as a load balancer for nodes on other machines; it sends clients only to nodes "
+     "that are in sync"},
     {"lambda", "", "",
-     "Answer as a Lambda function: each event takes one step of keeping a fleet on AWS in step"},
+     "Run as the Lambda function of a fleet on AWS; each event applies one reconciliation step"},
     {"task", "", "[-- [NODE-FLAGS…]]",
-     "Run one node as a task of ECS, and tell the fleet how it is: a container's entry point"},
+     "Run one node as an ECS task and publish its state to EventBridge; use as the container's "
+     "entry point"},
     {"health", "", "DATADIR",
-     "Exit with 0 if the node is ready and has fetched all old blocks: a container's health check"},
+     "Exit with code 0 if the node is ready and has fetched all old blocks; use as the container's "
+     "health check"},
     {"host", "", "",
-     "Keep the fleet in step in the foreground, for a service manager; 'up' starts one"},
+     "Run the host process, which supervises the nodes, in the foreground for a service manager; "
+     "'up' starts it in the background"},
 };
 constexpr cli::Program PROGRAM{.name = "otento-fleet", .commands = COMMANDS, .remarks = {}};
 
@@ -46,34 +50,34 @@ const cli::Program& fleet_program() {
 
 std::vector<cli::Flag> fleet_flags(FleetOptions& options) {
     return {
-        {{"dir"}, {path, options.folder}, "Where data, logs and keys live"},
-        {{"json"}, {toggle, options.json}, "Answers as JSON on standard output"},
+        {{"dir"}, {path, options.folder}, "Directory for the fleet's data, logs and keys"},
+        {{"json"}, {toggle, options.json}, "Print the result as JSON on standard output"},
         {.names = {"nodes"},
          .value = {number, options.nodes, [](uint32_t n) { return n >= 1 && n <= 9; },
                    "must be a number from 1 to 9"},
-         .help = "How many nodes begin the ledger: three, if nobody says",
+         .help = "Number of nodes in a new fleet (default: 3)",
          .commands = {"up"}},
         {.names = {"binary"},
          .value = {path, options.binary},
-         .help = "The program 'otento' that nodes run (default: the one beside this)",
+         .help = "Path of the 'otento' program that the nodes run (default: the one next to "
+                 "otento-fleet)",
          .commands = {"up", "upgrade"}},
         {.names = {"balancer"},
          .value = {text, options.balancer},
-         .help = "HOST:PORT for clients; 'none' for no balancer",
+         .help = "HOST:PORT on which the load balancer accepts clients; 'none' disables it",
          .commands = {"up", "balance"}},
         {.names = {"status-page", "page"},
          .value = {text, options.page},
-         .help = "HOST:PORT of a page that shows the fleet; 'none' for no page",
+         .help = "HOST:PORT of the fleet's status page; 'none' disables it",
          .commands = {"up"}},
         {.names = {"wallet"},
          .value = {toggle, options.wallet},
-         .help =
-             "With a company coin, a wallet in front, and a dozen invented people who have some",
+         .help = "Also run a demo wallet, with a company coin and a dozen funded example users",
          .commands = {"up"}},
         {.names = {"permissioned"},
          .value = {text, options.organisation},
-         .help = "Enables on-chain permissions for this organisation. The first three accounts "
-                 "are its network administrators",
+         .help = "Enable on-chain permissions for this organisation, with the first three accounts "
+                 "as its network administrators",
          .commands = {"up"}},
         {.names = {"operator-token"},
          .value = {word, options.operator_token,
@@ -81,45 +85,47 @@ std::vector<cli::Flag> fleet_flags(FleetOptions& options) {
                        return who == "browsers" || who == "remote" || who == "all";
                    },
                    "must be browsers, remote or all"},
-         .help =
-             "Who needs the operator's token to change the cluster: browsers; remote (also "
-             "programs, on an address that is not on loopback); all (every client of the balancer)",
+         .help = "Clients that need the operator token to change the cluster: 'browsers' (web "
+                 "pages only), 'remote' (also programs on non-loopback addresses) or 'all' (also "
+                 "every client of the load balancer)",
          .commands = {"up"}},
         {.names = {"timeout"},
          .value = {seconds, options.upgrade_timeout_s,
                    [](uint32_t s) { return s >= 1 && s <= 86'400; },
                    "must be from 1 second to 24 hours"},
-         .help = "How long a node may be unready with the new program before the upgrade is rolled "
-                 "back",
+         .help = "Time that a node may stay unready with the new program before the upgrade is "
+                 "rolled back",
          .commands = {"upgrade"}},
         {.names = {"print"},
          .value = {toggle, options.print},
-         .help = "Prints the settings for a HAProxy of yours instead",
+         .help = "Print the HAProxy configuration instead of running HAProxy",
          .commands = {"balance"}},
         {.names = {"wait"},
          .value = {toggle, options.wait},
-         .help = "Returns when it is done and every node serves",
+         .help = "Wait until the change is complete and every node serves clients",
          .commands = {"add", "drain", "replace", "restart", "upgrade"}},
         {.names = {"watch"},
          .value = {toggle, options.watch},
-         .help = "Shows it anew every second",
+         .help = "Refresh the status every second",
          .commands = {"status"}},
         {.names = {"drain-seconds"},
          .value = {number, options.drain_s, [](uint32_t s) { return s <= 3600; },
                    "must be 3600 or less"},
-         .help = "How long clients keep what they have open at a node that leaves",
+         .help =
+             "Seconds that clients may keep their open connections to a node that is being removed",
          .commands = {"up"}},
         {.names = {"fresh"},
          .value = {toggle, options.fresh},
-         .help = "Deletes what the fleet has in its folder first",
+         .help = "Delete the existing fleet and all of its data before starting",
          .commands = {"up"}},
         {.names = {"random-ports", "any-ports"},
          .value = {toggle, options.any_ports},
-         .help = "Not the usual ports, so that other fleets can run beside it",
+         .help = "Use random free ports instead of the default ones, so that several fleets can "
+                 "run on one machine",
          .commands = {"up"}},
         {.names = {"raftblocktime"},
          .value = {milliseconds, options.block_time_ms},
-         .help = "Shortest time between blocks, on the average",
+         .help = "Minimum average time between blocks",
          .commands = {"up"}},
     };
 }

@@ -1,52 +1,55 @@
 AWSTemplateFormatVersion: "2010-09-09"
-Description: An Otento ledger of short-lived tasks behind a load balancer, kept in step by one function
+Description: An Otento cluster of replaceable Fargate tasks behind a load balancer, reconciled by a Lambda function
 
 Parameters:
   Vpc:
     Type: AWS::EC2::VPC::Id
+    Description: VPC in which the nodes, the load balancer and the Lambda function run
   Subnets:
     Type: List<AWS::EC2::Subnet::Id>
-    Description: Private subnets in as many zones as there are nodes, with a way to the image and to AWS's services
+    Description: Private subnets for the nodes, one Availability Zone per node, with a route to the container registry and to the AWS APIs
   BalancerSubnets:
     Type: List<AWS::EC2::Subnet::Id>
-    Description: Where clients reach the load balancer
+    Description: Subnets for the internal load balancer, to which clients connect
   ClientRange:
     Type: String
-    Description: Who may ask the ledger, as a range of addresses such as 10.0.0.0/8
+    Description: CIDR range of the clients that may connect to the load balancer, such as 10.0.0.0/8
   Image:
     Type: String
-    Description: The image of deploy/container, by its digest
+    Description: URI of the node image built from deploy/container/Containerfile, pinned by digest
   Files:
     Type: String
-    Description: The S3 bucket that holds the function's package (otento-fleet.zip) and the ledger's genesis document (genesis.json)
+    Description: Name of the S3 bucket that holds the Lambda package (otento-fleet.zip) and the genesis file (genesis.json)
   JoinToken:
     Type: String
     NoEcho: true
     MinLength: 16
-    Description: By which a new node is let in; any long secret
+    Description: Secret that a new node presents to join the cluster; use a random string of at least 16 characters
   Nodes:
     Type: Number
     Default: 3
     MinValue: 1
     MaxValue: 9
+    Description: Number of nodes in the cluster
   StorageGiB:
     Type: Number
     Default: 50
     MinValue: 21
     MaxValue: 200
+    Description: Ephemeral disk size of each node, in GiB
   RestoreBlock:
     Type: String
     Default: ""
     AllowedPattern: "[0-9]*"
-    Description: After all nodes were lost, the last block of the archive; new nodes begin with it. Ignored once the ledger has gone on
+    Description: To recover from the loss of all nodes, set this to the number of the archive's last block. New nodes then restore the archive. Ignored once the archive has newer blocks
   Certificate:
     Type: String
     Default: ""
-    Description: ARN of a certificate for clients to come over HTTPS; empty, they come over HTTP
+    Description: ARN of the certificate with which the load balancer serves HTTPS; leave empty to serve plain HTTP
   StopEventSource:
     Type: String
     Default: aws.ecs
-    Description: Who tells that a task has ended; another name only where AWS is emulated
+    Description: EventBridge source of the events that report stopped tasks; change it only for an AWS emulator
 
 Conditions:
   Encrypted: !Not [!Equals [!Ref Certificate, ""]]
@@ -69,7 +72,9 @@ Resources:
       VersioningConfiguration: { Status: Enabled }
       PublicAccessBlockConfiguration: { BlockPublicAcls: true, BlockPublicPolicy: true, IgnorePublicAcls: true, RestrictPublicBuckets: true }
 
-  # Nodes reach each other, the balancer and the function reach nodes, clients reach the balancer.
+  # Nodes accept connections from other nodes, the load balancer and the Lambda function. The load balancer accepts clients.
+  # The group Members has no rules: it only identifies nodes in the rules of NodeGroup.
+  # Changing a GroupDescription makes CloudFormation replace the security group.
   Members:
     Type: AWS::EC2::SecurityGroup
     Properties:
@@ -137,7 +142,7 @@ Resources:
       SslPolicy: !If [Encrypted, ELBSecurityPolicy-TLS13-1-2-2021-06, !Ref AWS::NoValue]
       DefaultActions: [{ Type: forward, TargetGroupArn: !Ref Targets }]
 
-  # Registers nothing by itself: a node is asked only once it is in sync, and the function sees to that.
+  # The service does not register its tasks with the load balancer. The Lambda function does so once a node is in sync.
   Service:
     Type: AWS::ECS::Service
     DependsOn: [Listener, Workflow]
@@ -147,7 +152,7 @@ Resources:
       TaskDefinition: !Ref Task
       DesiredCount: !Ref Nodes
       LaunchType: FARGATE
-      # The share is rounded down: 134 % of three nodes is one more, of four to nine it is more.
+      # ECS rounds down, so 134 % allows one extra task for three to five nodes, and more for larger clusters.
       DeploymentConfiguration: { MinimumHealthyPercent: 100, MaximumPercent: 134 }
       AvailabilityZoneRebalancing: DISABLED
       NetworkConfiguration:
@@ -177,7 +182,7 @@ Resources:
             - { Name: OTENTO_ARCHIVE, Value: !Sub "s3://${Archive}/ledger" }
             - !If [Restores, { Name: OTENTO_RESTORE, Value: !Ref RestoreBlock }, !Ref AWS::NoValue]
           Secrets: [{ Name: OTENTO_JOIN_TOKEN, ValueFrom: !Ref Token }]
-          # In sync, and a member. A new one must also have all old blocks, and has 15 minutes for that.
+          # A healthy node is a member and in sync. A new node must also fetch all old blocks, and has 15 minutes to do so.
           HealthCheck:
             Command: [CMD, otento-fleet, health, /var/lib/otento/data]
             Interval: 60
@@ -218,7 +223,7 @@ Resources:
               - { Effect: Allow, Action: ["s3:GetObject", "s3:PutObject", "s3:DeleteObject", "s3:ListBucket"], Resource: [!GetAtt Archive.Arn, !Sub "${Archive.Arn}/*"] }
               - { Effect: Allow, Action: "s3:GetObject", Resource: !Sub "arn:${AWS::Partition}:s3:::${Files}/genesis.json" }
 
-  # What keeps the fleet in step: only this role may write to registry and balancer.
+  # The role of the reconciling Lambda function. Only this role may change the registry and the target group.
   FunctionRole:
     Type: AWS::IAM::Role
     Properties:
@@ -274,13 +279,13 @@ Resources:
         - PolicyName: story
           PolicyDocument:
             Version: "2012-10-17"
-            # Log delivery knows no resources.
+            # The log delivery actions do not support resource-level permissions.
             Statement: [{ Effect: Allow, Resource: "*", Action: ["logs:CreateLogDelivery", "logs:GetLogDelivery", "logs:UpdateLogDelivery", "logs:DeleteLogDelivery", "logs:ListLogDeliveries", "logs:PutResourcePolicy", "logs:DescribeResourcePolicies", "logs:DescribeLogGroups"] }]
   Workflow:
     Type: AWS::StepFunctions::StateMachine
     Properties:
       StateMachineType: EXPRESS
-      # What was done and why: an express workflow has no other history.
+      # This log records each action and its reason. An Express workflow has no other execution history.
       LoggingConfiguration:
         Level: ALL
         IncludeExecutionData: true
@@ -289,25 +294,25 @@ Resources:
       DefinitionSubstitutions: { Function: !GetAtt Function.Arn }
       DefinitionString: |
         {
-          "Comment": "Makes tasks, registry and balancer agree with the ledger, one step at a time",
-          "StartAt": "Take a step",
+          "Comment": "Reconciles the registry, the load balancer and the cluster's members with the running tasks, one step at a time",
+          "StartAt": "Reconcile",
           "TimeoutSeconds": 285,
           "States": {
-            "Take a step": {
+            "Reconcile": {
               "Type": "Task",
               "Resource": "arn:aws:states:::lambda:invoke",
               "Parameters": { "FunctionName": "${Function}", "Payload": {} },
               "ResultSelector": { "done.$": "$.Payload.done", "waitSeconds.$": "$.Payload.waitSeconds", "told.$": "$.Payload.told" },
               "Retry": [{ "ErrorEquals": ["States.ALL"], "IntervalSeconds": 1, "MaxAttempts": 5, "BackoffRate": 2, "MaxDelaySeconds": 20, "JitterStrategy": "FULL" }],
-              "Next": "Do all agree?"
+              "Next": "Is the fleet consistent?"
             },
-            "Do all agree?": {
+            "Is the fleet consistent?": {
               "Type": "Choice",
-              "Choices": [{ "Variable": "$.done", "BooleanEquals": true, "Next": "All agree" }],
+              "Choices": [{ "Variable": "$.done", "BooleanEquals": true, "Next": "Done" }],
               "Default": "Wait"
             },
-            "Wait": { "Type": "Wait", "SecondsPath": "$.waitSeconds", "Next": "Take a step" },
-            "All agree": { "Type": "Succeed" }
+            "Wait": { "Type": "Wait", "SecondsPath": "$.waitSeconds", "Next": "Reconcile" },
+            "Done": { "Type": "Succeed" }
           }
         }
 
@@ -336,25 +341,25 @@ Resources:
   NodeRule:
     Type: AWS::Events::Rule
     Properties:
-      Description: A node has changed its state
+      Description: Starts the reconciliation workflow when a node reports a new state
       EventPattern: { source: [otento], detail: { env: [!Ref AWS::StackName] } }
       Targets: [{ Id: workflow, Arn: !Ref Workflow, RoleArn: !GetAtt RuleRole.Arn, DeadLetterConfig: { Arn: !GetAtt Undelivered.Arn } }]
   StopRule:
     Type: AWS::Events::Rule
     Properties:
-      Description: A task has ended
+      Description: Starts the reconciliation workflow when an ECS task stops
       EventPattern: { source: [!Ref StopEventSource], detail-type: [ECS Task State Change], detail: { lastStatus: [STOPPED], clusterArn: [!GetAtt Cluster.Arn] } }
       Targets: [{ Id: workflow, Arn: !Ref Workflow, RoleArn: !GetAtt RuleRole.Arn, DeadLetterConfig: { Arn: !GetAtt Undelivered.Arn } }]
   Sweep:
     Type: AWS::Events::Rule
     Properties:
-      Description: An event that was lost costs a minute
+      Description: Starts the reconciliation workflow every minute, in case an event was lost
       ScheduleExpression: rate(1 minute)
       Targets: [{ Id: workflow, Arn: !Ref Workflow, RoleArn: !GetAtt RuleRole.Arn }]
   UndeliveredAlarm:
     Type: AWS::CloudWatch::Alarm
     Properties:
-      AlarmDescription: Events of the fleet did not reach its workflow
+      AlarmDescription: EventBridge could not deliver events to the reconciliation workflow. Inspect the stack's Undelivered queue
       Namespace: AWS/SQS
       MetricName: ApproximateNumberOfMessagesVisible
       Dimensions: [{ Name: QueueName, Value: !GetAtt Undelivered.QueueName }]
@@ -366,7 +371,7 @@ Resources:
   UnhealthyAlarm:
     Type: AWS::CloudWatch::Alarm
     Properties:
-      AlarmDescription: Fewer nodes than a majority serve
+      AlarmDescription: Fewer than two nodes pass the load balancer's health check. Inspect the ECS service's events and the nodes' logs
       Namespace: AWS/ApplicationELB
       MetricName: HealthyHostCount
       Dimensions:
@@ -381,7 +386,8 @@ Resources:
 
 Outputs:
   Endpoint:
-    Description: For clients, HTTP and WebSocket
+    Description: JSON-RPC URL for clients; it accepts both HTTP and WebSocket
     Value: !If [Encrypted, !Sub "https://${Balancer.DNSName}:8545", !Sub "http://${Balancer.DNSName}:8545"]
   ArchiveBucket:
+    Description: S3 bucket that holds the chain's archive; it is kept when the stack is deleted
     Value: !Ref Archive

@@ -46,8 +46,11 @@ Failure read_failure(const std::string& server, const std::string& body) {
                                : says(said, "too many requests")         ? Failure::unreachable
                                : says(said, "connection")                ? Failure::unreachable
                                                                          : Failure::refused;
-    return {.kind = kind,
-            .text = fmt::format("{}: {}", server, said.empty() ? "no etcd answers there" : said)};
+    return {
+        .kind = kind,
+        .text = fmt::format(
+            "{}: {}", server,
+            said.empty() ? "the response is not from an etcd server; check the endpoint" : said)};
 }
 
 /// Sends POST requests to etcd servers over connections that stay open.
@@ -155,7 +158,8 @@ Result<jsonrpc::Document, Failure> Client::call(const std::string& path, const s
                 jsonrpc::parse(std::move(answer->body), {.bytes_max = RESPONSE_BYTES_MAX});
             return document ? Result<jsonrpc::Document, Failure>(*std::move(document))
                             : Err(Failure{.kind = Failure::refused,
-                                          .text = server + ": what it answers is no JSON"});
+                                          .text = server + ": the response is not valid JSON; "
+                                                           "check that this is an etcd endpoint"});
         }
         if (answer && says(answer->body, "invalid auth token") && log_ins < LOG_INS) {
             token_.clear();

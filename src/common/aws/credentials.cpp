@@ -158,8 +158,10 @@ Result<Credentials, std::string> CredentialSource::find() {
         }
     }
     if (environment_("AWS_PROFILE")) {
-        return Err(fmt::format("AWS_PROFILE names {}, and {} has no such profile with both keys",
-                               profile, path));
+        return Err(
+            fmt::format("AWS_PROFILE is {}, but {} has no such profile with aws_access_key_id and "
+                        "aws_secret_access_key",
+                        profile, path));
     }
 
     if (const auto relative = environment_("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI")) {
@@ -169,18 +171,17 @@ Result<Credentials, std::string> CredentialSource::find() {
         return fetch_from_container(*full);
     }
     return Err(
-        fmt::format("there are no credentials for AWS: neither AWS_ACCESS_KEY_ID is set, "
-                    "nor has {} a profile \"{}\", nor is this a container that was told of "
-                    "its role",
+        fmt::format("no AWS credentials found: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, "
+                    "add to {} a profile \"{}\", or run in a container with an IAM role",
                     path, profile));
 }
 
 Result<Credentials, std::string> CredentialSource::fetch_from_container(const std::string& url) {
     if (!is_safe_for_credentials(url)) {
-        return Err(fmt::format(
-            "AWS_CONTAINER_CREDENTIALS_FULL_URI is {}: without TLS only this machine is asked for "
-            "credentials",
-            url));
+        return Err(
+            fmt::format("AWS_CONTAINER_CREDENTIALS_FULL_URI is {}, but credentials are fetched "
+                        "without TLS only from this machine, ECS or EKS: use an https URL",
+                        url));
     }
     Request request;
     const size_t path = std::min(url.find('/', url.find("://") + 3), url.size());
@@ -195,10 +196,9 @@ Result<Credentials, std::string> CredentialSource::fetch_from_container(const st
     if (const auto file = environment_("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE")) {
         const auto text = read_file(*file);
         if (!text) {
-            return Err(
-                fmt::format("the token of AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE cannot be "
-                            "read from {}",
-                            *file));
+            return Err(fmt::format(
+                "cannot read the token file {} that AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE names",
+                *file));
         }
         token = trimmed(std::string_view(*text).substr(0, text->find('\n')));
     }
@@ -209,13 +209,13 @@ Result<Credentials, std::string> CredentialSource::fetch_from_container(const st
     const auto response =
         http_.send(request, {.response_bytes_max = CREDENTIALS_BYTES_MAX, .raw_query = query});
     if (!response) {
-        return Err(
-            fmt::format("no credentials from the container's endpoint: {}", response.error().text));
+        return Err(fmt::format("cannot fetch AWS credentials from the container's endpoint: {}",
+                               response.error().text));
     }
     const auto document = jsonrpc::parse(std::string(as_text(response->body)));
     if (response->status != 200 || !document) {
-        return Err(
-            fmt::format("{} gives no credentials, but HTTP status {}", url, response->status));
+        return Err(fmt::format("{} returned no valid AWS credentials (HTTP status {})", url,
+                               response->status));
     }
     Credentials out{.access_key_id = text_member(document->root(), "AccessKeyId"),
                     .secret_access_key = text_member(document->root(), "SecretAccessKey"),
@@ -224,7 +224,8 @@ Result<Credentials, std::string> CredentialSource::fetch_from_container(const st
         out.expires_s = *end / NS_PER_SECOND;
     }
     if (out.access_key_id.empty() || out.secret_access_key.empty()) {
-        return Err(fmt::format("{} answers without AccessKeyId and SecretAccessKey", url));
+        return Err(fmt::format(
+            "the credentials response from {} lacks AccessKeyId or SecretAccessKey", url));
     }
     return out;
 }

@@ -45,7 +45,7 @@ class CredentialsTest : public ::testing::Test {
 };
 
 TEST_F(CredentialsTest, follow_the_aws_lookup_order) {
-    EXPECT_NE(found().find("there are no credentials for AWS"), std::string::npos);
+    EXPECT_NE(found().find("no AWS credentials found"), std::string::npos);
     variables["AWS_CONTAINER_CREDENTIALS_FULL_URI"] = "http://127.0.0.1:1/role?a=b";
     http.add_response(200, R"({"AccessKeyId":"C","SecretAccessKey":"c","Token":"t"})");
     EXPECT_EQ(found(), "C c t");
@@ -58,7 +58,7 @@ TEST_F(CredentialsTest, follow_the_aws_lookup_order) {
     variables["AWS_PROFILE"] = "last";
     EXPECT_EQ(found(), "L l s");
     variables["AWS_PROFILE"] = "other";
-    EXPECT_NE(found().find("AWS_PROFILE names other"), std::string::npos) << "not somebody else's";
+    EXPECT_NE(found().find("AWS_PROFILE is other"), std::string::npos) << "not somebody else's";
     variables["AWS_ACCESS_KEY_ID"] = "E";
     EXPECT_EQ(found(), "error: AWS_ACCESS_KEY_ID is set, but AWS_SECRET_ACCESS_KEY is not");
     variables["AWS_SECRET_ACCESS_KEY"] = "e";
@@ -90,7 +90,7 @@ TEST_F(CredentialsTest, are_never_fetched_from_a_remote_host_without_tls) {
     for (const char* url : {"http://example.com/x", "http://127.0.0.1.example/", "ftp://localhost/",
                             "http://localhost@example.com/"}) {
         variables["AWS_CONTAINER_CREDENTIALS_FULL_URI"] = url;
-        EXPECT_NE(found().find("without TLS only this machine"), std::string::npos) << url;
+        EXPECT_NE(found().find("without TLS only from this machine"), std::string::npos) << url;
     }
     EXPECT_TRUE(http.sent.empty());
 }

@@ -113,33 +113,35 @@ std::string S3::explain(const Request& request, const Response& response,
     const std::string& bucket = options_.bucket;
     const std::string host = host_of(request.endpoint);
     if (s3_error.code == "NoSuchBucket") {
-        return fmt::format("{} has no bucket {}: make it, or name another one", host, bucket);
+        return fmt::format("{} has no bucket {}: create the bucket or correct its name", host,
+                           bucket);
     }
     if (s3_error.code == "RequestTimeTooSkewed") {
         return fmt::format(
-            "{} refuses, since the clock of this machine is wrong: it has {} there; set the clock "
-            "(timedatectl set-ntp true)",
-            host, response.header("date").value_or("another time"));
+            "{} rejected the request because this machine's clock is wrong (server time: {}): "
+            "synchronize the clock (timedatectl set-ntp true)",
+            host, response.header("date").value_or("unknown"));
     }
     const std::string region = response.header("x-amz-bucket-region").value_or(s3_error.region);
     if (!region.empty() && region != options_.region &&
         (response.status == 400 || response.status / 100 == 3)) {
-        return fmt::format("the bucket {} is in the region {}, not in {}: say --region {}", bucket,
+        return fmt::format("the bucket {} is in the region {}, not in {}: use --region {}", bucket,
                            region, options_.region, region);
     }
     if (s3_error.code == "InvalidAccessKeyId" || s3_error.code == "SignatureDoesNotMatch") {
-        return fmt::format("{} does not take the credentials: {}", host, s3_error.message);
+        return fmt::format("{} rejected the AWS credentials: {}", host, s3_error.message);
     }
     if (response.status == 403) {
         return fmt::format(
-            "{} refuses {} in the bucket {}{}: the credentials need s3:ListBucket on it, and "
-            "s3:GetObject, s3:PutObject and s3:DeleteObject on what is in it",
+            "{} denied {} in the bucket {}{}: the credentials need s3:ListBucket on the bucket, "
+            "and s3:GetObject, s3:PutObject and s3:DeleteObject on its objects",
             host, request.method, bucket, s3_error.code.empty() ? "" : " (" + s3_error.code + ")");
     }
-    return fmt::format(
-        "{} answers {} {} with status {}{}", host, request.method, request.path, response.status,
-        s3_error.code.empty() ? ", and not as an object store does: look at the endpoint"
-                              : fmt::format(", {}: {}", s3_error.code, s3_error.message));
+    return fmt::format("{} responded to {} {} with status {}{}", host, request.method, request.path,
+                       response.status,
+                       s3_error.code.empty()
+                           ? ", which is not an S3 response: check the endpoint"
+                           : fmt::format(", {}: {}", s3_error.code, s3_error.message));
 }
 
 Result<std::optional<Bytes>, S3Failure> S3::get(const std::string& key, size_t bytes_max) {
@@ -156,8 +158,9 @@ Result<std::optional<uint64_t>, S3Failure> S3::head(const std::string& key) {
         return std::optional<uint64_t>();
     }
     if (error != std::errc() || end != text.data() + text.size()) {
-        return Err(S3Failure{.text = fmt::format("{} does not tell the size of {}",
-                                                 host_of(request_for("HEAD", key).endpoint), key)});
+        return Err(
+            S3Failure{.text = fmt::format("{} sent no valid Content-Length for the object {}",
+                                          host_of(request_for("HEAD", key).endpoint), key)});
     }
     return std::optional(bytes);
 }
@@ -205,8 +208,10 @@ Result<std::vector<S3Object>, S3Failure> S3::list(const std::string& prefix) {
         }
         std::ranges::move(page->objects, std::back_inserter(out));
         if (page->next == next && !next.empty()) {
-            return Err(S3Failure{.text = fmt::format("{} lists the same objects again and again",
-                                                     host_of(request.endpoint))});
+            return Err(S3Failure{
+                .text = fmt::format(
+                    "cannot list the bucket: {} keeps returning the same continuation token",
+                    host_of(request.endpoint))});
         }
         next = std::move(page->next);
     } while (!next.empty());

@@ -29,21 +29,22 @@ Result<S3List, std::string> parse_list(BytesView xml) {
     const pugi::xml_node root =
         load(document, xml) ? document.child("ListBucketResult") : pugi::xml_node();
     if (!root) {
-        return Err(std::string("the answer is no list of objects"));
+        return Err(std::string("the response is not an S3 object list"));
     }
     S3List out;
     for (const pugi::xml_node& entry : root.children("Contents")) {
         const std::string_view key = entry.child_value("Key");
         const auto bytes = to_number(entry.child_value("Size"));
         if (key.empty() || !bytes) {
-            return Err(std::string("the list has an object without name or size"));
+            return Err(std::string("the S3 object list has an entry without a key or size"));
         }
         out.objects.push_back({.key = std::string(key), .bytes = *bytes});
     }
     if (std::string_view(root.child_value("IsTruncated")) == "true") {
         out.next = root.child_value("NextContinuationToken");
         if (out.next.empty()) {
-            return Err(std::string("the list goes on, but the answer does not say where"));
+            return Err(
+                std::string("the S3 object list is truncated but has no continuation token"));
         }
     }
     return out;

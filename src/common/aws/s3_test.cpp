@@ -164,7 +164,7 @@ TEST_F(S3Test, errors_name_cause_and_remedy) {
     EXPECT_NE(output(404, error("NoSuchBucket")).find("has no bucket ledger"), std::string::npos);
     EXPECT_NE(
         output(403, error("RequestTimeTooSkewed"), {{"date", "Fri, 24 May 2013 01:00:00 GMT"}})
-            .find("the clock of this machine is wrong: it has Fri, 24 May"),
+            .find("this machine's clock is wrong (server time: Fri, 24 May"),
         std::string::npos);
     EXPECT_NE(output(403, error("AccessDenied")).find("s3:ListBucket"), std::string::npos);
     EXPECT_NE(output(403, error("SignatureDoesNotMatch")).find("credentials: why"),

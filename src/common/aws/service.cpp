@@ -80,7 +80,7 @@ Result<Response, Failure> Service::post(std::string_view operation, std::string_
         const std::string host = host_of(endpoint_);
         AttemptError out{
             .text = fmt::format(
-                "{} refuses {}: {}{}{}", host, operation,
+                "{} rejected {}: {}{}{}", host, operation,
                 error.code.empty() ? fmt::format("status {}", response.status) : error.code,
                 error.message.empty() ? "" : ", ", error.message),
             .retry = is_temporary(response.status, error.code),
@@ -88,9 +88,9 @@ Result<Response, Failure> Service::post(std::string_view operation, std::string_
             .code = error.code};
         if (is_clock_skew(error)) {
             out.text = fmt::format(
-                "{} refuses, since the clock of this machine is wrong: it has {} there; set the "
-                "clock (timedatectl set-ntp true)",
-                host, response.header("date").value_or("another time"));
+                "{} rejected the request because this machine's clock is wrong (server time: {}): "
+                "synchronize the clock (timedatectl set-ntp true)",
+                host, response.header("date").value_or("unknown"));
         } else if (error.code.starts_with("AccessDenied") ||
                    error.code == "UnauthorizedOperation") {
             out.text += fmt::format("; the credentials need {}:{}", name_.signing_name, operation);
@@ -108,8 +108,8 @@ Result<jsonrpc::Document, Failure> Service::call(std::string_view operation,
               {"x-amz-target", fmt::format("{}.{}", name_.version, operation)}}));
     auto document = jsonrpc::parse(std::string(as_text(response.body)));
     if (!document || !document->root().is_object()) {
-        return Err(Failure{
-            .text = fmt::format("{} answers {}, but not in JSON", host_of(endpoint_), operation)});
+        return Err(Failure{.text = fmt::format("the response of {} to {} is not a JSON object",
+                                               host_of(endpoint_), operation)});
     }
     return *std::move(document);
 }

@@ -81,7 +81,7 @@ TEST_F(ServiceTest, errors_name_a_remedy) {
     http.add_response(
         400, R"({"__type":"InvalidSignatureException","message":"Signature expired: now is"})",
         {{"date", "Fri, 24 May 2013 01:00:00 GMT"}});
-    EXPECT_NE(ecs.call("ListTasks", "{}").error().text.find("it has Fri, 24 May"),
+    EXPECT_NE(ecs.call("ListTasks", "{}").error().text.find("server time: Fri, 24 May"),
               std::string::npos);
     http.add_response(200, "<html>");
     EXPECT_FALSE(ecs.call("ListTasks", "{}").has_value());

@@ -37,7 +37,7 @@ class HttpTransport final : public Transport {
         if (response->status != 200) {
             return Err(TransportFailure{
                 TransportError::refused,
-                fmt::format("{} answers HTTP status {}: {}", endpoint(), response->status,
+                fmt::format("{} responded with HTTP status {}: {}", endpoint(), response->status,
                             std::string_view(response->body).substr(0, 200))});
         }
         return std::move(response->body);
@@ -58,8 +58,8 @@ class HttpTransport final : public Transport {
                 return {TransportError::unreachable, std::move(detail)};
             case Kind::connect_failed:
                 return {TransportError::unreachable,
-                        fmt::format("{}: nobody answers there; a node does with --http, at "
-                                    "--http.addr and --http.port",
+                        fmt::format("{}: cannot connect; check that a node is running with --http, "
+                                    "and that --http.addr and --http.port match this URL",
                                     endpoint())};
             case Kind::interrupted:
                 return {TransportError::interrupted,

@@ -61,8 +61,10 @@ class IpcTransport final : public Transport {
         sockaddr_un address{};
         address.sun_family = AF_UNIX;
         if (path_.size() >= sizeof(address.sun_path)) {
-            return Err(TransportFailure{TransportError::bad_endpoint,
-                                        fmt::format("{}: the path is too long", path_)});
+            return Err(TransportFailure{
+                TransportError::bad_endpoint,
+                fmt::format("{}: the path is too long for a Unix socket; use a shorter one",
+                            path_)});
         }
         path_.copy(address.sun_path, path_.size());
         fd_ = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -92,9 +94,10 @@ class IpcTransport final : public Transport {
         for (;;) {
             auto message = framer_.next();
             if (!message) {
-                return Err(TransportFailure{TransportError::too_large,
-                                            fmt::format("{}: the answer is over {} bytes", path_,
-                                                        options_.response_bytes_max)});
+                return Err(
+                    TransportFailure{TransportError::too_large,
+                                     fmt::format("{}: the response exceeds the limit of {} bytes",
+                                                 path_, options_.response_bytes_max)});
             }
             if (*message) {
                 return *std::move(*message);
@@ -134,9 +137,9 @@ class IpcTransport final : public Transport {
             }
             left_ms -= ready == 0 ? slice_ms : 0;
         }
-        return Err(
-            TransportFailure{TransportError::timed_out,
-                             fmt::format("{}: no answer in {} ms", path_, options_.timeout_ms)});
+        return Err(TransportFailure{
+            TransportError::timed_out,
+            fmt::format("{}: no response within {} ms", path_, options_.timeout_ms)});
     }
 
     TransportFailure failure(TransportError error, int number) const {

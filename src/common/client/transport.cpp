@@ -21,7 +21,7 @@ std::string_view to_string(TransportError error) noexcept {
         case TransportError::broken:
             return "connection broken";
         case TransportError::too_large:
-            return "answer too large";
+            return "response too large";
         case TransportError::interrupted:
             return "interrupted";
     }
@@ -51,10 +51,10 @@ Result<std::string, TransportFailure> socket_of(const std::string& folder) {
     std::string socket = folder + (folder.ends_with('/') ? "" : "/") + "geth.ipc";
     std::error_code error;
     if (!std::filesystem::exists(socket, error)) {
-        return bad_endpoint(fmt::format(
-            "{} is a folder without geth.ipc: no node runs on this data directory, or it has its "
-            "local socket elsewhere (--ipcpath)",
-            folder));
+        return bad_endpoint(
+            fmt::format("{} contains no geth.ipc: either no node is running on this data "
+                        "directory, or the node's --ipcpath points elsewhere",
+                        folder));
     }
     return socket;
 }
@@ -76,16 +76,16 @@ Result<std::unique_ptr<Transport>, TransportFailure> open_transport(
             return make_http_transport(std::string(location), options);
         }
         if (equal_ignoring_case(name, "ws") || equal_ignoring_case(name, "wss")) {
-            return bad_endpoint(fmt::format(
-                "{}: WebSocket is not spoken here; name the node's HTTP port, http://HOST:PORT",
-                endpoint));
+            return bad_endpoint(
+                fmt::format("{}: this client does not support WebSocket; use the node's HTTP "
+                            "endpoint, http://HOST:PORT",
+                            endpoint));
         }
     }
     if (location.empty() || scheme != std::string_view::npos) {
         return bad_endpoint(
-            fmt::format("'{}' is not an endpoint: want HOST:PORT, http://…, https://…, a local "
-                        "socket or a data "
-                        "directory",
+            fmt::format("'{}' is not an endpoint: use HOST:PORT, http://…, https://…, an IPC "
+                        "socket or a data directory",
                         endpoint));
     }
     const std::string path(location);

@@ -174,7 +174,7 @@ TEST_F(IpcTransportTest, a_data_directory_stands_for_its_socket) {
     options_.path = folder_ + "/geth.ipc";
     const auto missing = open_transport(folder_);
     ASSERT_FALSE(missing);
-    EXPECT_NE(missing.error().detail.find("is a folder without geth.ipc"), std::string::npos);
+    EXPECT_NE(missing.error().detail.find("contains no geth.ipc"), std::string::npos);
     const auto server =
         serve([](const Peer&, const std::string& text, const net::MessageRespond& respond) {
             respond("[" + text + "]");
@@ -187,7 +187,8 @@ TEST_F(IpcTransportTest, a_data_directory_stands_for_its_socket) {
 TEST(Transport, other_schemes_are_refused) {
     EXPECT_EQ(open_transport("ftp://x").error().error, TransportError::bad_endpoint);
     EXPECT_EQ(open_transport("").error().error, TransportError::bad_endpoint);
-    EXPECT_NE(open_transport("ws://x:8546").error().detail.find("HTTP port"), std::string::npos);
+    EXPECT_NE(open_transport("ws://x:8546").error().detail.find("HTTP endpoint"),
+              std::string::npos);
 }
 
 }  // namespace

@@ -190,9 +190,9 @@ bool HttpConnection::answer_by_policy(const ParsedRequest& parsed, uint64_t slot
     const HttpOptions& options = *context_.options;
     if (!host_allowed(parsed.host, options.virtual_hosts) &&
         !is_open(parsed.request.target, options.open_paths)) {
-        answer(slot, plain(403,
-                           "invalid host specified: --http.vhosts names those by which this node "
-                           "may be asked\n"));
+        answer(slot,
+               plain(403,
+                     "invalid host specified: add this host name to --http.vhosts to allow it\n"));
         return true;
     }
     if (const std::string refusal = refusal_of(parsed); !refusal.empty()) {
@@ -226,7 +226,8 @@ void HttpConnection::upgrade(const ParsedRequest& parsed, bool more_has_come) {
     } else if (const std::string refusal = refusal_of(parsed); !refusal.empty()) {
         reject(unauthorized(refusal));
     } else if (more_has_come || !slots_.empty() || !output_.empty()) {
-        reject(plain(400, "a WebSocket handshake has to be the only request under way\n"));
+        reject(plain(400,
+                     "a WebSocket handshake must be the only pending request on its connection\n"));
     } else if (!context_.has_room_for_websocket()) {
         reject(plain(503, "WebSocket connection limit reached\n"));
     } else {

@@ -59,13 +59,14 @@ struct Problem {
 
 constexpr Problem BAD_HOST{400, "exactly one valid Host header is needed\n"};
 constexpr Problem BAD_TARGET{400, "the request target is neither a path nor an http URL\n"};
-constexpr Problem BAD_CODING{400, "a Transfer-Encoding has to end in chunked, in HTTP/1.1\n"};
-constexpr Problem BARE_LINE_FEED{400, "lines have to end with CR LF\n"};
-constexpr Problem FOLDED_LINE{400, "a header may not go on in the next line\n"};
+constexpr Problem BAD_CODING{400,
+                             "Transfer-Encoding requires HTTP/1.1 and must end with chunked\n"};
+constexpr Problem BARE_LINE_FEED{400, "header lines must end with CR LF\n"};
+constexpr Problem FOLDED_LINE{400, "a header must not continue on the next line\n"};
 constexpr Problem BODY_TOO_LARGE{413, "request body too large\n"};
 constexpr Problem TARGET_TOO_LONG{414, "request target too long\n"};
 constexpr Problem HEADER_TOO_LARGE{431, "request header too large\n"};
-constexpr Problem FOREIGN_CODING{501, "chunked is the only Transfer-Encoding there is\n"};
+constexpr Problem FOREIGN_CODING{501, "only the chunked Transfer-Encoding is supported\n"};
 constexpr Problem OTHER_VERSION{505, "HTTP version not supported\n"};
 
 /// Beast speaks of a bad version wherever a request line does not end as it should.

@@ -173,7 +173,7 @@ TEST(HttpServer, open_paths_answer_whatever_the_host) {
     }
     for (const char* target : {"/", "/livez/x", "/livezx"}) {
         client.send("GET " + std::string(target) + " HTTP/1.1\r\nHost: balancer.example\r\n\r\n");
-        EXPECT_TRUE(client.receive_until("may be asked\n").starts_with("HTTP/1.1 403 ")) << target;
+        EXPECT_TRUE(client.receive_until("to allow it\n").starts_with("HTTP/1.1 403 ")) << target;
     }
 }
 
@@ -182,7 +182,7 @@ TEST(HttpServer, host_of_a_url_counts_and_not_the_header) {
     const auto server = serve(loopback(), echo_body);
     TcpClient client(server->port());
     client.send("GET http://evil.example/ HTTP/1.1\r\nHost: localhost\r\n\r\n");
-    EXPECT_TRUE(client.receive_until("may be asked\n").starts_with("HTTP/1.1 403 "));
+    EXPECT_TRUE(client.receive_until("to allow it\n").starts_with("HTTP/1.1 403 "));
     client.send("GET http://localhost/ HTTP/1.1\r\nHost: evil.example\r\n\r\n");
     EXPECT_TRUE(client.receive_until("\r\n\r\n").starts_with("HTTP/1.1 200 "));
 }

@@ -324,7 +324,7 @@ std::string_view to_string(IpcError error) noexcept {
         case IpcError::path_too_long:
             return "the path is longer than 107 bytes";
         case IpcError::in_use:
-            return "another process listens there";
+            return "another process is already listening on this socket";
         case IpcError::not_a_socket:
             return "the path exists and is not a socket";
         case IpcError::permission_denied:

@@ -33,7 +33,7 @@ class MessageConnection::Peer final : public MessagePeer {
         const size_t bytes = bytes_.fetch_add(size) + size;
         if (count > limits_.pushed_max || bytes > limits_.pushed_bytes_max) {
             if (!closed_.exchange(true)) {
-                logger::warn("net", "connection closed: the client leaves {} messages unread",
+                logger::warn("net", "connection closed: the client has not read {} pushed messages",
                              count - 1);
                 post([](MessageConnection& connection) { connection.close(); });
             }

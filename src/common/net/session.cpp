@@ -98,7 +98,7 @@ void SessionImpl::resolve(const DialTarget& target) {
             const auto self = weak_self.lock();
             if (self && self->state_ == State::resolving) {
                 self->addresses_ = std::move(found);
-                self->last_error_ = ec ? ec.message() : "name has no address";
+                self->last_error_ = ec ? ec.message() : "the host name has no IP address";
                 self->connect_next();
             }
         });
@@ -490,7 +490,7 @@ void SessionImpl::on_timer() {
         last_received_ms_ = now_ms;  // It was we who did not listen.
     }
     if (now_ms - last_received_ms_ >= options_.idle_timeout_ms) {
-        close(fmt::format("silent for {} ms", now_ms - last_received_ms_));
+        close(fmt::format("the peer sent nothing for {} ms", now_ms - last_received_ms_));
         return;
     }
     if (now_ms - last_sent_ms_ >= options_.keepalive_ms) {

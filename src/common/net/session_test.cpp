@@ -258,7 +258,7 @@ TEST_F(SessionTest, silent_peer_counts_as_dead) {
     options.idle_timeout_ms = 50;
     start(options);
     dial_server();
-    EXPECT_TRUE(client_events_.wait_closed().starts_with("silent for "));
+    EXPECT_TRUE(client_events_.wait_closed().starts_with("the peer sent nothing for "));
 }
 
 TEST_F(SessionTest, peer_that_is_never_confirmed_is_closed) {

@@ -48,16 +48,16 @@ Result<SslContext, std::string> load(const TlsFiles& files) {
     SSL_CTX_set_options(out->native_handle(), SSL_OP_NO_TICKET);
     SSL_CTX_set_num_tickets(out->native_handle(), 0);
     if (out->use_certificate_chain_file(files.certificate, ec)) {
-        return failed(files.certificate, "no certificate in PEM form");
+        return failed(files.certificate, "cannot load a PEM certificate");
     }
     if (out->use_private_key_file(files.key, asio::ssl::context::pem, ec)) {
-        return failed(files.key, "no private key in PEM form for " + files.certificate);
+        return failed(files.key, "cannot load a PEM private key for " + files.certificate);
     }
     if (files.client_ca.empty()) {
         return out;
     }
     if (out->load_verify_file(files.client_ca, ec)) {
-        return failed(files.client_ca, "no certificates in PEM form");
+        return failed(files.client_ca, "cannot load PEM CA certificates");
     }
     SSL_CTX_set_client_CA_list(out->native_handle(),
                                SSL_load_client_CA_file(files.client_ca.c_str()));
@@ -119,10 +119,11 @@ class ReloadingTerminator final : public TlsTerminator {
         auto loaded = load(files_);
         if (loaded) {
             state.context = *std::move(loaded);
-            logger::info("net", "TLS certificate read again file={}", files_.certificate);
+            logger::info("net", "TLS certificate reloaded file={}", files_.certificate);
         } else {  // The files are probably half written and will change again.
-            logger::warn("net", "TLS files not taken, the ones before go on to count reason=\"{}\"",
-                         loaded.error());
+            logger::warn(
+                "net", "cannot reload the TLS files; the previous ones remain in use reason=\"{}\"",
+                loaded.error());
         }
     }
 

@@ -94,7 +94,8 @@ class WebSocketConnection final : public MessageConnection {
     void on_received(const error_code& ec) {
         if (ec) {
             if (ec == websocket::error::message_too_big) {
-                logger::warn("net", "WebSocket closed: a message of more than {} bytes",
+                logger::warn("net",
+                             "WebSocket closed: the client sent a message of more than {} bytes",
                              stream_.read_message_max());
             }
             close();

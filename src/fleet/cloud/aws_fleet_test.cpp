@@ -24,7 +24,8 @@ const std::map<std::string, std::string> COMPLETE{
 TEST(AwsFleet, names_every_setting_that_is_missing) {
     EXPECT_EQ(
         read_settings(environment_of({{"OTENTO_CLUSTER", "c"}, {"OTENTO_SERVICE", "s"}})).error(),
-        "the environment lacks OTENTO_ENVIRONMENT, OTENTO_REGISTRY, OTENTO_JOIN_TOKEN, "
+        "required environment variables are not set: OTENTO_ENVIRONMENT, OTENTO_REGISTRY, "
+        "OTENTO_JOIN_TOKEN, "
         "OTENTO_TARGET_GROUP");
     auto variables = COMPLETE;
     variables["OTENTO_HTTP_PORT"] = "85x";
@@ -69,10 +70,11 @@ TEST_F(AwsFleetStep, removes_a_target_without_a_task) {
                       "</DescribeTargetHealthResponse>");
     http.add_response(200, "<DeregisterTargetsResponse/>");
     const Outcome outcome = step();
-    EXPECT_EQ(outcome.message, "nobody runs at 10.0.0.1:8545 any more");
+    EXPECT_EQ(outcome.message, "removing 10.0.0.1:8545 from the load balancer: no node runs there");
     EXPECT_EQ(outcome.wait_s, 0u);
-    EXPECT_EQ(to_json(outcome),
-              R"({"done":false,"waitSeconds":0,"told":"nobody runs at 10.0.0.1:8545 any more"})");
+    EXPECT_EQ(
+        to_json(outcome),
+        R"({"done":false,"waitSeconds":0,"told":"removing 10.0.0.1:8545 from the load balancer: no node runs there"})");
 }
 
 TEST_F(AwsFleetStep, reports_a_failed_read_with_a_code) {
@@ -104,7 +106,7 @@ TEST(Lambda, handles_events_until_the_runtime_api_fails) {
             return ++events == 1 ? Result<std::string, std::string>(std::string("{}"))
                                  : Err(std::string("no"));
         });
-    EXPECT_EQ(end, "127.0.0.1:9001 hands out no event: status 200");
+    EXPECT_EQ(end, "the Lambda runtime API at 127.0.0.1:9001 returned no event: status 200");
     const std::vector<std::string> expected{
         "GET http://127.0.0.1:9001/2018-06-01/runtime/invocation/next",
         "POST http://127.0.0.1:9001/2018-06-01/runtime/invocation/1/response",

@@ -78,7 +78,8 @@ Result<std::vector<reconcile::Task>, aws::Failure> list_tasks(aws::Service& ecs,
         // Tasks that no longer exist are listed under "failures", with HTTP status 200.
         TRY(const auto response, ecs.call("DescribeTasks", body.view()));
         if (!response.root().find("tasks")) {
-            return Err(aws::Failure{.text = "ECS describes no tasks", .temporary = true});
+            return Err(aws::Failure{.text = "the DescribeTasks response from ECS has no task list",
+                                    .temporary = true});
         }
         for (const Value task : elements_of(response.root(), "tasks")) {
             const std::string host = address_of(task);

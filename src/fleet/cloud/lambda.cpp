@@ -27,7 +27,8 @@ std::string serve_lambda(const std::string& api, aws::Http& http, const LambdaHa
         }
         const auto id = event->header("lambda-runtime-aws-request-id");
         if (event->status != 200 || !id) {
-            return fmt::format("{} hands out no event: status {}", api, event->status);
+            return fmt::format("the Lambda runtime API at {} returned no event: status {}", api,
+                               event->status);
         }
         const auto response = handler(as_text(event->body));
         const std::string body = response ? *response : error_body(response.error());

@@ -36,7 +36,7 @@ Result<TaskSettings, std::string> read_task_settings(const aws::Environment& env
 Result<TaskIdentity, std::string> read_identity(std::string metadata) {
     const auto document = jsonrpc::parse(std::move(metadata));
     if (!document) {
-        return Err(std::string("what ECS says about this task is no JSON"));
+        return Err(std::string("the ECS task metadata is not valid JSON"));
     }
     TaskIdentity out{.arn = std::string(text_of(document->root(), "TaskARN"))};
     for (const Value container : elements_of(document->root(), "Containers")) {
@@ -50,8 +50,8 @@ Result<TaskIdentity, std::string> read_identity(std::string metadata) {
     }
     if (out.arn.empty() || out.host.empty()) {
         return Err(
-            std::string("ECS does not say which task this is, or at which address: the "
-                        "template's network mode is awsvpc"));
+            std::string("the ECS task metadata lacks the task's ARN or IP address: the task must "
+                        "use the network mode awsvpc"));
     }
     return out;
 }
@@ -129,8 +129,8 @@ Result<void, aws::Failure> announce(aws::Service& events, const TaskSettings& se
         reason =
             fmt::format("{} {}", text_of(rejected, "ErrorCode"), text_of(rejected, "ErrorMessage"));
     }
-    return Err(
-        aws::Failure{.text = "the event bus refuses the event: " + reason, .temporary = true});
+    return Err(aws::Failure{.text = "EventBridge rejected the node's state event: " + reason,
+                            .temporary = true});
 }
 
 }  // namespace otento::cloud

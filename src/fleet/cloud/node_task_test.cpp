@@ -30,7 +30,7 @@ TEST(NodeTask, reports_missing_settings) {
     variables.erase("OTENTO_GENESIS");
     variables.erase("OTENTO_REGISTRY");
     EXPECT_EQ(settings_of(variables).error(),
-              "the environment lacks OTENTO_REGISTRY, OTENTO_GENESIS");
+              "required environment variables are not set: OTENTO_REGISTRY, OTENTO_GENESIS");
     variables = TASK_VARIABLES;
     variables["OTENTO_NODES"] = "30";
     EXPECT_EQ(settings_of(variables).error(), "OTENTO_NODES must be a number from 1 to 9, not 30");
@@ -92,7 +92,7 @@ TEST_F(Announcement, fails_if_the_bus_rejects_it_with_status_200) {
     ASSERT_FALSE(rejected.has_value());
     EXPECT_TRUE(rejected.error().temporary);
     EXPECT_EQ(rejected.error().text,
-              "the event bus refuses the event: ThrottlingException slow down");
+              "EventBridge rejected the node's state event: ThrottlingException slow down");
 }
 
 }  // namespace

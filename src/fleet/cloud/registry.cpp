@@ -34,7 +34,9 @@ Result<std::vector<reconcile::Entry>, aws::Failure> Registry::list() {
         body.end_object();
         TRY(const auto response, cloud_map_.call("ListInstances", body.view()));
         if (!response.root().find("Instances")) {
-            return Err(aws::Failure{.text = "Cloud Map lists no instances", .temporary = true});
+            return Err(aws::Failure{
+                .text = "the ListInstances response from Cloud Map has no instance list",
+                .temporary = true});
         }
         for (const Value instance : elements_of(response.root(), "Instances")) {
             if (const auto found = instance.find("Attributes")) {
@@ -95,7 +97,7 @@ Result<void, aws::Failure> Registry::await(const std::string& operation) {
         }
         if (status == "FAIL") {
             return Err(aws::Failure{
-                .text = fmt::format("Cloud Map could not write: {} {}",
+                .text = fmt::format("Cloud Map could not update the node registry: {} {}",
                                     text_of(*state, "ErrorCode"), text_of(*state, "ErrorMessage")),
                 .temporary = true});
         }
@@ -105,7 +107,8 @@ Result<void, aws::Failure> Registry::await(const std::string& operation) {
         pause_ms = std::min(pause_ms * 2, PAUSE_MAX_MS);
     }
     return Err(
-        aws::Failure{.text = "Cloud Map is still writing: look again later", .temporary = true});
+        aws::Failure{.text = "Cloud Map has not finished updating the node registry: retry later",
+                     .temporary = true});
 }
 
 }  // namespace otento::cloud

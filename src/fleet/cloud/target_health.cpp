@@ -25,7 +25,7 @@ Result<std::vector<reconcile::Target>, std::string> read_target_health(BytesView
                                     .child("DescribeTargetHealthResult")
                                     .child("TargetHealthDescriptions");
     if (!read || !list) {
-        return Err(std::string("the answer is no list of targets"));
+        return Err(std::string("the DescribeTargetHealth response has no target list"));
     }
     std::vector<reconcile::Target> out;
     for (const pugi::xml_node& entry : list.children("member")) {

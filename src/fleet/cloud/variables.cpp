@@ -22,7 +22,7 @@ void Variables::record_invalid(const char* name, const std::string& from, const 
 }
 
 std::string Variables::error() const {
-    return missing_.empty() ? invalid_ : "the environment lacks " + missing_;
+    return missing_.empty() ? invalid_ : "required environment variables are not set: " + missing_;
 }
 
 }  // namespace otento::cloud

@@ -67,7 +67,7 @@ ClusterView read_etcd_view(Value members, uint64_t own_id) {
 Result<NodeStatus, std::string> parse_node_status(std::string response) {
     const auto document = jsonrpc::parse(std::move(response));
     if (!document) {
-        return Err(std::string("the answer is no JSON"));
+        return Err(std::string("the node's response is not valid JSON"));
     }
     TRY(const Value status, result_of(document->root(), "3"));
     NodeStatus out{.raft_id = number_of<uint64_t>(status, "raftId"),
@@ -109,7 +109,7 @@ Result<NodeStatus, std::string> query_node(const std::string& endpoint, const st
 }
 
 Result<ClusterView, std::string> ClusterClient::poll() {
-    std::string why = "no node is known";
+    std::string why = "the fleet has no running node to query";
     std::vector<uint64_t> ready;
     std::map<uint64_t, uint64_t> heads;
     ClusterView out;
@@ -129,7 +129,7 @@ Result<ClusterView, std::string> ClusterClient::poll() {
         }
         if (out.members.empty()) {
             out = std::move(status->view);
-            why = url + " knows no leader";
+            why = url + " does not know the cluster's leader";
         }
     }
     if (out.members.empty()) {
@@ -144,7 +144,7 @@ Result<ClusterView, std::string> ClusterClient::poll() {
 
 Result<void, std::string> ClusterClient::call(const std::vector<std::string>& urls,
                                               std::string_view method, uint64_t raft_id) const {
-    std::string why = "no node is known";
+    std::string why = "the fleet has no running node to query";
     const std::string calls =
         fmt::format(R"([{{"jsonrpc":"2.0","id":1,"method":"{}","params":[{}]}}])", method, raft_id);
     for (const std::string& url : urls) {
@@ -155,7 +155,7 @@ Result<void, std::string> ClusterClient::call(const std::vector<std::string>& ur
         }
         const auto document = jsonrpc::parse(*std::move(response));
         if (!document) {
-            why = "the answer is no JSON";
+            why = "the node's response is not valid JSON";
             continue;
         }
         // The node forwarded the call to the leader, so another node would return the same result.

@@ -53,7 +53,7 @@ TEST(ClusterClient, reports_why_a_node_did_not_respond) {
     EXPECT_FALSE(parse_node_status("<html>"));
     EXPECT_FALSE(parse_node_status("[]"));
     ClusterClient nobody;
-    EXPECT_EQ(nobody.poll().error(), "no node is known");
+    EXPECT_EQ(nobody.poll().error(), "the fleet has no running node to query");
     nobody.set_nodes({"http://127.0.0.1:1"});
     EXPECT_NE(nobody.poll().error().find("127.0.0.1:1"), std::string::npos);
     EXPECT_NE(nobody.report_failed(1).error().find("127.0.0.1:1"), std::string::npos);

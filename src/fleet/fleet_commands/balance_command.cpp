@@ -15,7 +15,9 @@ namespace otento::fleet_commands {
 
 Result<void, std::string> run_balancer(const FleetOptions& options) {
     if (options.arguments.empty()) {
-        return Err(std::string("name the nodes: 'otento-fleet balance node1:8545 node2:8545 …'"));
+        return Err(
+            std::string("no nodes were given: list their addresses, as in 'otento-fleet balance "
+                        "node1:8545 node2:8545 …'"));
     }
     const std::string text =
         haproxy::configuration(options.balancer, std::string_view{}, options.arguments,
@@ -27,7 +29,8 @@ Result<void, std::string> run_balancer(const FleetOptions& options) {
     options.stop.install();
     char folder[] = "/tmp/otento-balance-XXXXXX";
     if (mkdtemp(folder) == nullptr) {
-        return Err(std::string("/tmp cannot be written to"));
+        return Err(std::string(
+            "cannot create a temporary directory in /tmp: check its permissions and free space"));
     }
     const std::string path = std::string(folder) + "/haproxy.cfg";
     std::ofstream(path) << text;
@@ -42,8 +45,10 @@ Result<void, std::string> run_balancer(const FleetOptions& options) {
     }
     std::error_code ignored;
     std::filesystem::remove_all(folder, ignored);
-    return ended == 0 ? Result<void, std::string>{}
-                      : Err(fmt::format("HAProxy has ended with code {}: it has said why", ended));
+    return ended == 0
+               ? Result<void, std::string>{}
+               : Err(fmt::format("HAProxy exited with code {}: see its output above for the cause",
+                                 ended));
 }
 
 }  // namespace otento::fleet_commands

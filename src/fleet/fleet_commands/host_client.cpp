@@ -90,10 +90,10 @@ void print_table(Value status) {
         fmt::print("  wallet    {}\n", url);
     }
     if (const std::string_view url = text_of(status, "page"); !url.empty()) {
-        fmt::print("  page      {}  (this table, in a browser)\n", url);
+        fmt::print("  page      {}  (status page for browsers)\n", url);
     }
     if (const std::string_view waits = text_of(status, "waits"); !waits.empty()) {
-        fmt::print("  waits     {}\n", printable(waits));
+        fmt::print("  waiting   {}\n", printable(waits));
     }
     print_problems(status);
 }
@@ -105,8 +105,8 @@ Result<HostResponse, std::string> call_host(const FleetOptions& options, std::st
     const std::string socket = machine::socket_of(options.folder);
     std::error_code error;
     if (!std::filesystem::exists(socket, error)) {
-        return Err(
-            fmt::format("no fleet runs in {}: 'otento-fleet up' starts one", options.folder));
+        return Err(fmt::format("no fleet is running in {}: start one with 'otento-fleet up'",
+                               options.folder));
     }
     const auto transport = client::open_transport(socket, {.timeout_ms = HOST_CALL_TIMEOUT_MS});
     if (!transport) {
@@ -125,18 +125,20 @@ Result<HostResponse, std::string> call_host(const FleetOptions& options, std::st
     call.end_array().end_object();
     auto response = (*transport)->exchange(call.view());
     if (!response) {
-        return Err(fmt::format("the fleet of {} does not answer: 'otento-fleet up' goes on with it",
-                               options.folder));
+        return Err(
+            fmt::format("the host process of the fleet in {} does not respond: run 'otento-fleet "
+                        "up' to restart it",
+                        options.folder));
     }
     auto document = jsonrpc::parse(*std::move(response));
     if (!document) {
-        return Err(std::string("the fleet's answer is no JSON"));
+        return Err(std::string("the fleet's host process sent a response that is not valid JSON"));
     }
     if (const auto failure = document->root().find("error")) {
         return Err(std::string(text_of(*failure, "message")));
     }
     if (!document->root().find("result")) {
-        return Err(std::string("the fleet's answer has no result"));
+        return Err(std::string("the fleet's host process sent a response without a result"));
     }
     return HostResponse{*std::move(document)};
 }

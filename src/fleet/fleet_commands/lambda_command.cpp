@@ -9,8 +9,9 @@ Result<void, std::string> run_lambda(const StopSignal& stop) {
     const aws::Environment environment = aws::process_environment();
     const auto api = environment("AWS_LAMBDA_RUNTIME_API");
     if (!api) {
-        return Err(std::string(
-            "AWS_LAMBDA_RUNTIME_API is not set: Lambda starts this, see deploy/aws/README.md"));
+        return Err(
+            std::string("AWS_LAMBDA_RUNTIME_API is not set: this command runs only inside AWS "
+                        "Lambda; see docs/how-to/deploy-on-aws.md"));
     }
     TRY(const cloud::FleetSettings settings, cloud::read_settings(environment));
     const SystemClock clock;

@@ -53,7 +53,8 @@ uint64_t pid_of(Value status, std::string_view name) {
 
 Done run_node_command(const FleetOptions& options, const NodeCommand& command) {
     if (options.arguments.size() > 1 || (command.needs_node && options.arguments.empty())) {
-        return Err(std::string("name one node: 'otento-fleet status' lists them"));
+        return Err(std::string(
+            "this command takes exactly one node name: 'otento-fleet status' lists the nodes"));
     }
     const std::string node = options.arguments.empty() ? "" : options.arguments[0];
     TRY(const HostResponse before, call_host(options, "fleet_status"));
@@ -69,7 +70,7 @@ Done run_node_command(const FleetOptions& options, const NodeCommand& command) {
         print_json(response.result());
         return {};
     }
-    fmt::print("{} {}; 'otento-fleet status' tells how far it is\n",
+    fmt::print("{} {}; follow the progress with 'otento-fleet status'\n",
                printable(node.empty() ? response.result().text() : node), command.outcome);
     return {};
 }
@@ -88,7 +89,7 @@ Done upgrade_stopped(const FleetOptions& options, machine::Fleet fleet, const st
     TRY_VOID(machine::write_fleet(options.folder, fleet));
     options.json
         ? fmt::print("true\n")
-        : fmt::print("the fleet is stopped; its next start is with {}\n", printable(binary));
+        : fmt::print("the fleet is stopped; its next start will use {}\n", printable(binary));
     return {};
 }
 
@@ -125,8 +126,9 @@ Result<std::string, std::string> node_program(const FleetOptions& options) {
     const fs::path binary = options.binary.empty() ? self.parent_path() / "otento"
                                                    : fs::absolute(options.binary, error);
     if (::access(binary.c_str(), X_OK) != 0) {
-        return Err(
-            fmt::format("there is no program {}: --binary FILE names the node's", binary.string()));
+        return Err(fmt::format(
+            "the node program {} is missing or not executable: pass its path with --binary FILE",
+            binary.string()));
     }
     return binary.string();
 }
@@ -145,22 +147,24 @@ Done show_events(const FleetOptions& options) {
 }
 
 Done add_node(const FleetOptions& options) {
-    return run_node_command(
-        options, {.method = "fleet_add", .outcome = "starts and joins", .needs_node = false});
+    return run_node_command(options, {.method = "fleet_add",
+                                      .outcome = "is starting and will join the cluster",
+                                      .needs_node = false});
 }
 
 Done drain_node(const FleetOptions& options) {
-    return run_node_command(options, {.method = "fleet_drain", .outcome = "leaves"});
+    return run_node_command(options, {.method = "fleet_drain", .outcome = "is leaving the fleet"});
 }
 
 Done replace_node(const FleetOptions& options) {
     return run_node_command(
-        options, {.method = "fleet_replace", .outcome = "leaves once its successor serves"});
+        options, {.method = "fleet_replace",
+                  .outcome = "will leave the fleet once its replacement serves clients"});
 }
 
 Done restart_node(const FleetOptions& options) {
     return run_node_command(
-        options, {.method = "fleet_restart", .outcome = "ends and starts again", .restarts = true});
+        options, {.method = "fleet_restart", .outcome = "is restarting", .restarts = true});
 }
 
 Done upgrade_nodes(const FleetOptions& options) {
@@ -179,8 +183,8 @@ Done upgrade_nodes(const FleetOptions& options) {
             printable(binary));
     } else if (!before.result().find("upgrade")) {
         fmt::print(stderr,
-                   "notice: the fleet's host is of an earlier release, which ignores --timeout and "
-                   "does not roll back; restart it to change that\n");
+                   "notice: the fleet's host process is from an earlier release, so it ignores "
+                   "--timeout and cannot roll back; restart it to get both\n");
     }
     TRY(const HostResponse response,
         call_host(options, "fleet_upgrade", binary, std::to_string(options.upgrade_timeout_s)));
@@ -188,7 +192,7 @@ Done upgrade_nodes(const FleetOptions& options) {
         return wait_for_upgrade(options, binary, elements_of(before.result(), "nodes").size());
     }
     options.json ? print_json(response.result())
-                 : fmt::print("one node after the other gets {}\n", printable(binary));
+                 : fmt::print("upgrading the nodes to {}, one at a time\n", printable(binary));
     return {};
 }
 

@@ -46,7 +46,11 @@ Done write_file(const std::string& path, BytesView content) {
     if (file) {
         fs::rename(temporary, path, error);
     }
-    return file && !error ? Done{} : Err(fmt::format("{} cannot be written", path));
+    return file && !error
+               ? Done{}
+               : Err(fmt::format(
+                     "cannot write the file {}: check its directory's permissions and free space",
+                     path));
 }
 
 class NodeTask {
@@ -89,11 +93,11 @@ class NodeTask {
         const auto response = http_->send({.endpoint = settings_.metadata, .path = "/task"}, {});
         if (!response || response->status != 200) {
             return Err(fmt::format(
-                "ECS does not say which task this is: {}",
+                "cannot read this task's identity from the ECS metadata endpoint: {}",
                 response ? fmt::format("status {}", response->status) : response.error().text));
         }
         TRY(identity_, cloud::read_identity(std::string(as_text(response->body))));
-        print_line(fmt::format("task {} at {}", identity_.id(), identity_.host));
+        print_line(fmt::format("running as ECS task {} at {}", identity_.id(), identity_.host));
         return {};
     }
 
@@ -117,14 +121,14 @@ class NodeTask {
                 return write_file(cloud::genesis_file(settings_), **document);
             }
             if (tries % 6 == 0) {
-                print_line(
-                    document ? fmt::format("waits for {}: 'otento genesis' makes one, 'aws s3 cp' "
-                                           "uploads it",
-                                           url)
-                             : document.error().text);
+                print_line(document ? fmt::format("waiting for the genesis file {}: create it with "
+                                                  "'otento genesis' and upload it with 'aws s3 cp'",
+                                                  url)
+                                    : document.error().text);
             }
             if (!stop_.pause_ms(5'000)) {
-                return Err(std::string("stopped before there was a genesis document"));
+                return Err(
+                    std::string("received a stop signal while waiting for the genesis file"));
             }
         }
     }
@@ -141,7 +145,9 @@ class NodeTask {
                                      "--datadir", data, "--if-ends-at", settings_.restore}));
         const int code = machine::exit_code(process, true).value_or(0);
         if (code != 0 && code != ARCHIVE_ENDS_ELSEWHERE) {
-            return Err(fmt::format("{} could not be restored", settings_.archive));
+            return Err(fmt::format(
+                "cannot restore the archive {}: see the output of 'otento restore' above",
+                settings_.archive));
         }
         return {};
     }
@@ -164,7 +170,8 @@ class NodeTask {
     Done supervise() {
         for (int tick = 1; stop_.pause_ms(STATE_EVERY_MS); ++tick) {
             if (const auto code = machine::exit_code(node_)) {
-                return Err(fmt::format("the node has ended with code {}: it has said why", *code));
+                return Err(fmt::format(
+                    "the node exited with code {}: see its log above for the cause", *code));
             }
             if (tick % NAMES_EVERY == 0) {
                 write_peer_list();
@@ -174,12 +181,13 @@ class NodeTask {
                 keep_archiver();
             }
         }
-        print_line("told to stop");
+        print_line("received a stop signal; stopping the node");
         machine::send_signal(node_, SIGTERM);
         announce(reconcile::NODE_LEAVING);
         const int code = machine::exit_code(node_, true).value_or(0);
         machine::send_signal(archiver_, SIGTERM);
-        return code == 0 ? Done{} : Err(fmt::format("the node has ended with code {}", code));
+        return code == 0 ? Done{}
+                         : Err(fmt::format("the node exited with code {} while stopping", code));
     }
 
     /// Starts the archiver process if the node is in sync and none is running. Every task has an
@@ -222,7 +230,8 @@ class NodeTask {
     }
     void announce(std::string_view state) {
         const auto done = cloud::announce(events_, settings_, identity_, announced_, state);
-        print_line(done ? fmt::format("event: {}", state) : done.error().text);
+        print_line(done ? fmt::format("published the node state event: {}", state)
+                        : done.error().text);
         // After a failure, the next poll sends the event again.
         announced_state_ = done ? state : "";
     }

@@ -15,8 +15,8 @@ namespace otento::fleet_commands {
 Result<void, std::string> print_operator_token(const FleetOptions& options) {
     TRY(const auto fleet, machine::read_fleet(options.folder));
     if (!fleet) {
-        return Err(
-            fmt::format("there is no fleet in {}: 'otento-fleet up' makes one", options.folder));
+        return Err(fmt::format("there is no fleet in {}: create one with 'otento-fleet up'",
+                               options.folder));
     }
     const std::string path = machine::operator_secret_file(options.folder, *fleet);
     if (path.empty()) {

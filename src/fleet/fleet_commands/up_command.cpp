@@ -60,8 +60,8 @@ std::string new_token() {
 Done check_balancer(const Fleet& fleet) {
     return fleet.balancer.empty() || ::access("/usr/sbin/haproxy", X_OK) == 0
                ? Done{}
-               : Err(std::string("HAProxy is missing: 'apt install haproxy', or '--balancer none' "
-                                 "to go without"));
+               : Err(std::string("HAProxy is not installed: run 'apt install haproxy', or use "
+                                 "'--balancer none' to run without a load balancer"));
 }
 
 Result<Fleet, std::string> make_fleet(const FleetOptions& options) {
@@ -82,7 +82,8 @@ Result<Fleet, std::string> make_fleet(const FleetOptions& options) {
     std::error_code error;
     fs::create_directories(options.folder, error);
     if (error) {
-        return Err(fmt::format("{} cannot be made: {}", options.folder, error.message()));
+        return Err(
+            fmt::format("cannot create the directory {}: {}", options.folder, error.message()));
     }
     TRY_VOID(machine::create_genesis(options.folder, fleet.binary, options.organisation));
     for (uint32_t i = 0; i < nodes; ++i) {
@@ -170,9 +171,10 @@ Done check_ports(const Fleet& fleet) {
                                                                                    : "";
     return address.empty()
                ? Done{}
-               : Err(fmt::format("somebody else listens on {}, another fleet perhaps: end it, or "
-                                 "begin this one with --any-ports and without that address",
-                                 address));
+               : Err(fmt::format(
+                     "the address {} is already in use, perhaps by another fleet: stop that "
+                     "program, or use --random-ports and do not specify this address",
+                     address));
 }
 
 /// Stores the command line's settings in an existing fleet, unless its processes are running.
@@ -226,14 +228,14 @@ Done fleet_up(const FleetOptions& options) {
     }
     if (fleet && !options.organisation.empty()) {
         fmt::print(stderr,
-                   "notice: the ledger in {} keeps the permissions that it began with; --fresh "
-                   "begins anew\n",
+                   "notice: --permissioned is ignored, because the chain in {} already exists and "
+                   "keeps its permissions; --fresh deletes it and creates a new one\n",
                    options.folder);
     }
     if (!fleet) {
         if (options.wallet && !options.organisation.empty()) {
             return Err(
-                std::string("--wallet and --permissioned exclude each other: the wallet's "
+                std::string("--wallet and --permissioned cannot be combined, because the wallet's "
                             "accounts belong to no organisation"));
         }
         TRY(fleet, make_fleet(options));
@@ -243,21 +245,22 @@ Done fleet_up(const FleetOptions& options) {
         TRY_VOID(update_fleet(options, *fleet));
     }
     if (options.wallet && fleet->wallet.empty()) {
-        return Err(std::string(
-            "this fleet runs without a wallet: 'otento-fleet down', then the same command again"));
+        return Err(
+            std::string("cannot add a wallet to a running fleet: run 'otento-fleet down', then "
+                        "this command again"));
     }
     if (options.nodes != 0 && options.nodes != fleet->nodes.size()) {
         fmt::print(stderr,
-                   "notice: the fleet in {} has {} nodes and keeps them; 'add' and 'drain NODE' "
-                   "change that, --fresh begins anew\n",
+                   "notice: --nodes is ignored, because the fleet in {} has {} nodes already; "
+                   "change the number with 'add' or 'drain NODE', or start over with --fresh\n",
                    options.folder, fleet->nodes.size());
     }
     if (std::error_code error;
         !options.binary.empty() && !fs::equivalent(options.binary, fleet->binary, error)) {
-        fmt::print(
-            stderr,
-            "notice: the fleet in {} keeps its program; 'upgrade --binary FILE' changes that\n",
-            options.folder);
+        fmt::print(stderr,
+                   "notice: --binary is ignored, because the fleet in {} keeps its program; change "
+                   "it with 'upgrade --binary FILE'\n",
+                   options.folder);
     }
     for (const std::string& notice : ineffective_settings(options, *fleet)) {
         fmt::print(stderr, "notice: {}\n", printable(notice));
@@ -269,7 +272,7 @@ Done fleet_up(const FleetOptions& options) {
     TRY_VOID(wait_for_fleet(options, timeout_s, {}, [&] {
         return host.pid == 0 || machine::runs(host)
                    ? std::string()
-                   : fmt::format("the fleet's host has ended; {}/fleet.log ends with: {}",
+                   : fmt::format("the fleet's host process exited; {}/fleet.log ends with: {}",
                                  options.folder, machine::last_line(options.folder + "/fleet.log"));
     }));
     return show_status(options);
@@ -278,8 +281,8 @@ Done fleet_up(const FleetOptions& options) {
 Done fleet_host(const FleetOptions& options) {
     TRY(auto fleet, machine::read_fleet(options.folder));
     if (!fleet) {
-        return Err(
-            fmt::format("there is no fleet in {}: 'otento-fleet up' makes one", options.folder));
+        return Err(fmt::format("there is no fleet in {}: create one with 'otento-fleet up'",
+                               options.folder));
     }
     options.stop.install();
     return machine::Host(options.folder, *std::move(fleet)).run(options.stop.requested);
@@ -290,7 +293,7 @@ Done fleet_down(const FleetOptions& options) {
     if (options.json) {
         status ? print_json(status->result()) : fmt::print("{{}}\n");
     } else {
-        fmt::print("stopped; 'otento-fleet up' goes on with its data\n");
+        fmt::print("stopped the fleet and kept its data; 'otento-fleet up' starts it again\n");
     }
     return {};
 }

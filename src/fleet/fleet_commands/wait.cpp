@@ -47,7 +47,7 @@ std::vector<std::string> obstacles_in(Value status) {
         if (text_of(node, "state") != reconcile::NODE_IN_SYNC) {
             out.push_back(fmt::format("{} {}", name, reason.empty() ? "is not in sync" : reason));
         } else if (balanced && text_of(node, "target") != "serving") {
-            out.push_back(fmt::format("the balancer sends no clients to {}", name));
+            out.push_back(fmt::format("the load balancer does not send clients to {} yet", name));
         }
     }
     if (text_of(status, "walletAnswers") == "false") {
@@ -134,15 +134,17 @@ Result<void, std::string> wait_for_fleet(const FleetOptions& options, uint32_t t
             return Err(std::move(error));
         }
         if (now - began > std::chrono::seconds(timeout_s) || now - responded > HOST_TIMEOUT) {
-            return Err(fmt::format("gave up after {} s (see {}/fleet.log): {}",
-                                   (now - began) / std::chrono::seconds(1), options.folder, cause));
+            return Err(
+                fmt::format("gave up after {} s of waiting for the fleet (see {}/fleet.log): {}",
+                            (now - began) / std::chrono::seconds(1), options.folder, cause));
         }
         if (now - reported >= REPORT_INTERVAL && !cause.empty()) {
             reported = now;
             fmt::print(stderr, "waiting: {}\n", printable(cause));
         }
     } while (options.stop.pause_ms(POLL_MS));
-    return Err(std::string("interrupted; the fleet goes on with it"));
+    return Err(std::string(
+        "interrupted while waiting; the fleet continues the operation in the background"));
 }
 
 }  // namespace otento::fleet_commands

@@ -22,7 +22,7 @@ constexpr std::string_view CHECKS = "check inter 200ms fall 5 rise 1";
 /// The response body that HAProxy sends if no node is available. JSON-RPC clients cannot parse its
 /// default HTML error pages.
 constexpr std::string_view NO_NODE_RESPONSE =
-    R"('{"jsonrpc":"2.0","id":null,"error":{"code":-32000,"message":"no node of the ledger answers at the moment: try again"}}')";
+    R"('{"jsonrpc":"2.0","id":null,"error":{"code":-32000,"message":"no node of the cluster is available at the moment: try again"}}')";
 /// The HAProxy rule that marks every request as needing the operator token. The node decides which
 /// methods require the token, because only the node parses the request body.
 constexpr std::string_view TOKEN_RULE =
@@ -93,7 +93,7 @@ std::string configuration(std::string_view listen, std::string_view socket,
     timeout client 1h
     timeout server 1h
     timeout http-request 30s
-    # A request that reached no node goes to another one.
+    # Retry a request on another node if it could not be delivered.
     option redispatch 1
     retries 3
     retry-on conn-failure 503
@@ -102,7 +102,7 @@ std::string configuration(std::string_view listen, std::string_view socket,
     http-error status 504 content-type application/json string {no_answer}
 frontend clients
     bind {listen}
-    # Whichever node answers includes what was committed before.
+    # Make each response reflect everything that was committed before the request.
     http-request set-header Otento-Fresh true unless {{ req.hdr(Upgrade) -m found }}
 {token_rule}    default_backend nodes
 backend nodes
@@ -125,7 +125,7 @@ Result<std::string, std::string> Haproxy::send_command(std::string_view command)
     std::string response;
     if (!socket.connect(socket_) || !socket.send(fmt::format("{}\n", command)) ||
         !socket.receive(response)) {
-        return Err(fmt::format("HAProxy does not answer at {}", socket_));
+        return Err(fmt::format("HAProxy does not respond at {}", socket_));
     }
     return response;
 }
@@ -137,7 +137,7 @@ Result<void, std::string> Haproxy::execute(std::string_view command,
     const std::string_view output =
         std::string_view(response).substr(0, end == std::string::npos ? 0 : end + 1);
     if (output != expected) {
-        return Err(fmt::format("HAProxy says to '{}': {}", command, output));
+        return Err(fmt::format("HAProxy rejected the command '{}': {}", command, output));
     }
     return {};
 }

@@ -29,12 +29,13 @@ TEST(Haproxy, reads_its_table_by_the_names_of_columns) {
 TEST(Haproxy, rejects_an_unknown_table_format) {
     EXPECT_FALSE(read_stat(""));
     EXPECT_FALSE(read_stat("Unknown command."));
-    EXPECT_EQ(read_stat("# svname,status,scur\n").error(), "HAProxy's table has no column lastchg");
+    EXPECT_EQ(read_stat("# svname,status,scur\n").error(),
+              "HAProxy's 'show stat' output has no column lastchg");
 }
 
 TEST(Haproxy, names_the_socket_that_it_cannot_reach) {
     Haproxy nobody("/nonexistent/haproxy.sock", 60);
-    EXPECT_EQ(nobody.targets().error(), "HAProxy does not answer at /nonexistent/haproxy.sock");
+    EXPECT_EQ(nobody.targets().error(), "HAProxy does not respond at /nonexistent/haproxy.sock");
     EXPECT_FALSE(nobody.add("127.0.0.1:1"));
 }
 

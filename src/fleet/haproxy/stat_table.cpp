@@ -45,7 +45,7 @@ uint64_t number(std::string_view text) {
 Result<std::vector<Server>, std::string> read_stat(std::string_view csv) {
     std::string_view head = take_until(csv, '\n');
     if (!head.starts_with("# ")) {
-        return Err(std::string("HAProxy's table has no head"));
+        return Err(std::string("HAProxy's 'show stat' output has no header line"));
     }
     head.remove_prefix(2);
     const auto names = split(head);
@@ -54,7 +54,7 @@ Result<std::vector<Server>, std::string> read_stat(std::string_view csv) {
     for (size_t i = 0; i < WANTED.size(); ++i) {
         const auto found = std::ranges::find(names, WANTED[i]);
         if (found == names.end()) {
-            return Err("HAProxy's table has no column " + std::string(WANTED[i]));
+            return Err("HAProxy's 'show stat' output has no column " + std::string(WANTED[i]));
         }
         columns[i] = static_cast<size_t>(found - names.begin());
     }

@@ -55,7 +55,8 @@ void take(Inbox<ControlRequest>& requests, std::string message, net::MessageResp
         respond(out.take());
     };
     if (!requests.try_push(std::move(control_request))) {
-        respond(error_response(id, {FLEET_HOST_BUSY, "the fleet's host is busy, or ends"}));
+        respond(error_response(
+            id, {FLEET_HOST_BUSY, "the fleet's host process is busy or shutting down: try again"}));
     }
 }
 

@@ -161,11 +161,11 @@ std::string to_json(const Fleet& fleet) {
 Result<Fleet, std::string> from_json(std::string text) {
     const auto document = jsonrpc::parse(std::move(text));
     if (!document || !document->root().is_object()) {
-        return Err(std::string("is no JSON object"));
+        return Err(std::string("is not a JSON object: restore the file from a backup"));
     }
     const Value root = document->root();
     if (text_of(root, "version") != "1") {
-        return Err(std::string("was written by a later release"));
+        return Err(std::string("was written by a later release: use a newer otento-fleet"));
     }
     Fleet out{.nodes = {},
               .nodes_created = number_of<uint64_t>(root, "made"),
@@ -234,7 +234,7 @@ Result<void, std::string> replace_file(const std::string& path, std::string_view
         std::filesystem::rename(fresh, path, error);
     }
     if (!file || error) {
-        return Err(fmt::format("{} cannot be written: {}", path,
+        return Err(fmt::format("cannot write the file {}: {}", path,
                                error ? error.message() : std::strerror(errno)));
     }
     return {};

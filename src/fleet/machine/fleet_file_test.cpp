@@ -54,9 +54,10 @@ TEST(FleetFile, survives_a_round_trip) {
 }
 
 TEST(FleetFile, is_rejected_if_malformed) {
-    EXPECT_EQ(from_json("{").error(), "is no JSON object");
-    EXPECT_EQ(from_json("[]").error(), "is no JSON object");
-    EXPECT_EQ(from_json(R"({"version":2})").error(), "was written by a later release");
+    EXPECT_EQ(from_json("{").error(), "is not a JSON object: restore the file from a backup");
+    EXPECT_EQ(from_json("[]").error(), "is not a JSON object: restore the file from a backup");
+    EXPECT_EQ(from_json(R"({"version":2})").error(),
+              "was written by a later release: use a newer otento-fleet");
 }
 
 TEST(FleetFile, is_for_its_owner_only) {

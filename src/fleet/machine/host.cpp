@@ -208,7 +208,7 @@ uint64_t Host::act() {
         wallet_next_ms_ = observed_.now_ms + WALLET_PAUSE_MS;
         if (const auto started = start_wallet(); !started) {
             record_start_error(WALLET_NAME, started.error());
-            log_event("the wallet does not start: " +
+            log_event("cannot start the wallet: " +
                       started.error());  // The nodes do not wait for the wallet.
         }
     }
@@ -218,7 +218,8 @@ uint64_t Host::act() {
         if (done || std::holds_alternative<reconcile::Wait>(step->action)) {
             if (std::string now = done ? "" : step->why; now != wait_reason_) {
                 wait_reason_ = std::move(now);
-                log_event(wait_reason_.empty() ? "all nodes serve" : "waits: " + wait_reason_);
+                log_event(wait_reason_.empty() ? "all nodes serve clients"
+                                               : "waiting: " + wait_reason_);
             }
             return done ? IDLE_MS : SOON_MS;
         }
@@ -258,17 +259,19 @@ Result<void, std::string> Host::execute(const HostAction& action) {
             [this](const LeaveCluster& member) -> Result<void, std::string> {
                 const std::string url = "http://" + address_of(*fleet_.find(member.name));
                 TRY_VOID(cluster_.leave(url, member.raft_id));
-                log_event(fmt::format("{} leaves the ledger when another one votes", member.name));
+                log_event(
+                    fmt::format("{} will leave the cluster once another member takes over its vote",
+                                member.name));
                 return {};
             },
             [this](const PromoteMember& member) -> Result<void, std::string> {
                 TRY_VOID(cluster_.promote(member.raft_id));
-                log_event(fmt::format("{} becomes a voter", member.name));
+                log_event(fmt::format("promoted {} to voter", member.name));
                 return {};
             },
             [this](const RemoveMember& member) -> Result<void, std::string> {
                 TRY_VOID(cluster_.remove(member.raft_id));
-                log_event(fmt::format("{} was taken out of the ledger", member.name));
+                log_event(fmt::format("removed {} from the cluster", member.name));
                 return retire(member.name);
             },
             [this](const ForgetNode& removed) -> Result<void, std::string> {
@@ -277,8 +280,9 @@ Result<void, std::string> Host::execute(const HostAction& action) {
                     std::error_code error;
                     fs::remove_all(folder_ + "/" + node->name, error);
                 }
-                log_event(fmt::format("{} has gone{}", removed.name,
-                                      node->successor.empty() ? "; its folder stays" : ""));
+                log_event(
+                    fmt::format("{} has left the fleet{}", removed.name,
+                                node->successor.empty() ? "; its data directory is kept" : ""));
                 stopping_ms_.erase(removed.name);
                 failures_.erase(removed.name);
                 std::erase_if(fleet_.nodes,
@@ -317,7 +321,8 @@ Result<void, std::string> Host::start(const std::string& name) {
     node->started_ms = unix_ms();
     ++node->failed_starts;
     if (fleet_.any_ports && !keep_free_ports(fleet_, *node)) {
-        log_event(fmt::format("{} gets other ports, as somebody has taken its own", name));
+        log_event(
+            fmt::format("{} gets new ports, because another program is using its old ones", name));
         TRY_VOID(write_peer_list(folder_, fleet_));
     }
     assign_listener_ports(fleet_, *node);
@@ -329,15 +334,15 @@ Result<void, std::string> Host::start(const std::string& name) {
     TRY(node->process, start_node(folder_, fleet_, *node));
     children_.add(node->process, name, std::move(log));
     log_event(node->failed_starts == 1
-                  ? fmt::format("{} starts", name)
-                  : fmt::format("{} starts again, attempt {}", name, node->failed_starts));
+                  ? fmt::format("started {}", name)
+                  : fmt::format("started {} again, attempt {}", name, node->failed_starts));
     return save();
 }
 
 void Host::stop(const std::string& name) {
     if (stopping_ms_.try_emplace(name, unix_ms()).second) {
         send_signal(fleet_.find(name)->process, SIGTERM);
-        log_event(fmt::format("{} is told to end", name));
+        log_event(fmt::format("stopping {}", name));
     }
 }
 
@@ -379,7 +384,7 @@ Result<void, std::string> Host::start_balancer() {
     file.close();
     TRY(fleet_.haproxy, start_service(BALANCER_NAME, {haproxy::program(), "-db", "-f", path},
                                       folder_ + "/haproxy.log"));
-    log_event(fmt::format("the balancer starts at {}", fleet_.balancer));
+    log_event(fmt::format("started the load balancer at {}", fleet_.balancer));
     return save();
 }
 
@@ -409,7 +414,7 @@ Result<void, std::string> Host::start_wallet() {
     }
     arguments.insert(arguments.end(), {"--listen", fleet_.wallet});
     TRY(fleet_.wallet_process, start_service(WALLET_NAME, arguments, folder + "/wallet.log"));
-    log_event(fmt::format("the wallet starts at {}", fleet_.wallet));
+    log_event(fmt::format("started the wallet at {}", fleet_.wallet));
     return save();
 }
 
@@ -448,7 +453,9 @@ Host::Response Host::handle_request(const ControlRequest& control_request) {
 
 Host::Response Host::restart(const std::string& name) {
     if (fleet_.find(name) == nullptr) {
-        return Err(ControlError{FLEET_NODE_NOT_FOUND, fmt::format("there is no node {}", name)});
+        return Err(ControlError{
+            FLEET_NODE_NOT_FOUND,
+            fmt::format("there is no node {}: 'otento-fleet status' lists the nodes", name)});
     }
     fleet_.find(name)->failed_starts = 0;  // A requested restart skips the backoff.
     failures_.erase(name);
@@ -459,22 +466,27 @@ Host::Response Host::restart(const std::string& name) {
 Host::Response Host::add(const std::string& wanted, const std::string& replaced) {
     Node* const former = replaced.empty() ? nullptr : fleet_.find(replaced);
     if (former == nullptr && !replaced.empty()) {
-        return Err(
-            ControlError{FLEET_NODE_NOT_FOUND, fmt::format("there is no node {}", replaced)});
+        return Err(ControlError{
+            FLEET_NODE_NOT_FOUND,
+            fmt::format("there is no node {}: 'otento-fleet status' lists the nodes", replaced)});
     }
     if (former != nullptr && former->leaving) {
-        return Err(
-            ControlError{FLEET_NODE_LEAVING, fmt::format("{} is leaving already", replaced)});
+        return Err(ControlError{
+            FLEET_NODE_LEAVING,
+            fmt::format("cannot replace {}: it is already leaving the fleet", replaced)});
     }
     if (!wanted.empty() && !is_name(wanted)) {
         return Err(ControlError{
             FLEET_INVALID_NODE_NAME,
-            fmt::format("{} is no name for a node: want letters, digits, - and _", wanted)});
+            fmt::format("{} is not a valid node name: use at most 40 letters, digits, - and _",
+                        wanted)});
     }
     std::error_code error;
     if (fleet_.find(wanted) != nullptr || fs::exists(folder_ + "/" + wanted + "/geth", error)) {
-        return Err(ControlError{FLEET_NODE_NAME_IN_USE,
-                                fmt::format("there is, or was, a node {}", wanted)});
+        return Err(ControlError{
+            FLEET_NODE_NAME_IN_USE,
+            fmt::format("the name {} belongs to a current or former node: choose another name",
+                        wanted)});
     }
     TRY_VOID(with_code(FLEET_NODE_FLAGS_CONFLICT,
                        check_node_flags(fleet_.flags, fleet_.nodes.size() + 1)));
@@ -493,12 +505,15 @@ Host::Response Host::add(const std::string& wanted, const std::string& replaced)
 Host::Response Host::drain(const std::string& name) {
     Node* const node = fleet_.find(name);
     if (node == nullptr) {
-        return Err(ControlError{FLEET_NODE_NOT_FOUND, fmt::format("there is no node {}", name)});
+        return Err(ControlError{
+            FLEET_NODE_NOT_FOUND,
+            fmt::format("there is no node {}: 'otento-fleet status' lists the nodes", name)});
     }
     if (!node->leaving && std::ranges::count(fleet_.nodes, false, &Node::leaving) == 1) {
-        return Err(
-            ControlError{FLEET_LAST_NODE,
-                         fmt::format("{} is the last node: 'otento-fleet down' stops it", name)});
+        return Err(ControlError{FLEET_LAST_NODE,
+                                fmt::format("cannot drain {}, because it is the last node: use "
+                                            "'otento-fleet down' to stop the fleet",
+                                            name)});
     }
     node->leaving = true;
     node->successor.clear();  // A drained node keeps its folder.
@@ -508,7 +523,10 @@ Host::Response Host::drain(const std::string& name) {
 
 Host::Response Host::upgrade(const std::string& binary, const std::string& timeout) {
     if (::access(binary.c_str(), X_OK) != 0) {
-        return Err(ControlError{FLEET_INVALID_BINARY, fmt::format("{} is no program", binary)});
+        return Err(ControlError{
+            FLEET_INVALID_BINARY,
+            fmt::format("{} is not an executable file: pass the path of an otento program",
+                        binary)});
     }
     TRY_VOID(with_code(FLEET_INVALID_BINARY, check_program(binary)));
     uint32_t timeout_s = Upgrade::DEFAULT_TIMEOUT_S;
@@ -643,7 +661,7 @@ void Host::stop_all() {
     for (const Node& node : fleet_.nodes) {
         send_signal(node.process, SIGKILL);
     }
-    log_event("everything was told to end");
+    log_event("sent a stop signal to all processes of the fleet");
 }
 
 void Host::log_event(std::string text) {

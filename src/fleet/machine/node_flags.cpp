@@ -90,7 +90,7 @@ Result<void, std::string> check_node_flags(const NodeFlags& flags, size_t nodes)
         if (flag_value(flags, {name})) {
             return Err(fmt::format(
                 "the node flag --{} cannot be used, because the fleet chooses each node's ports "
-                "and folder: remove it, and use --balancer HOST:PORT, --any-ports or --dir",
+                "and folder: remove it, and use --balancer HOST:PORT, --random-ports or --dir",
                 name));
         }
     }

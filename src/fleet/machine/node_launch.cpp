@@ -54,10 +54,10 @@ Result<void, std::string> check_same_genesis(const std::string& folder, const Fl
     for (const Node& other : fleet.nodes) {
         const std::string theirs = other.name == node.name ? std::string() : genesis_of(other);
         if (!ours.empty() && !theirs.empty() && ours != theirs) {
-            return Err(
-                fmt::format("{}/{} is the folder of another ledger than {}'s: take it away, "
-                            "and the node begins with an empty one",
-                            folder, node.name, other.name));
+            return Err(fmt::format(
+                "{}/{} belongs to a different chain than {} (their genesis files differ): move "
+                "that directory away, and the node will start with an empty one",
+                folder, node.name, other.name));
         }
     }
     return {};

@@ -21,7 +21,8 @@ void serve_status_page(Inbox<ControlRequest>& requests, const net::HttpRequest& 
         return;
     }
     if (request.target != "/fleet.json") {
-        respond({.status = 404, .content_type = "text/plain; charset=utf-8", .body = "not here\n"});
+        respond(
+            {.status = 404, .content_type = "text/plain; charset=utf-8", .body = "not found\n"});
         return;
     }
     const bool taken = requests.try_push(
@@ -30,7 +31,8 @@ void serve_status_page(Inbox<ControlRequest>& requests, const net::HttpRequest& 
                             : net::HttpResponse{.status = 503, .body = result.error().message});
          }});
     if (!taken) {
-        respond({.status = 503, .body = "the fleet's host is busy, or ends"});
+        respond({.status = 503,
+                 .body = "the fleet's host process is busy or shutting down: try again"});
     }
 }
 
@@ -53,7 +55,7 @@ Result<std::unique_ptr<PageServer>, std::string> PageServer::open(const std::str
         std::from_chars(address.data() + colon + 1, address.data() + address.size(), port);
     }
     if (port == 0) {
-        return Err(fmt::format("{} is no HOST:PORT for the fleet's page", address));
+        return Err(fmt::format("the status page address {} is not of the form HOST:PORT", address));
     }
     auto server = net::HttpServer::start(
         {.host = address.substr(0, colon), .port = port, .threads = 1},
@@ -61,7 +63,7 @@ Result<std::unique_ptr<PageServer>, std::string> PageServer::open(const std::str
             machine::serve_status_page(requests, request, respond);
         });
     if (!server) {
-        return Err(fmt::format("the fleet's page cannot be served at {}: {}", address,
+        return Err(fmt::format("cannot serve the fleet's status page at {}: {}", address,
                                net::to_string(server.error())));
     }
     return std::unique_ptr<PageServer>(std::make_unique<Server>(*std::move(server)));

@@ -53,7 +53,7 @@ uint64_t missing_blocks_of(const Node& node, const HostObservation& observed) {
 std::string takeover_obstacle(const Node& node, const Node& replacement,
                               const HostObservation& observed) {
     if (!receives_clients(replacement, observed)) {
-        return fmt::format("stays until {} serves", replacement.name);
+        return fmt::format("stays until {} serves clients", replacement.name);
     }
     // Nodes fetch blocks from newest to oldest. Blocks that no node has cannot be fetched.
     uint64_t unavailable = missing_blocks_of(node, observed);
@@ -133,8 +133,10 @@ std::optional<HostAction> drain(const Fleet& fleet, const Node& node,
         return std::nullopt;
     }
     if (!up) {
-        return reconcile::Step{reconcile::ReportFailed{member->raft_id},
-                               fmt::format("{} has ended and does not come back", node.name)};
+        return reconcile::Step{
+            reconcile::ReportFailed{member->raft_id},
+            fmt::format("{} has stopped and is leaving, so it is reported as permanently failed",
+                        node.name)};
     }
     if (std::ranges::count(fleet.nodes, false, &Node::leaving) >= VOTERS_MIN) {
         return LeaveCluster{node.name, member->raft_id};

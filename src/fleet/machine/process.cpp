@@ -104,7 +104,7 @@ Result<std::string, std::string> run_until(const std::vector<std::string>& argum
     char log[] = "/tmp/otento-fleet-XXXXXX";
     const int file = mkstemp(log);
     if (file < 0) {
-        return Err(fmt::format("/tmp cannot be written to: {}", std::strerror(errno)));
+        return Err(fmt::format("cannot create a temporary file in /tmp: {}", std::strerror(errno)));
     }
     ::close(file);
     const auto pid = spawn(arguments, log, O_TRUNC);
@@ -178,7 +178,7 @@ std::string describe_exit(int status) {
 
 Result<void, std::string> check_program(const std::string& path) {
     if (const auto ran = output_of({path, "--version"}); !ran) {
-        return Err(fmt::format("'{} --version' fails, so no node gets that program: {}", path,
+        return Err(fmt::format("'{} --version' fails, so the upgrade was not started: {}", path,
                                ran.error()));
     }
     return {};

@@ -35,7 +35,8 @@ class Planner {
         if (auto step = write_registry()) {
             return *std::move(step);
         }
-        return waits_.value_or(Step{Done{}, "tasks, members, registry and balancer agree"});
+        return waits_.value_or(Step{
+            Done{}, "no change needed: tasks, members, registry and load balancer are consistent"});
     }
 
   private:
@@ -93,7 +94,8 @@ class Planner {
             if (target.state != Target::State::leaving) {
                 return Step{RemoveTarget{target.address}, why};
             }
-            wait(SOON_S, fmt::format("{} ends its last requests", target.address));
+            wait(SOON_S, fmt::format("the load balancer is draining the last requests of {}",
+                                     target.address));
         }
         return std::nullopt;
     }
@@ -102,24 +104,28 @@ class Planner {
     [[nodiscard]] std::string removal_reason(const Target& target) {
         const auto task = std::ranges::find(live_tasks_, target.address, &Task::address);
         if (task == live_tasks_.end()) {
-            return fmt::format("nobody runs at {} any more", target.address);
+            return fmt::format("removing {} from the load balancer: no node runs there",
+                               target.address);
         }
         if (task->leaving) {
-            return fmt::format("{} takes no more requests", task->id);
+            return fmt::format("removing {} from the load balancer: it is stopping or not running",
+                               task->id);
         }
         if (!observed_.members || serving(*task)) {
             return {};
         }
         if (member_of(*task) == nullptr) {
-            return fmt::format("{} is no member", task->id);
+            return fmt::format("removing {} from the load balancer: it is not a cluster member",
+                               task->id);
         }
         // No node is in sync during a leader change. A removed target may take minutes to return,
         // so remove it only if the load balancer's own health checks fail too.
         if (target.state == Target::State::serving) {
-            wait(SOON_S, fmt::format("{} is not in sync, perhaps for a moment", task->id));
+            wait(SOON_S,
+                 fmt::format("{} is not in sync, possibly because of a leader change", task->id));
             return {};
         }
-        return fmt::format("{} is not in sync", task->id);
+        return fmt::format("removing {} from the load balancer: it is not in sync", task->id);
     }
 
     [[nodiscard]] Found add_targets() {
@@ -134,10 +140,12 @@ class Planner {
             const auto target =
                 std::ranges::find(*observed_.balancer, task.address, &Target::address);
             if (target == observed_.balancer->end()) {
-                return Step{AddTarget{task.address}, fmt::format("{} is in sync", task.id)};
+                return Step{AddTarget{task.address},
+                            fmt::format("adding {} to the load balancer: it is in sync", task.id)};
             }
             if (target->state != Target::State::serving) {
-                wait(SOON_S, fmt::format("the balancer is to find {} healthy", task.id));
+                wait(SOON_S, fmt::format("{} has not passed the load balancer's health check yet",
+                                         task.id));
             }
         }
         return std::nullopt;
@@ -151,20 +159,22 @@ class Planner {
     /// shows that its task has ended.
     [[nodiscard]] Found report_ended_members() {
         if (!observed_.members) {
-            wait(LATER_S, "no node says who is a member");
+            wait(LATER_S, "no node can report the cluster's members");
             return std::nullopt;
         }
         for (const Member& member : members()) {
             if (member.failed) {
-                wait(LATER_S, fmt::format("member {} has ended and counts until another one can "
-                                          "vote",
+                wait(LATER_S, fmt::format("member {} has failed permanently and stays in the "
+                                          "cluster until a replacement can vote",
                                           member.raft_id));
                 continue;
             }
             const std::string task = ended_task_of(member);
             if (!task.empty() && !claimed(member.raft_id)) {
-                return Step{ReportFailed{member.raft_id},
-                            fmt::format("{} has ended, which was member {}", task, member.raft_id)};
+                return Step{
+                    ReportFailed{member.raft_id},
+                    fmt::format("{} has ended, so its member {} is reported as permanently failed",
+                                task, member.raft_id)};
             }
         }
         return std::nullopt;
@@ -202,14 +212,18 @@ class Planner {
                                .voter = member != nullptr && member->voter};
             if (!is_known || *known != wanted) {
                 return Step{PutEntry{wanted},
-                            is_known ? fmt::format("{} has changed", task.id)
-                                     : fmt::format("{} is not in the registry", task.id)};
+                            is_known ? fmt::format("updating the registry entry of {}: its address "
+                                                   "or membership has changed",
+                                                   task.id)
+                                     : fmt::format("adding {} to the registry", task.id)};
             }
         }
         for (const Entry& entry : *observed_.registry) {
             if (!is_live(entry.task) && !must_keep(entry)) {
-                return Step{RemoveEntry{entry.task},
-                            fmt::format("{} has ended and is no member", entry.task)};
+                return Step{
+                    RemoveEntry{entry.task},
+                    fmt::format("removing {} from the registry: it has ended and is not a member",
+                                entry.task)};
             }
         }
         return std::nullopt;
@@ -243,7 +257,7 @@ class Planner {
 
 Step next_step(const Observation& observed) {
     if (!observed.tasks) {
-        return {Wait{LATER_S}, "nobody says which tasks there are"};
+        return {Wait{LATER_S}, "the list of tasks is unavailable"};
     }
     return Planner(observed).next();
 }

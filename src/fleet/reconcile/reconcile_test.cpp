@@ -53,7 +53,7 @@ TEST(Reconcile, sends_clients_to_a_node_once_it_is_in_sync) {
     observed.members->back().serving = true;
     EXPECT_EQ(next_step(observed).action, Action(AddTarget{task(3).address}));
     observed.balancer->push_back({.address = task(3).address});
-    EXPECT_EQ(next_step(observed).why, "the balancer is to find t3 healthy");
+    EXPECT_EQ(next_step(observed).why, "t3 has not passed the load balancer's health check yet");
 }
 
 TEST(Reconcile, removes_lagging_and_unknown_targets) {
@@ -66,7 +66,8 @@ TEST(Reconcile, removes_lagging_and_unknown_targets) {
 
     observed = agreement();
     observed.members->pop_back();
-    EXPECT_EQ(next_step(observed).why, "t3 is no member");
+    EXPECT_EQ(next_step(observed).why,
+              "removing t3 from the load balancer: it is not a cluster member");
     observed = agreement();
     observed.balancer->push_back({.address = "10.9.9.9:1"});
     EXPECT_EQ(next_step(observed).action, Action(RemoveTarget{"10.9.9.9:1"}));
@@ -101,7 +102,9 @@ TEST(Reconcile, cleans_up_an_ended_node_step_by_step) {
     EXPECT_EQ(next_step(observed).action, Action(ReportFailed{3}));
     observed.members->back().failed = true;
     const Step waits = next_step(observed);
-    EXPECT_EQ(waits.why, "member 3 has ended and counts until another one can vote");
+    EXPECT_EQ(
+        waits.why,
+        "member 3 has failed permanently and stays in the cluster until a replacement can vote");
     observed.members->pop_back();
     EXPECT_EQ(next_step(observed).action, Action(RemoveEntry{"t3"}));
     observed.registry->pop_back();

@@ -3,8 +3,8 @@
     import { fleet } from './fleet.svelte';
     import History from './History.svelte';
 
-    const status = $derived(fleet.answer?.status);
-    const told = $derived((fleet.answer?.events ?? []).slice(-100).reverse());
+    const status = $derived(fleet.response?.status);
+    const events = $derived((fleet.response?.events ?? []).slice(-100).reverse());
     const serving = $derived(status?.nodes.filter((node) => node.state === 'in sync').length ?? 0);
     const count = (value: number | null) => value === null ? '–' : value.toLocaleString('en');
     const clients = (target: string) => target === 'serving' ? 'served' : target || 'none';
@@ -22,22 +22,22 @@
     {#if status}
         <section class="newest">
             <h1>{serving === status.nodes.length ? 'All' : `${serving} of`} {status.nodes.length} nodes are in sync</h1>
-            {#if status.balancer}<p>Clients reach them at <a href="{status.balancer}/">{status.balancer}</a></p>{/if}
+            {#if status.balancer}<p>Clients connect at <a href="{status.balancer}/">{status.balancer}</a></p>{/if}
         </section>
-        {#if status.waits}<div class="notice"><p role="status">Waits: {status.waits}</p></div>{/if}
+        {#if status.waits}<div class="notice"><p role="status">Waiting: {status.waits}</p></div>{/if}
         {#if status.upgrade.error}<div class="notice"><p role="status">The upgrade to {status.upgrade.to} failed: {status.upgrade.error}</p></div>{/if}
         <section class="panel members">
             <h2>Nodes</h2>
             <table>
                 <thead><tr><th scope="col">Node</th><th scope="col">State</th><th scope="col">Role</th><th scope="col" class="wide">Block</th>
-                    <th scope="col">Behind</th><th scope="col">Clients</th></tr></thead>
+                    <th scope="col">Blocks behind</th><th scope="col">Clients</th></tr></thead>
                 <tbody>
                     {#each status.nodes as node (node.name)}
                         <tr>
                             <th scope="row"><span class={['dot', { on: node.state === 'in sync' }]} aria-hidden="true"></span><a href="{node.rpc}/"
                                 title="{node.datadir}, process {node.pid}">{node.name}</a></th>
                             <td>{node.state}</td>
-                            <td class={{ minter: node.role === 'leader' }}>{node.role || 'no member'}</td>
+                            <td class={{ minter: node.role === 'leader' }}>{node.role || 'not a member'}</td>
                             <td class="wide">{count(node.block)}</td>
                             <td>{count(node.lag)}</td>
                             <td>{clients(node.target)}</td>
@@ -47,15 +47,15 @@
             </table>
         </section>
         <History />
-        <section class="panel told">
-            <h2 id="told">What was done, and why</h2>
-            <ol aria-labelledby="told">
-                {#each told as { atMs, text }, i (`${atMs} ${i}`)}<li><Ago time={atMs} /> {text}</li>{/each}
+        <section class="panel events">
+            <h2 id="events">Recent events</h2>
+            <ol aria-labelledby="events">
+                {#each events as { atMs, text }, i (`${atMs} ${i}`)}<li><Ago time={atMs} /> {text}</li>{/each}
             </ol>
         </section>
-    {:else}<p class="empty">The fleet has not answered yet.</p>{/if}
+    {:else}<p class="empty">Waiting for the fleet's status…</p>{/if}
 </main>
-<footer><p>This page only looks. 'otento-fleet' changes things.</p><p><a href="./licences.txt">Licences</a></p></footer>
+<footer><p>This page is read-only. Use 'otento-fleet' to change the fleet.</p><p><a href="./licences.txt">Licences</a></p></footer>
 <div class="gone" role="status">
-    {#if fleet.problem}<p><strong>The fleet's host does not answer.</strong> Nodes go on without it; 'otento-fleet up' starts another one.</p>{/if}
+    {#if fleet.problem}<p><strong>The fleet's host process does not respond.</strong> The nodes keep running without it. Run 'otento-fleet up' to restart it.</p>{/if}
 </div>

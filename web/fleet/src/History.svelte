@@ -5,12 +5,12 @@
     const LENGTHS: [string, number][] = [['10 minutes', 600_000], ['1 hour', 3_600_000], ['1 day', 86_400_000]];
     let length = $state(600_000);
 
-    const now = $derived(fleet.answer?.nowMs ?? 0);
-    // A young fleet fills the whole width.
-    const start = $derived(Math.max(now - length, Math.min(fleet.answer?.sinceMs ?? 0, now - 30_000)));
-    const names = $derived([...new Set([...(fleet.answer?.status.nodes ?? []).map((node) => node.name),
-        ...(fleet.answer?.history ?? []).map((change) => change.node)])]);
-    const rows = $derived(names.map((name) => ({ name, spans: spansOf(fleet.answer?.history ?? [], name, start, now) }))
+    const now = $derived(fleet.response?.nowMs ?? 0);
+    // If the history is shorter than the selected range, stretch it to the full width.
+    const start = $derived(Math.max(now - length, Math.min(fleet.response?.sinceMs ?? 0, now - 30_000)));
+    const names = $derived([...new Set([...(fleet.response?.status.nodes ?? []).map((node) => node.name),
+        ...(fleet.response?.history ?? []).map((change) => change.node)])]);
+    const rows = $derived(names.map((name) => ({ name, spans: spansOf(fleet.response?.history ?? [], name, start, now) }))
         .filter((row) => row.spans.length > 0));
     const share = (time: number) => 100 * (time - start) / (now - start);
     const spoken = (spans: { state: string; from: number }[]) => spans.map((span) => `${span.state} from ${clockSeconds(span.from)}`).join(', ');
@@ -19,7 +19,7 @@
 <section class="panel history">
     <div class="history-head">
         <h2 id="history">States over time</h2>
-        <div class="steps" role="group" aria-label="How far back">
+        <div class="steps" role="group" aria-label="Time range">
             {#each LENGTHS as [name, value] (value)}
                 <button type="button" aria-pressed={length === value} onclick={() => { length = value; }}>{name}</button>
             {/each}

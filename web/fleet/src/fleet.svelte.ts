@@ -1,35 +1,35 @@
-// What the fleet's host says, asked for every second.
+// Polls the fleet's host process for its status once a second.
 export interface Node {
     name: string; state: string; role: string; target: string; rpc: string; datadir: string; pid: number;
     raftId: number | null; block: number | null; lag: number | null;
 }
 export interface Change { atMs: number; node: string; state: string }
-export interface Told { atMs: number; text: string }
-interface Answer {
+export interface FleetEvent { atMs: number; text: string }
+interface FleetResponse {
     nowMs: number; sinceMs: number; status: { balancer: string | null; waits: string; upgrade: { to: string; error: string }; nodes: Node[] };
-    events: Told[]; history: Change[];
+    events: FleetEvent[]; history: Change[];
 }
 
-const EVERY_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 
-export const fleet = $state<{ answer: Answer | null; problem: string }>({ answer: null, problem: '' });
+export const fleet = $state<{ response: FleetResponse | null; problem: string }>({ response: null, problem: '' });
 
-async function look() {
+async function poll() {
     try {
-        const answer = await fetch('./fleet.json', { signal: AbortSignal.timeout(5 * EVERY_MS) });
-        if (!answer.ok) throw new Error(await answer.text());
-        fleet.answer = await answer.json() as Answer;
+        const response = await fetch('./fleet.json', { signal: AbortSignal.timeout(5 * POLL_INTERVAL_MS) });
+        if (!response.ok) throw new Error(await response.text());
+        fleet.response = await response.json() as FleetResponse;
         fleet.problem = '';
     } catch (error) {
         fleet.problem = error instanceof Error ? error.message : String(error);
     }
-    setTimeout(() => void look(), EVERY_MS);
+    setTimeout(() => void poll(), POLL_INTERVAL_MS);
 }
-void look();
+void poll();
 
 export interface Span { state: string; from: number; to: number }
 
-/** What a node was from `start` to `now`, one span behind the other. */
+/** Returns the node's consecutive states between `start` and `now`, which are Unix milliseconds. */
 export function spansOf(changes: Change[], node: string, start: number, now: number): Span[] {
     const out: Span[] = [];
     for (const { atMs, state } of changes.filter((change) => change.node === node)) {

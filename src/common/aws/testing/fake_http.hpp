@@ -38,11 +38,11 @@ class FakeHttp final : public Http {
         requests.push_back(request);
         requests.back().body = {};
         if (next_ == responses_.size()) {
-            return Err(HttpFailure{.text = "the test has no more answers", .temporary = false});
+            return Err(HttpFailure{.text = "the test has no more responses", .temporary = false});
         }
         const size_t at = next_++;
         if (const auto failure = failures_.find(at); failure != failures_.end()) {
-            return Err(HttpFailure{.text = "nobody is there", .temporary = failure->second});
+            return Err(HttpFailure{.text = "connection failed", .temporary = failure->second});
         }
         return responses_[at];
     }

@@ -61,11 +61,15 @@ class World {
         for (int i = 0; i < 200 && problem_.empty(); ++i) {
             step = next_step(observe());
             if (std::holds_alternative<Done>(step.action)) {
-                return converged() ? "" : "says that all agree, which is wrong: " + key();
+                return converged()
+                           ? ""
+                           : "the reconciler reports Done for an inconsistent fleet: " + key();
             }
             std::holds_alternative<Wait>(step.action) ? pass_time() : act(step.action);
         }
-        return problem_.empty() ? fmt::format("no end: {}; {}", step.why, key()) : problem_;
+        return problem_.empty()
+                   ? fmt::format("the fleet does not converge: {}; {}", step.why, key())
+                   : problem_;
     }
 
     [[nodiscard]] const std::string& problem() const noexcept { return problem_; }
@@ -220,7 +224,8 @@ class World {
             }
         } else if (const auto* report = std::get_if<ReportFailed>(&action)) {
             if (node_of(report->raft_id) != nullptr) {
-                problem_ = fmt::format("member {} lives and was said to be gone", report->raft_id);
+                problem_ =
+                    fmt::format("member {} is running but was reported as failed", report->raft_id);
             }
             for (Known& member : members_) {
                 member.failed = member.failed || member.raft_id == report->raft_id;
