@@ -14,43 +14,44 @@ constexpr uint32_t STALL_TIMEOUT_S = 2;
 constexpr uint32_t REQUEST_TIMEOUT_MS = 30'000;
 constexpr size_t RESPONSE_BYTES_MAX = size_t{64} << 20;
 // Maximum number of logins per call. An expired token causes one more login.
-constexpr int LOG_INS = 2;
+constexpr int LOGINS_MAX = 2;
 
-bool says(std::string_view text, std::string_view words) {
-    return text.find(words) != std::string_view::npos;
+bool mentions(std::string_view text, std::string_view phrase) {
+    return text.find(phrase) != std::string_view::npos;
 }
 
 }  // namespace
 
 Failure read_failure(const std::string& server, const std::string& body) {
     const auto document = jsonrpc::parse(body.substr(0, body.find('\n')));
-    std::string said;
+    std::string message;
     if (document && document->root().is_object()) {
         // A streamed response nests the message inside an "error" object.
         const auto inner = document->root().find("error");
-        said = inner && inner->is_object()
-                   ? std::string(jsonrpc::text_of(*inner, "message"))
-                   : std::string(jsonrpc::text_of(document->root(), "error"));
+        message = inner && inner->is_object()
+                      ? std::string(jsonrpc::text_of(*inner, "message"))
+                      : std::string(jsonrpc::text_of(document->root(), "error"));
     }
-    if (said.empty() && !body.starts_with('<')) {
-        said = body.substr(0, std::min<size_t>(body.find('\n'), 200));
+    if (message.empty() && !body.starts_with('<')) {
+        message = body.substr(0, std::min<size_t>(body.find('\n'), 200));
     }
     // These are etcd's own error messages (server/etcdserver/api/v3rpc/rpctypes).
-    const Failure::Kind kind = says(said, "database space exceeded")     ? Failure::no_space
-                               : says(said, "request is too large")      ? Failure::too_large
-                               : says(said, "larger than max")           ? Failure::too_large
-                               : says(said, "requested lease not found") ? Failure::lease_expired
-                               : says(said, "request timed out")         ? Failure::unreachable
-                               : says(said, "no leader")                 ? Failure::unreachable
-                               : says(said, "leader changed")            ? Failure::unreachable
-                               : says(said, "too many requests")         ? Failure::unreachable
-                               : says(said, "connection")                ? Failure::unreachable
-                                                                         : Failure::refused;
-    return {
-        .kind = kind,
-        .text = fmt::format(
-            "{}: {}", server,
-            said.empty() ? "the response is not from an etcd server; check the endpoint" : said)};
+    const Failure::Kind kind = mentions(message, "database space exceeded") ? Failure::no_space
+                               : mentions(message, "request is too large")  ? Failure::too_large
+                               : mentions(message, "larger than max")       ? Failure::too_large
+                               : mentions(message, "requested lease not found")
+                                   ? Failure::lease_expired
+                               : mentions(message, "request timed out") ? Failure::unreachable
+                               : mentions(message, "no leader")         ? Failure::unreachable
+                               : mentions(message, "leader changed")    ? Failure::unreachable
+                               : mentions(message, "too many requests") ? Failure::unreachable
+                               : mentions(message, "connection")        ? Failure::unreachable
+                                                                        : Failure::refused;
+    return {.kind = kind,
+            .text = fmt::format("{}: {}", server,
+                                message.empty()
+                                    ? "the response is not from an etcd server; check the endpoint"
+                                    : message)};
 }
 
 /// Sends POST requests to etcd servers over connections that stay open.
@@ -132,11 +133,11 @@ Result<void, Failure> Client::log_in() {
     body.begin_object().key("name").string(access_.user);
     body.key("password").string(access_.password).end_object();
     const std::string& server = access_.endpoints[current_];
-    const auto answer = exchange_->post(server + "/v3/auth/authenticate", body.take(), "");
-    if (!answer || answer->status != 200) {
-        return Err(Exchange::error_of(server, answer));
+    const auto response = exchange_->post(server + "/v3/auth/authenticate", body.take(), "");
+    if (!response || response->status != 200) {
+        return Err(Exchange::error_of(server, response));
     }
-    const auto document = jsonrpc::parse(answer->body);
+    const auto document = jsonrpc::parse(response->body);
     token_ = document ? std::string(jsonrpc::text_of(document->root(), "token")) : std::string();
     return {};
 }
@@ -145,41 +146,41 @@ Result<jsonrpc::Document, Failure> Client::call(const std::string& path, const s
     if (!exchange_) {
         exchange_ = std::make_unique<Exchange>(access_, *stopping_);
     }
-    int log_ins = 0;
+    int logins = 0;
     for (size_t tried = 0;;) {
         const std::string& server = access_.endpoints[current_];
         if (!access_.user.empty() && token_.empty()) {
             TRY_VOID(log_in());
-            ++log_ins;
+            ++logins;
         }
-        auto answer = exchange_->post(server + path, body, token_);
-        if (answer && answer->status == 200) {
+        auto response = exchange_->post(server + path, body, token_);
+        if (response && response->status == 200) {
             auto document =
-                jsonrpc::parse(std::move(answer->body), {.bytes_max = RESPONSE_BYTES_MAX});
+                jsonrpc::parse(std::move(response->body), {.bytes_max = RESPONSE_BYTES_MAX});
             return document ? Result<jsonrpc::Document, Failure>(*std::move(document))
                             : Err(Failure{.kind = Failure::refused,
                                           .text = server + ": the response is not valid JSON; "
                                                            "check that this is an etcd endpoint"});
         }
-        if (answer && says(answer->body, "invalid auth token") && log_ins < LOG_INS) {
+        if (response && mentions(response->body, "invalid auth token") && logins < LOGINS_MAX) {
             token_.clear();
             continue;
         }
         using HttpError = net::HttpClientError::Kind;
-        const bool not_begun = !answer && (answer.error().kind == HttpError::connect_failed ||
-                                           answer.error().kind == HttpError::resolve_failed);
-        const Failure failure = Exchange::error_of(server, answer);
+        const bool never_sent = !response && (response.error().kind == HttpError::connect_failed ||
+                                              response.error().kind == HttpError::resolve_failed);
+        const Failure failure = Exchange::error_of(server, response);
         if (failure.kind == Failure::unreachable) {
             current_ = (current_ + 1) % access_.endpoints.size();
         }
-        if (!not_begun || ++tried == access_.endpoints.size() || *stopping_) {
+        if (!never_sent || ++tried == access_.endpoints.size() || *stopping_) {
             return Err(failure);
         }
     }
 }
 
 Failure Client::listen(const std::string& path, const std::string& body,
-                       const std::function<bool(std::string line)>& hear) {
+                       const std::function<bool(std::string line)>& on_line) {
     if (!exchange_) {
         exchange_ = std::make_unique<Exchange>(access_, *stopping_);
     }
@@ -190,11 +191,11 @@ Failure Client::listen(const std::string& path, const std::string& body,
             return std::move(done).error();
         }
     }
-    const auto answer = exchange_->stream(server + path, body, token_, hear);
+    const auto response = exchange_->stream(server + path, body, token_, on_line);
     current_ = (current_ + 1) % access_.endpoints.size();
-    return {.text =
-                fmt::format("{}: {}", server,
-                            answer ? "the server ended the response stream" : answer.error().text)};
+    return {.text = fmt::format(
+                "{}: {}", server,
+                response ? "the server ended the response stream" : response.error().text)};
 }
 
 }  // namespace otento::etcd
