@@ -35,13 +35,12 @@
             <table>
                 <thead>
                     <tr>
-                        <th scope="col">Node</th><th scope="col">State</th><th scope="col">Role</th><th
-                            scope="col"
-                            class="wide"
-                        >
-                            Block
-                        </th>
-                        <th scope="col">Blocks behind</th><th scope="col">Clients</th>
+                        <th scope="col">Node</th>
+                        <th scope="col">State</th>
+                        <th scope="col">Role</th>
+                        <th scope="col" class="wide">Block</th>
+                        <th scope="col">Blocks behind</th>
+                        <th scope="col">Clients</th>
                     </tr>
                 </thead>
                 <tbody>
@@ -79,8 +78,10 @@
     <p><a href="./licences.txt">Licences</a></p>
 </footer>
 <div class="gone" role="status">
-    {#if fleet.problem}<p>
+    {#if fleet.problem}
+        <p>
             <strong>The fleet's host process does not respond.</strong> The nodes keep running without it. Run 'otento-fleet
             up' to restart it.
-        </p>{/if}
+        </p>
+    {/if}
 </div>
