@@ -55,7 +55,7 @@ std::vector<cli::Flag> fleet_flags(FleetOptions& options) {
         {.names = {"nodes"},
          .value = {number, options.nodes, [](uint32_t n) { return n >= 1 && n <= 9; },
                    "must be a number from 1 to 9"},
-         .help = "Number of nodes in a new fleet (default: 3)",
+         .help = "Number of nodes in a new fleet; three if the flag is omitted",
          .commands = {"up"}},
         {.names = {"binary"},
          .value = {path, options.binary},

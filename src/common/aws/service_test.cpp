@@ -68,9 +68,10 @@ TEST_F(ServiceTest, retries_after_throttling) {
     ASSERT_FALSE(refused.has_value());
     EXPECT_EQ(refused.error().code, "InvalidInput");
     EXPECT_FALSE(refused.error().temporary);
-    EXPECT_EQ(refused.error().text,
-              "servicediscovery.us-east-1.amazonaws.com refuses RegisterInstance: InvalidInput, no "
-              "such thing");
+    EXPECT_EQ(
+        refused.error().text,
+        "servicediscovery.us-east-1.amazonaws.com rejected RegisterInstance: InvalidInput, no "
+        "such thing");
 }
 
 TEST_F(ServiceTest, errors_name_a_remedy) {

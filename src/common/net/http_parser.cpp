@@ -60,7 +60,7 @@ struct Problem {
 constexpr Problem BAD_HOST{400, "exactly one valid Host header is needed\n"};
 constexpr Problem BAD_TARGET{400, "the request target is neither a path nor an http URL\n"};
 constexpr Problem BAD_CODING{400,
-                             "Transfer-Encoding requires HTTP/1.1 and must end with chunked\n"};
+                             "Transfer-Encoding must end with chunked, and requires HTTP/1.1\n"};
 constexpr Problem BARE_LINE_FEED{400, "header lines must end with CR LF\n"};
 constexpr Problem FOLDED_LINE{400, "a header must not continue on the next line\n"};
 constexpr Problem BODY_TOO_LARGE{413, "request body too large\n"};
