@@ -14,12 +14,14 @@
 namespace otento::aws {
 namespace {
 
-/// Of tasks on ECS; only AWS_CONTAINER_CREDENTIALS_RELATIVE_URI leads there.
+/// The credentials endpoint of ECS tasks. It is used only if AWS_CONTAINER_CREDENTIALS_RELATIVE_URI
+/// is set.
 constexpr std::string_view CONTAINER_HOST = "http://169.254.170.2";
-/// Hosts that a full address without TLS may name: the machine itself, ECS and EKS.
+/// The hosts from which credentials may be fetched without TLS: the local machine, and the
+/// link-local endpoints of ECS and EKS.
 constexpr std::string_view PLAIN_HOSTS[] = {"localhost",     "127.0.0.1",      "[::1]",
                                             "169.254.170.2", "169.254.170.23", "[fd00:ec2::23]"};
-constexpr size_t ANSWER_BYTES_MAX = 64u << 10;
+constexpr size_t CREDENTIALS_BYTES_MAX = 64u << 10;
 constexpr size_t FILE_BYTES_MAX = 1u << 20;
 constexpr uint64_t RENEW_BEFORE_S = 300;
 
@@ -42,16 +44,17 @@ std::optional<std::string> read_file(const std::string& path) {
     return out;
 }
 
-std::string file_of(const Environment& environment, const char* variable, const char* usual) {
-    return environment(variable).value_or(environment("HOME").value_or("") + usual);
+std::string file_of(const Environment& environment, const char* variable,
+                    const char* default_path) {
+    return environment(variable).value_or(environment("HOME").value_or("") + default_path);
 }
 
 std::string profile_of(const Environment& environment) {
     return environment("AWS_PROFILE").value_or("default");
 }
 
-/// Who reads along on the way would have the keys.
-bool is_safe(const std::string& url) {
+/// Returns true if credentials can be fetched from `url` without exposing them on the network.
+bool is_safe_for_credentials(const std::string& url) {
     if (url.starts_with("https://")) {
         return true;
     }
@@ -107,7 +110,7 @@ std::optional<std::string> find_region(const Environment& environment) {
     }
     const auto file = read_file(file_of(environment, "AWS_CONFIG_FILE", "/.aws/config"));
     const std::string profile = profile_of(environment);
-    // Only the default profile goes without the word.
+    // In the config file, every section name except "default" has the prefix "profile ".
     return file ? profile_value(*file, profile == "default" ? profile : "profile " + profile,
                                 "region")
                 : std::nullopt;
@@ -115,15 +118,16 @@ std::optional<std::string> find_region(const Environment& environment) {
 
 Result<Credentials, std::string> CredentialSource::get() {
     const uint64_t now_s = clock_.unix_ns() / NS_PER_SECOND;
-    if (!known_ ||
-        (known_->expires_s != UINT64_MAX && now_s + RENEW_BEFORE_S >= known_->expires_s)) {
+    if (!cached_ ||
+        (cached_->expires_s != UINT64_MAX && now_s + RENEW_BEFORE_S >= cached_->expires_s)) {
         auto found = find();
-        if (!found && known_ && now_s < known_->expires_s) {
-            return *known_;  // They serve a little longer, and the source may be back by then.
+        if (!found && cached_ && now_s < cached_->expires_s) {
+            // They have not expired yet, and the source may recover before they do.
+            return *cached_;
         }
-        TRY(known_, std::move(found));
+        TRY(cached_, std::move(found));
     }
-    return *known_;
+    return *cached_;
 }
 
 Result<Credentials, std::string> CredentialSource::find() {
@@ -154,47 +158,47 @@ Result<Credentials, std::string> CredentialSource::find() {
         }
     }
     if (environment_("AWS_PROFILE")) {
-        return Err(fmt::format("AWS_PROFILE names {}, and {} has no such profile with both keys",
-                               profile, path));
+        return Err(
+            fmt::format("AWS_PROFILE is {}, but {} has no such profile with aws_access_key_id and "
+                        "aws_secret_access_key",
+                        profile, path));
     }
 
     if (const auto relative = environment_("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI")) {
-        return ask_container(std::string(CONTAINER_HOST) + *relative);
+        return fetch_from_container(std::string(CONTAINER_HOST) + *relative);
     }
     if (const auto full = environment_("AWS_CONTAINER_CREDENTIALS_FULL_URI")) {
-        return ask_container(*full);
+        return fetch_from_container(*full);
     }
     return Err(
-        fmt::format("there are no credentials for AWS: neither AWS_ACCESS_KEY_ID is set, "
-                    "nor has {} a profile \"{}\", nor is this a container that was told of "
-                    "its role",
+        fmt::format("no AWS credentials found: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, "
+                    "add to {} a profile \"{}\", or run in a container with an IAM role",
                     path, profile));
 }
 
-Result<Credentials, std::string> CredentialSource::ask_container(const std::string& url) {
-    if (!is_safe(url)) {
-        return Err(fmt::format(
-            "AWS_CONTAINER_CREDENTIALS_FULL_URI is {}: without TLS only this machine is asked for "
-            "credentials",
-            url));
+Result<Credentials, std::string> CredentialSource::fetch_from_container(const std::string& url) {
+    if (!is_safe_for_credentials(url)) {
+        return Err(
+            fmt::format("AWS_CONTAINER_CREDENTIALS_FULL_URI is {}, but credentials are fetched "
+                        "without TLS only from this machine, ECS or EKS: use an https URL",
+                        url));
     }
     Request request;
     const size_t path = std::min(url.find('/', url.find("://") + 3), url.size());
     request.endpoint = url.substr(0, path);
     request.path = path < url.size() ? url.substr(path) : "/";
-    // A query of the address is sent as it came.
-    const size_t question = std::min(request.path.find('?'), request.path.size());
-    const std::string query = request.path.substr(question);
-    request.path.resize(question);
+    // The URL's query string is sent unchanged.
+    const size_t query_begin = std::min(request.path.find('?'), request.path.size());
+    const std::string query = request.path.substr(query_begin);
+    request.path.resize(query_begin);
 
     auto token = environment_("AWS_CONTAINER_AUTHORIZATION_TOKEN");
     if (const auto file = environment_("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE")) {
         const auto text = read_file(*file);
         if (!text) {
-            return Err(
-                fmt::format("the token of AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE cannot be "
-                            "read from {}",
-                            *file));
+            return Err(fmt::format(
+                "cannot read the token file {} that AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE names",
+                *file));
         }
         token = trimmed(std::string_view(*text).substr(0, text->find('\n')));
     }
@@ -202,15 +206,16 @@ Result<Credentials, std::string> CredentialSource::ask_container(const std::stri
         request.headers.emplace_back("authorization", *token);
     }
 
-    const auto answer =
-        http_.send(request, {.answer_bytes_max = ANSWER_BYTES_MAX, .raw_query = query});
-    if (!answer) {
-        return Err(
-            fmt::format("no credentials from the container's endpoint: {}", answer.error().text));
+    const auto response =
+        http_.send(request, {.response_bytes_max = CREDENTIALS_BYTES_MAX, .raw_query = query});
+    if (!response) {
+        return Err(fmt::format("cannot fetch AWS credentials from the container's endpoint: {}",
+                               response.error().text));
     }
-    const auto document = jsonrpc::parse(std::string(as_text(answer->body)));
-    if (answer->status != 200 || !document) {
-        return Err(fmt::format("{} gives no credentials, but HTTP status {}", url, answer->status));
+    const auto document = jsonrpc::parse(std::string(as_text(response->body)));
+    if (response->status != 200 || !document) {
+        return Err(fmt::format("{} returned no valid AWS credentials (HTTP status {})", url,
+                               response->status));
     }
     Credentials out{.access_key_id = text_member(document->root(), "AccessKeyId"),
                     .secret_access_key = text_member(document->root(), "SecretAccessKey"),
@@ -219,7 +224,8 @@ Result<Credentials, std::string> CredentialSource::ask_container(const std::stri
         out.expires_s = *end / NS_PER_SECOND;
     }
     if (out.access_key_id.empty() || out.secret_access_key.empty()) {
-        return Err(fmt::format("{} answers without AccessKeyId and SecretAccessKey", url));
+        return Err(fmt::format(
+            "the credentials response from {} lacks AccessKeyId or SecretAccessKey", url));
     }
     return out;
 }

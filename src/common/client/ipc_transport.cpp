@@ -1,4 +1,4 @@
-// The local socket: JSON texts one after another.
+// The IPC transport, which exchanges consecutive JSON texts over a Unix socket.
 #include <common/client/transport.hpp>
 #include <common/net/json_framer.hpp>
 
@@ -24,7 +24,7 @@ constexpr uint32_t POLL_MS = 500;
 class IpcTransport final : public Transport {
   public:
     IpcTransport(std::string path, const TransportOptions& options)
-        : path_(std::move(path)), options_(options), framer_(options.answer_bytes_max) {}
+        : path_(std::move(path)), options_(options), framer_(options.response_bytes_max) {}
     IpcTransport(const IpcTransport&) = delete;
     IpcTransport& operator=(const IpcTransport&) = delete;
     ~IpcTransport() override { disconnect(); }
@@ -32,11 +32,12 @@ class IpcTransport final : public Transport {
     [[nodiscard]] const std::string& endpoint() const noexcept override { return path_; }
 
     [[nodiscard]] Result<std::string, TransportFailure> exchange(std::string_view text) override {
-        auto answer = try_exchange(text);
-        if (!answer) {
-            disconnect();  // Whatever comes late belongs to a question that nobody asks any more.
+        auto response = try_exchange(text);
+        if (!response) {
+            // A late response must not be mistaken for the response to the next call.
+            disconnect();
         }
-        return answer;
+        return response;
     }
 
   private:
@@ -45,7 +46,7 @@ class IpcTransport final : public Transport {
         TRY_VOID(send(text));
         for (;;) {
             TRY(auto message, receive());
-            // Notifications of subscriptions are nobody's answer.
+            // Skip subscription notifications, which are not responses.
             if (message.find("\"eth_subscription\"") == std::string::npos ||
                 message.find("\"id\"") != std::string::npos) {
                 return message;
@@ -60,8 +61,10 @@ class IpcTransport final : public Transport {
         sockaddr_un address{};
         address.sun_family = AF_UNIX;
         if (path_.size() >= sizeof(address.sun_path)) {
-            return Err(TransportFailure{TransportError::bad_endpoint,
-                                        fmt::format("{}: the path is too long", path_)});
+            return Err(TransportFailure{
+                TransportError::bad_endpoint,
+                fmt::format("{}: the path is too long for a Unix socket; use a shorter one",
+                            path_)});
         }
         path_.copy(address.sun_path, path_.size());
         fd_ = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -69,7 +72,7 @@ class IpcTransport final : public Transport {
             ::connect(fd_, reinterpret_cast<const sockaddr*>(&address), sizeof(address)) != 0) {
             return Err(failure(TransportError::unreachable, errno));
         }
-        framer_ = net::JsonFramer(options_.answer_bytes_max);
+        framer_ = net::JsonFramer(options_.response_bytes_max);
         return {};
     }
 
@@ -91,9 +94,10 @@ class IpcTransport final : public Transport {
         for (;;) {
             auto message = framer_.next();
             if (!message) {
-                return Err(TransportFailure{TransportError::too_large,
-                                            fmt::format("{}: the answer is over {} bytes", path_,
-                                                        options_.answer_bytes_max)});
+                return Err(
+                    TransportFailure{TransportError::too_large,
+                                     fmt::format("{}: the response exceeds the limit of {} bytes",
+                                                 path_, options_.response_bytes_max)});
             }
             if (*message) {
                 return *std::move(*message);
@@ -115,12 +119,12 @@ class IpcTransport final : public Transport {
         }
     }
 
-    // Waits in pieces, so that an interruption is noticed.
+    // Waits in short slices, so that it notices an interruption.
     Result<void, TransportFailure> await_input() const {
         for (uint32_t left_ms = options_.timeout_ms; left_ms != 0;) {
-            const uint32_t piece_ms = std::min(left_ms, POLL_MS);
+            const uint32_t slice_ms = std::min(left_ms, POLL_MS);
             pollfd wanted{.fd = fd_, .events = POLLIN, .revents = 0};
-            const int ready = poll(&wanted, 1, static_cast<int>(piece_ms));
+            const int ready = poll(&wanted, 1, static_cast<int>(slice_ms));
             if (options_.interrupted && options_.interrupted()) {
                 return Err(TransportFailure{TransportError::interrupted,
                                             std::string(to_string(TransportError::interrupted))});
@@ -131,11 +135,11 @@ class IpcTransport final : public Transport {
             if (ready < 0 && errno != EINTR) {
                 return Err(failure(TransportError::broken, errno));
             }
-            left_ms -= ready == 0 ? piece_ms : 0;
+            left_ms -= ready == 0 ? slice_ms : 0;
         }
-        return Err(
-            TransportFailure{TransportError::timed_out,
-                             fmt::format("{}: no answer in {} ms", path_, options_.timeout_ms)});
+        return Err(TransportFailure{
+            TransportError::timed_out,
+            fmt::format("{}: no response within {} ms", path_, options_.timeout_ms)});
     }
 
     TransportFailure failure(TransportError error, int number) const {

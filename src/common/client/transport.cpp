@@ -21,7 +21,7 @@ std::string_view to_string(TransportError error) noexcept {
         case TransportError::broken:
             return "connection broken";
         case TransportError::too_large:
-            return "answer too large";
+            return "response too large";
         case TransportError::interrupted:
             return "interrupted";
     }
@@ -34,7 +34,7 @@ Err<TransportFailure> bad_endpoint(std::string detail) {
     return Err(TransportFailure{TransportError::bad_endpoint, std::move(detail)});
 }
 
-/// HOST:PORT, [IPV6]:PORT or :PORT, and nothing of that name on disk.
+/// Returns true if `text` has the form HOST:PORT, [IPV6]:PORT or :PORT.
 bool is_address(std::string_view text) {
     const size_t colon = text.rfind(':');
     if (colon == std::string_view::npos || text.find('/') != std::string_view::npos) {
@@ -46,15 +46,15 @@ bool is_address(std::string_view text) {
            port.find_first_not_of("0123456789") == std::string_view::npos;
 }
 
-/// The socket that a node has in its data directory, unless --ipcpath says otherwise.
+/// Returns the path of geth.ipc in a node's data directory, or an error if it does not exist.
 Result<std::string, TransportFailure> socket_of(const std::string& folder) {
     std::string socket = folder + (folder.ends_with('/') ? "" : "/") + "geth.ipc";
     std::error_code error;
     if (!std::filesystem::exists(socket, error)) {
-        return bad_endpoint(fmt::format(
-            "{} is a folder without geth.ipc: no node runs on this data directory, or it has its "
-            "local socket elsewhere (--ipcpath)",
-            folder));
+        return bad_endpoint(
+            fmt::format("{} contains no geth.ipc: either no node is running on this data "
+                        "directory, or the node's --ipcpath points elsewhere",
+                        folder));
     }
     return socket;
 }
@@ -63,41 +63,42 @@ Result<std::string, TransportFailure> socket_of(const std::string& folder) {
 
 Result<std::unique_ptr<Transport>, TransportFailure> open_transport(
     const std::string& endpoint, const TransportOptions& options) {
-    std::string_view place = endpoint;
+    std::string_view location = endpoint;
     for (const std::string_view prefix : {"rpc:", "ipc:"}) {
-        if (place.starts_with(prefix)) {
-            place.remove_prefix(prefix.size());
+        if (location.starts_with(prefix)) {
+            location.remove_prefix(prefix.size());
         }
     }
-    const size_t scheme = place.find("://");
+    const size_t scheme = location.find("://");
     if (scheme != std::string_view::npos) {
-        const std::string_view name = place.substr(0, scheme);
+        const std::string_view name = location.substr(0, scheme);
         if (equal_ignoring_case(name, "http") || equal_ignoring_case(name, "https")) {
-            return make_http_transport(std::string(place), options);
+            return make_http_transport(std::string(location), options);
         }
         if (equal_ignoring_case(name, "ws") || equal_ignoring_case(name, "wss")) {
-            return bad_endpoint(fmt::format(
-                "{}: WebSocket is not spoken here; name the node's HTTP port, http://HOST:PORT",
-                endpoint));
+            return bad_endpoint(
+                fmt::format("{}: this client does not support WebSocket; use the node's HTTP "
+                            "endpoint, http://HOST:PORT",
+                            endpoint));
         }
     }
-    if (place.empty() || scheme != std::string_view::npos) {
+    if (location.empty() || scheme != std::string_view::npos) {
         return bad_endpoint(
-            fmt::format("'{}' is not an endpoint: want HOST:PORT, http://…, https://…, a local "
-                        "socket or a data "
-                        "directory",
+            fmt::format("'{}' is not an endpoint: use HOST:PORT, http://…, https://…, an IPC "
+                        "socket or a data directory",
                         endpoint));
     }
-    const std::string path(place);
+    const std::string path(location);
     std::error_code error;
     const auto status = std::filesystem::status(path, error);
     if (std::filesystem::is_directory(status)) {
         TRY(std::string socket, socket_of(path));
         return make_ipc_transport(std::move(socket), options);
     }
-    if (!std::filesystem::exists(status) && is_address(place)) {
+    if (!std::filesystem::exists(status) && is_address(location)) {
         return make_http_transport(
-            fmt::format("http://{}{}", place.starts_with(':') ? "localhost" : "", place), options);
+            fmt::format("http://{}{}", location.starts_with(':') ? "localhost" : "", location),
+            options);
     }
     return make_ipc_transport(path, options);
 }

@@ -10,21 +10,22 @@
 namespace otento::net {
 
 Mailbox::Mailbox(boost::asio::io_context& io) : io_(io) {
-    const int bell = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
-    if (bell < 0) {
+    const int descriptor = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+    if (descriptor < 0) {
         return;
     }
     try {
-        bell_.emplace(io, bell);  // The first of an io_context takes further descriptors.
+        // This can throw, because the first descriptor of an io_context allocates further ones.
+        wakeup_.emplace(io, descriptor);
     } catch (const boost::system::system_error&) {
-        ::close(bell);
+        ::close(descriptor);
         return;
     }
     listen();
 }
 
 void Mailbox::post(std::function<void()> task) {
-    if (!bell_) {
+    if (!wakeup_) {
         boost::asio::post(io_, std::move(task));
         return;
     }
@@ -33,19 +34,19 @@ void Mailbox::post(std::function<void()> task) {
         return tasks.size() == 1;
     });
     if (is_first) {
-        static_cast<void>(
-            ::eventfd_write(bell_->native_handle(), 1));  // Fails only if it rings already.
+        // A failure means that a wakeup is already pending.
+        static_cast<void>(::eventfd_write(wakeup_->native_handle(), 1));
     }
 }
 
 void Mailbox::listen() {
-    bell_->async_read_some(boost::asio::buffer(&rings_, sizeof rings_),
-                           [this](const boost::system::error_code& ec, size_t /*size*/) {
-                               if (ec != boost::asio::error::operation_aborted) {
-                                   posted_.with([this](Tasks& tasks) { taken_.swap(tasks); });
-                                   run_tasks();
-                               }
-                           });
+    wakeup_->async_read_some(boost::asio::buffer(&wakeup_count_, sizeof wakeup_count_),
+                             [this](const boost::system::error_code& ec, size_t /*size*/) {
+                                 if (ec != boost::asio::error::operation_aborted) {
+                                     posted_.with([this](Tasks& tasks) { taken_.swap(tasks); });
+                                     run_tasks();
+                                 }
+                             });
 }
 
 void Mailbox::run_tasks() {
@@ -53,7 +54,7 @@ void Mailbox::run_tasks() {
         try {
             taken_.front()();
         } catch (const std::exception& error) {
-            // Out of memory, most likely; the others go on.
+            // The likely cause is lack of memory. The remaining tasks still run.
             logger::error("net", "Task failed error={}", error.what());
         }
     }

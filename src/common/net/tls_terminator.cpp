@@ -3,7 +3,7 @@
 #include <common/base/inbox.hpp>
 #include <common/base/logger.hpp>
 #include <common/net/loop.hpp>
-#include <common/net/tls_passage.hpp>
+#include <common/net/tls_relay.hpp>
 
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/local/stream_protocol.hpp>
@@ -28,11 +28,13 @@ using LocalSocket =
     asio::basic_stream_socket<asio::local::stream_protocol, asio::io_context::executor_type>;
 
 constexpr std::chrono::seconds HANDSHAKE_TIME{10};
-/// A client that takes nothing for so long is gone. The connection behind has shorter limits.
+/// A client that accepts no data for this long is disconnected. The HTTP connection behind the
+/// relay has shorter timeouts of its own.
 constexpr std::chrono::seconds WRITE_TIME{60};
-/// After our last word: see LINGER in http_connection.cpp.
-constexpr std::chrono::seconds FAREWELL_TIME{2};
-constexpr uint64_t LOOK_AGAIN_MS = 1'000;
+/// Time for which the relay keeps reading after it has sent close_notify. See LINGER in
+/// http_connection.cpp.
+constexpr std::chrono::seconds SHUTDOWN_TIME{2};
+constexpr uint64_t RELOAD_CHECK_INTERVAL_MS = 1'000;
 
 Result<SslContext, std::string> load(const TlsFiles& files) {
     auto out = std::make_shared<asio::ssl::context>(asio::ssl::context::tls_server);
@@ -41,21 +43,21 @@ Result<SslContext, std::string> load(const TlsFiles& files) {
         return Err(file + ": " + std::string(what) + ": " + ec.message());
     };
     SSL_CTX_set_min_proto_version(out->native_handle(), TLS1_2_VERSION);
-    // Sessions to go on with would outlive a change of the certificate authority.
+    // Disable session resumption, because a resumed session would bypass a changed client CA.
     SSL_CTX_set_session_cache_mode(out->native_handle(), SSL_SESS_CACHE_OFF);
     SSL_CTX_set_options(out->native_handle(), SSL_OP_NO_TICKET);
     SSL_CTX_set_num_tickets(out->native_handle(), 0);
     if (out->use_certificate_chain_file(files.certificate, ec)) {
-        return failed(files.certificate, "no certificate in PEM form");
+        return failed(files.certificate, "cannot load a PEM certificate");
     }
     if (out->use_private_key_file(files.key, asio::ssl::context::pem, ec)) {
-        return failed(files.key, "no private key in PEM form for " + files.certificate);
+        return failed(files.key, "cannot load a PEM private key for " + files.certificate);
     }
     if (files.client_ca.empty()) {
         return out;
     }
     if (out->load_verify_file(files.client_ca, ec)) {
-        return failed(files.client_ca, "no certificates in PEM form");
+        return failed(files.client_ca, "cannot load PEM CA certificates");
     }
     SSL_CTX_set_client_CA_list(out->native_handle(),
                                SSL_load_client_CA_file(files.client_ca.c_str()));
@@ -63,7 +65,8 @@ Result<SslContext, std::string> load(const TlsFiles& files) {
     return out;
 }
 
-/// What changes when a file is written or another one put in its place.
+/// Returns the file's inode, size and modification time, which change when it is written or
+/// replaced.
 std::array<int64_t, 4> version_of(const std::string& file) {
     struct stat info{};
     if (file.empty() || ::stat(file.c_str(), &info) != 0) {
@@ -73,20 +76,21 @@ std::array<int64_t, 4> version_of(const std::string& file) {
             info.st_mtim.tv_nsec};
 }
 
-class Door final : public TlsTerminator {
+class ReloadingTerminator final : public TlsTerminator {
   public:
-    Door(TlsFiles files, SslContext context) : files_(std::move(files)) {
+    ReloadingTerminator(TlsFiles files, SslContext context) : files_(std::move(files)) {
         state_.with([&](State& state) {
-            state = {.context = std::move(context), .versions = versions(), .looked_ms = 0};
+            state = {.context = std::move(context), .versions = versions(), .checked_ms = 0};
         });
     }
 
-    /// What a new connection goes by.
+    /// Returns the TLS context for a new connection. Checks at most once a second whether the
+    /// certificate files have changed, and reloads them if so.
     SslContext context() {
         return state_.with([this](State& state) {
             const uint64_t now_ms = monotonic_ms();
-            if (now_ms - state.looked_ms >= LOOK_AGAIN_MS) {
-                state.looked_ms = now_ms;
+            if (now_ms - state.checked_ms >= RELOAD_CHECK_INTERVAL_MS) {
+                state.checked_ms = now_ms;
                 renew(state);
             }
             return state.context;
@@ -98,7 +102,7 @@ class Door final : public TlsTerminator {
     struct State {
         SslContext context;
         Versions versions;
-        uint64_t looked_ms = 0;
+        uint64_t checked_ms = 0;
     };
 
     [[nodiscard]] Versions versions() const {
@@ -115,10 +119,11 @@ class Door final : public TlsTerminator {
         auto loaded = load(files_);
         if (loaded) {
             state.context = *std::move(loaded);
-            logger::info("net", "TLS certificate read again file={}", files_.certificate);
-        } else {  // Half written, most likely: the files will change once more.
-            logger::warn("net", "TLS files not taken, the ones before go on to count reason=\"{}\"",
-                         loaded.error());
+            logger::info("net", "TLS certificate reloaded file={}", files_.certificate);
+        } else {  // The files are probably half written and will change again.
+            logger::warn(
+                "net", "cannot reload the TLS files; the previous ones remain in use reason=\"{}\"",
+                loaded.error());
         }
     }
 
@@ -126,10 +131,11 @@ class Door final : public TlsTerminator {
     Guarded<State> state_;
 };
 
-/// Carries bytes both ways until both ends have had their last word.
-class Passage : public std::enable_shared_from_this<Passage> {
+/// Copies data between a TLS client and the plaintext server socket until both directions have
+/// ended.
+class TlsRelay : public std::enable_shared_from_this<TlsRelay> {
   public:
-    Passage(TcpSocket client, LocalSocket server, SslContext context)
+    TlsRelay(TcpSocket client, LocalSocket server, SslContext context)
         : context_(std::move(context)),
           client_(std::move(client), *context_),
           server_(std::move(server)),
@@ -144,8 +150,8 @@ class Passage : public std::enable_shared_from_this<Passage> {
                                         return;
                                     }
                                     self->timer_.cancel();
-                                    self->take_in();
-                                    self->give_out();
+                                    self->relay_from_client();
+                                    self->relay_to_client();
                                 });
     }
 
@@ -159,7 +165,7 @@ class Passage : public std::enable_shared_from_this<Passage> {
         });
     }
 
-    void take_in() {
+    void relay_from_client() {
         client_.async_read_some(
             asio::buffer(in_), [self = shared_from_this()](const error_code& ec, size_t size) {
                 if (ec && self->leaving_) {
@@ -167,17 +173,18 @@ class Passage : public std::enable_shared_from_this<Passage> {
                     return;
                 }
                 if (ec) {
-                    error_code ignored;  // The server may still answer.
+                    // Shut down only this direction, because the server may still respond.
+                    error_code ignored;
                     self->server_.shutdown(LocalSocket::shutdown_send, ignored);
                     return;
                 }
-                // What the server does not take any more is only taken away, see leave().
+                // If the server has stopped reading, discard the data. See leave().
                 asio::async_write(self->server_, asio::buffer(self->in_.data(), size),
-                                  [self](const error_code&, size_t) { self->take_in(); });
+                                  [self](const error_code&, size_t) { self->relay_from_client(); });
             });
     }
 
-    void give_out() {
+    void relay_to_client() {
         server_.async_read_some(
             asio::buffer(out_), [self = shared_from_this()](const error_code& ec, size_t size) {
                 if (ec) {
@@ -191,17 +198,18 @@ class Passage : public std::enable_shared_from_this<Passage> {
                                       if (failed) {
                                           self->close();
                                       } else {
-                                          self->give_out();
+                                          self->relay_to_client();
                                       }
                                   });
             });
     }
 
-    /// RFC 8446 6.1: the last word is an alert, or a client cannot tell an end from a cut. One that
-    /// is still sending goes on for a moment: closing at once could destroy what it was told.
+    /// Sends the close_notify alert, which lets the client tell a normal end from truncation (RFC
+    /// 8446 6.1). The socket stays open briefly, because closing it while the client is still
+    /// sending could discard the response.
     void leave() {
         leaving_ = true;
-        limit(FAREWELL_TIME);
+        limit(SHUTDOWN_TIME);
         client_.async_shutdown([self = shared_from_this()](const error_code& ec) {
             if (!ec) {
                 self->close();
@@ -209,7 +217,7 @@ class Passage : public std::enable_shared_from_this<Passage> {
         });
     }
 
-    /// What comes after our last word is no concern of TLS any more.
+    /// Reads and discards raw bytes after close_notify, until the client closes the socket.
     void drain() {
         client_.next_layer().async_read_some(
             asio::buffer(in_), [self = shared_from_this()](const error_code& ec, size_t) {
@@ -242,20 +250,20 @@ class Passage : public std::enable_shared_from_this<Passage> {
 Result<std::shared_ptr<TlsTerminator>, std::string> TlsTerminator::open(TlsFiles files) {
     TRY(SslContext context, load(files));
     return std::shared_ptr<TlsTerminator>(
-        std::make_shared<Door>(std::move(files), std::move(context)));
+        std::make_shared<ReloadingTerminator>(std::move(files), std::move(context)));
 }
 
-std::optional<TcpSocket> pass(TlsTerminator& door, TcpSocket client) {
+std::optional<TcpSocket> relay_tls(TlsTerminator& tls_terminator, TcpSocket client) {
     std::array<int, 2> pair{};
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, pair.data()) != 0) {
         return std::nullopt;
     }
     const auto executor = client.get_executor();
     LocalSocket server(executor, asio::local::stream_protocol(), pair[0]);
-    // Asio only wants to know that it is a stream.
+    // The descriptor is a Unix socket, but Asio only requires it to be a stream.
     TcpSocket plain(executor, asio::ip::tcp::v4(), pair[1]);
-    std::make_shared<Passage>(std::move(client), std::move(server),
-                              static_cast<Door&>(door).context())
+    std::make_shared<TlsRelay>(std::move(client), std::move(server),
+                               static_cast<ReloadingTerminator&>(tls_terminator).context())
         ->start();
     return plain;
 }

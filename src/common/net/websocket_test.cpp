@@ -1,5 +1,5 @@
-// WebSockets over real loopback sockets, with Beast's client on the other side. Timings never
-// decide, only generous upper bounds.
+// Tests WebSockets over loopback sockets against Beast's client. The tests depend only on generous
+// upper bounds, not on exact timing.
 #include <common/net/http.hpp>
 #include <common/net/testing/loopback.hpp>
 #include <common/net/testing/tcp_client.hpp>
@@ -54,13 +54,13 @@ class Client {
     void send(std::string_view message) {
         stream_.write(asio::buffer(message.data(), message.size()), failure_);
     }
-    /// The next message; empty when the connection is over.
+    /// Returns the next message, or an empty string if the connection has closed.
     std::string receive() {
         boost::beast::flat_buffer buffer;
         stream_.read(buffer, failure_);
         return failure_ ? std::string() : boost::beast::buffers_to_string(buffer.data());
     }
-    /// What the server has given as its reason to close.
+    /// Returns the status code with which the server closed the connection.
     std::optional<uint16_t> close_code() {
         while (!failure_) {
             (void)receive();
@@ -103,7 +103,7 @@ TEST(WebSocket, messages_are_answered_on_the_port_of_http) {
     EXPECT_TRUE(other.receive_until("by HTTP").starts_with("HTTP/1.1 200 "));
 }
 
-TEST(WebSocket, a_connection_may_change_over_after_requests) {
+TEST(WebSocket, a_connection_may_upgrade_after_http_requests) {
     const auto server = serve_messages(loopback(), echo);
     TcpClient client(server->port());
     client.send("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n");
@@ -111,7 +111,7 @@ TEST(WebSocket, a_connection_may_change_over_after_requests) {
     client.send(HANDSHAKE);
     const std::string answer = client.receive_until("\r\n\r\n");
     EXPECT_TRUE(answer.starts_with("HTTP/1.1 101 Switching Protocols\r\n")) << answer;
-    // RFC 6455 1.3 has key and answer.
+    // The key and the expected value are from RFC 6455 1.3.
     EXPECT_NE(answer.find("Sec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n"),
               std::string::npos);
     const std::string masked("\x81\x82\0\0\0\0hi", 8);
@@ -119,7 +119,7 @@ TEST(WebSocket, a_connection_may_change_over_after_requests) {
     EXPECT_EQ(client.receive_until("hi"), "\x81\x02hi");
 }
 
-TEST(WebSocket, without_a_handler_for_messages_there_are_none) {
+TEST(WebSocket, is_unavailable_without_a_message_handler) {
     const auto server = HttpServer::start(loopback(), hello);
     ASSERT_TRUE(server.has_value());
     const Client client((*server)->port());
@@ -127,8 +127,8 @@ TEST(WebSocket, without_a_handler_for_messages_there_are_none) {
     EXPECT_EQ(client.status(), 200u);
 }
 
-// A browser lets any page try, and says which one it is.
-TEST(WebSocket, pages_of_other_origins_are_refused_and_names_of_hosts_do_not_matter) {
+// A browser lets any page open a WebSocket, and reports the page's origin.
+TEST(WebSocket, checks_the_origin_but_not_the_host_name) {
     HttpOptions options = loopback();
     options.websocket_origins = {"https://app.example", "localhost"};
     const auto server = serve_messages(options, echo);
@@ -154,11 +154,11 @@ TEST(WebSocket, bad_handshakes_are_refused) {
     EXPECT_EQ(status("Version: 13", "Version: 8"), "426");
     EXPECT_EQ(status("Sec-WebSocket-Version: 13\r\n", ""), "400");
     EXPECT_EQ(status("Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n", ""), "400");
-    // RFC 6455 4.1: a client waits for the answer.
+    // RFC 6455 4.1: a client must wait for the handshake response before it sends data.
     EXPECT_EQ(status("13\r\n\r\n", "13\r\n\r\nearly"), "400");
 }
 
-TEST(WebSocket, answers_leave_as_they_come_from_any_thread) {
+TEST(WebSocket, responses_from_any_thread_are_sent_in_completion_order) {
     std::mutex mutex;
     std::vector<MessageRespond> held;
     const auto server = serve_messages(loopback(), [&](const std::shared_ptr<MessagePeer>&,
@@ -168,9 +168,9 @@ TEST(WebSocket, answers_leave_as_they_come_from_any_thread) {
         if (held.size() == 3) {
             std::thread([responds = std::move(held)] {
                 responds[2]("third");
-                responds[1]("");  // Nothing to say.
+                responds[1]("");  // An empty response sends nothing.
                 responds[0]("first");
-                responds[0]("twice");  // Ignored.
+                responds[0]("twice");  // A second response is ignored.
             }).detach();
         }
     });
@@ -193,7 +193,7 @@ TEST(WebSocket, large_messages_pass_both_ways) {
     EXPECT_EQ(client.receive(), "small");
 }
 
-TEST(WebSocket, bad_messages_cost_their_connection_only) {
+TEST(WebSocket, bad_messages_close_only_their_connection) {
     HttpOptions options = loopback();
     options.messages.message_bytes_max = 100;
     const auto server = serve_messages(options, echo);
@@ -208,7 +208,7 @@ TEST(WebSocket, bad_messages_cost_their_connection_only) {
     EXPECT_EQ(good.receive().size(), 100u);
 }
 
-TEST(WebSocket, what_is_pushed_follows_the_answers_before_it) {
+TEST(WebSocket, pushed_messages_follow_earlier_responses) {
     std::promise<std::shared_ptr<MessagePeer>> asked;
     const auto server =
         serve_messages(loopback(), [&](const std::shared_ptr<MessagePeer>& peer,
@@ -224,7 +224,7 @@ TEST(WebSocket, what_is_pushed_follows_the_answers_before_it) {
     client.reset();
     const auto peer = asked.get_future().get();
     const auto more = std::make_shared<const std::string>("more");
-    while (peer->push(more)) {  // Until the server has seen that the client is gone.
+    while (peer->push(more)) {  // Push until the server notices that the client has disconnected.
         std::this_thread::yield();
     }
 }
@@ -245,7 +245,7 @@ TEST(WebSocket, a_client_that_leaves_too_much_unread_is_cut_off) {
         ++pushed;
     }
     EXPECT_GE(pushed, 16u);
-    EXPECT_LT(pushed, 100u);  // The kernel's buffers take a few.
+    EXPECT_LT(pushed, 100u);  // The kernel's buffers hold a few messages.
     EXPECT_EQ(client.close_code(), std::nullopt);
 }
 
@@ -266,7 +266,8 @@ TEST(WebSocket, messages_in_flight_and_unread_output_are_bounded) {
         client.send("x");
     }
     std::this_thread::sleep_for(std::chrono::milliseconds(200));
-    EXPECT_LT(taken.load(), 30u);  // Nobody reads: the kernel's buffer and ours are full.
+    // The client does not read, so both the kernel's and the server's buffers fill up.
+    EXPECT_LT(taken.load(), 30u);
     for (int i = 0; i < 100; ++i) {
         ASSERT_EQ(client.receive().size(), big.size());
     }
@@ -305,7 +306,7 @@ TEST(WebSocket, a_silent_client_that_answers_pings_stays) {
     EXPECT_EQ(received.get(), "still there");
 }
 
-TEST(WebSocket, half_of_the_places_are_left_to_requests) {
+TEST(WebSocket, half_of_the_connections_are_reserved_for_http) {
     HttpOptions options = loopback();
     options.connections_max = 4;
     const auto server = serve_messages(options, echo);
@@ -322,7 +323,7 @@ TEST(WebSocket, half_of_the_places_are_left_to_requests) {
     }
 }
 
-TEST(WebSocket, stop_finishes_answers_and_sends_clients_elsewhere) {
+TEST(WebSocket, stop_finishes_responses_and_closes_with_going_away) {
     std::promise<MessageRespond> asked;
     const auto server = serve_messages(
         loopback(), [&](const std::shared_ptr<MessagePeer>&, const std::string&,
@@ -339,7 +340,7 @@ TEST(WebSocket, stop_finishes_answers_and_sends_clients_elsewhere) {
     stopper.join();
 }
 
-TEST(WebSocket, peers_and_answers_may_outlive_the_server) {
+TEST(WebSocket, peers_and_responses_may_outlive_the_server) {
     std::promise<std::pair<std::shared_ptr<MessagePeer>, MessageRespond>> asked;
     auto server = serve_messages(
         loopback(), [&](const std::shared_ptr<MessagePeer>& peer, const std::string&,

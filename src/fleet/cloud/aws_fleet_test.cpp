@@ -24,7 +24,8 @@ const std::map<std::string, std::string> COMPLETE{
 TEST(AwsFleet, names_every_setting_that_is_missing) {
     EXPECT_EQ(
         read_settings(environment_of({{"OTENTO_CLUSTER", "c"}, {"OTENTO_SERVICE", "s"}})).error(),
-        "the environment lacks OTENTO_ENVIRONMENT, OTENTO_REGISTRY, OTENTO_JOIN_TOKEN, "
+        "required environment variables are not set: OTENTO_ENVIRONMENT, OTENTO_REGISTRY, "
+        "OTENTO_JOIN_TOKEN, "
         "OTENTO_TARGET_GROUP");
     auto variables = COMPLETE;
     variables["OTENTO_HTTP_PORT"] = "85x";
@@ -42,53 +43,70 @@ class AwsFleetStep : public ::testing::Test {
             .step();
     }
     void no_tasks() {
-        http.answer(200, R"({"taskArns":[]})");
-        http.answer(200, R"({"taskArns":[]})");
+        http.add_response(200, R"({"taskArns":[]})");
+        http.add_response(200, R"({"taskArns":[]})");
     }
 
     aws::testing::FakeClock clock;
     aws::testing::FakeHttp http;
 };
 
-TEST_F(AwsFleetStep, does_nothing_while_a_system_is_silent) {
-    http.answer(503, "");
+TEST_F(AwsFleetStep, does_nothing_while_a_service_is_unavailable) {
+    http.add_response(503, "");
     const Outcome blind = step();
     EXPECT_FALSE(blind.done);
     EXPECT_GT(blind.wait_s, 0u);
-    EXPECT_NE(blind.told.find("ListTasks"), std::string::npos);
+    EXPECT_NE(blind.message.find("ListTasks"), std::string::npos);
 }
 
-TEST_F(AwsFleetStep, takes_out_a_target_that_nobody_runs) {
+TEST_F(AwsFleetStep, removes_a_target_without_a_task) {
     no_tasks();
-    http.answer(200, R"({"Instances":[]})");
-    http.answer(200,
-                "<DescribeTargetHealthResponse><DescribeTargetHealthResult>"
-                "<TargetHealthDescriptions><member><Target><Id>10.0.0.1</Id><Port>8545</Port>"
-                "</Target><TargetHealth><State>healthy</State></TargetHealth></member>"
-                "</TargetHealthDescriptions></DescribeTargetHealthResult>"
-                "</DescribeTargetHealthResponse>");
-    http.answer(200, "<DeregisterTargetsResponse/>");
+    http.add_response(200, R"({"Instances":[]})");
+    http.add_response(200,
+                      "<DescribeTargetHealthResponse><DescribeTargetHealthResult>"
+                      "<TargetHealthDescriptions><member><Target><Id>10.0.0.1</Id><Port>8545</Port>"
+                      "</Target><TargetHealth><State>healthy</State></TargetHealth></member>"
+                      "</TargetHealthDescriptions></DescribeTargetHealthResult>"
+                      "</DescribeTargetHealthResponse>");
+    http.add_response(200, "<DeregisterTargetsResponse/>");
     const Outcome outcome = step();
-    EXPECT_EQ(outcome.told, "nobody runs at 10.0.0.1:8545 any more");
+    EXPECT_EQ(outcome.message, "removing 10.0.0.1:8545 from the load balancer: no node runs there");
     EXPECT_EQ(outcome.wait_s, 0u);
-    EXPECT_EQ(to_json(outcome),
-              R"({"done":false,"waitSeconds":0,"told":"nobody runs at 10.0.0.1:8545 any more"})");
+    EXPECT_EQ(
+        to_json(outcome),
+        R"({"done":false,"waitSeconds":0,"told":"removing 10.0.0.1:8545 from the load balancer: no node runs there"})");
 }
 
-TEST(Lambda, answers_events_until_the_runtime_is_gone) {
+TEST_F(AwsFleetStep, reports_a_failed_read_with_a_code) {
+    http.add_response(503, "");
+    EXPECT_TRUE(to_json(step()).ends_with(R"(,"code":"FLEET_AWS_READ_FAILED"})"));
+}
+
+TEST_F(AwsFleetStep, reports_a_failed_change_with_a_code) {
+    no_tasks();
+    http.add_response(200, R"({"Instances":[{"Id":"t1","Attributes":{"IP":"10.0.0.1"}}]})");
+    http.add_response(200,
+                      "<DescribeTargetHealthResponse><DescribeTargetHealthResult>"
+                      "<TargetHealthDescriptions/></DescribeTargetHealthResult>"
+                      "</DescribeTargetHealthResponse>");
+    http.add_response(403, "");
+    EXPECT_TRUE(to_json(step()).ends_with(R"(,"code":"FLEET_STEP_FAILED"})"));
+}
+
+TEST(Lambda, handles_events_until_the_runtime_api_fails) {
     aws::testing::FakeHttp http;
-    http.answer(200, "{}", {{"lambda-runtime-aws-request-id", "1"}});
-    http.answer(202, "");
-    http.answer(200, "{}", {{"lambda-runtime-aws-request-id", "2"}});
-    http.answer(202, "");
-    http.answer(200, "{}");
+    http.add_response(200, "{}", {{"lambda-runtime-aws-request-id", "1"}});
+    http.add_response(202, "");
+    http.add_response(200, "{}", {{"lambda-runtime-aws-request-id", "2"}});
+    http.add_response(202, "");
+    http.add_response(200, "{}");
     int events = 0;
     const std::string end = serve_lambda(
         "127.0.0.1:9001", http, [&](std::string_view) -> Result<std::string, std::string> {
             return ++events == 1 ? Result<std::string, std::string>(std::string("{}"))
                                  : Err(std::string("no"));
         });
-    EXPECT_EQ(end, "127.0.0.1:9001 hands out no event: status 200");
+    EXPECT_EQ(end, "the Lambda runtime API at 127.0.0.1:9001 returned no event: status 200");
     const std::vector<std::string> expected{
         "GET http://127.0.0.1:9001/2018-06-01/runtime/invocation/next",
         "POST http://127.0.0.1:9001/2018-06-01/runtime/invocation/1/response",

@@ -24,8 +24,8 @@ Result<TaskSettings, std::string> read_task_settings(const aws::Environment& env
     variables.read_if_set("OTENTO_EVENT_SOURCE", out.event_source);
     variables.read_if_set("OTENTO_EVENT_TYPE", out.event_type);
     variables.read_number("OTENTO_NODES", out.nodes, 1U, 9U);
-    if (std::string trouble = variables.trouble(); !trouble.empty()) {
-        return Err(std::move(trouble));
+    if (std::string error = variables.error(); !error.empty()) {
+        return Err(std::move(error));
     }
     if (!out.restore.empty() && out.archive.empty()) {
         return Err(std::string("OTENTO_RESTORE needs OTENTO_ARCHIVE"));
@@ -36,7 +36,7 @@ Result<TaskSettings, std::string> read_task_settings(const aws::Environment& env
 Result<TaskIdentity, std::string> read_identity(std::string metadata) {
     const auto document = jsonrpc::parse(std::move(metadata));
     if (!document) {
-        return Err(std::string("what ECS says about this task is no JSON"));
+        return Err(std::string("the ECS task metadata is not valid JSON"));
     }
     TaskIdentity out{.arn = std::string(text_of(document->root(), "TaskARN"))};
     for (const Value container : elements_of(document->root(), "Containers")) {
@@ -50,13 +50,13 @@ Result<TaskIdentity, std::string> read_identity(std::string metadata) {
     }
     if (out.arn.empty() || out.host.empty()) {
         return Err(
-            std::string("ECS does not say which task this is, or at which address: the "
-                        "template's network mode is awsvpc"));
+            std::string("the ECS task metadata lacks the task's ARN or IP address: the task must "
+                        "use the network mode awsvpc"));
     }
     return out;
 }
 
-std::string names_file(const TaskSettings& settings) {
+std::string peer_list_file(const TaskSettings& settings) {
     return settings.folder + "/nodes.txt";
 }
 
@@ -68,8 +68,9 @@ std::string genesis_file(const TaskSettings& settings) {
     return settings.folder + "/genesis.json";
 }
 
-std::vector<std::string> node_line(const TaskSettings& settings, const TaskIdentity& identity,
-                                   const std::vector<std::string>& flags) {
+std::vector<std::string> node_command_line(const TaskSettings& settings,
+                                           const TaskIdentity& identity,
+                                           const std::vector<std::string>& flags) {
     const FleetNames& fleet = settings.fleet;
     std::vector<std::string> out{"otento", "--leave-on-terminate", "--http", "--authrpc"};
     const auto add = [&out](std::string_view flag, std::string value) {
@@ -79,7 +80,7 @@ std::vector<std::string> node_line(const TaskSettings& settings, const TaskIdent
     add("--datadir", settings.folder + "/data");
     add("--genesis", genesis_file(settings));
     add("--bootstrap-expect", std::to_string(settings.nodes));
-    add("--join", "file:" + names_file(settings));
+    add("--join", "file:" + peer_list_file(settings));
     add("--join-token", "file:" + token_file(settings));
     add("--accept-join-token", "file:" + token_file(settings));
     add("--advertise", identity.host);
@@ -87,11 +88,11 @@ std::vector<std::string> node_line(const TaskSettings& settings, const TaskIdent
     add("--raftport", std::to_string(fleet.raft_port));
     add("--http.addr", "0.0.0.0");
     add("--http.port", std::to_string(fleet.http_port));
-    add("--http.vhosts", "*");  // The balancer's name is whatever clients call it.
+    add("--http.vhosts", "*");  // Clients may reach the load balancer under any host name.
     add("--authrpc.addr", "0.0.0.0");
     add("--authrpc.port", std::to_string(fleet.operator_port));
     add("--authrpc.jwtsecret", settings.folder + "/operators");
-    add("--shutdown.delay", "15");  // The balancer looks every five seconds.
+    add("--shutdown.delay", "15");  // The load balancer checks health every five seconds.
     if (!settings.archive.empty()) {
         add("--archive", settings.archive);
     }
@@ -118,16 +119,18 @@ Result<void, aws::Failure> announce(aws::Service& events, const TaskSettings& se
     body.key("Resources").begin_array().string(identity.arn).end_array();
     body.key("Detail").string(detail.view());
     body.end_object().end_array().end_object();
-    TRY(const auto answer, events.call("PutEvents", body.view()));
-    // What the bus refused stands behind status 200.
-    if (number_of<uint32_t>(answer.root(), "FailedEntryCount") == 0) {
+    TRY(const auto response, events.call("PutEvents", body.view()));
+    // EventBridge reports a rejected event with HTTP status 200.
+    if (number_of<uint32_t>(response.root(), "FailedEntryCount") == 0) {
         return {};
     }
-    std::string why = "no reason given";
-    for (const Value refused : elements_of(answer.root(), "Entries")) {
-        why = fmt::format("{} {}", text_of(refused, "ErrorCode"), text_of(refused, "ErrorMessage"));
+    std::string reason = "no reason given";
+    for (const Value rejected : elements_of(response.root(), "Entries")) {
+        reason =
+            fmt::format("{} {}", text_of(rejected, "ErrorCode"), text_of(rejected, "ErrorMessage"));
     }
-    return Err(aws::Failure{.text = "the event bus refuses the event: " + why, .temporary = true});
+    return Err(aws::Failure{.text = "EventBridge rejected the node's state event: " + reason,
+                            .temporary = true});
 }
 
 }  // namespace otento::cloud

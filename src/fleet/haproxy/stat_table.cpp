@@ -1,4 +1,5 @@
-// The CSV that `show stat` answers with. Columns are found by name: releases add new ones.
+// Parses the CSV output of HAProxy's `show stat`. Columns are located by name, because new releases
+// add columns.
 #include <fleet/haproxy/haproxy.hpp>
 
 #include <algorithm>
@@ -25,7 +26,8 @@ std::vector<std::string_view> split(std::string_view line) {
     return out;
 }
 
-/// "UP 1/2" is on its way down and serves.
+/// Converts HAProxy's status column to a target state. "UP 1/2" means that checks have begun to
+/// fail but the server still receives requests.
 State state_of(std::string_view status) {
     return status.starts_with("UP")                           ? State::serving
            : status.starts_with("DRAIN") || status == "MAINT" ? State::leaving
@@ -43,29 +45,29 @@ uint64_t number(std::string_view text) {
 Result<std::vector<Server>, std::string> read_stat(std::string_view csv) {
     std::string_view head = take_until(csv, '\n');
     if (!head.starts_with("# ")) {
-        return Err(std::string("HAProxy's table has no head"));
+        return Err(std::string("HAProxy's 'show stat' output has no header line"));
     }
     head.remove_prefix(2);
     const auto names = split(head);
-    std::array<size_t, 4> places{};
+    std::array<size_t, 4> columns{};
     constexpr std::array<std::string_view, 4> WANTED{"svname", "status", "scur", "lastchg"};
     for (size_t i = 0; i < WANTED.size(); ++i) {
         const auto found = std::ranges::find(names, WANTED[i]);
         if (found == names.end()) {
-            return Err("HAProxy's table has no column " + std::string(WANTED[i]));
+            return Err("HAProxy's 'show stat' output has no column " + std::string(WANTED[i]));
         }
-        places[i] = static_cast<size_t>(found - names.begin());
+        columns[i] = static_cast<size_t>(found - names.begin());
     }
     std::vector<Server> out;
     while (!csv.empty()) {
         const auto cells = split(take_until(csv, '\n'));
-        if (cells.size() <= *std::ranges::max_element(places)) {
+        if (cells.size() <= *std::ranges::max_element(columns)) {
             continue;
         }
-        out.push_back({.address = std::string(cells[places[0]]),
-                       .state = state_of(cells[places[1]]),
-                       .sessions = number(cells[places[2]]),
-                       .unchanged_s = number(cells[places[3]])});
+        out.push_back({.address = std::string(cells[columns[0]]),
+                       .state = state_of(cells[columns[1]]),
+                       .sessions = number(cells[columns[2]]),
+                       .unchanged_s = number(cells[columns[3]])});
     }
     return out;
 }

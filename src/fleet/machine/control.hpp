@@ -1,7 +1,8 @@
-// What a fleet's host is told and asked while it runs: JSON-RPC at the socket fleet.sock in its
-// folder.
+// The control API of a fleet's host process: JSON-RPC over the socket fleet.sock in the fleet's
+// directory.
 #pragma once
 
+#include <common/base/error_code.hpp>
 #include <common/base/inbox.hpp>
 #include <common/base/result.hpp>
 
@@ -11,19 +12,35 @@
 
 namespace otento::machine {
 
-/// What came in; `answer` may be called from any thread, once.
-struct Order {
+/// The names of the load balancer and the wallet in the `failures` list of the fleet's status. They
+/// contain a space, so no node can have the same name.
+inline constexpr const char* BALANCER_NAME = "the balancer";
+inline constexpr const char* WALLET_NAME = "the wallet";
+
+/// Describes why a control request failed.
+struct ControlError {
+    ErrorCode code{};       ///< Stable code for programs, from error_codes.hpp.
+    std::string message{};  ///< Explanation for users. Its wording may change.
+};
+
+/// The result of a control request as JSON text, or its error.
+using ControlResponse = Result<std::string, ControlError>;
+
+/// A call to the control API, queued for the main thread of the fleet's host process.
+struct ControlRequest {
     std::string method{};
-    std::string argument{};                                          ///< The first parameter.
-    std::function<void(Result<std::string, std::string>)> answer{};  ///< JSON, or what is wrong.
-    std::string option{};                                            ///< The second parameter.
+    std::string argument{};  ///< The call's first parameter, or an empty string.
+    /// Sends the response to the caller. Call it once, from any thread.
+    std::function<void(ControlResponse)> respond{};
+    std::string option{};  ///< The call's second parameter, or an empty string.
 };
 
 class Control {
   public:
-    /// @param orders  Gets what comes in.
+    /// Listens on fleet.sock in `folder` and queues each call in `requests`, until the returned
+    /// object is destroyed.
     [[nodiscard]] static Result<std::unique_ptr<Control>, std::string> open(
-        const std::string& folder, Inbox<Order>& orders);
+        const std::string& folder, Inbox<ControlRequest>& requests);
     virtual ~Control() = default;
 };
 

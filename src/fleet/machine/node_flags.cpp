@@ -1,7 +1,7 @@
 #include <fleet/machine/node_flags.hpp>
 
 #include <common/base/ascii.hpp>
-#include <fleet/machine/node_line.hpp>
+#include <fleet/machine/node_launch.hpp>
 
 #include <fmt/format.h>
 
@@ -11,7 +11,7 @@
 namespace otento::machine {
 namespace {
 
-/// An optional listener of a node.
+/// Describes an optional server of a node (--ws or --authrpc): its flags and its port.
 struct Listener {
     std::string_view toggle;
     std::string_view port_flag;
@@ -41,7 +41,7 @@ bool is_switched_on(const NodeFlags& flags, std::string_view name) {
     return value && !equal_ignoring_case(*value, "false") && *value != "0";
 }
 
-/// Returns the port that the flags name, or 0 if they name none.
+/// Returns the port that `flags` set for `listener`, or 0 if they set none.
 uint16_t named_port(const NodeFlags& flags, const Listener& listener) {
     const std::string text =
         flag_value(flags, {listener.port_flag, listener.port_alias}).value_or("");
@@ -90,7 +90,7 @@ Result<void, std::string> check_node_flags(const NodeFlags& flags, size_t nodes)
         if (flag_value(flags, {name})) {
             return Err(fmt::format(
                 "the node flag --{} cannot be used, because the fleet chooses each node's ports "
-                "and folder: remove it, and use --balancer HOST:PORT, --any-ports or --dir",
+                "and folder: remove it, and use --balancer HOST:PORT, --random-ports or --dir",
                 name));
         }
     }

@@ -24,12 +24,14 @@ namespace {
 
 constexpr std::chrono::seconds QUERY_TIMEOUT{10};
 
-/// When the process began; empty if it has ended, also if nobody has been told of that yet.
-std::optional<uint64_t> begin_of(int32_t pid) {
+/// Returns the process's start time in clock ticks since boot. Returns nothing if the process has
+/// exited, even if it has not been reaped yet.
+std::optional<uint64_t> start_ticks_of(int32_t pid) {
     std::ifstream file(fmt::format("/proc/{}/stat", pid));
     std::string line;
     std::getline(file, line);
-    // The name, in parentheses, may hold anything (proc(5)); the state is field 3, the begin 22.
+    // The name in parentheses may contain any character (proc(5)). The state is field 3, and the
+    // start time is field 22.
     const size_t name_end = line.rfind(')');
     if (pid <= 0 || name_end == std::string::npos) {
         return std::nullopt;
@@ -42,14 +44,15 @@ std::optional<uint64_t> begin_of(int32_t pid) {
     for (int i = 0; i < BETWEEN; ++i) {
         fields >> skipped;
     }
-    uint64_t begun = 0;
-    fields >> begun;
-    return state == "Z" || state == "X" || !fields ? std::nullopt : std::optional(begun);
+    uint64_t start_ticks = 0;
+    fields >> start_ticks;
+    return state == "Z" || state == "X" || !fields ? std::nullopt : std::optional(start_ticks);
 }
 
-/// @param log  Empty: it stays in our session and prints where we print.
-Result<int32_t, std::string> spawn(const std::vector<std::string>& words, const std::string& log,
-                                   int log_flags) {
+/// Starts a program and returns its PID. It runs in a new session and writes its output to `log`.
+/// If `log` is empty, it shares this process's session and output instead.
+Result<int32_t, std::string> spawn(const std::vector<std::string>& arguments,
+                                   const std::string& log, int log_flags) {
     posix_spawn_file_actions_t files;
     posix_spawn_file_actions_init(&files);
     posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
@@ -58,32 +61,34 @@ Result<int32_t, std::string> spawn(const std::vector<std::string>& words, const 
                                          O_WRONLY | O_CREAT | log_flags, 0644);
         posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO);
     }
-    // Sockets of ours, which would stay open as long as a node runs.
+    // Close this process's sockets in the child, or they would stay open as long as it runs.
     posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
-    posix_spawnattr_t how;
-    posix_spawnattr_init(&how);
-    posix_spawnattr_setflags(&how, log.empty() ? 0 : POSIX_SPAWN_SETSID);
-    std::vector<char*> arguments;
-    for (const std::string& word : words) {
-        arguments.push_back(const_cast<char*>(word.c_str()));  // It does not write there.
+    posix_spawnattr_t attributes;
+    posix_spawnattr_init(&attributes);
+    posix_spawnattr_setflags(&attributes, log.empty() ? 0 : POSIX_SPAWN_SETSID);
+    std::vector<char*> argv;
+    for (const std::string& word : arguments) {
+        // posix_spawnp does not modify the strings.
+        argv.push_back(const_cast<char*>(word.c_str()));
     }
-    arguments.push_back(nullptr);
+    argv.push_back(nullptr);
     pid_t pid = 0;
-    const int wrong = posix_spawnp(&pid, arguments[0], &files, &how, arguments.data(), environ);
+    const int error = posix_spawnp(&pid, argv[0], &files, &attributes, argv.data(), environ);
     posix_spawn_file_actions_destroy(&files);
-    posix_spawnattr_destroy(&how);
-    if (wrong != 0) {
-        return Err(fmt::format("{} cannot be started: {}", words[0], std::strerror(wrong)));
+    posix_spawnattr_destroy(&attributes);
+    if (error != 0) {
+        return Err(fmt::format("{} cannot be started: {}", arguments[0], std::strerror(error)));
     }
     return pid;
 }
 
-/// Returns the child's status, or nothing if it had to be killed at the deadline.
+/// Waits for a child to exit and returns its wait status. If the deadline passes first, kills the
+/// child and returns nothing.
 std::optional<int> wait_for_exit(int32_t pid, std::chrono::steady_clock::time_point deadline) {
     int status = 0;
     while (waitpid(pid, &status, WNOHANG) == 0) {
         if (std::chrono::steady_clock::now() >= deadline) {
-            ::kill(-pid, SIGKILL);  // It leads its own process group.
+            ::kill(-pid, SIGKILL);  // The child leads its own process group.
             waitpid(pid, nullptr, 0);
             return std::nullopt;
         }
@@ -92,16 +97,17 @@ std::optional<int> wait_for_exit(int32_t pid, std::chrono::steady_clock::time_po
     return status;
 }
 
-/// Returns the program's output. If it fails, the error is the last line that it printed.
-Result<std::string, std::string> run_until(const std::vector<std::string>& words,
+/// Runs a program and returns its output, or kills it at `deadline`. If the program fails, the
+/// error is the last line that it printed.
+Result<std::string, std::string> run_until(const std::vector<std::string>& arguments,
                                            std::chrono::steady_clock::time_point deadline) {
     char log[] = "/tmp/otento-fleet-XXXXXX";
     const int file = mkstemp(log);
     if (file < 0) {
-        return Err(fmt::format("/tmp cannot be written to: {}", std::strerror(errno)));
+        return Err(fmt::format("cannot create a temporary file in /tmp: {}", std::strerror(errno)));
     }
     ::close(file);
-    const auto pid = spawn(words, log, O_TRUNC);
+    const auto pid = spawn(arguments, log, O_TRUNC);
     const std::optional<int> status = pid ? wait_for_exit(*pid, deadline) : std::nullopt;
     const std::string last = last_line(log);
     std::stringstream output;
@@ -111,10 +117,10 @@ Result<std::string, std::string> run_until(const std::vector<std::string>& words
         return Err(pid.error());
     }
     if (!status) {
-        return Err(words[0] + " did not exit in time");
+        return Err(arguments[0] + " did not exit in time");
     }
     if (*status != 0) {
-        return Err(last.empty() ? words[0] + " " + describe_exit(*status) : last);
+        return Err(last.empty() ? arguments[0] + " " + describe_exit(*status) : last);
     }
     return output.str();
 }
@@ -122,20 +128,21 @@ Result<std::string, std::string> run_until(const std::vector<std::string>& words
 }  // namespace
 
 Process process_now(int32_t pid) {
-    return {.pid = pid, .begun = begin_of(pid).value_or(0)};
+    return {.pid = pid, .start_ticks = start_ticks_of(pid).value_or(0)};
 }
 
 Process this_process() {
     return process_now(::getpid());
 }
 
-Result<Process, std::string> start(const std::vector<std::string>& words, const std::string& log) {
-    TRY(const int32_t pid, spawn(words, log, O_APPEND));
+Result<Process, std::string> start(const std::vector<std::string>& arguments,
+                                   const std::string& log) {
+    TRY(const int32_t pid, spawn(arguments, log, O_APPEND));
     return process_now(pid);
 }
 
-Result<Process, std::string> start_here(const std::vector<std::string>& words) {
-    TRY(const int32_t pid, spawn(words, {}, 0));
+Result<Process, std::string> start_attached(const std::vector<std::string>& arguments) {
+    TRY(const int32_t pid, spawn(arguments, {}, 0));
     return process_now(pid);
 }
 
@@ -151,13 +158,13 @@ std::optional<int> exit_code(const Process& process, bool wait) {
     return WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
 }
 
-Result<void, std::string> run(const std::vector<std::string>& words) {
-    TRY_VOID(run_until(words, std::chrono::steady_clock::time_point::max()));
+Result<void, std::string> run(const std::vector<std::string>& arguments) {
+    TRY_VOID(run_until(arguments, std::chrono::steady_clock::time_point::max()));
     return {};
 }
 
-Result<std::string, std::string> output_of(const std::vector<std::string>& words) {
-    return run_until(words, std::chrono::steady_clock::now() + QUERY_TIMEOUT);
+Result<std::string, std::string> output_of(const std::vector<std::string>& arguments) {
+    return run_until(arguments, std::chrono::steady_clock::now() + QUERY_TIMEOUT);
 }
 
 std::string describe_exit(int status) {
@@ -171,7 +178,7 @@ std::string describe_exit(int status) {
 
 Result<void, std::string> check_program(const std::string& path) {
     if (const auto ran = output_of({path, "--version"}); !ran) {
-        return Err(fmt::format("'{} --version' fails, so no node gets that program: {}", path,
+        return Err(fmt::format("'{} --version' fails, so the upgrade was not started: {}", path,
                                ran.error()));
     }
     return {};
@@ -190,7 +197,7 @@ std::string last_line(const std::string& path) {
 }
 
 bool runs(const Process& process) {
-    return process.pid != 0 && begin_of(process.pid) == process.begun;
+    return process.pid != 0 && start_ticks_of(process.pid) == process.start_ticks;
 }
 
 void send_signal(const Process& process, int signal) {

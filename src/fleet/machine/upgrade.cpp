@@ -10,7 +10,8 @@ namespace {
 
 using UpgradeState = Upgrade::State;
 
-/// A node whose own program failed this often gets the new one out of turn: it may be the repair.
+/// After this many failed starts with the old program, a node gets the new program before its turn,
+/// because the upgrade may fix it.
 constexpr uint32_t STARTS_BEFORE_EARLY_SWITCH = 3;
 
 void roll_back(Fleet& fleet, std::string error) {
@@ -91,11 +92,11 @@ bool handle_node_exit(Fleet& fleet, Node& node, const std::string& cause) {
     return handle_node_failure(fleet, node, cause);
 }
 
-bool finish_upgrade(Fleet& fleet, const Seen& seen) {
+bool finish_upgrade(Fleet& fleet, const HostObservation& observed) {
     const auto finished = [&](const Node& node) {
-        const reconcile::Member* member = member_of(node, seen);
+        const reconcile::Member* member = member_of(node, observed);
         return node.binary == fleet.binary && !node.switching && member != nullptr &&
-               member->serves;
+               member->serving;
     };
     if (!upgrade_active(fleet) || !std::ranges::all_of(fleet.nodes, finished)) {
         return false;

@@ -10,11 +10,11 @@ namespace {
 constexpr uint32_t SOON_S = 1;
 constexpr uint32_t LATER_S = 5;
 
-/// One look, with what follows from it.
-class Look {
+/// Derives the next reconciliation step from one observation.
+class Planner {
   public:
-    explicit Look(const Observation& seen) : seen_(seen) {
-        for (const Task& task : *seen.tasks) {
+    explicit Planner(const Observation& observed) : observed_(observed) {
+        for (const Task& task : *observed.tasks) {
             if (!task.ended) {
                 claim(task);
             }
@@ -22,40 +22,41 @@ class Look {
     }
 
     [[nodiscard]] Step next() {
-        // What clients would notice comes first: who must not be asked, then who can be.
-        if (auto step = take_targets_out()) {
+        // Do first what clients would notice: remove bad targets, then add good ones.
+        if (auto step = remove_targets()) {
             return *std::move(step);
         }
-        if (auto step = put_targets_in()) {
+        if (auto step = add_targets()) {
             return *std::move(step);
         }
-        if (auto step = bury()) {
+        if (auto step = report_ended_members()) {
             return *std::move(step);
         }
         if (auto step = write_registry()) {
             return *std::move(step);
         }
-        return waits_.value_or(Step{Done{}, "tasks, members, registry and balancer agree"});
+        return waits_.value_or(Step{
+            Done{}, "no change needed: tasks, members, registry and load balancer are consistent"});
     }
 
   private:
     using Found = std::optional<Step>;
 
     void claim(const Task& task) {
-        const auto same = std::ranges::find(living_, task.place, &Task::place);
-        if (same == living_.end()) {
-            living_.push_back(task);
+        const auto same = std::ranges::find(live_tasks_, task.p2p_address, &Task::p2p_address);
+        if (same == live_tasks_.end()) {
+            live_tasks_.push_back(task);
         } else if (same->started_ms < task.started_ms) {
             *same = task;
         }
     }
 
-    /// The member that the task runs; null: none yet, or nobody says who is one. Of two in one
-    /// place the later one has taken it over.
+    /// Returns the member that runs in `task`, or null if it has not joined or the membership is
+    /// unknown. If two members have the task's address, returns the newer one.
     [[nodiscard]] const Member* member_of(const Task& task) const {
         const Member* found = nullptr;
         for (const Member& member : members()) {
-            if (member.place == task.place && !member.gone &&
+            if (member.p2p_address == task.p2p_address && !member.failed &&
                 (found == nullptr || found->raft_id < member.raft_id)) {
                 found = &member;
             }
@@ -64,14 +65,15 @@ class Look {
     }
     [[nodiscard]] const std::vector<Member>& members() const {
         static const std::vector<Member> NONE;
-        return seen_.members ? *seen_.members : NONE;
+        return observed_.members ? *observed_.members : NONE;
     }
-    [[nodiscard]] bool lives(const std::string& task) const {
-        return std::ranges::find(living_, task, &Task::id) != living_.end();
+    [[nodiscard]] bool is_live(const std::string& task) const {
+        return std::ranges::find(live_tasks_, task, &Task::id) != live_tasks_.end();
     }
-    /// A living task has that id, or may have: then silence says nothing about its end.
+    /// Returns true if a live task has the p2p address of this member. The member may then still be
+    /// running, so it must not be reported as failed.
     [[nodiscard]] bool claimed(uint64_t raft_id) const {
-        return std::ranges::any_of(living_, [&](const Task& task) {
+        return std::ranges::any_of(live_tasks_, [&](const Task& task) {
             const Member* member = member_of(task);
             return member != nullptr && member->raft_id == raft_id;
         });
@@ -83,97 +85,109 @@ class Look {
         }
     }
 
-    [[nodiscard]] Found take_targets_out() {
-        for (const Target& target : seen_.balancer.value_or(std::vector<Target>{})) {
-            const std::string why = why_out(target);
+    [[nodiscard]] Found remove_targets() {
+        for (const Target& target : observed_.balancer.value_or(std::vector<Target>{})) {
+            const std::string why = removal_reason(target);
             if (why.empty()) {
                 continue;
             }
             if (target.state != Target::State::leaving) {
                 return Step{RemoveTarget{target.address}, why};
             }
-            wait(SOON_S, fmt::format("{} ends its last requests", target.address));
+            wait(SOON_S, fmt::format("the load balancer is draining the last requests of {}",
+                                     target.address));
         }
         return std::nullopt;
     }
-    /// Why clients must not be sent there; empty: they may be.
-    [[nodiscard]] std::string why_out(const Target& target) {
-        const auto task = std::ranges::find(living_, target.address, &Task::address);
-        if (task == living_.end()) {
-            return fmt::format("nobody runs at {} any more", target.address);
+    /// Returns why `target` must be removed from the load balancer, or an empty string if it may
+    /// stay.
+    [[nodiscard]] std::string removal_reason(const Target& target) {
+        const auto task = std::ranges::find(live_tasks_, target.address, &Task::address);
+        if (task == live_tasks_.end()) {
+            return fmt::format("removing {} from the load balancer: no node runs there",
+                               target.address);
         }
-        if (task->leaves) {
-            return fmt::format("{} takes no more requests", task->id);
+        if (task->leaving) {
+            return fmt::format("removing {} from the load balancer: it is stopping or not running",
+                               task->id);
         }
-        if (!seen_.members || serving(*task)) {
+        if (!observed_.members || serving(*task)) {
             return {};
         }
         if (member_of(*task) == nullptr) {
-            return fmt::format("{} is no member", task->id);
+            return fmt::format("removing {} from the load balancer: it is not a cluster member",
+                               task->id);
         }
-        // While leadership moves no node is in sync. Who would be taken out for such a moment may
-        // not be able to come back for minutes, so the balancer's own checks have to agree.
+        // No node is in sync during a leader change. A removed target may take minutes to return,
+        // so remove it only if the load balancer's own health checks fail too.
         if (target.state == Target::State::serving) {
-            wait(SOON_S, fmt::format("{} is not in sync, perhaps for a moment", task->id));
+            wait(SOON_S,
+                 fmt::format("{} is not in sync, possibly because of a leader change", task->id));
             return {};
         }
-        return fmt::format("{} is not in sync", task->id);
+        return fmt::format("removing {} from the load balancer: it is not in sync", task->id);
     }
 
-    [[nodiscard]] Found put_targets_in() {
-        for (const Task& task : living_) {
+    [[nodiscard]] Found add_targets() {
+        for (const Task& task : live_tasks_) {
             if (!serving(task)) {
                 wait(LATER_S, fmt::format("{} is not in sync yet", task.id));
                 continue;
             }
-            if (!seen_.balancer) {
+            if (!observed_.balancer) {
                 continue;
             }
-            const auto target = std::ranges::find(*seen_.balancer, task.address, &Target::address);
-            if (target == seen_.balancer->end()) {
-                return Step{AddTarget{task.address}, fmt::format("{} is in sync", task.id)};
+            const auto target =
+                std::ranges::find(*observed_.balancer, task.address, &Target::address);
+            if (target == observed_.balancer->end()) {
+                return Step{AddTarget{task.address},
+                            fmt::format("adding {} to the load balancer: it is in sync", task.id)};
             }
             if (target->state != Target::State::serving) {
-                wait(SOON_S, fmt::format("the balancer is to find {} healthy", task.id));
+                wait(SOON_S, fmt::format("{} has not passed the load balancer's health check yet",
+                                         task.id));
             }
         }
         return std::nullopt;
     }
     [[nodiscard]] bool serving(const Task& task) const {
         const Member* member = member_of(task);
-        return !task.leaves && member != nullptr && member->serves;
+        return !task.leaving && member != nullptr && member->serving;
     }
 
-    /// Members whose task has ended, as the registry or the list of tasks remembers them.
-    [[nodiscard]] Found bury() {
-        if (!seen_.members) {
-            wait(LATER_S, "no node says who is a member");
+    /// Returns a step that reports a member as permanently failed, if the registry or the task list
+    /// shows that its task has ended.
+    [[nodiscard]] Found report_ended_members() {
+        if (!observed_.members) {
+            wait(LATER_S, "no node can report the cluster's members");
             return std::nullopt;
         }
         for (const Member& member : members()) {
-            if (member.gone) {
-                wait(LATER_S, fmt::format("member {} has ended and counts until another one can "
-                                          "vote",
+            if (member.failed) {
+                wait(LATER_S, fmt::format("member {} has failed permanently and stays in the "
+                                          "cluster until a replacement can vote",
                                           member.raft_id));
                 continue;
             }
             const std::string task = ended_task_of(member);
             if (!task.empty() && !claimed(member.raft_id)) {
-                return Step{ReportGone{member.raft_id},
-                            fmt::format("{} has ended, which was member {}", task, member.raft_id)};
+                return Step{
+                    ReportFailed{member.raft_id},
+                    fmt::format("{} has ended, so its member {} is reported as permanently failed",
+                                task, member.raft_id)};
             }
         }
         return std::nullopt;
     }
-    /// Empty: we know of none.
+    /// Returns the ID of the ended task that ran `member`, or an empty string if none is known.
     [[nodiscard]] std::string ended_task_of(const Member& member) const {
-        for (const Entry& entry : seen_.registry.value_or(std::vector<Entry>{})) {
-            if (entry.raft_id == member.raft_id && !lives(entry.task)) {
+        for (const Entry& entry : observed_.registry.value_or(std::vector<Entry>{})) {
+            if (entry.raft_id == member.raft_id && !is_live(entry.task)) {
                 return entry.task;
             }
         }
-        for (const Task& task : *seen_.tasks) {
-            if (task.ended && task.place == member.place) {
+        for (const Task& task : *observed_.tasks) {
+            if (task.ended && task.p2p_address == member.p2p_address) {
                 return task.id;
             }
         }
@@ -181,66 +195,71 @@ class Look {
     }
 
     [[nodiscard]] Found write_registry() {
-        if (!seen_.registry) {
+        if (!observed_.registry) {
             return std::nullopt;
         }
-        for (const Task& task : living_) {
-            const auto known = std::ranges::find(*seen_.registry, task.id, &Entry::task);
-            const bool is_known = known != seen_.registry->end();
-            if (is_known && !seen_.members) {
+        for (const Task& task : live_tasks_) {
+            const auto known = std::ranges::find(*observed_.registry, task.id, &Entry::task);
+            const bool is_known = known != observed_.registry->end();
+            if (is_known && !observed_.members) {
                 continue;
             }
             const Member* member = member_of(task);
             const Entry wanted{.task = task.id,
-                               .place = task.place,
+                               .p2p_address = task.p2p_address,
                                .raft_id = member == nullptr ? 0 : member->raft_id,
                                .key = member == nullptr ? "" : member->key,
                                .voter = member != nullptr && member->voter};
             if (!is_known || *known != wanted) {
                 return Step{PutEntry{wanted},
-                            is_known ? fmt::format("{} has changed", task.id)
-                                     : fmt::format("{} is not in the registry", task.id)};
+                            is_known ? fmt::format("updating the registry entry of {}: its address "
+                                                   "or membership has changed",
+                                                   task.id)
+                                     : fmt::format("adding {} to the registry", task.id)};
             }
         }
-        for (const Entry& entry : *seen_.registry) {
-            if (!lives(entry.task) && !is_of_use(entry)) {
-                return Step{RemoveEntry{entry.task},
-                            fmt::format("{} has ended and is no member", entry.task)};
+        for (const Entry& entry : *observed_.registry) {
+            if (!is_live(entry.task) && !must_keep(entry)) {
+                return Step{
+                    RemoveEntry{entry.task},
+                    fmt::format("removing {} from the registry: it has ended and is not a member",
+                                entry.task)};
             }
         }
         return std::nullopt;
     }
 
-    /// An entry whose task has ended tells which member that was, as long as somebody may want to
-    /// know. Others it only keeps from founding a ledger: all who are named have to be there.
-    [[nodiscard]] bool is_of_use(const Entry& entry) const {
+    /// Returns true if the registry entry of an ended task is still needed to identify the member
+    /// that it ran. Other stale entries must be deleted, because a new cluster bootstraps only when
+    /// all listed nodes are reachable.
+    [[nodiscard]] bool must_keep(const Entry& entry) const {
         if (entry.raft_id == 0) {
             return false;
         }
-        if (seen_.members) {
+        if (observed_.members) {
             return !claimed(entry.raft_id) &&
                    std::ranges::find(members(), entry.raft_id, &Member::raft_id) != members().end();
         }
         const auto ended = [&](const Task& task) { return task.id == entry.task && task.ended; };
-        const auto is_living_member = [&](const Entry& other) {
-            return other.raft_id != 0 && lives(other.task);
+        const auto is_live_member = [&](const Entry& other) {
+            return other.raft_id != 0 && is_live(other.task);
         };
-        return std::ranges::none_of(*seen_.tasks, ended) ||
-               std::ranges::any_of(*seen_.registry, is_living_member);
+        return std::ranges::none_of(*observed_.tasks, ended) ||
+               std::ranges::any_of(*observed_.registry, is_live_member);
     }
 
-    const Observation& seen_;
-    std::vector<Task> living_;
+    const Observation& observed_;
+    std::vector<Task> live_tasks_;
     std::optional<Step> waits_;
 };
 
 }  // namespace
 
-Step next_step(const Observation& seen) {
-    if (!seen.tasks) {
-        return {Wait{LATER_S}, "nobody says which tasks there are"};
+Step next_step(const Observation& observed) {
+    if (!observed.tasks) {
+        return {Wait{LATER_S}, "the list of tasks is unavailable"};
     }
-    return Look(seen).next();
+    return Planner(observed).next();
 }
 
 }  // namespace otento::reconcile

@@ -1,6 +1,6 @@
-// Goal: events that come late, twice, in another order or never, two reconcilers at once, and one
-// that dies before or after a step all end in the same state. Method: whatever can happen in eight
-// moves, each state once, and then calm.
+// Goal: the fleet converges to the same state if events arrive late, twice, out of order or never,
+// if two reconcilers run at once, and if one crashes before or after a step. Method: visit every
+// state reachable in eight moves, and let the fleet settle from each.
 #include <fleet/reconcile/testing/world.hpp>
 
 #include <gtest/gtest.h>
@@ -10,7 +10,7 @@
 namespace otento::reconcile {
 namespace {
 
-TEST(ReconcileWorld, whatever_happens_ends_in_the_same_state) {
+TEST(ReconcileWorld, every_event_order_converges) {
     constexpr int DEPTH = 8;
     std::unordered_set<std::string> visited;
     std::vector<testing::World> frontier(1);
