@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { check, parseOptions, run } from '../e2e/lib.mjs';
+import { step, suite, teardown } from '../e2e/suite.mjs';
 import { inspect, launch, open } from './browser.mjs';
 
 const options = parseOptions({ out: '' });
@@ -14,39 +15,50 @@ const fleet = async (...words) => {
 };
 
 const browser = await launch();
-try {
+await suite("the fleet's status page in a browser", async () => {
+    teardown(async () => {
+        await browser.close();
+        await fleet('down').catch(() => {});
+        rmSync(dir, { recursive: true, force: true });
+    });
     const { page: url, nodes } = await fleet('up', '--any-ports', '--drain-seconds', '1');
     const windows = await Promise.all([open(browser, `${url}/`, { size: 'desktop' }), open(browser, `${url}/`, { size: 'phone' })]);
     const both = (look) => Promise.all(windows.map(look));
-    await both(({ page }) => page.getByRole('heading', { name: 'All 3 nodes are in sync' }).waitFor());
 
-    process.kill(nodes[1].pid, 'SIGKILL');
-    await both(({ page }) => page.getByText('node2 starts again').or(page.getByText('node2 starts')).first().waitFor());
-    await fleet('add', 'blue', '--wait');
-    await fleet('drain', 'node1', '--wait');
-    await both(async (window) => {
-        const { page } = window;
-        await page.getByRole('row', { name: /^blue/ }).getByText('in sync').waitFor();
-        await page.getByText('node1 has gone').waitFor();
-        check(await page.getByRole('row', { name: /^node1/ }).count() === 0, 'who has gone is no node any more');
-        // What it was stays to be seen.
-        check(/leaving/.test(await page.getByRole('img', { name: /^node1/ }).getAttribute('aria-label')), 'node1 was leaving');
-        check(/starting/.test(await page.getByRole('img', { name: /^node2/ }).getAttribute('aria-label')), 'node2 was away');
-        await page.getByRole('button', { name: '1 hour' }).click();
-        await inspect(window, 'the fleet');
+    step('the page shows three nodes in sync', async () => {
+        await both(({ page }) => page.getByRole('heading', { name: 'All 3 nodes are in sync' }).waitFor());
     });
-    if (options.out) {
-        await windows[0].page.getByRole('button', { name: '10 minutes' }).click();
-        await windows[0].page.emulateMedia({ colorScheme: 'light' });
-        await windows[0].page.screenshot({ path: join(options.out, 'fleet-desktop.png') });
-    }
-    for (const window of windows) window.nodeIsAway = true;
-    await fleet('down');
-    await both(({ page }) => page.getByText("The fleet's host does not answer").waitFor());
-    for (const { problems } of windows) check(problems.length === 0, `the page has no problems:\n${problems.join('\n')}`);
-    console.log('the page shows what became of every node');
-} finally {
-    await browser.close();
-    await fleet('down').catch(() => {});
-    rmSync(dir, { recursive: true, force: true });
-}
+
+    step('the page shows a killed, an added and a drained node, with their history', async () => {
+        process.kill(nodes[1].pid, 'SIGKILL');
+        await both(({ page }) => page.getByText('node2 starts again').or(page.getByText('node2 starts')).first().waitFor());
+        await fleet('add', 'blue', '--wait');
+        await fleet('drain', 'node1', '--wait');
+        await both(async (window) => {
+            const { page } = window;
+            await page.getByRole('row', { name: /^blue/ }).getByText('in sync').waitFor();
+            await page.getByText('node1 has gone').waitFor();
+            check(await page.getByRole('row', { name: /^node1/ }).count() === 0, 'who has gone is no node any more');
+            // What it was stays to be seen.
+            check(/leaving/.test(await page.getByRole('img', { name: /^node1/ }).getAttribute('aria-label')), 'node1 was leaving');
+            check(/starting/.test(await page.getByRole('img', { name: /^node2/ }).getAttribute('aria-label')), 'node2 was away');
+            await page.getByRole('button', { name: '1 hour' }).click();
+            await inspect(window, 'the fleet');
+        });
+        if (options.out) {
+            await windows[0].page.getByRole('button', { name: '10 minutes' }).click();
+            await windows[0].page.emulateMedia({ colorScheme: 'light' });
+            await windows[0].page.screenshot({ path: join(options.out, 'fleet-desktop.png') });
+        }
+    });
+
+    step('the page reports that the fleet has stopped', async () => {
+        for (const window of windows) window.nodeIsAway = true;
+        await fleet('down');
+        await both(({ page }) => page.getByText("The fleet's host does not answer").waitFor());
+    });
+
+    step('the page has no console errors, foreign requests or accessibility violations', () => {
+        for (const { problems } of windows) check(problems.length === 0, `the page has no problems:\n${problems.join('\n')}`);
+    });
+});

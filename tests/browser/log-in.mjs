@@ -4,6 +4,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import Provider from 'oidc-provider';
 import { check, freePorts, parseOptions } from '../e2e/lib.mjs';
+import { step, suite, teardown } from '../e2e/suite.mjs';
 import { Wallet } from '../e2e/wallet/wallet.mjs';
 import { launch, open } from './browser.mjs';
 
@@ -23,7 +24,6 @@ const server = createServer(provider.callback());
 await new Promise((done) => { server.listen(port, '127.0.0.1', done); });
 
 const browser = await launch();
-let failed = true;
 
 async function logIn(login) {
     const window = await open(browser, `${wallet.url}/`);
@@ -35,7 +35,13 @@ async function logIn(login) {
     return window.page;
 }
 
-try {
+await suite('logging in to the wallet with OpenID Connect', async () => {
+    teardown(async (failed) => {
+        await browser.close();
+        server.close();
+        server.closeAllConnections();
+        await wallet.end(failed);
+    });
     const ended = new Promise((done) => { wallet.process.once('exit', done); });
     wallet.process.kill('SIGTERM');
     await ended;
@@ -43,26 +49,26 @@ try {
     writeFileSync(secret, 'a secret of the wallet\n');
     await wallet.serve(['--issuer', issuer, '--client', 'wallet', '--client-secret', secret, '--admins', 'office']);
 
-    const office = await logIn('hanako');
-    await office.getByText('山田 花子').first().waitFor();
-    await office.getByRole('link', { name: 'Office' }).waitFor();  // By her group.
-    const taro = await logIn('taro');
-    await taro.getByText('Taro').first().waitFor();
-    check(await taro.getByRole('link', { name: 'Office' }).count() === 0, 'Taro is in no group');
+    let office;
+    step('users log in, and only members of the admin group see the admin page', async () => {
+        office = await logIn('hanako');
+        await office.getByText('山田 花子').first().waitFor();
+        await office.getByRole('link', { name: 'Office' }).waitFor();  // By her group.
+        const taro = await logIn('taro');
+        await taro.getByText('Taro').first().waitFor();
+        check(await taro.getByRole('link', { name: 'Office' }).count() === 0, 'Taro is in no group');
+    });
 
-    // What others try with a log-in that is not theirs.
-    const stranger = async (path, cookie = '') => (await fetch(`${wallet.url}${path}`, { redirect: 'manual', headers: { cookie } })).text();
-    check(/not begun here/.test(await stranger('/callback?code=stolen&state=guessed')), 'a state that this browser does not have');
-    check(/The log-in failed/.test(await stranger('/callback?code=stolen&state=x', 'otento_login=x')), 'a code that the provider did not give');
-    check(/lets nobody in: access_denied/.test(await stranger('/callback?error=access_denied&state=x', 'otento_login=x')), 'the provider says no');
-    const refusals = await (await office.request.get(`${wallet.url}/api/audit/refusals`)).json();
-    const told = refusals.map((one) => one.what).join();
-    check(/not begun here/.test(told) && /does not vouch for/.test(told), `auditors read of it: ${told}`);
-    console.log('people log in where they always do');
-    failed = false;
-} finally {
-    await browser.close();
-    server.close();
-    server.closeAllConnections();
-    await wallet.end(failed);
-}
+    step('forged and denied login callbacks are rejected', async () => {
+        const stranger = async (path, cookie = '') => (await fetch(`${wallet.url}${path}`, { redirect: 'manual', headers: { cookie } })).text();
+        check(/not begun here/.test(await stranger('/callback?code=stolen&state=guessed')), 'a state that this browser does not have');
+        check(/The log-in failed/.test(await stranger('/callback?code=stolen&state=x', 'otento_login=x')), 'a code that the provider did not give');
+        check(/lets nobody in: access_denied/.test(await stranger('/callback?error=access_denied&state=x', 'otento_login=x')), 'the provider says no');
+    });
+
+    step('auditors see the rejected logins', async () => {
+        const refusals = await (await office.request.get(`${wallet.url}/api/audit/refusals`)).json();
+        const told = refusals.map((one) => one.what).join();
+        check(/not begun here/.test(told) && /does not vouch for/.test(told), `auditors read of it: ${told}`);
+    });
+});

@@ -1,11 +1,12 @@
 // A ledger that decides who may do what shows its organisations, and what waits for approval, as a desktop and as a phone see it.
-import { call, check, parseOptions, withCluster } from '../e2e/lib.mjs';
+import { call, check, parseOptions } from '../e2e/lib.mjs';
+import { clusterSuite, step, teardown } from '../e2e/suite.mjs';
 import { inspect, launch, open, pageOf } from './browser.mjs';
 
 const options = parseOptions({ 'served-by': '' });
 const FLAGS = '--http.api eth,net,web3,raft,otento,personal,quorumPermission --allow-insecure-unlock --lightkdf';
 
-await withCluster({ otento: options.otento, nodes: 1, permissioned: 'ACME', flags: FLAGS }, async (cluster) => {
+await clusterSuite("the explorer's organisations page", { otento: options.otento, nodes: 1, permissioned: 'ACME', flags: FLAGS }, async (cluster) => {
     const [node] = cluster.nodes;
     const [ada, ben, cleo] = cluster.accounts;
     for (const { address, privateKey } of [ada, ben]) {
@@ -16,8 +17,12 @@ await withCluster({ otento: options.otento, nodes: 1, permissioned: 'ACME', flag
     await call(node.rpc, 'quorumPermission_addOrg', ['SUN', enode, cleo.address]);
     const served = await pageOf(node, options['served-by']);
     const browser = await launch();
-    try {
-        for (const size of ['desktop', 'phone']) {
+    teardown(async () => {
+        await browser.close();
+        served.close();
+    });
+    for (const size of ['desktop', 'phone']) {
+        step(`the ${size} page shows a pending organisation and updates on an approval`, async () => {
             const window = await open(browser, served.url, { size });
             const { page } = window;
             await page.getByRole('link', { name: 'Organisations' }).click();
@@ -30,10 +35,6 @@ await withCluster({ otento: options.otento, nodes: 1, permissioned: 'ACME', flag
             await page.getByRole('heading', { name: now }).waitFor();
             check(window.problems.length === 0, `the page has no problems:\n${window.problems.join('\n')}`);
             await window.context.close();
-        }
-        console.log('organisations: shown, and approved before their eyes');
-    } finally {
-        await browser.close();
-        served.close();
+        });
     }
 });

@@ -3,7 +3,7 @@
 otento_timeout(timeout 300)
 function(otento_cases topic file)
   add_test(NAME cases.${topic}
-    COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/${file} --otento $<TARGET_FILE:otento>)
+    COMMAND ${NODE_PROGRAM} --test-reporter=spec ${CMAKE_CURRENT_SOURCE_DIR}/${file} --otento $<TARGET_FILE:otento>)
   set_tests_properties(cases.${topic} PROPERTIES LABELS "cases;quick" TIMEOUT ${timeout})
 endfunction()
 

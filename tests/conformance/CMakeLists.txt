@@ -27,10 +27,10 @@ conformance_test(state-long state-istanbul-cancun
 set_tests_properties(conformance.state-istanbul-cancun conformance.state-long conformance.blockchain-pow-era PROPERTIES COST 150)
 
 # Compares the bn254 precompiles with gnark-crypto. It needs Go, but no vectors.
-add_test(NAME conformance.bn254 COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/bn254.mjs --otento $<TARGET_FILE:otento>)
+add_test(NAME conformance.bn254 COMMAND ${NODE_PROGRAM} --test-reporter=spec ${CMAKE_CURRENT_SOURCE_DIR}/bn254.mjs --otento $<TARGET_FILE:otento>)
 set_tests_properties(conformance.bn254 PROPERTIES LABELS conformance TIMEOUT ${timeout})
 
 # What a client sees of chains that public clients have made.
 conformance_test(transcripts rpc-bpo2
-  ${NODE_PROGRAM} ${CMAKE_SOURCE_DIR}/tests/e2e/transcripts.mjs --otento $<TARGET_FILE:otento> --schemas ${vectors}/openrpc.tar.zst
+  ${NODE_PROGRAM} --test-reporter=spec ${CMAKE_SOURCE_DIR}/tests/e2e/transcripts.mjs --otento $<TARGET_FILE:otento> --schemas ${vectors}/openrpc.tar.zst
   ${vectors}/rpc-shanghai.tar.zst ${vectors}/rpc-cancun.tar.zst ${vectors}/rpc-prague.tar.zst ${vectors}/rpc-bpo2.tar.zst)

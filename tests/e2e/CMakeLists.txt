@@ -2,7 +2,7 @@
 otento_timeout(timeout 600)
 function(otento_e2e name script)
   add_test(NAME e2e.${name}
-    COMMAND ${NODE_PROGRAM} ${script} ${ARGN} --otento $<TARGET_FILE:otento>
+    COMMAND ${NODE_PROGRAM} --test-reporter=spec ${script} ${ARGN} --otento $<TARGET_FILE:otento>
     WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   set_tests_properties(e2e.${name} PROPERTIES LABELS e2e TIMEOUT ${timeout})
 endfunction()

@@ -3,13 +3,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readCluster, writeCluster } from './cluster/nodes.mjs';
-import { call, check, freePorts, own, parseOptions, until, withCluster, within } from './lib.mjs';
+import { call, check, freePorts, own, parseOptions, until, within } from './lib.mjs';
+import { clusterSuite, step } from './suite.mjs';
 import { Traffic } from './traffic.mjs';
 
 const options = parseOptions({ within: 10 });
 
-
-await withCluster({ otento: options.otento, nodes: 3, flags: '--advertise 127.0.0.1' }, async (cluster) => {
+await clusterSuite('members that change their ports', { otento: options.otento, nodes: 3, flags: '--advertise 127.0.0.1' }, async (cluster) => {
     await cluster.waitForLeader();
     const traffic = await Traffic.start(cluster, { rate: 50 });
     const places = () => readCluster(cluster.dir).nodes.map(({ p2pPort, raftPort }) => [p2pPort, raftPort]);
@@ -36,13 +36,16 @@ await withCluster({ otento: options.otento, nodes: 3, flags: '--advertise 127.0.
     }, options.within);
 
     const took = [];
-    for (const node of [...cluster.nodes]) {
-        cluster.kill(node.name);
-        move(node.name, await freePorts(2));
-        const started = Date.now();
-        await cluster.startOnly(node.name);
-        took.push(await together(`${node.name} is found at its new place`, started));
-    }
+
+    step('members that move one at a time announce their new ports', async () => {
+        for (const node of [...cluster.nodes]) {
+            cluster.kill(node.name);
+            move(node.name, await freePorts(2));
+            const started = Date.now();
+            await cluster.startOnly(node.name);
+            took.push(await together(`${node.name} is found at its new place`, started));
+        }
+    });
 
     const allAtOnce = async (text, ports) => {
         for (const node of cluster.nodes) cluster.kill(node.name);
@@ -53,14 +56,22 @@ await withCluster({ otento: options.otento, nodes: 3, flags: '--advertise 127.0.
         for (const node of cluster.nodes) await cluster.startOnly(node.name);
         took.push(await together(text, started));
     };
-    const fresh = await freePorts(6);
-    await allAtOnce('all are found at their new places', [0, 1, 2].map((i) => [fresh[2 * i], fresh[2 * i + 1]]));
-    const [a, b, c] = places();
-    await allAtOnce('all are found at each other\'s places', [b, c, a]);
-    check(readFileSync(join(cluster.node('node1').datadir, 'otento.log'), 'utf8').includes('this node has moved'), 'they said so');
 
-    const { accepted } = await traffic.stop();
-    check((await traffic.missing()).length === 0, 'no acknowledged transaction is missing');
-    await cluster.compareChains();
-    console.log(`addresses: one by one ${took.slice(0, 3).join(', ')} s, all at once ${took[3]} s, all exchanged ${took[4]} s; ${accepted} acknowledged, 0 lost`);
+    step('members that all move at once find each other through static-nodes.json', async () => {
+        const fresh = await freePorts(6);
+        await allAtOnce('all are found at their new places', [0, 1, 2].map((i) => [fresh[2 * i], fresh[2 * i + 1]]));
+    });
+
+    step('members that swap their ports find each other', async () => {
+        const [a, b, c] = places();
+        await allAtOnce('all are found at each other\'s places', [b, c, a]);
+        check(readFileSync(join(cluster.node('node1').datadir, 'otento.log'), 'utf8').includes('this node has moved'), 'they said so');
+    });
+
+    step('no acknowledged transaction is lost, and all chains are equal', async () => {
+        const { accepted } = await traffic.stop();
+        check((await traffic.missing()).length === 0, 'no acknowledged transaction is missing');
+        await cluster.compareChains();
+        console.log(`addresses: one by one ${took.slice(0, 3).join(', ')} s, all at once ${took[3]} s, all exchanged ${took[4]} s; ${accepted} acknowledged, 0 lost`);
+    });
 });

@@ -6,7 +6,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compile } from '../../examples/first-light/compile.mjs';
 import { BODIES, calls } from './anvil-calls.mjs';
-import { check, freePorts, parseOptions, ROOT, until, withCluster } from './lib.mjs';
+import { check, freePorts, parseOptions, ROOT, until } from './lib.mjs';
+import { clusterSuite, step, teardown } from './suite.mjs';
 
 const options = parseOptions({ nodes: 1, all: false, flags: '--http.api eth,net,web3,debug,txpool --confirmations 0' });
 const ANVIL = join(ROOT, 'tests/e2e/libraries/node_modules/.bin/anvil');
@@ -116,20 +117,26 @@ function difference(ours, theirs) {
     return found.length ? `shape ${found.map((path) => `${path}: ${a.get(path) ?? 'absent'}, anvil ${b.get(path) ?? 'absent'}`).join('; ')}` : '';
 }
 
-await withCluster(options, async (cluster) => {
+await clusterSuite('JSON-RPC responses compared with Anvil', options, async (cluster) => {
     const ours = cluster.nodes[0].rpc;
     const [port] = await freePorts(1);
     const theirs = `http://127.0.0.1:${port}`;
     const anvil = spawn(ANVIL, ['--port', port, '--gas-price', '0', '--block-base-fee-per-gas', '0', '--silent'].map(String), { stdio: 'ignore' });
-    try {
-        await until('Anvil serves', async () => (await post(theirs, '{"jsonrpc":"2.0","id":1,"method":"eth_chainId","params":[]}')).result);
-        const key = JSON.parse(readFileSync(join(cluster.dir, 'accounts.json')))[0].privateKey;
-        const [here, there] = [await facts(ours, key), await facts(theirs, ANVIL_KEY)];
+    teardown(() => anvil.kill());
+    await until('Anvil serves', async () => (await post(theirs, '{"jsonrpc":"2.0","id":1,"method":"eth_chainId","params":[]}')).result);
+    const key = JSON.parse(readFileSync(join(cluster.dir, 'accounts.json')))[0].privateKey;
+
+    let here, there;
+    step('both chains accept the same transactions', async () => {
+        [here, there] = [await facts(ours, key), await facts(theirs, ANVIL_KEY)];
+    });
+
+    const used = new Map();
+    step('every difference between the responses has a known reason', async () => {
         const [mine, others] = [calls(here), calls(there)];
         const body = ([method, params]) => JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
         const pairs = [...mine.map((call, i) => [`${call[0]} ${JSON.stringify(call[1])}`, body(call), body(others[i])]),
             ...BODIES.map((text) => [`POST ${text}`, text, text])];
-        const used = new Map();
         const unexplained = [];
         for (const [name, asked, askedThere] of pairs) {
             const found = difference(await post(ours, asked), await post(theirs, askedThere));
@@ -140,9 +147,10 @@ await withCluster(options, async (cluster) => {
         }
         console.log(`${pairs.length} calls, ${[...used.values()].reduce((sum, count) => sum + count, 0)} answered otherwise for ${used.size} reasons`);
         check(unexplained.length === 0, `every difference has a reason, but ${unexplained.length}`);
+    });
+
+    step('the manual lists the reason for every difference', () => {
         const manual = readFileSync(join(ROOT, 'docs/json-rpc.md'), 'utf8');
         for (const reason of used.keys()) check(manual.includes(reason), `docs/json-rpc.md says: ${reason}`);
-    } finally {
-        anvil.kill();
-    }
+    });
 });

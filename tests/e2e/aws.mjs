@@ -8,6 +8,7 @@ import { Wallet } from 'ethers';
 import { Emulator } from './aws/emulator.mjs';
 import { Tasks } from './aws/tasks.mjs';
 import { ROOT, call, check, freePorts, parseOptions, run, takeAway, until } from './lib.mjs';
+import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const STACK = 'prod';
 const SOURCE = 'test.ecs';  // The emulator refuses events that claim to be from aws.ecs, as AWS does.
@@ -15,8 +16,6 @@ const TOKEN = 'any-long-secret-of-this-test';
 const options = parseOptions({});
 const program = join(dirname(options.otento), 'otento-fleet');
 const dir = mkdtempSync(join(tmpdir(), 'otento-aws-'));
-const began = Date.now();
-const say = (text) => console.log(`${((Date.now() - began) / 1000).toFixed(1).padStart(6)} s  ${text}`);
 
 const [api, ecs, http, operator, p2p, raft] = await freePorts(6);
 const tasks = new Tasks({ program, dir, net: `127.${100 + process.pid % 100}.${process.pid % 250}`, ports: { http } });
@@ -45,19 +44,28 @@ async function deploy() {
     return names;
 }
 
-try {
-    check(!readFileSync(options.otento).includes('AWS4-HMAC-SHA256'), 'nothing of AWS is in the node');
-    const names = await deploy();
-    const cluster = (await cloud.aws('ecs', 'describe-clusters').catch(() => null))?.clusters?.[0]?.clusterArn;
-    say(`${Object.keys(names).length} resources are deployed`);
+await suite('the AWS deployment on an emulator', async () => {
+    onFailure(() => {
+        for (const task of tasks.all) console.error(`\n${task.id}:\n${readFileSync(join(dir, `${task.id}.log`), 'utf8').split('\n').slice(-15).join('\n')}`);
+    });
+    teardown((failed) => {
+        tasks.end();
+        cloud.stop();
+        if (failed) console.error(`kept ${dir}`);
+        else takeAway(dir);
+    });
 
+    step('the node program contains no AWS code', () => {
+        check(!readFileSync(options.otento).includes('AWS4-HMAC-SHA256'), 'nothing of AWS is in the node');
+    });
+
+    let names, cluster;
     /// As the template's container has it.
     const environment = (more = {}) => ({ ...cloud.env, ...ports, OTENTO_ENVIRONMENT: STACK, OTENTO_REGISTRY: names.Registry, OTENTO_NODES: '3',
         OTENTO_GENESIS: 's3://files/genesis.json', OTENTO_ARCHIVE: `s3://${names.Archive}/ledger`, OTENTO_JOIN_TOKEN: TOKEN, ...more });
     const registry = async () => (await cloud.aws('servicediscovery', 'list-instances', '--service-id', names.Registry)).Instances;
     const targets = async () => (await cloud.aws('elbv2', 'describe-target-health', '--target-group-arn', names.Targets))
         .TargetHealthDescriptions.map(({ Target }) => Target.Id).sort();
-
     /// Tasks, registry and balancer agree, and everybody votes.
     const inStep = (expected, seconds) => until(`${expected.map((task) => task.id)} are in step`, async () => {
         const hosts = expected.map((task) => task.host).sort().join();
@@ -65,10 +73,13 @@ try {
         return (await targets()).join() === hosts && entries.map((one) => one.Attributes.IP).sort().join() === hosts
             && entries.every((one) => one.Attributes.role === 'voter' && one.Attributes.env === STACK);
     }, seconds);
+    step('the template deploys', async () => {
+        names = await deploy();
+        cluster = (await cloud.aws('ecs', 'describe-clusters').catch(() => null))?.clusters?.[0]?.clusterArn;
+        console.log(`${Object.keys(names).length} resources are deployed`);
+    });
 
-    const accounts = JSON.parse(readFileSync(join(dir, 'accounts.json')));
-    const wallet = new Wallet(accounts[0].privateKey);
-    const to = `0x${'77'.repeat(20)}`;
+    let wallet, to;
     let sent = 0;
     const pay = async (task) => {
         const hash = await call(task.rpc, 'eth_sendRawTransaction', [await wallet.signTransaction({
@@ -77,66 +88,72 @@ try {
     };
     const balance = async (task) => Number(await call(task.rpc, 'eth_getBalance', [to, 'latest']));
     const stopped = (task) => cloud.aws('events', 'put-events', '--entries', JSON.stringify([tasks.stopEvent(task, SOURCE, names.Cluster ?? cluster)]));
+    let first, second, third;
+    step('three tasks bootstrap a cluster and appear in the registry and the target group', async () => {
+        const accounts = JSON.parse(readFileSync(join(dir, 'accounts.json')));
+        wallet = new Wallet(accounts[0].privateKey);
+        to = `0x${'77'.repeat(20)}`;
 
-    const [first, second, third] = [1, 2, 3].map(() => tasks.start(environment()));
-    await inStep([first, second, third], 120);
-    say('three tasks have founded a ledger, are in the registry and behind the balancer');
-    await pay(first);
+        [first, second, third] = [1, 2, 3].map(() => tasks.start(environment()));
+        await inStep([first, second, third], 120);
+        await pay(first);
+    });
 
-    tasks.kill(second);
-    const fourth = tasks.start(environment());
-    await stopped(second);
-    await inStep([first, third, fourth], 120);
-    say('a machine was lost with its disk, and another one has its place');
-    await pay(fourth);
+    let fourth;
+    step('a new task replaces one that was lost with its disk', async () => {
+        tasks.kill(second);
+        fourth = tasks.start(environment());
+        await stopped(second);
+        await inStep([first, third, fourth], 120);
+        await pay(fourth);
+    });
 
-    const fifth = tasks.start(environment());
-    await until('the new node is in sync', async () => await balance(fifth) === sent);
-    await tasks.stop(first);
-    await stopped(first);
-    await inStep([third, fourth, fifth], 120);
-    say('a node was exchanged in order');
-    await pay(fifth);
+    let fifth;
+    step('a new task replaces one that is stopped gracefully', async () => {
+        fifth = tasks.start(environment());
+        await until('the new node is in sync', async () => await balance(fifth) === sent);
+        await tasks.stop(first);
+        await stopped(first);
+        await inStep([third, fourth, fifth], 120);
+        await pay(fifth);
+    });
 
-    process.kill(-cloud.process.pid, 'SIGSTOP');
-    for (const task of tasks.living()) await pay(task);
-    process.kill(-cloud.process.pid, 'SIGCONT');
-    await inStep([third, fourth, fifth], 60);
-    say('AWS stood still, the ledger did not');
+    step('the cluster keeps mining while AWS is unavailable', async () => {
+        process.kill(-cloud.process.pid, 'SIGSTOP');
+        for (const task of tasks.living()) await pay(task);
+        process.kill(-cloud.process.pid, 'SIGCONT');
+        await inStep([third, fourth, fifth], 60);
+    });
 
-    // Registry and balancer are emptied by somebody. The schedule alone brings them back.
-    for (const { Id } of await registry()) await cloud.aws('servicediscovery', 'deregister-instance', '--service-id', names.Registry, '--instance-id', Id);
-    for (const host of await targets()) await cloud.aws('elbv2', 'deregister-targets', '--target-group-arn', names.Targets, '--targets', `Id=${host}`);
-    await inStep([third, fourth, fifth], 130);
-    say('registry and balancer were wiped, and are there again');
+    step('the schedule alone refills an emptied registry and target group', async () => {
+        for (const { Id } of await registry()) await cloud.aws('servicediscovery', 'deregister-instance', '--service-id', names.Registry, '--instance-id', Id);
+        for (const host of await targets()) await cloud.aws('elbv2', 'deregister-targets', '--target-group-arn', names.Targets, '--targets', `Id=${host}`);
+        await inStep([third, fourth, fifth], 130);
+    });
 
-    const place = `s3://${names.Archive}/ledger`;
-    const head = Number(await call(fifth.rpc, 'eth_blockNumber'));
-    const archived = async () => {
-        const { code, stdout } = await run(options.otento, ['archive', 'verify', place, '--json'], { env: cloud.env });
-        return code === 0 ? JSON.parse(stdout).number : 0;
-    };
-    await until('the archive has it all', async () => await archived() >= head);
-    for (const task of tasks.living()) {
-        tasks.kill(task);
-        await stopped(task);
-    }
-    const last = await archived();
-    const waiting = tasks.start(environment());
-    await until('a new node founds no second ledger', () => /otento restore/.test(readFileSync(join(dir, `${waiting.id}.log`))), 60);
-    tasks.kill(waiting);
-    const restored = [1, 2, 3].map(() => tasks.start(environment({ OTENTO_RESTORE: String(last) })));
-    await inStep(restored, 120);
-    check(await balance(restored[0]) === sent, 'every payment is there again');
-    await pay(restored[1]);
-    say(`all disks were lost, and the ledger came back with all ${last} blocks`);
-} catch (error) {
-    process.exitCode = 1;
-    console.error(error.stack);
-    for (const task of tasks.all) console.error(`\n${task.id}:\n${readFileSync(join(dir, `${task.id}.log`), 'utf8').split('\n').slice(-15).join('\n')}`);
-} finally {
-    tasks.end();
-    cloud.stop();
-    if (process.exitCode) console.error(`kept ${dir}`);
-    else takeAway(dir);
-}
+    let last;
+    step('after all disks are lost, a new task does not bootstrap a second chain', async () => {
+        const place = `s3://${names.Archive}/ledger`;
+        const head = Number(await call(fifth.rpc, 'eth_blockNumber'));
+        const archived = async () => {
+            const { code, stdout } = await run(options.otento, ['archive', 'verify', place, '--json'], { env: cloud.env });
+            return code === 0 ? JSON.parse(stdout).number : 0;
+        };
+        await until('the archive has it all', async () => await archived() >= head);
+        for (const task of tasks.living()) {
+            tasks.kill(task);
+            await stopped(task);
+        }
+        last = await archived();
+        const waiting = tasks.start(environment());
+        await until('a new node founds no second ledger', () => /otento restore/.test(readFileSync(join(dir, `${waiting.id}.log`))), 60);
+        tasks.kill(waiting);
+    });
+
+    step('new tasks restore the cluster from the archive', async () => {
+        const restored = [1, 2, 3].map(() => tasks.start(environment({ OTENTO_RESTORE: String(last) })));
+        await inStep(restored, 120);
+        check(await balance(restored[0]) === sent, 'every payment is there again');
+        await pay(restored[1]);
+    });
+});

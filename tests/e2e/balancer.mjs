@@ -1,7 +1,8 @@
 // What stands before a cluster sees of it: probes that answer to any name, gauges of peers that follow the leadership,
 // and a node that says early that it is about to leave.
 import { request } from 'node:http';
-import { call, check, parseOptions, until, withCluster, within } from './lib.mjs';
+import { call, check, parseOptions, until, within } from './lib.mjs';
+import { clusterSuite, step } from './suite.mjs';
 
 const options = parseOptions({});
 
@@ -14,32 +15,38 @@ const statusAs = (host, url, method = 'GET') => new Promise((done, fail) => {
     request(url, { method, headers: { host } }, (answer) => { answer.resume(); done(answer.statusCode); }).on('error', fail).end();
 });
 
-await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
+await clusterSuite('what a load balancer sees of a cluster', { otento: options.otento, nodes: 3 }, async (cluster) => {
     const leader = await cluster.waitForLeader(60_000);
-    for (const path of ['/livez', '/readyz', '/metrics']) {
-        for (const method of ['GET', 'HEAD']) {
-            check(await statusAs('ledger.example', leader.rpc + path, method) === 200, `${method} ${path} answers to any name`);
+
+    step('probes and metrics accept any Host header, but JSON-RPC does not', async () => {
+        for (const path of ['/livez', '/readyz', '/metrics']) {
+            for (const method of ['GET', 'HEAD']) {
+                check(await statusAs('ledger.example', leader.rpc + path, method) === 200, `${method} ${path} answers to any name`);
+            }
         }
-    }
-    check(await statusAs('ledger.example', leader.rpc) === 403, 'everything else only to its own');
+        check(await statusAs('ledger.example', leader.rpc) === 403, 'everything else only to its own');
+    });
 
-    // The old leader must not go on saying what it knew of the third node when that dies.
-    const [next, third] = cluster.nodes.filter((n) => n.name !== leader.name);
-    await until('all are active', async () => await ofPeer(leader, 'otento_raft_peer_active', third.raftId) === 1);
-    await call(leader.rpc, 'otento_transferLeadership', [next.raftId], 20_000);
-    cluster.kill(third.name);
-    for (const node of [leader, next]) {
-        await until(`${node.name} sees that ${third.name} is gone`, async () => await ofPeer(node, 'otento_raft_peer_active', third.raftId) === 0);
-    }
+    let next, third;
+    step("a former leader's peer metrics show that a peer has died", async () => {
+        [next, third] = cluster.nodes.filter((n) => n.name !== leader.name);
+        await until('all are active', async () => await ofPeer(leader, 'otento_raft_peer_active', third.raftId) === 1);
+        await call(leader.rpc, 'otento_transferLeadership', [next.raftId], 20_000);
+        cluster.kill(third.name);
+        for (const node of [leader, next]) {
+            await until(`${node.name} sees that ${third.name} is gone`, async () => await ofPeer(node, 'otento_raft_peer_active', third.raftId) === 0);
+        }
+    });
 
-    // Longer than the test may take: only the second signal can end it.
-    await cluster.startOnly(third.name, ['--shutdown.delay', '3600']);
-    await until('it is ready', async () => await readyz(third) === 200);
-    cluster.kill(third.name, 'SIGTERM');
-    await until('it says that it leaves', async () => await readyz(third) === 503);
-    await call(third.rpc, 'eth_blockNumber');
-    check(await statusAs('x', `${third.rpc}/livez`) === 200, 'it serves on');
-    cluster.kill(third.name, 'SIGTERM');
-    await until('the second signal ends it', () => fetch(`${third.rpc}/livez`).then(() => false, () => true));
-    console.log('balancer: probes under any name, gauges that follow the leadership, 503 before the end');
+    step('during --shutdown.delay a node is not ready but still serves, until a second SIGTERM', async () => {
+        // Longer than the test may take: only the second signal can end it.
+        await cluster.startOnly(third.name, ['--shutdown.delay', '3600']);
+        await until('it is ready', async () => await readyz(third) === 200);
+        cluster.kill(third.name, 'SIGTERM');
+        await until('it says that it leaves', async () => await readyz(third) === 503);
+        await call(third.rpc, 'eth_blockNumber');
+        check(await statusAs('x', `${third.rpc}/livez`) === 200, 'it serves on');
+        cluster.kill(third.name, 'SIGTERM');
+        await until('the second signal ends it', () => fetch(`${third.rpc}/livez`).then(() => false, () => true));
+    });
 });

@@ -2,7 +2,8 @@
 // on followers and on replay. One such call ended a GoQuorum network.
 import { Interface, Wallet } from 'ethers';
 import { compile } from '../../examples/first-light/compile.mjs';
-import { call, check, parseOptions, sleep, withCluster } from './lib.mjs';
+import { call, check, parseOptions, sleep } from './lib.mjs';
+import { clusterSuite, step } from './suite.mjs';
 
 const options = parseOptions({ calls: 300, raftblocktime: 5, nodes: 3 });
 const ANCESTORS = 8;
@@ -18,7 +19,7 @@ const { abi, bytecode } = compile(`
 const iface = new Interface(abi);
 const hex = (number) => '0x' + number.toString(16);
 
-await withCluster(options, async (cluster) => {
+await clusterSuite('BLOCKHASH on uncommitted parents', options, async (cluster) => {
     const leader = await cluster.waitForLeader();
     const wallet = new Wallet(cluster.accounts[0].privateKey);
     const sign = (nonce, fields) => wallet.signTransaction({
@@ -31,18 +32,22 @@ await withCluster(options, async (cluster) => {
             await sleep(10);
         }
     };
-    const { contractAddress: to, status } =
-        await receipt(await call(leader.rpc, 'eth_sendRawTransaction', [await sign(0, { data: bytecode })]));
-    check(status === '0x1', 'the contract is deployed');
 
-    // Faster than a block commits, so that most blocks are built on uncommitted parents.
-    const data = iface.encodeFunctionData('record');
-    const raws = [];
-    for (let i = 1; i <= options.calls; i++) raws.push(await sign(i, { to, data }));
-    let last;
-    for (const raw of raws) last = await call(leader.rpc, 'eth_sendRawTransaction', [raw]);
-    check((await receipt(last)).status === '0x1', 'the last call succeeded');
-    const height = await cluster.compareChains();
+    let to, status, height;
+    step('a contract records the hashes of its ancestors in quickly built blocks', async () => {
+        ({ contractAddress: to, status } =
+            await receipt(await call(leader.rpc, 'eth_sendRawTransaction', [await sign(0, { data: bytecode })])));
+        check(status === '0x1', 'the contract is deployed');
+
+        // Faster than a block commits, so that most blocks are built on uncommitted parents.
+        const data = iface.encodeFunctionData('record');
+        const raws = [];
+        for (let i = 1; i <= options.calls; i++) raws.push(await sign(i, { to, data }));
+        let last;
+        for (const raw of raws) last = await call(leader.rpc, 'eth_sendRawTransaction', [raw]);
+        check((await receipt(last)).status === '0x1', 'the last call succeeded');
+        height = await cluster.compareChains();
+    });
 
     const verify = async () => {
         let checked = 0;
@@ -63,11 +68,16 @@ await withCluster(options, async (cluster) => {
         }
         return checked;
     };
-    console.log(`${await verify()} values of BLOCKHASH over ${height} blocks agree on all nodes`);
 
-    for (const node of cluster.nodes) cluster.kill(node.name);
-    await sleep(100);
-    await cluster.up();
-    check(await cluster.compareChains() >= height, 'the chain is whole after a restart of all');
-    console.log(`and again after kill -9 of all: ${await verify()} values`);
+    step('every recorded hash is correct on every node', async () => {
+        console.log(`${await verify()} values of BLOCKHASH over ${height} blocks agree on all nodes`);
+    });
+
+    step('the recorded hashes are still correct after all nodes are killed', async () => {
+        for (const node of cluster.nodes) cluster.kill(node.name);
+        await sleep(100);
+        await cluster.up();
+        check(await cluster.compareChains() >= height, 'the chain is whole after a restart of all');
+        console.log(`and again after kill -9 of all: ${await verify()} values`);
+    });
 });

@@ -5,7 +5,8 @@ import { randomBytes } from 'node:crypto';
 import { closeSync, openSync, readFileSync, readdirSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { Wallet } from 'ethers';
-import { call, check, parseOptions, sleep, until, withCluster } from './lib.mjs';
+import { call, check, parseOptions, sleep, until } from './lib.mjs';
+import { clusterSuite, step } from './suite.mjs';
 
 const options = parseOptions({ megabytes: 40 });
 const PAYLOAD = 100_000;
@@ -30,7 +31,7 @@ function damage(node, bytes) {
     throw new Error(`no table file of ${node.name} has these bytes`);
 }
 
-await withCluster({ otento: options.otento, nodes: 1, raftblocktime: 1, flags: '--raftlogkeep 20' }, async (cluster) => {
+await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 1, raftblocktime: 1, flags: '--raftlogkeep 20' }, async (cluster) => {
     const first = cluster.nodes[0];
     const wallet = new Wallet(cluster.accounts[0].privateKey);
     let nonce = 0;
@@ -54,94 +55,110 @@ await withCluster({ otento: options.otento, nodes: 1, raftblocktime: 1, flags: '
     await fill(options.megabytes * 10);
     await until('the log was cut', () => firstEntry(first) > 1, 30);
 
-    // Alone.
     const stop = async (node) => {
         cluster.kill(node.name, 'SIGTERM');
         await until(`${node.name} ends`, () => { try { process.kill(cluster.node(node.name).pid, 0); return false; } catch { return true; } });
     };
-    await stop(first);
-    const current = join(database(first), 'CURRENT');
-    renameSync(current, current + '.away');
-    const before = readdirSync(database(first)).sort().join();
-    const said = await cluster.startFails(first);
-    check(/database is damaged .*restore a backup of .*nothing has been changed/.test(said), said);
-    check(readdirSync(database(first)).sort().join() === before, 'nothing has been changed');
-    renameSync(current + '.away', current);
-    const readiness = async (node) => (await fetch(`${node.rpc}/readyz`)).json();
-    const fails = (promise) => promise.then((result) => ({ message: `an answer: ${JSON.stringify(result).slice(0, 100)}` }), (error) => error);
-    const undo = damage(first, code.subarray(5000, 5032));
-    await cluster.bringBack(first.name);
-    const partly = await fails(call(first.rpc, 'eth_getCode', [contract, 'latest']));
-    check(partly.code === 4444, partly.message);
-    await until('it serves what it can, and says so', async () => {
-        const { ready, reason } = await readiness(first);
-        return ready && /database is damaged .* restore a backup/.test(reason);
+    let current;
+    step('a single node whose database does not open names the remedy and changes nothing', async () => {
+        await stop(first);
+        current = join(database(first), 'CURRENT');
+        renameSync(current, current + '.away');
+        const before = readdirSync(database(first)).sort().join();
+        const said = await cluster.startFails(first);
+        check(/database is damaged .*restore a backup of .*nothing has been changed/.test(said), said);
+        check(readdirSync(database(first)).sort().join() === before, 'nothing has been changed');
+        renameSync(current + '.away', current);
     });
-    await fill(1);
-    await stop(first);
-    undo();
-    rmSync(join(database(first), '.damage'));
-    await cluster.bringBack(first.name);
-    check(await call(first.rpc, 'eth_getCode', [contract, 'latest']) === '0x' + code.toString('hex'), 'the backup is whole');
 
-    // Two others; the first has nobody else in its files.
-    for (const name of ['node2', 'node3']) {
-        const node = await cluster.prepare(name);
-        const id = await call(first.rpc, 'raft_addPeer', [node.enode], 20_000);
-        await cluster.join(name, id);
-    }
-    await until('all vote', async () => (await call(first.rpc, 'raft_cluster')).every((m) => m.role !== 'learner'));
-    await cluster.compareChains();
-    const hasAll = (node) => until(`${node.name} has the old blocks`, async () => (await call(node.rpc, 'otento_status')).missingBlocks === 0);
-    for (const node of cluster.nodes) await hasAll(node);
+    let undo;
+    step('a single node with a damaged table serves the rest and reports the damage', async () => {
+        const readiness = async (node) => (await fetch(`${node.rpc}/readyz`)).json();
+        const fails = (promise) => promise.then((result) => ({ message: `an answer: ${JSON.stringify(result).slice(0, 100)}` }), (error) => error);
+        undo = damage(first, code.subarray(5000, 5032));
+        await cluster.bringBack(first.name);
+        const partly = await fails(call(first.rpc, 'eth_getCode', [contract, 'latest']));
+        check(partly.code === 4444, partly.message);
+        await until('it serves what it can, and says so', async () => {
+            const { ready, reason } = await readiness(first);
+            return ready && /database is damaged .* restore a backup/.test(reason);
+        });
+        await fill(1);
+    });
 
-    // The database does not open any more.
-    await stop(first);
-    renameSync(current, current + '.away');
-    let nulls = 0;
+    step('the single node works again once its files are restored', async () => {
+        await stop(first);
+        undo();
+        rmSync(join(database(first), '.damage'));
+        await cluster.bringBack(first.name);
+        check(await call(first.rpc, 'eth_getCode', [contract, 'latest']) === '0x' + code.toString('hex'), 'the backup is whole');
+    });
+
+    step('two nodes join and fetch all blocks', async () => {
+        for (const name of ['node2', 'node3']) {
+            const node = await cluster.prepare(name);
+            const id = await call(first.rpc, 'raft_addPeer', [node.enode], 20_000);
+            await cluster.join(name, id);
+        }
+        await until('all vote', async () => (await call(first.rpc, 'raft_cluster')).every((m) => m.role !== 'learner'));
+        await cluster.compareChains();
+        const hasAll = (node) => until(`${node.name} has the old blocks`, async () => (await call(node.rpc, 'otento_status')).missingBlocks === 0);
+        for (const node of cluster.nodes) await hasAll(node);
+    });
+
     let errors = 0;
-    let asking = true;
-    const asked = (async () => {
-        while (asking) {
-            await receipt(first, sent[3]).then((r) => { nulls += r === null ? 1 : 0; }, (error) => { errors += error.code === 4444 ? 1 : 0; });
-            await sleep(5);
-        }
-    })();
-    await cluster.bringBack(first.name);
-    asking = false;
-    await asked;
-    check(nulls === 0, `${nulls} times a transaction that is mined was not there`);
-    check((await call(first.rpc, 'otento_status')).raftId === first.raftId, 'it kept its raft ID');
-    check(/is kept in .*chaindata.damaged-1; the chain comes again from another member/.test(cluster.log(first.name)), 'it says where the old one is');
-    await cluster.compareChains();
+    step('a member whose database does not open fetches the chain again under its Raft ID', async () => {
+        await stop(first);
+        renameSync(current, current + '.away');
+        let nulls = 0;
+        let asking = true;
+        const asked = (async () => {
+            while (asking) {
+                await receipt(first, sent[3]).then((r) => { nulls += r === null ? 1 : 0; }, (error) => { errors += error.code === 4444 ? 1 : 0; });
+                await sleep(5);
+            }
+        })();
+        await cluster.bringBack(first.name);
+        asking = false;
+        await asked;
+        check(nulls === 0, `${nulls} times a transaction that is mined was not there`);
+        check((await call(first.rpc, 'otento_status')).raftId === first.raftId, 'it kept its raft ID');
+        check(/is kept in .*chaindata.damaged-1; the chain comes again from another member/.test(cluster.log(first.name)), 'it says where the old one is');
+        await cluster.compareChains();
+    });
 
-    // A block and code that cannot be read. Until they are repaired, which may be within a second of the start, nobody is
-    // told anything else than that.
-    const victim = cluster.node('node2');
-    await stop(victim);
-    damage(victim, payloads[5].subarray(5000, 5032));
-    damage(victim, code.subarray(5000, 5032));
-    await cluster.bringBack('node2');
-    const rightInTheEnd = (text, method, params, right) => until(`${text} is repaired`, async () => {
-        const answer = await call(victim.rpc, method, params).catch((error) => error);
-        if (!(answer instanceof Error)) {
-            check(answer !== null && right(answer), `a wrong answer: ${JSON.stringify(answer).slice(0, 100)}`);
-            return true;
-        }
-        // Without a code the node was not there: it starts again within its process.
-        check(answer.code === undefined || answer.code === 4444, answer.message);
-        return false;
-    }, 120);
-    const block = await receipt(cluster.node('node3'), sent[6]).then((r) => r.blockNumber);
-    await rightInTheEnd('the block', 'eth_getBlockByNumber', [block, true], (b) => b.transactions.some((t) => t.hash === sent[6]));
-    await rightInTheEnd('the code', 'eth_getCode', [contract, 'latest'], (c) => c === '0x' + code.toString('hex'));
-    check(cluster.log('node2').includes('chaindata.damaged-1'), 'the old one is kept');
-    // And one that is gone.
-    await stop(cluster.node('node3'));
-    rmSync(database(cluster.node('node3')), { recursive: true });
-    await cluster.bringBack('node3');
+    let victim;
+    step('a member returns errors, never wrong data, until an unreadable block and code are repaired', async () => {
+        victim = cluster.node('node2');
+        await stop(victim);
+        damage(victim, payloads[5].subarray(5000, 5032));
+        damage(victim, code.subarray(5000, 5032));
+        await cluster.bringBack('node2');
+        const rightInTheEnd = (text, method, params, right) => until(`${text} is repaired`, async () => {
+            const answer = await call(victim.rpc, method, params).catch((error) => error);
+            if (!(answer instanceof Error)) {
+                check(answer !== null && right(answer), `a wrong answer: ${JSON.stringify(answer).slice(0, 100)}`);
+                return true;
+            }
+            // Without a code the node was not there: it starts again within its process.
+            check(answer.code === undefined || answer.code === 4444, answer.message);
+            return false;
+        }, 120);
+        const block = await receipt(cluster.node('node3'), sent[6]).then((r) => r.blockNumber);
+        await rightInTheEnd('the block', 'eth_getBlockByNumber', [block, true], (b) => b.transactions.some((t) => t.hash === sent[6]));
+        await rightInTheEnd('the code', 'eth_getCode', [contract, 'latest'], (c) => c === '0x' + code.toString('hex'));
+        check(cluster.log('node2').includes('chaindata.damaged-1'), 'the old one is kept');
+    });
 
-    const height = await cluster.compareChains();
-    for (const hash of sent) check((await receipt(victim, hash)).status === '0x1', `${hash} is there`);
-    console.log(`${height} blocks whole after damage of all kinds; ${errors} times "cannot be read", never "not there"`);
+    step('a member whose database was deleted fetches the chain again', async () => {
+        await stop(cluster.node('node3'));
+        rmSync(database(cluster.node('node3')), { recursive: true });
+        await cluster.bringBack('node3');
+    });
+
+    step('all chains are equal and have every transaction', async () => {
+        const height = await cluster.compareChains();
+        for (const hash of sent) check((await receipt(victim, hash)).status === '0x1', `${hash} is there`);
+        console.log(`${height} blocks whole after damage of all kinds; ${errors} times "cannot be read", never "not there"`);
+    });
 });

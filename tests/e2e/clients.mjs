@@ -7,7 +7,8 @@ import { createPublicClient, createWalletClient, defineChain, http, parseAbi } f
 import { privateKeyToAccount } from 'viem/accounts';
 import { compile } from '../../examples/first-light/compile.mjs';
 import { quorumChain, takeChain } from './imported.mjs';
-import { call, check, parseOptions, ROOT, sleep, withCluster } from './lib.mjs';
+import { call, check, parseOptions, ROOT, sleep } from './lib.mjs';
+import { clusterSuite, step } from './suite.mjs';
 
 const options = parseOptions({ nodes: 3, imported: false });
 if (options.imported) options.flags = '--http.seconds --http.api eth,net,web3,raft,otento';
@@ -144,21 +145,31 @@ async function withFetch(cluster, address) {
     check(Number(answer.headers.get('otento-block-number')) > 0 && answer.headers.get('otento-role') !== null, 'fetch: height and role in the headers');
 }
 
-await withCluster(options, async (cluster) => {
+await clusterSuite('client libraries', options, async (cluster) => {
     if (options.imported) {
         const { genesis, file } = quorumChain();
         await takeChain(cluster, genesis, file);
         await cluster.up();
         await cluster.waitForLeader();
     }
-    const address = await withEthers(cluster);
-    console.log('ethers: transfers, contract, events, reverts, history');
-    await cluster.sameHeight();
-    await withViem(cluster, address);
-    console.log('viem: reads, writes, events, fees through a second node');
-    await cluster.sameHeight();
-    await sleep(50);
-    await withFetch(cluster, address);
-    console.log('fetch: batches, raft_*, probes, metrics on a third node');
-    await cluster.compareChains();
+
+    let address;
+    step('ethers sends transfers, uses a contract, and reads events, reverts and history', async () => {
+        address = await withEthers(cluster);
+    });
+
+    step('viem reads and writes through a second node', async () => {
+        await cluster.sameHeight();
+        await withViem(cluster, address);
+    });
+
+    step('plain HTTP serves batches, Raft methods, probes and metrics on a third node', async () => {
+        await cluster.sameHeight();
+        await sleep(50);
+        await withFetch(cluster, address);
+    });
+
+    step('all chains are equal', async () => {
+        await cluster.compareChains();
+    });
 });

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { ContractFactory, JsonRpcProvider, Network, Wallet, encodeBytes32String as named, id } from 'ethers';
 import { compileCoin } from '../../contracts/compile.mjs';
 import { JsonProcess, check, freePorts, parseOptions, run, until } from './lib.mjs';
+import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const TIMESTAMP = 0x42;
 const PUSH = [0x60, 0x7f];
@@ -38,7 +39,13 @@ writeFileSync(join(dir, 'genesis.json'), JSON.stringify(genesis));
 const node = new JsonProcess(options.otento, ['--datadir', join(dir, 'data'), '--genesis', join(dir, 'genesis.json'), '--bootstrap-expect', '1', '--http', '--http.port', String(http),
     '--port', String(p2p), '--raftport', String(raft), '--listen.addr', '127.0.0.1', '--raftblocktime', '10', '--http.seconds']);
 const url = `http://127.0.0.1:${http}`;
-try {
+await suite('the coin contract', async () => {
+    onFailure(() => console.error(node.stderr.slice(-2000)));
+    teardown(async () => {
+        node.child.kill('SIGTERM');
+        await node.ended;
+        rmSync(dir, { recursive: true, force: true });
+    });
     await until('the ledger serves', () => fetch(`${url}/readyz`).then((answer) => answer.ok));
     const provider = new JsonRpcProvider(url, Network.from(Number(genesis.config.chainId)), { staticNetwork: true, pollingInterval: 20, cacheTimeout: -1 });
     const [office, emi, juri, stranger] = people.map((one) => one.connect(provider));
@@ -53,54 +60,61 @@ try {
     };
     const balances = () => Promise.all([office, emi, juri, stranger].map((one) => coin.balanceOf(one.address)));
     const sum = async () => check((await balances()).reduce((a, b) => a + b) === await coin.totalSupply(), 'all balances are the supply');
-    check(await coin.name() === 'Sun' && await coin.decimals() === 2n, 'it is what was asked for');
-    check(!opcodes(await provider.getCode(await coin.getAddress())).has(TIMESTAMP), 'it knows no time: a Raft ledger counts it in nanoseconds');
 
-    check(await done(coin.mint, emi.address, 1000, named('wages')) === 'Reference,Transfer', 'coins are made');
-    await refused('ReferenceUsed', coin.mint, emi.address, 1000, named('wages'));
-    check(await done(by(emi).transferWithRef, juri.address, 250, named('lunch')) === 'Reference,Transfer', 'and paid');
-    await refused('ReferenceUsed', by(emi).transferWithRef, juri.address, 250, named('lunch'));
-    await refused('ERC20InsufficientBalance', by(emi).transferWithRef, juri.address, 751, named('too much'));
-    check(await coin.isUsed(named('lunch')) && !await coin.isUsed(named('too much')), 'what was refused is not used up');
-    await done(coin.burn, juri.address, 50, named('mistake'));
-    check((await balances()).join() === '0,750,200,0', String(await balances()));
+    step('the coin has the given name and decimals, and never reads the block time', async () => {
+        check(await coin.name() === 'Sun' && await coin.decimals() === 2n, 'it is what was asked for');
+        check(!opcodes(await provider.getCode(await coin.getAddress())).has(TIMESTAMP), 'it knows no time: a Raft ledger counts it in nanoseconds');
+    });
 
-    await done(coin.grantAllowances, [emi.address, juri.address], [100, 30]);
-    await refused('UnequalLists', coin.grantAllowances, [emi.address], [1, 2]);
-    const give = [named('help'), id('Stayed until the sun came up')];
-    check(await done(by(emi).giveBonus, juri.address, 60, ...give) === 'Transfer,Bonus', 'a bonus makes its coins');
-    check(await coin.balanceOf(emi.address) === 750n && await coin.bonusAllowance(emi.address) === 40n, 'and costs nothing but allowance');
-    await refused('AllowanceExceeded', by(emi).giveBonus, juri.address, 41, ...give);
-    await refused('BonusToOneself', by(emi).giveBonus, emi.address, 1, ...give);
-    await refused('AllowanceExceeded', by(stranger).giveBonus, juri.address, 1, ...give);
-    await done(coin.beginPeriod);
-    check(await coin.bonusAllowance(emi.address) === 0n && await coin.bonusAllowance(juri.address) === 0n, 'what was left has lapsed');
+    step('a payment reference can be used once, and a rejected payment does not use it up', async () => {
+        check(await done(coin.mint, emi.address, 1000, named('wages')) === 'Reference,Transfer', 'coins are made');
+        await refused('ReferenceUsed', coin.mint, emi.address, 1000, named('wages'));
+        check(await done(by(emi).transferWithRef, juri.address, 250, named('lunch')) === 'Reference,Transfer', 'and paid');
+        await refused('ReferenceUsed', by(emi).transferWithRef, juri.address, 250, named('lunch'));
+        await refused('ERC20InsufficientBalance', by(emi).transferWithRef, juri.address, 751, named('too much'));
+        check(await coin.isUsed(named('lunch')) && !await coin.isUsed(named('too much')), 'what was refused is not used up');
+        await done(coin.burn, juri.address, 50, named('mistake'));
+        check((await balances()).join() === '0,750,200,0', String(await balances()));
+    });
 
-    for (const [method, ...words] of [['mint', stranger.address, 1, named('x')], ['burn', emi.address, 1, named('x')], ['pause'], ['unpause'], ['beginPeriod'],
-        ['grantAllowances', [stranger.address], [1]], ['grantRole', await coin.MINTER_ROLE(), stranger.address]]) {
-        await refused('AccessControlUnauthorizedAccount', by(stranger)[method], ...words);
-    }
-    await done(coin.grantRole, await coin.MINTER_ROLE(), juri.address);
-    await done(by(juri).mint, stranger.address, 5, named('by another official'));
-    await done(coin.revokeRole, await coin.MINTER_ROLE(), juri.address);
-    await refused('AccessControlUnauthorizedAccount', by(juri).mint, stranger.address, 5, named('later'));
+    let give;
+    step("a bonus mints coins within the giver's allowance, which expires with the period", async () => {
+        await done(coin.grantAllowances, [emi.address, juri.address], [100, 30]);
+        await refused('UnequalLists', coin.grantAllowances, [emi.address], [1, 2]);
+        give = [named('help'), id('Stayed until the sun came up')];
+        check(await done(by(emi).giveBonus, juri.address, 60, ...give) === 'Transfer,Bonus', 'a bonus makes its coins');
+        check(await coin.balanceOf(emi.address) === 750n && await coin.bonusAllowance(emi.address) === 40n, 'and costs nothing but allowance');
+        await refused('AllowanceExceeded', by(emi).giveBonus, juri.address, 41, ...give);
+        await refused('BonusToOneself', by(emi).giveBonus, emi.address, 1, ...give);
+        await refused('AllowanceExceeded', by(stranger).giveBonus, juri.address, 1, ...give);
+        await done(coin.beginPeriod);
+        check(await coin.bonusAllowance(emi.address) === 0n && await coin.bonusAllowance(juri.address) === 0n, 'what was left has lapsed');
+    });
 
-    await done(coin.grantAllowances, [emi.address], [10]);
-    await done(coin.pause);
-    for (const [person, method, ...words] of [[emi, 'transfer', juri.address, 1], [emi, 'transferWithRef', juri.address, 1, named('p')], [emi, 'giveBonus', juri.address, 1, ...give],
-        [office, 'mint', emi.address, 1, named('p')], [office, 'burn', emi.address, 1, named('p')]]) {
-        await refused('EnforcedPause', by(person)[method], ...words);
-    }
-    await done(coin.unpause);
-    await done(by(emi).transfer, juri.address, 1);
-    await sum();
-    provider.destroy();
-    console.log('the coin does what its office allows, and nothing twice');
-} catch (error) {
-    console.error(`${error.stack}\n${node.stderr.slice(-2000)}`);
-    process.exitCode = 1;
-} finally {
-    node.child.kill('SIGTERM');
-    await node.ended;
-    rmSync(dir, { recursive: true, force: true });
-}
+    step('privileged functions need a role, which can be granted and revoked', async () => {
+        for (const [method, ...words] of [['mint', stranger.address, 1, named('x')], ['burn', emi.address, 1, named('x')], ['pause'], ['unpause'], ['beginPeriod'],
+            ['grantAllowances', [stranger.address], [1]], ['grantRole', await coin.MINTER_ROLE(), stranger.address]]) {
+            await refused('AccessControlUnauthorizedAccount', by(stranger)[method], ...words);
+        }
+        await done(coin.grantRole, await coin.MINTER_ROLE(), juri.address);
+        await done(by(juri).mint, stranger.address, 5, named('by another official'));
+        await done(coin.revokeRole, await coin.MINTER_ROLE(), juri.address);
+        await refused('AccessControlUnauthorizedAccount', by(juri).mint, stranger.address, 5, named('later'));
+    });
+
+    step('no coins move while the contract is paused', async () => {
+        await done(coin.grantAllowances, [emi.address], [10]);
+        await done(coin.pause);
+        for (const [person, method, ...words] of [[emi, 'transfer', juri.address, 1], [emi, 'transferWithRef', juri.address, 1, named('p')], [emi, 'giveBonus', juri.address, 1, ...give],
+            [office, 'mint', emi.address, 1, named('p')], [office, 'burn', emi.address, 1, named('p')]]) {
+            await refused('EnforcedPause', by(person)[method], ...words);
+        }
+        await done(coin.unpause);
+        await done(by(emi).transfer, juri.address, 1);
+    });
+
+    step('the balances add up to the total supply', async () => {
+        await sum();
+        provider.destroy();
+    });
+});

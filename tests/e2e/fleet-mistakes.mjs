@@ -4,6 +4,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { check, freePorts, parseOptions, run, takeAway, until } from './lib.mjs';
+import { independentStep, step, suite, teardown } from './suite.mjs';
 
 const options = parseOptions({});
 const program = join(dirname(options.otento), 'otento-fleet');
@@ -20,38 +21,60 @@ async function refused(pattern, dir, ...words) {
 
 const [port] = await freePorts(1);
 const somebody = createServer().listen(port, '127.0.0.1');
-try {
-    await refused(/somebody else listens on 127\.0\.0\.1:\d+.*--any-ports/, 'a', 'up', '--balancer', `127.0.0.1:${port}`, '--page', 'none');
-    await refused(/there is no program .*nothing: --binary/, 'b', 'up', '--any-ports', '--binary', 'nothing');
-    writeFileSync(join(base, 'file'), '');
-    await refused(/cannot be made/, 'file/c', 'up', '--any-ports');
-    await refused(/must be a number from 1 to 9/, 'd', 'up', '--nodes', '12');
-    await refused(/no fleet runs in/, 'e', 'add');
-    await refused(/missing argument HOST:PORT/, 'f', 'balance');
+await suite('operator mistakes with otento-fleet', async () => {
+    teardown(async () => {
+        somebody.close();
+        for (const dir of ['one', 'other']) await fleet(dir, 'down');
+        takeAway(base);
+    });
+
+    independentStep('a balancer port that is in use is reported', async () => {
+        await refused(/somebody else listens on 127\.0\.0\.1:\d+.*--any-ports/, 'a', 'up', '--balancer', `127.0.0.1:${port}`, '--page', 'none');
+    });
+
+    independentStep('a missing node program is reported', async () => {
+        await refused(/there is no program .*nothing: --binary/, 'b', 'up', '--any-ports', '--binary', 'nothing');
+    });
+
+    independentStep('a folder that cannot be created is reported', async () => {
+        writeFileSync(join(base, 'file'), '');
+        await refused(/cannot be made/, 'file/c', 'up', '--any-ports');
+    });
+
+    independentStep('too many nodes are rejected', async () => {
+        await refused(/must be a number from 1 to 9/, 'd', 'up', '--nodes', '12');
+    });
+
+    independentStep('a command for a fleet that is not running is rejected', async () => {
+        await refused(/no fleet runs in/, 'e', 'add');
+    });
+
+    independentStep('a missing argument is reported', async () => {
+        await refused(/missing argument HOST:PORT/, 'f', 'balance');
+    });
+
     if (process.getuid() === 0) {
-        // A machine without HAProxy: an empty file in its place, for this process only.
-        const { stderr } = await run('unshare', ['--mount', 'sh', '-c', 'mount --bind "$1" /usr/sbin/haproxy && shift && exec "$@"', 'sh', join(base, 'file'),
-            program, 'up', '--any-ports', '--dir', join(base, 'g')]);
-        check(/HAProxy is missing: 'apt install haproxy'/.test(stderr), stderr);
+        independentStep('a missing HAProxy is reported with its installation command', async () => {
+            // A machine without HAProxy: an empty file in its place, for this process only.
+            const { stderr } = await run('unshare', ['--mount', 'sh', '-c', 'mount --bind "$1" /usr/sbin/haproxy && shift && exec "$@"', 'sh', join(base, 'file'),
+                program, 'up', '--any-ports', '--dir', join(base, 'g')]);
+            check(/HAProxy is missing: 'apt install haproxy'/.test(stderr), stderr);
+        });
     }
 
-    // One node has the folder of another ledger: the others serve, and the fleet says why it does not.
-    for (const dir of ['one', 'other']) {
-        const { code, stderr } = await fleet(dir, 'up', '--any-ports', '--balancer', 'none', '--page', 'none');
+    step('the fleet reports a node folder of another chain, and recovers once it is removed', async () => {
+        for (const dir of ['one', 'other']) {
+            const { code, stderr } = await fleet(dir, 'up', '--any-ports', '--balancer', 'none', '--page', 'none');
+            check(code === 0, stderr);
+            check((await fleet(dir, 'down')).code === 0, 'it stops');
+        }
+        takeAway(join(base, 'one/node3'));
+        const { code, stderr } = await run('cp', ['-r', join(base, 'other/node3'), join(base, 'one/node3')]);
         check(code === 0, stderr);
-        check((await fleet(dir, 'down')).code === 0, 'it stops');
-    }
-    takeAway(join(base, 'one/node3'));
-    const { code, stderr } = await run('cp', ['-r', join(base, 'other/node3'), join(base, 'one/node3')]);
-    check(code === 0, stderr);
-    const up = fleet('one', 'up');
-    await until('the fleet says what is wrong', async () => /node3 is the folder of another ledger than node1's: take it away/
-        .test(JSON.parse((await fleet('one', 'status', '--json')).stdout).waits), 60);
-    takeAway(join(base, 'one/node3'));
-    check((await up).code === 0, 'without it the node begins anew, and up returns');
-    console.log('every mistake gets its sentence');
-} finally {
-    somebody.close();
-    for (const dir of ['one', 'other']) await fleet(dir, 'down');
-    takeAway(base);
-}
+        const up = fleet('one', 'up');
+        await until('the fleet says what is wrong', async () => /node3 is the folder of another ledger than node1's: take it away/
+            .test(JSON.parse((await fleet('one', 'status', '--json')).stdout).waits), 60);
+        takeAway(join(base, 'one/node3'));
+        check((await up).code === 0, 'without it the node begins anew, and up returns');
+    });
+});

@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { Wallet } from 'ethers';
 import WebSocket from 'ws';
 import { call, check, parseOptions, run, takeAway, until } from './lib.mjs';
+import { onFailure, step, suite, teardown } from './suite.mjs';
 
 // --clients 10 --writes 10000 hammers it for as long as that takes.
 const options = parseOptions({ clients: 1, writes: 0 });
@@ -118,74 +119,95 @@ class Listener {
     }
 }
 
-try {
-    await refused(/no fleet runs in .*otento-fleet up/, 'status');
-    const { nodes, balancer } = await fleet('up', '--any-ports', '--drain-seconds', '2', '--binary', options.otento);
-    check(nodes.length === 3, 'three nodes serve');
-    say('the fleet is up');
-    const accounts = JSON.parse(readFileSync(join(dir, 'accounts.json'), 'utf8'));
-    const clients = accounts.slice(0, options.clients).map(({ privateKey }) => new Client(balancer, privateKey));
-    const listener = new Listener(balancer);
+await suite('a local fleet under load', async () => {
+    onFailure(() => {
+        if (existsSync(join(dir, 'fleet.log'))) console.error(readFileSync(join(dir, 'fleet.log'), 'utf8').split('\n').slice(-40).join('\n'));
+    });
+    teardown(async (failed) => {
+        await run(program, ['down', '--dir', dir]);
+        if (failed) console.error(`kept ${dir}`); else takeAway(dir);
+    });
 
-    await refused(/there is no node node9/, 'replace', 'node9');
-    for (const i of [1, 2, 3]) {
-        await fleet('replace', `node${i}`);
-        await serve([1, 2, 3].map((n) => `node${i + n}`).join());
-        check(!existsSync(join(dir, `node${i}`)), 'its folder has gone with it');
-        say(`node${i} was replaced`);
-    }
+    step('`status` fails before the fleet is started', async () => {
+        await refused(/no fleet runs in .*otento-fleet up/, 'status');
+    });
 
-    const [victim] = (await fleet('status')).nodes;
-    process.kill(victim.pid, 'SIGSTOP');  // The fleet must not start it again before the disk has gone.
-    takeAway(victim.datadir);
-    process.kill(victim.pid, 'SIGKILL');
-    await until('it comes back', async () => (await fleet('status')).nodes[0].pid !== victim.pid);
-    await serve('node4,node5,node6');
-    say('a node came back without its disk');
+    let nodes, balancer, clients, listener;
+    step('`up` starts three nodes and a balancer', async () => {
+        ({ nodes, balancer } = await fleet('up', '--any-ports', '--drain-seconds', '2', '--binary', options.otento));
+        check(nodes.length === 3, 'three nodes serve');
+        const accounts = JSON.parse(readFileSync(join(dir, 'accounts.json'), 'utf8'));
+        clients = accounts.slice(0, options.clients).map(({ privateKey }) => new Client(balancer, privateKey));
+        listener = new Listener(balancer);
+    });
 
-    // The host may die at any time: what it began goes on with the next one.
-    const binary = join(dir, 'otento-next');
-    copyFileSync(options.otento, binary);
-    await refused(/false --version' fails/, 'upgrade', '--binary', '/bin/false');
-    await fleet('upgrade', '--binary', binary);
-    const { pid } = JSON.parse(readFileSync(join(dir, 'fleet.json'), 'utf8')).host;
-    process.kill(pid, 'SIGKILL');
-    await fleet('up');
-    await until('all run the other program', async () => (await fleet('status')).nodes.every((node) => node.binary === binary), 60);
-    await serve('node4,node5,node6');
-    say('all have another program');
+    step('`replace` exchanges every node for a new one', async () => {
+        await refused(/there is no node node9/, 'replace', 'node9');
+        for (const i of [1, 2, 3]) {
+            await fleet('replace', `node${i}`);
+            await serve([1, 2, 3].map((n) => `node${i + n}`).join());
+            check(!existsSync(join(dir, `node${i}`)), 'its folder has gone with it');
+            say(`node${i} was replaced`);
+        }
+    });
 
-    await fleet('drain', 'node5');
-    await serve('node4,node6');
-    const written = () => clients.reduce((sum, client) => sum + client.writes, 0);
-    await until(`${options.writes} writes`, () => written() >= options.writes || clients.some((client) => client.failed), 1200);
-    for (const client of clients) await client.stop();
-    say(`${written()} writes in all, none stale`);
-    await listener.stop();
-    const height = Number(await call(balancer, 'eth_blockNumber'));
-    const [leaver] = (await fleet('status')).nodes;
-    await fleet('down');
-    await refused(/no fleet runs/, 'status');
-    // Somebody else has a node's port by now: of any ports another one will do.
-    const squatter = createServer().listen(Number(new URL(leaver.rpc).port), '127.0.0.1');
-    await once(squatter, 'listening');
-    const [mover] = (await fleet('up')).nodes;
-    check(mover.name === leaver.name && mover.rpc !== leaver.rpc && mover.state === 'in sync', `${mover.name} serves at ${mover.rpc}`);
-    squatter.close();
-    process.kill(JSON.parse(readFileSync(join(dir, 'fleet.json'), 'utf8')).host.pid, 'SIGKILL');
-    await fleet('down');  // Also without its host.
-    await refused(/false --version' fails/, 'upgrade', '--binary', '/bin/false');
-    await fleet('upgrade', '--binary', options.otento);
-    const { code, stderr } = await run(program, ['up', '--binary', binary, '--dir', dir]);
-    check(code === 0 && /keeps its program; 'upgrade/.test(stderr), `up changes no program, and says what does: ${stderr}`);
-    check((await fleet('status')).nodes.every((node) => node.binary === nodes[0].binary), 'a stopped fleet takes another program');
-    check(await names() === 'node4,node6' && Number(await call(balancer, 'eth_blockNumber')) >= height, 'it goes on where it was');
-} catch (error) {
-    console.error(error.stack);
-    if (existsSync(join(dir, 'fleet.log'))) console.error(readFileSync(join(dir, 'fleet.log'), 'utf8').split('\n').slice(-40).join('\n'));
-    process.exitCode = 1;
-} finally {
-    await run(program, ['down', '--dir', dir]);
-    if (process.exitCode) console.error(`kept ${dir}`); else takeAway(dir);
-}
-process.exit();
+    step('a node that dies and loses its disk comes back', async () => {
+        const [victim] = (await fleet('status')).nodes;
+        process.kill(victim.pid, 'SIGSTOP');  // The fleet must not start it again before the disk has gone.
+        takeAway(victim.datadir);
+        process.kill(victim.pid, 'SIGKILL');
+        await until('it comes back', async () => (await fleet('status')).nodes[0].pid !== victim.pid);
+        await serve('node4,node5,node6');
+    });
+
+    let binary;
+    step('an upgrade continues after the host process is killed', async () => {
+        binary = join(dir, 'otento-next');
+        copyFileSync(options.otento, binary);
+        await refused(/false --version' fails/, 'upgrade', '--binary', '/bin/false');
+        await fleet('upgrade', '--binary', binary);
+        const { pid } = JSON.parse(readFileSync(join(dir, 'fleet.json'), 'utf8')).host;
+        process.kill(pid, 'SIGKILL');
+        await fleet('up');
+        await until('all run the other program', async () => (await fleet('status')).nodes.every((node) => node.binary === binary), 60);
+        await serve('node4,node5,node6');
+    });
+
+    step('`drain` removes a node', async () => {
+        await fleet('drain', 'node5');
+        await serve('node4,node6');
+    });
+
+    step('clients read back every write, and subscribers received the right heads', async () => {
+        const written = () => clients.reduce((sum, client) => sum + client.writes, 0);
+        await until(`${options.writes} writes`, () => written() >= options.writes || clients.some((client) => client.failed), 1200);
+        for (const client of clients) await client.stop();
+        say(`${written()} writes in all, none stale`);
+        await listener.stop();
+    });
+
+    let height;
+    step('a restarted fleet moves a node whose port is taken', async () => {
+        height = Number(await call(balancer, 'eth_blockNumber'));
+        const [leaver] = (await fleet('status')).nodes;
+        await fleet('down');
+        await refused(/no fleet runs/, 'status');
+        // Somebody else has a node's port by now: of any ports another one will do.
+        const squatter = createServer().listen(Number(new URL(leaver.rpc).port), '127.0.0.1');
+        await once(squatter, 'listening');
+        const [mover] = (await fleet('up')).nodes;
+        check(mover.name === leaver.name && mover.rpc !== leaver.rpc && mover.state === 'in sync', `${mover.name} serves at ${mover.rpc}`);
+        squatter.close();
+    });
+
+    step('a stopped fleet can be upgraded, and keeps its nodes and blocks', async () => {
+        process.kill(JSON.parse(readFileSync(join(dir, 'fleet.json'), 'utf8')).host.pid, 'SIGKILL');
+        await fleet('down');  // Also without its host.
+        await refused(/false --version' fails/, 'upgrade', '--binary', '/bin/false');
+        await fleet('upgrade', '--binary', options.otento);
+        const { code, stderr } = await run(program, ['up', '--binary', binary, '--dir', dir]);
+        check(code === 0 && /keeps its program; 'upgrade/.test(stderr), `up changes no program, and says what does: ${stderr}`);
+        check((await fleet('status')).nodes.every((node) => node.binary === nodes[0].binary), 'a stopped fleet takes another program');
+        check(await names() === 'node4,node6' && Number(await call(balancer, 'eth_blockNumber')) >= height, 'it goes on where it was');
+    });
+});

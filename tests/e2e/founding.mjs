@@ -4,69 +4,78 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { call, check, parseOptions, random, sleep, until } from './lib.mjs';
 import { allReady, SelfStarting } from './self-starting.mjs';
+import { step } from './suite.mjs';
 
 const options = parseOptions({ seed: 1, rounds: 3 });
 const next = random(options.seed);
 
-await new SelfStarting(options.otento).during(async (ledger) => {
-    // 1. Any order, any gaps; one is killed and comes again, one loses its folder in the middle.
-    for (let round = 1; round <= options.rounds; round++) {
-        const names = join(ledger.dir, `round${round}`);
-        const nodes = await ledger.make(3, names);
-        writeFileSync(names, nodes.map((node) => `127.0.0.1:${node.p2p}`).join('\n'));
-        const order = [...nodes].sort(() => next() - 0.5);
-        for (const [i, node] of order.entries()) {
-            node.start();
-            await sleep(1500 * next());
-            if (i === 0) {
-                await node.stop('SIGKILL');
-                if (round % 2 === 0) await node.init();
+await new SelfStarting(options.otento).suite('bootstrapping with one start command', async (ledger) => {
+    step('empty nodes bootstrap one cluster in any start order', async () => {
+        // 1. Any order, any gaps; one is killed and comes again, one loses its folder in the middle.
+        for (let round = 1; round <= options.rounds; round++) {
+            const names = join(ledger.dir, `round${round}`);
+            const nodes = await ledger.make(3, names);
+            writeFileSync(names, nodes.map((node) => `127.0.0.1:${node.p2p}`).join('\n'));
+            const order = [...nodes].sort(() => next() - 0.5);
+            for (const [i, node] of order.entries()) {
                 node.start();
+                await sleep(1500 * next());
+                if (i === 0) {
+                    await node.stop('SIGKILL');
+                    if (round % 2 === 0) await node.init();
+                    node.start();
+                }
             }
+            await allReady(nodes);
+            const members = await Promise.all(nodes.map((node) => call(node.rpc, 'raft_cluster')));
+            const keys = members.map((list) => list.map((member) => member.nodeId).sort().join());
+            check(members[0].length === 3 && new Set(keys).size === 1, 'all know the same three members');
+            if (round < options.rounds) await Promise.all(nodes.map((node) => node.stop()));
         }
+    });
+
+    let nodes;
+    step('the same command restarts the nodes', async () => {
+        nodes = ledger.nodes.slice(-3);
+        await Promise.all(nodes.map((node) => node.stop()));
+        for (const node of nodes) node.start();
         await allReady(nodes);
-        const members = await Promise.all(nodes.map((node) => call(node.rpc, 'raft_cluster')));
-        const keys = members.map((list) => list.map((member) => member.nodeId).sort().join());
-        check(members[0].length === 3 && new Set(keys).size === 1, 'all know the same three members');
-        if (round < options.rounds) await Promise.all(nodes.map((node) => node.stop()));
-    }
+    });
 
-    // 2. The same line starts them again.
-    const nodes = ledger.nodes.slice(-3);
-    await Promise.all(nodes.map((node) => node.stop()));
-    for (const node of nodes) node.start();
-    await allReady(nodes);
+    step('new nodes join with the same command while one member is down', async () => {
+        await nodes[2].stop('SIGKILL');
+        for (const added of await ledger.make(2, nodes[0].names)) {
+            added.start();
+            await until('another one is in', () => added.ready(), 60);
+        }
+    });
 
-    // 3. One is gone with its disk; two others, with the same line, get in.
-    await nodes[2].stop('SIGKILL');
-    for (const added of await ledger.make(2, nodes[0].names)) {
-        added.start();
-        await until('another one is in', () => added.ready(), 60);
-    }
-    // 4. Told to end, one leaves for good, and whoever waits for a change hears of it.
-    const last = ledger.nodes.at(-1);
-    const { revision } = await call(nodes[0].rpc, 'otento_members');
-    const change = call(nodes[0].rpc, 'otento_members', [{ after: revision, waitMs: 20_000 }], 25_000);
-    await last.stop();
-    check((await change).revision !== revision, 'a change of the members is told');
-    await until('it is no member any more', async () => (await call(nodes[0].rpc, 'raft_cluster')).every((member) => member.raftId !== 5), 20);
-    const ids = (await call(nodes[0].rpc, 'raft_cluster')).map((member) => member.raftId);
-    check(ids.join() === '1,2,3,4', `nobody is taken for another: ${ids}`);
+    step('a node leaves on SIGTERM, and a long poll reports the change', async () => {
+        const last = ledger.nodes.at(-1);
+        const { revision } = await call(nodes[0].rpc, 'otento_members');
+        const change = call(nodes[0].rpc, 'otento_members', [{ after: revision, waitMs: 20_000 }], 25_000);
+        await last.stop();
+        check((await change).revision !== revision, 'a change of the members is told');
+        await until('it is no member any more', async () => (await call(nodes[0].rpc, 'raft_cluster')).every((member) => member.raftId !== 5), 20);
+        const ids = (await call(nodes[0].rpc, 'raft_cluster')).map((member) => member.raftId);
+        check(ids.join() === '1,2,3,4', `nobody is taken for another: ${ids}`);
+    });
 
-    // 5. Who disagrees is named.
-    const [odd] = await ledger.make(1, join(ledger.dir, 'odd'));
-    writeFileSync(odd.names, `127.0.0.1:${odd.p2p}\n127.0.0.1:1`);
-    odd.start(2);
-    await until('it says who is missing', () => /waiting to found a ledger.*127\.0\.0\.1:1/.test(odd.log()), 20);
-    const { reason } = await (await fetch(`${odd.rpc}/readyz`)).json();
-    check(reason.includes('127.0.0.1:1'), `so does /readyz: ${reason}`);
+    step('a node that cannot bootstrap names the missing peer', async () => {
+        const [odd] = await ledger.make(1, join(ledger.dir, 'odd'));
+        writeFileSync(odd.names, `127.0.0.1:${odd.p2p}\n127.0.0.1:1`);
+        odd.start(2);
+        await until('it says who is missing', () => /waiting to found a ledger.*127\.0\.0\.1:1/.test(odd.log()), 20);
+        const { reason } = await (await fetch(`${odd.rpc}/readyz`)).json();
+        check(reason.includes('127.0.0.1:1'), `so does /readyz: ${reason}`);
+    });
 
-    // 6. A ledger of one, which has nobody to tell it its address.
-    const [alone] = await ledger.make(1, '');
-    for (let start = 1; start <= 2; start++) {
-        alone.start(1, null);
-        await until(`it is ready after start ${start}`, () => alone.ready(), 20);
-        await alone.stop('SIGKILL');
-    }
-    console.log(`${options.rounds} ledgers founded, restarted, joined`);
+    step('a single node bootstraps and restarts without a peer to learn its address from', async () => {
+        const [alone] = await ledger.make(1, '');
+        for (let start = 1; start <= 2; start++) {
+            alone.start(1, null);
+            await until(`it is ready after start ${start}`, () => alone.ready(), 20);
+            await alone.stop('SIGKILL');
+        }
+    });
 });

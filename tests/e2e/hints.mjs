@@ -2,14 +2,15 @@
 // the same ones as ethers.
 import { readFileSync } from 'node:fs';
 import { Wallet } from 'ethers';
-import { call, check, parseOptions, until, withCluster } from './lib.mjs';
+import { call, check, parseOptions, until } from './lib.mjs';
+import { clusterSuite, step } from './suite.mjs';
 
 const EACH = 30;
 const cpu = readFileSync('/proc/cpuinfo', 'utf8');
 const usesHints = / adx\b/.test(cpu) && / bmi2\b/.test(cpu);
 const hinted = async ({ rpc }) => Number((await (await fetch(`${rpc}/metrics`)).text()).match(/^otento_senders_hinted_total (\S+)/m)[1]);
 
-await withCluster(parseOptions({ nodes: 3, raftblocktime: 1000 }), async (cluster) => {
+await clusterSuite('sender hints', parseOptions({ nodes: 3, raftblocktime: 1000 }), async (cluster) => {
     const wallets = cluster.accounts.map(({ privateKey }) => new Wallet(privateKey));
     const signers = new Map();
     let nonce = 0;
@@ -44,21 +45,27 @@ await withCluster(parseOptions({ nodes: 3, raftblocktime: 1000 }), async (cluste
         }, 120);
     };
 
-    await crowdsAt(cluster.nodes);
-    const { name } = await cluster.waitForLeader();
-    cluster.kill(name);
-    await cluster.gone(name);
-    await cluster.waitForLeader();
-    await crowdsAt(cluster.nodes.filter((node) => node.name !== name));
-    await cluster.bringBack(name);  // It gets those blocks without hints.
-    await cluster.sameHeight();
+    step("followers use the leader's hints if the processor supports them", async () => {
+        await crowdsAt(cluster.nodes);
+    });
 
-    for (const { rpc } of cluster.nodes) {
-        const all = [];
-        for (let number = Number(await call(rpc, 'eth_blockNumber')); number > 0; number--) {
-            all.push(...(await call(rpc, 'eth_getBlockByNumber', [`0x${number.toString(16)}`, true])).transactions);
+    step('followers also use the hints of a new leader', async () => {
+        const { name } = await cluster.waitForLeader();
+        cluster.kill(name);
+        await cluster.gone(name);
+        await cluster.waitForLeader();
+        await crowdsAt(cluster.nodes.filter((node) => node.name !== name));
+        await cluster.bringBack(name);  // It gets those blocks without hints.
+        await cluster.sameHeight();
+    });
+
+    step('every node reports the accounts that signed as the senders', async () => {
+        for (const { rpc } of cluster.nodes) {
+            const all = [];
+            for (let number = Number(await call(rpc, 'eth_blockNumber')); number > 0; number--) {
+                all.push(...(await call(rpc, 'eth_getBlockByNumber', [`0x${number.toString(16)}`, true])).transactions);
+            }
+            check(all.length === signers.size && all.every(({ hash, from }) => signers.get(hash) === from), `the senders at ${rpc} are those who signed`);
         }
-        check(all.length === signers.size && all.every(({ hash, from }) => signers.get(hash) === from), `the senders at ${rpc} are those who signed`);
-    }
+    });
 });
-console.log('hints: all holds');

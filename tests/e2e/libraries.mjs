@@ -9,7 +9,8 @@ import { createPublicClient, createWalletClient, defineChain, http } from 'viem'
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts';
 import { compile } from '../../examples/first-light/compile.mjs';
 import { quorumChain, takeChain } from './imported.mjs';
-import { call, check, parseOptions, ROOT, run, until, withCluster } from './lib.mjs';
+import { call, check, parseOptions, ROOT, run, until } from './lib.mjs';
+import { clusterSuite, independentStep, step } from './suite.mjs';
 
 const options = parseOptions({ nodes: 3, imported: false });
 options.flags = `--allow-insecure-unlock --http.api eth,net,web3,raft,otento,personal${options.imported ? ' --http.seconds' : ''}`;
@@ -163,7 +164,7 @@ async function truffle(rpc, cluster) {
     check(code === 0 && stdout.includes('2 passing'), `Truffle: ${stdout} ${stderr}`);
 }
 
-await withCluster(options, async (cluster) => {
+await clusterSuite('client libraries and tools with their default fees', options, async (cluster) => {
     if (options.imported) {
         const { genesis, file } = quorumChain();
         await takeChain(cluster, genesis, file);
@@ -172,27 +173,49 @@ await withCluster(options, async (cluster) => {
     }
     const start = BigInt(await call(cluster.nodes[0].rpc, 'eth_blockNumber'));
     const [{ rpc }, { rpc: second }, { rpc: third }] = cluster.nodes;
-    const address = await ethers(rpc);
-    console.log('ethers');
-    await viem(second, address);
-    console.log('viem');
+
+    let address;
+    step('ethers deploys a contract and waits for five confirmations', async () => {
+        address = await ethers(rpc);
+    });
+
+    step('viem writes to the contract and waits for three confirmations', async () => {
+        await viem(second, address);
+    });
+
     for (const name of ['web3', 'web3-4']) {
-        await web3(third, name);
-        console.log(name);
+        independentStep(`${name} deploys and uses a contract`, async () => {
+            await web3(third, name);
+        });
     }
-    await web3Quorum(rpc, cluster);
-    console.log('web3js-quorum');
-    await cast(rpc, address, cluster.accounts[4]);
-    console.log('cast');
-    await forge(second, cluster);
-    console.log('forge script');
-    await ignition(third, cluster);
-    console.log('Hardhat Ignition');
-    await hardhat3(second, cluster);
-    console.log('Hardhat 3');
-    await truffle(rpc, cluster);
-    console.log('Truffle');
-    const head = BigInt(await call(rpc, 'eth_blockNumber'));
-    check(head - start < 150n, `${head} blocks: empty ones come only while somebody waits`);
-    await cluster.compareChains();
+
+    independentStep('web3js-quorum reads the Raft members', async () => {
+        await web3Quorum(rpc, cluster);
+    });
+
+    independentStep('cast sends, calls and replays a transaction', async () => {
+        await cast(rpc, address, cluster.accounts[4]);
+    });
+
+    independentStep('forge runs a deployment script', async () => {
+        await forge(second, cluster);
+    });
+
+    independentStep('Hardhat Ignition deploys a module', async () => {
+        await ignition(third, cluster);
+    });
+
+    independentStep('Hardhat 3 runs a script and deploys with Ignition', async () => {
+        await hardhat3(second, cluster);
+    });
+
+    independentStep('Truffle runs its tests with an account of the node', async () => {
+        await truffle(rpc, cluster);
+    });
+
+    step('empty blocks are created only while a client waits, and all chains are equal', async () => {
+        const head = BigInt(await call(rpc, 'eth_blockNumber'));
+        check(head - start < 150n, `${head} blocks: empty ones come only while somebody waits`);
+        await cluster.compareChains();
+    });
 });

@@ -3,7 +3,8 @@
 import { openSync, readSync, writeSync, closeSync, readdirSync, statSync, ftruncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { Wallet } from 'ethers';
-import { call, check, parseOptions, random, sleep, withCluster } from './lib.mjs';
+import { call, check, parseOptions, random, sleep } from './lib.mjs';
+import { clusterSuite, step } from './suite.mjs';
 
 const options = parseOptions({ rounds: 4, seed: 7, nodes: 3 });
 const next = random(options.seed);
@@ -25,7 +26,7 @@ function newestSegment(datadir) {
     throw new Error(`no log segment in ${folder}`);
 }
 
-await withCluster(options, async (cluster) => {
+await clusterSuite('a damaged Raft log', options, async (cluster) => {
     const wallet = new Wallet(cluster.accounts[0].privateKey);
     let nonce = 0;
     const hashes = [];
@@ -38,36 +39,42 @@ await withCluster(options, async (cluster) => {
         }
         hashes.push(hash);
     };
-    for (let round = 0; round < options.rounds; round++) {
-        for (let i = 0; i < 5; i++) await send(cluster.nodes[0].rpc);
-        const victim = cluster.nodes[1 + Math.floor(next() * (cluster.nodes.length - 1))];
-        cluster.kill(victim.name);
-        await sleep(100);
-        const { path, end } = newestSegment(victim.datadir);
-        const fd = openSync(path, 'r+');
-        const flip = round % 2 === 1;
-        if (flip) {
-            const at = end - 1 - Math.floor(next() * Math.min(end - 64, 2000));
-            const byte = Buffer.alloc(1);
-            readSync(fd, byte, 0, 1, at);
-            byte[0] ^= 1 << Math.floor(next() * 8);
-            writeSync(fd, byte, 0, 1, at);
-        } else {
-            ftruncateSync(fd, end - 1 - Math.floor(next() * 40));
+
+    step('a node reports a truncated or corrupted Raft log and catches up', async () => {
+        for (let round = 0; round < options.rounds; round++) {
+            for (let i = 0; i < 5; i++) await send(cluster.nodes[0].rpc);
+            const victim = cluster.nodes[1 + Math.floor(next() * (cluster.nodes.length - 1))];
+            cluster.kill(victim.name);
+            await sleep(100);
+            const { path, end } = newestSegment(victim.datadir);
+            const fd = openSync(path, 'r+');
+            const flip = round % 2 === 1;
+            if (flip) {
+                const at = end - 1 - Math.floor(next() * Math.min(end - 64, 2000));
+                const byte = Buffer.alloc(1);
+                readSync(fd, byte, 0, 1, at);
+                byte[0] ^= 1 << Math.floor(next() * 8);
+                writeSync(fd, byte, 0, 1, at);
+            } else {
+                ftruncateSync(fd, end - 1 - Math.floor(next() * 40));
+            }
+            closeSync(fd);
+            await send(cluster.nodes[0].rpc);
+            await cluster.up();
+            await cluster.sameHeight();
+            const said = cluster.log(victim.name).split('\n').filter((l) => /torn|corrupt|distrust|cut/i.test(l)).at(-1);
+            check(said !== undefined, `${victim.name} says what happened to its log`);
+            console.log(`round ${round + 1}: ${flip ? 'flipped a bit' : 'cut the last record'} of ${victim.name}: ${said.trim()}`);
         }
-        closeSync(fd);
-        await send(cluster.nodes[0].rpc);
-        await cluster.up();
-        await cluster.sameHeight();
-        const said = cluster.log(victim.name).split('\n').filter((l) => /torn|corrupt|distrust|cut/i.test(l)).at(-1);
-        check(said !== undefined, `${victim.name} says what happened to its log`);
-        console.log(`round ${round + 1}: ${flip ? 'flipped a bit' : 'cut the last record'} of ${victim.name}: ${said.trim()}`);
-    }
-    for (const node of cluster.nodes) {
-        for (const hash of hashes) {
-            check(await call(node.rpc, 'eth_getTransactionReceipt', [hash]), `${node.name} has ${hash}`);
+    });
+
+    step('every node has every transaction, and all chains are equal', async () => {
+        for (const node of cluster.nodes) {
+            for (const hash of hashes) {
+                check(await call(node.rpc, 'eth_getTransactionReceipt', [hash]), `${node.name} has ${hash}`);
+            }
         }
-    }
-    await cluster.compareChains();
-    console.log(`${hashes.length} transactions are on every node`);
+        await cluster.compareChains();
+        console.log(`${hashes.length} transactions are on every node`);
+    });
 });

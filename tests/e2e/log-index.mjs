@@ -2,11 +2,14 @@
 import { JsonRpcProvider, Network } from 'ethers';
 import { deployEmitter, indexedBlocks, topicsOf, transact } from './emitter.mjs';
 import { Cluster, call, check, parseOptions, until } from './lib.mjs';
+import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const PER_CALL = 2000;
 const CALLS = 20;
 const cluster = await Cluster.start({ ...parseOptions({}), nodes: 1 });
-try {
+await suite('the log index', async () => {
+    onFailure(() => cluster.describe());
+    teardown(() => cluster.stop());
     const [{ rpc }] = cluster.nodes;
     const [{ privateKey }] = cluster.accounts;
     const address = await deployEmitter(rpc, privateKey, PER_CALL);
@@ -23,17 +26,21 @@ try {
         }
         provider.destroy();
     };
-    await search(rpc);
 
-    cluster.kill('node1');
-    await cluster.gone('node1');
-    await cluster.bringBack('node1');
-    await search(rpc);
+    step('searches find the right logs on the node that mined them', async () => {
+        await search(rpc);
+    });
 
-    const added = await cluster.prepare('late');
-    await cluster.join('late', await call(rpc, 'raft_addLearner', [added.enode], 20_000));
-    await search(added.rpc);
-} finally {
-    await cluster.stop();
-}
-console.log('log-index: all holds');
+    step('searches find the same logs after the node is killed', async () => {
+        cluster.kill('node1');
+        await cluster.gone('node1');
+        await cluster.bringBack('node1');
+        await search(rpc);
+    });
+
+    step('searches find the same logs on a node that joined later', async () => {
+        const added = await cluster.prepare('late');
+        await cluster.join('late', await call(rpc, 'raft_addLearner', [added.enode], 20_000));
+        await search(added.rpc);
+    });
+});

@@ -1,27 +1,34 @@
 // A node loses its disk and is started again as before: it takes the place that it had, and nobody has to say so.
 import { call, check, parseOptions, until } from './lib.mjs';
 import { allReady, SelfStarting } from './self-starting.mjs';
+import { step } from './suite.mjs';
 
 const options = parseOptions({});
 
-await new SelfStarting(options.otento).during(async (ledger) => {
+await new SelfStarting(options.otento).suite('restarting a node that lost its disk', async (ledger) => {
     const nodes = await ledger.found(3);
     await call(nodes[0].rpc, 'otento_setAutopilot', [{ stableSeconds: 1 }]);
     const members = (asked) => call(asked.rpc, 'raft_cluster');
-    // Every voter in turn: afterwards nothing is left of those that founded the ledger.
-    for (const [i, lost] of nodes.entries()) {
-        const other = nodes[(i + 1) % 3];
-        const before = (await members(other)).find((member) => member.p2pPort === lost.p2p).raftId;
-        await lost.stop('SIGKILL');
-        await lost.init();
-        const began = Date.now();
-        lost.start();
-        await allReady([lost]);
-        await until('it votes in the place of its former self', async () => {
-            const now = await members(other);
-            return now.length === 3 && now.every((member) => member.role !== 'learner' && member.raftId !== before);
-        }, 60);
-        console.log(`${lost.name} votes again ${((Date.now() - began) / 1000).toFixed(1)} s after its start`);
-    }
-    check((await members(nodes[0])).every((member) => member.raftId > 3), 'all have new ids');
+
+    step('each voter in turn loses its disk and becomes a voter again', async () => {
+        // Every voter in turn: afterwards nothing is left of those that founded the ledger.
+        for (const [i, lost] of nodes.entries()) {
+            const other = nodes[(i + 1) % 3];
+            const before = (await members(other)).find((member) => member.p2pPort === lost.p2p).raftId;
+            await lost.stop('SIGKILL');
+            await lost.init();
+            const began = Date.now();
+            lost.start();
+            await allReady([lost]);
+            await until('it votes in the place of its former self', async () => {
+                const now = await members(other);
+                return now.length === 3 && now.every((member) => member.role !== 'learner' && member.raftId !== before);
+            }, 60);
+            console.log(`${lost.name} votes again ${((Date.now() - began) / 1000).toFixed(1)} s after its start`);
+        }
+    });
+
+    step('no original Raft ID remains', async () => {
+        check((await members(nodes[0])).every((member) => member.raftId > 3), 'all have new ids');
+    });
 });

@@ -7,7 +7,8 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { takeChain } from './imported.mjs';
-import { TEST_DATA, call, check, hardhat, parseOptions, random, run, sleep, withCluster } from './lib.mjs';
+import { TEST_DATA, call, check, hardhat, parseOptions, random, run, sleep } from './lib.mjs';
+import { clusterSuite, step } from './suite.mjs';
 
 // Heights are compared with files, so no empty block may follow while somebody looks.
 const options = parseOptions({ kills: 12, seed: 5, nodes: 3, raftblocktime: 20, flags: '--confirmations 0' });
@@ -99,7 +100,7 @@ async function block(cluster, number) {
     return all[0];
 }
 
-await withCluster(options, async (cluster) => {
+await clusterSuite('migrating from GoQuorum', options, async (cluster) => {
     const vectors = join(TEST_DATA, 'quorum24-chain-a');
     const genesis = join(cluster.dir, 'quorum.json');
     const document = JSON.parse(readFileSync(join(vectors, 'genesis.json')));
@@ -107,97 +108,107 @@ await withCluster(options, async (cluster) => {
     const key = JSON.parse(readFileSync(join(vectors, 'identity/accounts.json')))[0].privateKey;
     const work = (name) => join(cluster.dir, name);
 
-    // 1. The members' data directories: our keys and addresses, the old chain.
-    for (const got of await takeChain(cluster, genesis, join(vectors, 'chain.rlp.gz'))) {
-        const facts = JSON.parse(readFileSync(join(vectors, 'facts.json')));
-        check(got.number === facts.height && got.head === facts.blocks.at(-1).hash && got.stateRoot === facts.finalStateRoot,
-            'each node has GoQuorum\'s head');
-    }
-    const whole = await fresh(work('whole'), genesis, join(vectors, 'chain.rlp.gz'));
-    await importUnderFire(work('fire'), genesis, join(vectors, 'chain.rlp.gz'), whole);
-    await succeed('--datadir', work('fire'), 'export', work('again.rlp'));
-    check(readFileSync(work('again.rlp')).equals(gunzipSync(readFileSync(join(vectors, 'chain.rlp.gz')))),
-        'the export is the file that GoQuorum wrote');
+    step("every member imports GoQuorum's chain and reaches its head", async () => {
+        for (const got of await takeChain(cluster, genesis, join(vectors, 'chain.rlp.gz'))) {
+            const facts = JSON.parse(readFileSync(join(vectors, 'facts.json')));
+            check(got.number === facts.height && got.head === facts.blocks.at(-1).hash && got.stateRoot === facts.finalStateRoot,
+                'each node has GoQuorum\'s head');
+        }
+    });
 
-    // 2. Going on under the old rules.
-    await cluster.up();
-    await cluster.waitForLeader();
-    const start = Number(await call(cluster.nodes[0].rpc, 'eth_blockNumber'));
-    const treasury = async () => BigInt(await call(cluster.nodes[0].rpc, 'eth_getBalance', ['0x' + '0'.repeat(40), 'latest']));
-    const before = await treasury();
-    const sender = new Sender(cluster, key);
-    await sender.transfer(12);
-    const height = await cluster.sameHeight();
-    check(height > start, 'the cluster mints on the imported chain');
-    for (let i = 0; i < 12; i++, await sleep(200)) {
-        check(await cluster.sameHeight() === height, 'no empty block for who waits, as --confirmations 0 says');
-    }
-    for (let number = start + 1; number <= height; number++) {
-        const b = await block(cluster, number);
-        check(BigInt(b.timestamp) > KINDS.ns && /^0x0+$/.test(b.miner) && b.extraData.length === 2 + 2 * 102,
-            `block ${number} looks like GoQuorum's`);
-    }
-    check(await treasury() - before === 2n * 10n ** 18n * BigInt(height - start), 'every block rewards the zero address');
-    const choked = (await hardhat(cluster.nodes[0].rpc, key)).choked;
-    check(/overflow/.test(choked), `Hardhat and ethers choke on nanoseconds: ${choked}`);
-    await refuse(/in use by another process: stop the node/, '--datadir', cluster.nodes[0].datadir, 'export', work('x.rlp'));
+    step("an import survives kills, and the export equals GoQuorum's file", async () => {
+        const whole = await fresh(work('whole'), genesis, join(vectors, 'chain.rlp.gz'));
+        await importUnderFire(work('fire'), genesis, join(vectors, 'chain.rlp.gz'), whole);
+        await succeed('--datadir', work('fire'), 'export', work('again.rlp'));
+        check(readFileSync(work('again.rlp')).equals(gunzipSync(readFileSync(join(vectors, 'chain.rlp.gz')))),
+            'the export is the file that GoQuorum wrote');
+    });
 
-    // 3. The longer chain again, in a fresh node.
-    await cluster.up('--down');
-    await succeed('--datadir', cluster.nodes[1].datadir, 'export', work('longer.rlp.gz'));
-    const again = await fresh(work('copy'), genesis, work('longer.rlp.gz'));
-    check(again.number === height, 'what was minted here imports');
-    const lists = [join(cluster.nodes[0].datadir, 'static-nodes.json'), join(vectors, 'identity/static-nodes.json')];
-    const audit = await succeed('audit', '--json', '--static-nodes', lists.join(','), work('longer.rlp.gz'));
-    const ours = audit.stdout.trim().split('\n').slice(start, -1).map((line) => JSON.parse(line));
-    check(ours.length === height - start && ours.every((b) => b.verdict === 'verified'), 'our seals verify as GoQuorum\'s do');
+    let start, sender, height;
+    step("the cluster continues the chain under GoQuorum's rules", async () => {
+        await cluster.up();
+        await cluster.waitForLeader();
+        start = Number(await call(cluster.nodes[0].rpc, 'eth_blockNumber'));
+        const treasury = async () => BigInt(await call(cluster.nodes[0].rpc, 'eth_getBalance', ['0x' + '0'.repeat(40), 'latest']));
+        const before = await treasury();
+        sender = new Sender(cluster, key);
+        await sender.transfer(12);
+        height = await cluster.sameHeight();
+        check(height > start, 'the cluster mints on the imported chain');
+        for (let i = 0; i < 12; i++, await sleep(200)) {
+            check(await cluster.sameHeight() === height, 'no empty block for who waits, as --confirmations 0 says');
+        }
+        for (let number = start + 1; number <= height; number++) {
+            const b = await block(cluster, number);
+            check(BigInt(b.timestamp) > KINDS.ns && /^0x0+$/.test(b.miner) && b.extraData.length === 2 + 2 * 102,
+                `block ${number} looks like GoQuorum's`);
+        }
+        check(await treasury() - before === 2n * 10n ** 18n * BigInt(height - start), 'every block rewards the zero address');
+        const choked = (await hardhat(cluster.nodes[0].rpc, key)).choked;
+        check(/overflow/.test(choked), `Hardhat and ethers choke on nanoseconds: ${choked}`);
+        await refuse(/in use by another process: stop the node/, '--datadir', cluster.nodes[0].datadir, 'export', work('x.rlp'));
+    });
 
-    // 4. The switch.
-    const switchBlock = height + 4;
-    document.config.otento = { switchBlock };
-    writeFileSync(genesis, JSON.stringify(document));
-    for (const node of cluster.nodes) await succeed('--datadir', node.datadir, 'init', genesis);
-    await cluster.up();
-    await cluster.waitForLeader();
-    await sender.transfer(14);
-    check(await cluster.sameHeight() > switchBlock, `the chain goes on beyond the switch at ${switchBlock}`);
-    const seconds = Math.floor(Date.now() / 1000);
-    const worked = await hardhat(cluster.nodes[1].rpc, key);
-    check(worked.status === 1 && worked.created === worked.minted && Math.abs(worked.minted - seconds) < 600,
-        `Hardhat and ethers work after the switch: ${JSON.stringify(worked)}`);
-    const last = await block(cluster, switchBlock - 1);
-    const first = await block(cluster, switchBlock);
-    check(BigInt(last.timestamp) > KINDS.ns, 'nanoseconds before the switch');
-    check(BigInt(first.timestamp) < KINDS.seconds && Number(first.timestamp) > 1.7e9, 'seconds from the switch on');
-    const switched = await cluster.sameHeight();
-    check(first.parentHash === last.hash && first.difficulty === '0x0' && first.baseFeePerGas === '0x0', 'otento rules from the switch on');
-    await cluster.up('--down');
-    await succeed('--datadir', cluster.nodes[2].datadir, 'export', work('switched.rlp'));
-    const over = await fresh(work('copy'), genesis, work('switched.rlp'));
-    check(over.number === switched, 'a chain with a switch imports');
-    await refuse(/mismatching switch block in database/, '--datadir', work('copy'), 'init',
-        (document.config.otento.switchBlock += 1, writeFileSync(work('late.json'), JSON.stringify(document)), work('late.json')));
-    const after = await succeed('--datadir', cluster.nodes[2].datadir, 'audit', '--json');
-    check(after.json.blocks === switched && after.json.forged === 0, 'all seals of both rule sets are accounted for');
+    step('the longer chain imports into a new node, and its seals verify', async () => {
+        await cluster.up('--down');
+        await succeed('--datadir', cluster.nodes[1].datadir, 'export', work('longer.rlp.gz'));
+        const again = await fresh(work('copy'), genesis, work('longer.rlp.gz'));
+        check(again.number === height, 'what was minted here imports');
+        const lists = [join(cluster.nodes[0].datadir, 'static-nodes.json'), join(vectors, 'identity/static-nodes.json')];
+        const audit = await succeed('audit', '--json', '--static-nodes', lists.join(','), work('longer.rlp.gz'));
+        const ours = audit.stdout.trim().split('\n').slice(start, -1).map((line) => JSON.parse(line));
+        check(ours.length === height - start && ours.every((b) => b.verdict === 'verified'), 'our seals verify as GoQuorum\'s do');
+    });
 
-    // 5. Errors.
-    await refuse(/has no chain: run 'otento/, '--datadir', cluster.dir, 'import', work('switched.rlp'));
-    await refuse(/is not there/, '--datadir', work('nowhere'), 'export', work('x.rlp'));
-    await refuse(/no-such\.rlp: cannot be opened/, '--datadir', work('copy'), 'import', work('no-such.rlp'));
-    await refuse(/has gone on by consensus/, '--datadir', cluster.nodes[0].datadir, 'import', work('switched.rlp'));
-    document.gasLimit = '0xE0000001';
-    writeFileSync(work('other.json'), JSON.stringify(document));
-    await fresh(work('other'), work('other.json'));
-    await refuse(/the genesis block of the file is/, '--datadir', work('other'), 'import', work('switched.rlp'));
-    mkdirSync(work('level/geth/chaindata'), { recursive: true });
-    writeFileSync(work('level/geth/chaindata/CURRENT'), 'MANIFEST-000001\n');
-    await refuse(/written by GoQuorum \(LevelDB\)/, '--datadir', work('level'), 'import', work('switched.rlp'));
-    const bytes = readFileSync(work('switched.rlp'));
-    bytes[bytes.length - 300] ^= 4;
-    writeFileSync(work('flipped.rlp'), bytes);
-    await fresh(work('damaged'), work('quorum.json'));
-    await refuse(/block \d+ \(number \d+ of the file\).*stays usable/, '--datadir', work('damaged'), 'import', work('flipped.rlp'));
-    const repaired = (await succeed('--datadir', work('damaged'), 'import', '--json', work('switched.rlp'))).json;
-    check(repaired.head === over.head, 'the good file goes on where the bad one stopped');
-    console.log(`imported ${start} blocks, minted to ${height} as GoQuorum and to ${switched} across the switch at ${switchBlock}`);
+    let switchBlock, switched, over;
+    step("the chain switches to Otento's rules at the configured block", async () => {
+        switchBlock = height + 4;
+        document.config.otento = { switchBlock };
+        writeFileSync(genesis, JSON.stringify(document));
+        for (const node of cluster.nodes) await succeed('--datadir', node.datadir, 'init', genesis);
+        await cluster.up();
+        await cluster.waitForLeader();
+        await sender.transfer(14);
+        check(await cluster.sameHeight() > switchBlock, `the chain goes on beyond the switch at ${switchBlock}`);
+        const seconds = Math.floor(Date.now() / 1000);
+        const worked = await hardhat(cluster.nodes[1].rpc, key);
+        check(worked.status === 1 && worked.created === worked.minted && Math.abs(worked.minted - seconds) < 600,
+            `Hardhat and ethers work after the switch: ${JSON.stringify(worked)}`);
+        const last = await block(cluster, switchBlock - 1);
+        const first = await block(cluster, switchBlock);
+        check(BigInt(last.timestamp) > KINDS.ns, 'nanoseconds before the switch');
+        check(BigInt(first.timestamp) < KINDS.seconds && Number(first.timestamp) > 1.7e9, 'seconds from the switch on');
+        switched = await cluster.sameHeight();
+        check(first.parentHash === last.hash && first.difficulty === '0x0' && first.baseFeePerGas === '0x0', 'otento rules from the switch on');
+        await cluster.up('--down');
+        await succeed('--datadir', cluster.nodes[2].datadir, 'export', work('switched.rlp'));
+        over = await fresh(work('copy'), genesis, work('switched.rlp'));
+        check(over.number === switched, 'a chain with a switch imports');
+        await refuse(/mismatching switch block in database/, '--datadir', work('copy'), 'init',
+            (document.config.otento.switchBlock += 1, writeFileSync(work('late.json'), JSON.stringify(document)), work('late.json')));
+        const after = await succeed('--datadir', cluster.nodes[2].datadir, 'audit', '--json');
+        check(after.json.blocks === switched && after.json.forged === 0, 'all seals of both rule sets are accounted for');
+    });
+
+    step('import and export mistakes are reported with their causes', async () => {
+        await refuse(/has no chain: run 'otento/, '--datadir', cluster.dir, 'import', work('switched.rlp'));
+        await refuse(/is not there/, '--datadir', work('nowhere'), 'export', work('x.rlp'));
+        await refuse(/no-such\.rlp: cannot be opened/, '--datadir', work('copy'), 'import', work('no-such.rlp'));
+        await refuse(/has gone on by consensus/, '--datadir', cluster.nodes[0].datadir, 'import', work('switched.rlp'));
+        document.gasLimit = '0xE0000001';
+        writeFileSync(work('other.json'), JSON.stringify(document));
+        await fresh(work('other'), work('other.json'));
+        await refuse(/the genesis block of the file is/, '--datadir', work('other'), 'import', work('switched.rlp'));
+        mkdirSync(work('level/geth/chaindata'), { recursive: true });
+        writeFileSync(work('level/geth/chaindata/CURRENT'), 'MANIFEST-000001\n');
+        await refuse(/written by GoQuorum \(LevelDB\)/, '--datadir', work('level'), 'import', work('switched.rlp'));
+        const bytes = readFileSync(work('switched.rlp'));
+        bytes[bytes.length - 300] ^= 4;
+        writeFileSync(work('flipped.rlp'), bytes);
+        await fresh(work('damaged'), work('quorum.json'));
+        await refuse(/block \d+ \(number \d+ of the file\).*stays usable/, '--datadir', work('damaged'), 'import', work('flipped.rlp'));
+        const repaired = (await succeed('--datadir', work('damaged'), 'import', '--json', work('switched.rlp'))).json;
+        check(repaired.head === over.head, 'the good file goes on where the bad one stopped');
+        console.log(`imported ${start} blocks, minted to ${height} as GoQuorum and to ${switched} across the switch at ${switchBlock}`);
+    });
 });

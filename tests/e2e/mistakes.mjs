@@ -4,6 +4,7 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { check, freePorts, parseOptions, run, until } from './lib.mjs';
+import { independentStep, step, suite, teardown } from './suite.mjs';
 
 const options = parseOptions({});
 const dir = mkdtempSync(join(tmpdir(), 'otento-mistakes-'));
@@ -52,12 +53,18 @@ async function judge([what, words, cause, wayOut], wrap = []) {
     check(code === 1 || code === 2, `${what}: it ends by itself, with an error; ${code}: ${stderr}`);
     check(said.length === 1 && said[0].startsWith('error: '), `${what}: one sentence, not ${JSON.stringify(said)}`);
     check(cause.test(said[0]) && wayOut.test(said[0]), `${what}: ${said[0]} says ${cause} and ${wayOut}`);
-    console.log(`  ${what.padEnd(40)} ${said[0]}`);
 }
 
 let node;
-let failure = null;
-try {
+await suite('command-line mistakes', async () => {
+    teardown(async () => {
+        if (node && node.exitCode === null && node.signalCode === null) {
+            const ended = new Promise((done) => node.once('exit', done));
+            node.kill('SIGKILL');
+            await ended;
+        }
+        rmSync(dir, { recursive: true, force: true });
+    });
     const genesis = (await otento('genesis')).stdout;
     writeFileSync(join(dir, 'genesis.json'), genesis);
     writeFileSync(join(dir, 'other.json'), genesis.replace('0xb2d05e00', '0xb2d05e01'));
@@ -68,24 +75,18 @@ try {
     }
     node = spawn(options.otento, start('running', '--http', '--http.port', String(port)), { cwd: dir, stdio: 'ignore' });
     await until('a node runs', () => fetch(`http://127.0.0.1:${port}/readyz`).then((answer) => answer.status === 200));
-    for (const mistake of MISTAKES) await judge(mistake);
+
+    for (const mistake of MISTAKES) independentStep(`the error explains ${mistake[0]}`, () => judge(mistake));
     if (process.getuid() === 0) {
-        chmodSync(dir, 0o755);
-        await judge(DENIED, ['setpriv', '--reuid=65534', '--clear-groups']);
+        independentStep(`the error explains ${DENIED[0]}`, async () => {
+            chmodSync(dir, 0o755);
+            await judge(DENIED, ['setpriv', '--reuid=65534', '--clear-groups']);
+        });
     }
-    // What is right goes through.
-    const { stdout } = await otento('enode', '--datadir', 'running', '--advertise', 'node-1', '--port', '30303');
-    const [, id] = /^enode:\/\/([0-9a-f]{128})@node-1:30303\?discport=0&raftport=50400\n$/.exec(stdout) ?? [];
-    check(id && readFileSync(join(dir, 'running/static-nodes.json'), 'utf8').includes(id), `the running node's enode: ${stdout}`);
-    console.log(`${MISTAKES.length} mistakes, a sentence for each`);
-} catch (error) {
-    failure = error;
-    console.error(`\nfailed: ${error.stack}`);
-}
-if (node) {
-    const ended = new Promise((done) => node.once('exit', done));
-    node.kill('SIGKILL');
-    await ended;
-}
-rmSync(dir, { recursive: true, force: true });
-process.exit(failure ? 1 : 0);
+
+    step('`enode` prints the URL of a running node', async () => {
+        const { stdout } = await otento('enode', '--datadir', 'running', '--advertise', 'node-1', '--port', '30303');
+        const [, id] = /^enode:\/\/([0-9a-f]{128})@node-1:30303\?discport=0&raftport=50400\n$/.exec(stdout) ?? [];
+        check(id && readFileSync(join(dir, 'running/static-nodes.json'), 'utf8').includes(id), `the running node's enode: ${stdout}`);
+    });
+});

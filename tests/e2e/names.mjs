@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { call, check, parseOptions } from './lib.mjs';
 import { allReady, SelfStarting } from './self-starting.mjs';
+import { step, teardown } from './suite.mjs';
 
 const SKIPPED = 77;
 if (process.env.OTENTO_NAMESPACE !== 'own') {
@@ -13,14 +14,14 @@ if (process.env.OTENTO_NAMESPACE !== 'own') {
         console.log('skipped: needs namespaces (root) and dnsmasq');
         process.exit(SKIPPED);
     }
-    const inside = spawnSync('unshare', ['--net', '--mount', process.execPath, ...process.argv.slice(1)],
+    const inside = spawnSync('unshare', ['--net', '--mount', process.execPath, ...process.execArgv, ...process.argv.slice(1)],
         { stdio: 'inherit', env: { ...process.env, OTENTO_NAMESPACE: 'own' } });
     process.exit(inside.status ?? 1);
 }
 
 const options = parseOptions({});
 execFileSync('ip', ['link', 'set', 'lo', 'up']);
-await new SelfStarting(options.otento).during(async (ledger) => {
+await new SelfStarting(options.otento).suite('discovery through DNS', async (ledger) => {
     const file = join(ledger.dir, 'resolv.conf');
     writeFileSync(file, 'nameserver 127.0.0.1\n');
     execFileSync('mount', ['--bind', file, '/etc/resolv.conf']);
@@ -28,13 +29,16 @@ await new SelfStarting(options.otento).during(async (ledger) => {
     const records = nodes.slice(0, 3).map((node) => `--srv-host=_otento._tcp.ledger.test,${node.name}.ledger.test,${node.p2p}`);
     const server = spawn('dnsmasq', ['--keep-in-foreground', '--no-resolv', '--no-hosts', '--listen-address=127.0.0.1', '--bind-interfaces',
         '--user=root', '--pid-file=', '--address=/ledger.test/127.0.0.1', ...records], { stdio: 'ignore' });
-    try {
+    teardown(() => server.kill());
+
+    step('three nodes bootstrap a cluster from SRV records', async () => {
         for (const node of nodes.slice(0, 3)) node.start(3, 'srv:_otento._tcp.ledger.test');
         await allReady(nodes.slice(0, 3));
+    });
+
+    step('a fourth node joins through an A record', async () => {
         nodes[3].start(3, `dns:node1.ledger.test:${nodes[0].p2p}`);
         await allReady(nodes);
         check((await call(nodes[3].rpc, 'raft_cluster')).length === 4, 'all have found each other');
-    } finally {
-        server.kill();
-    }
+    });
 });

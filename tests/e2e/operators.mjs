@@ -8,7 +8,8 @@ import { connect } from 'node:net';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import WebSocket from 'ws';
-import { check, freePorts, parseOptions, run, until, withCluster } from './lib.mjs';
+import { check, freePorts, parseOptions, run, until } from './lib.mjs';
+import { clusterSuite, step } from './suite.mjs';
 
 const options = parseOptions({ nodes: 1 });
 const base64 = (value) => Buffer.from(JSON.stringify(value)).toString('base64url');
@@ -80,7 +81,7 @@ async function makeCertificates(folder) {
     }
 }
 
-await withCluster(options, async (cluster) => {
+await clusterSuite('the authenticated operator port', options, async (cluster) => {
     const [node] = cluster.nodes;
     const [port] = await freePorts(1);
     const url = `http://127.0.0.1:${port}`;
@@ -92,48 +93,57 @@ await withCluster(options, async (cluster) => {
             connect(port, '127.0.0.1', function () { this.destroy(); done(true); }).once('error', fail)));
     };
 
-    // 1. The secret that the node has made.
-    await restart();
-    const secret = readFileSync(join(node.datadir, 'geth/jwtsecret'), 'utf8').trim();
-    check(/does not exist/.test((await ask(node.rpc, 'admin_nodeInfo')).body), 'the public port has no admin methods');
-    for (const [token, why] of [[undefined, /missing token/], [secretToken('00'.repeat(32)), /signature/],
-        [secretToken(secret, { iat: now() - 3600 }), /stale/], ['x', /malformed/]]) {
-        const refused = await ask(url, 'admin_nodeInfo', token);
-        check(refused.status === 401 && why.test(refused.body), `refused with ${why}: ${refused.status} ${refused.body}`);
-    }
-    await until('probes need no token', async () => (await fetch(`${url}/readyz`)).status === 200);
-    const connection = new FetchRequest(url);
-    connection.preflightFunc = async (each) => {
-        each.setHeader('authorization', `Bearer ${secretToken(secret)}`);
-        return each;
-    };
-    const provider = new JsonRpcProvider(connection, 1337, { staticNetwork: true });
-    check((await provider.send('admin_nodeInfo', [])).enode.startsWith('enode://'), 'ethers with a fresh token for each request');
-    const account = await provider.send('personal_newAccount', ['correct horse']);
-    check(await provider.send('personal_unlockAccount', [account, 'correct horse', 60]) === true, 'accounts open at this port');
-    provider.destroy();
-    const socket = new WebSocket(`ws://127.0.0.1:${port}`, { headers: { authorization: `Bearer ${secretToken(secret)}` } });
-    await new Promise((done, fail) => socket.once('open', done).once('error', fail));
-    socket.terminate();
-    const stranger = new WebSocket(`ws://127.0.0.1:${port}`);
-    const refusal = await new Promise((done) => stranger.once('error', done));
-    check(/401/.test(refusal.message), `a WebSocket needs a token, too: ${refusal.message}`);
+    let secret;
+    step('missing, wrong, stale and malformed tokens are rejected, but probes need none', async () => {
+        await restart();
+        secret = readFileSync(join(node.datadir, 'geth/jwtsecret'), 'utf8').trim();
+        check(/does not exist/.test((await ask(node.rpc, 'admin_nodeInfo')).body), 'the public port has no admin methods');
+        for (const [token, why] of [[undefined, /missing token/], [secretToken('00'.repeat(32)), /signature/],
+            [secretToken(secret, { iat: now() - 3600 }), /stale/], ['x', /malformed/]]) {
+            const refused = await ask(url, 'admin_nodeInfo', token);
+            check(refused.status === 401 && why.test(refused.body), `refused with ${why}: ${refused.status} ${refused.body}`);
+        }
+        await until('probes need no token', async () => (await fetch(`${url}/readyz`)).status === 200);
+    });
 
-    // 2. Tokens of an identity provider.
-    const login = new IdentityProvider();
-    await restart('--authrpc.jwks', await login.listen(), '--authrpc.audience', 'ledger', '--authrpc.issuer', 'https://login.example');
-    check((await ask(url, 'admin_nodeInfo', login.token({ aud: 'ledger' }))).status === 200, 'a token of the provider');
-    check(/audience/.test((await ask(url, 'admin_nodeInfo', login.token({ aud: 'wallet' }))).body), 'not one for another program');
-    check((await ask(url, 'admin_nodeInfo', secretToken(secret))).status === 401, 'the secret counts no more');
-    login.server.close();
+    step("ethers calls admin and account methods with tokens signed with the node's secret", async () => {
+        const connection = new FetchRequest(url);
+        connection.preflightFunc = async (each) => {
+            each.setHeader('authorization', `Bearer ${secretToken(secret)}`);
+            return each;
+        };
+        const provider = new JsonRpcProvider(connection, 1337, { staticNetwork: true });
+        check((await provider.send('admin_nodeInfo', [])).enode.startsWith('enode://'), 'ethers with a fresh token for each request');
+        const account = await provider.send('personal_newAccount', ['correct horse']);
+        check(await provider.send('personal_unlockAccount', [account, 'correct horse', 60]) === true, 'accounts open at this port');
+        provider.destroy();
+    });
 
-    // 3. HTTPS with client certificates.
-    await makeCertificates(cluster.dir);
-    const file = (name) => join(cluster.dir, name);
-    await restart('--authrpc.tlscert', file('localhost.pem'), '--authrpc.tlskey', file('localhost.key'), '--authrpc.clientca', file('ca.pem'));
-    const known = await until('the operator gets in', () => askSecurely(port, cluster.dir, 'operator'));
-    check(known.status === 200 && /enode/.test(known.body), 'a certificate is enough');
-    const unknown = await askSecurely(port, cluster.dir).then((answer) => answer.status, (error) => error.code);
-    check(typeof unknown === 'string', `nobody gets in without one: ${unknown}`);
-    console.log('tokens of a secret and of a provider, certificates, refusals: as they should be');
+    step('a WebSocket needs a token too', async () => {
+        const socket = new WebSocket(`ws://127.0.0.1:${port}`, { headers: { authorization: `Bearer ${secretToken(secret)}` } });
+        await new Promise((done, fail) => socket.once('open', done).once('error', fail));
+        socket.terminate();
+        const stranger = new WebSocket(`ws://127.0.0.1:${port}`);
+        const refusal = await new Promise((done) => stranger.once('error', done));
+        check(/401/.test(refusal.message), `a WebSocket needs a token, too: ${refusal.message}`);
+    });
+
+    step('with an identity provider, only its tokens for this audience are accepted', async () => {
+        const login = new IdentityProvider();
+        await restart('--authrpc.jwks', await login.listen(), '--authrpc.audience', 'ledger', '--authrpc.issuer', 'https://login.example');
+        check((await ask(url, 'admin_nodeInfo', login.token({ aud: 'ledger' }))).status === 200, 'a token of the provider');
+        check(/audience/.test((await ask(url, 'admin_nodeInfo', login.token({ aud: 'wallet' }))).body), 'not one for another program');
+        check((await ask(url, 'admin_nodeInfo', secretToken(secret))).status === 401, 'the secret counts no more');
+        login.server.close();
+    });
+
+    step('with a client CA, a client certificate is required and sufficient', async () => {
+        await makeCertificates(cluster.dir);
+        const file = (name) => join(cluster.dir, name);
+        await restart('--authrpc.tlscert', file('localhost.pem'), '--authrpc.tlskey', file('localhost.key'), '--authrpc.clientca', file('ca.pem'));
+        const known = await until('the operator gets in', () => askSecurely(port, cluster.dir, 'operator'));
+        check(known.status === 200 && /enode/.test(known.body), 'a certificate is enough');
+        const unknown = await askSecurely(port, cluster.dir).then((answer) => answer.status, (error) => error.code);
+        check(typeof unknown === 'string', `nobody gets in without one: ${unknown}`);
+    });
 });

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { JsonProcess, call, check, parseOptions, run, sleep, takeAway, until } from './lib.mjs';
 import { Etcd } from './order/etcd.mjs';
 import { Node, Payer, TILL } from './order/node.mjs';
+import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const options = parseOptions({});
 const dir = mkdtempSync(join(tmpdir(), 'otento-order-archive-'));
@@ -37,47 +38,57 @@ const allMined = async () => {
 
 let etcd = null;
 let archiver = null;
-try {
+await suite('restoring an etcd-ordered cluster from its archive', async () => {
+    onFailure(() => {
+        for (const node of nodes) console.error(`\n${node.name}:\n${(node.said + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
+    });
+    teardown(() => {
+        for (const payer of payers) payer.ended = true;
+        for (const node of nodes) node.process?.child.kill('SIGKILL');
+        archiver?.child.kill('SIGKILL');
+        etcd?.end();
+        takeAway(dir);
+    });
     writeFileSync(join(dir, 'genesis.json'), (await run(options.otento, ['genesis', '--fund', people.map((one) => one.address).join(',')])).stdout);
     etcd = await Etcd.start(dir);
     const how = ['--order', etcd.order('ledger'), '--raftlogkeep', '20', '--archive', archive];
     for (const node of nodes) node.start(...how);
     await until('all are ready', async () => (await Promise.all(nodes.map((node) => node.ready()))).every(Boolean));
 
-    await payFor(() => sleep(12_000));
-    check(await height() > 60 && cuts() === 0, 'without an archive nothing of the log goes');
-    archiver = copy();
-    await payFor(() => until('the log is cut', () => cuts() > 0));
-    archiver.child.kill('SIGKILL');
-    const before = await archived();
-    await payFor(() => until('some blocks are in the log only', async () => await height() > before + 10));
-    await allMined();
-    const last = await call(nodes[0].rpc, 'eth_getBlockByNumber', ['latest', false]);
-    console.log(`the archive ends at block ${before}, the ledger at ${Number(last.number)}`);
+    step('the log is not compacted before its blocks are archived', async () => {
+        await payFor(() => sleep(12_000));
+        check(await height() > 60 && cuts() === 0, 'without an archive nothing of the log goes');
+    });
 
-    for (const node of nodes) await node.kill();
-    for (const node of nodes) rmSync(node.datadir, { recursive: true });
-    nodes[0].start(...how);
-    await until('an empty node says what to do', () => nodes[0].process.stderr.includes(`run: otento restore --from ${archive} --datadir ${nodes[0].datadir}`));
-    await nodes[0].kill('SIGTERM');
-    rmSync(nodes[0].datadir, { recursive: true });
-    const { code, stderr } = await run(options.otento, ['restore', '--from', archive, '--datadir', nodes[0].datadir]);
-    check(code === 0, stderr);
-    for (const node of nodes) node.start(...how);  // The other two are empty.
+    let last;
+    step('the log is compacted once an archiver runs', async () => {
+        archiver = copy();
+        await payFor(() => until('the log is cut', () => cuts() > 0));
+        archiver.child.kill('SIGKILL');
+        const before = await archived();
+        await payFor(() => until('some blocks are in the log only', async () => await height() > before + 10));
+        await allMined();
+        last = await call(nodes[0].rpc, 'eth_getBlockByNumber', ['latest', false]);
+        console.log(`the archive ends at block ${before}, the ledger at ${Number(last.number)}`);
+    });
 
-    const sent = await allMined();
-    for (const node of nodes) check((await call(node.rpc, 'eth_getBlockByNumber', [last.number, false])).hash === last.hash, `${node.name} has the same blocks`);
-    await payFor(() => sleep(500));
-    console.log(`${sent} acknowledged, none lost with all disks, and the ledger goes on`);
-} catch (error) {
-    process.exitCode = 1;
-    console.error(error.stack);
-    for (const node of nodes) console.error(`\n${node.name}:\n${(node.said + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
-} finally {
-    for (const payer of payers) payer.ended = true;
-    for (const node of nodes) node.process?.child.kill('SIGKILL');
-    archiver?.child.kill('SIGKILL');
-    etcd?.end();
-    takeAway(dir);
-}
-process.exit();
+    step('after all disks are lost, an empty node names the restore command', async () => {
+        for (const node of nodes) await node.kill();
+        for (const node of nodes) rmSync(node.datadir, { recursive: true });
+        nodes[0].start(...how);
+        await until('an empty node says what to do', () => nodes[0].process.stderr.includes(`run: otento restore --from ${archive} --datadir ${nodes[0].datadir}`));
+        await nodes[0].kill('SIGTERM');
+        rmSync(nodes[0].datadir, { recursive: true });
+    });
+
+    step('one restored node and two empty ones recover every acknowledged transaction', async () => {
+        const { code, stderr } = await run(options.otento, ['restore', '--from', archive, '--datadir', nodes[0].datadir]);
+        check(code === 0, stderr);
+        for (const node of nodes) node.start(...how);  // The other two are empty.
+
+        const sent = await allMined();
+        for (const node of nodes) check((await call(node.rpc, 'eth_getBlockByNumber', [last.number, false])).hash === last.hash, `${node.name} has the same blocks`);
+        await payFor(() => sleep(500));
+        console.log(`${sent} acknowledged, none lost with all disks, and the ledger goes on`);
+    });
+});

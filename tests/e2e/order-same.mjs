@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Etcd } from './order/etcd.mjs';
 import { JsonProcess, call, check, freePorts, parseOptions, random, run, takeAway, until } from './lib.mjs';
+import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const options = parseOptions({ transactions: 2000, accounts: 40, seed: 1 });
 const next = random(options.seed);
@@ -53,7 +54,15 @@ async function certify() {
     return path;
 }
 
-try {
+await suite('the same load under Raft and under etcd', async () => {
+    onFailure(() => {
+        for (const node of nodes) console.error(`\n${node.stderr.split('\n').slice(-12).join('\n')}`);
+    });
+    teardown(() => {
+        for (const node of nodes) node.child.kill('SIGKILL');
+        etcd?.end();
+        takeAway(dir);
+    });
     writeFileSync(join(dir, 'genesis.json'), (await run(options.otento, ['genesis', '--fund', people.map((one) => one.address).join(',')])).stdout);
     // Accounts are told who they are before anybody asks for certificates.
     etcd = await Etcd.start(dir);
@@ -62,30 +71,26 @@ try {
     await etcd.secure(path);
     const [server] = etcd.clients;
     const how = ['--order', `etcds://${server}/ledger`, '--order.cacert', path('ca.pem'), '--order.cert', path('client.pem'), '--order.key', path('client.key')];
-    const stranger = await run(options.otento, ['--datadir', join(dir, 'stranger'), '--genesis', join(dir, 'genesis.json'), ...how, '--order.user', 'ledger:guessed'], { timeout: 20_000 });
-    check(stranger.code === 1 && /authentication failed/.test(stranger.stderr), `who guesses is told: ${stranger.stderr.slice(-300)}`);
 
-    const [byRaft, byEtcd] = [await serve('raft', ['--bootstrap-expect', '1']), await serve('etcd', [...how, '--order.user', 'ledger:only for this test'])];
-    const queues = people.map(() => []);
-    for (let i = 0; i < options.transactions; i++) {
-        const who = Math.floor(next() * people.length);
-        queues[who].push(await people[who].signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1 + Math.floor(next() * 1000), nonce: queues[who].length, to: pick(people).address }));
-    }
-    const roots = await Promise.all([byRaft, byEtcd].map(async (rpc) => {
-        await send(rpc, queues);
-        await until('all is mined', async () => (await Promise.all(people.map((one) => call(rpc, 'eth_getTransactionCount', [one.address, 'latest'])))).every((nonce, i) => Number(nonce) === queues[i].length), 120);
-        const { stateRoot, number } = await call(rpc, 'eth_getBlockByNumber', ['latest', false]);
-        return { stateRoot, number: Number(number) };
-    }));
-    check(roots[0].stateRoot === roots[1].stateRoot, `one state: ${JSON.stringify(roots)}`);
-    console.log(`${options.transactions} transactions in ${roots[0].number} and ${roots[1].number} blocks, one state`);
-} catch (error) {
-    process.exitCode = 1;
-    console.error(error.stack);
-    for (const node of nodes) console.error(`\n${node.stderr.split('\n').slice(-12).join('\n')}`);
-} finally {
-    for (const node of nodes) node.child.kill('SIGKILL');
-    etcd?.end();
-    takeAway(dir);
-}
-process.exit();
+    step('a wrong etcd password is reported', async () => {
+        const stranger = await run(options.otento, ['--datadir', join(dir, 'stranger'), '--genesis', join(dir, 'genesis.json'), ...how, '--order.user', 'ledger:guessed'], { timeout: 20_000 });
+        check(stranger.code === 1 && /authentication failed/.test(stranger.stderr), `who guesses is told: ${stranger.stderr.slice(-300)}`);
+    });
+
+    step('both nodes reach the same state root', async () => {
+        const [byRaft, byEtcd] = [await serve('raft', ['--bootstrap-expect', '1']), await serve('etcd', [...how, '--order.user', 'ledger:only for this test'])];
+        const queues = people.map(() => []);
+        for (let i = 0; i < options.transactions; i++) {
+            const who = Math.floor(next() * people.length);
+            queues[who].push(await people[who].signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1 + Math.floor(next() * 1000), nonce: queues[who].length, to: pick(people).address }));
+        }
+        const roots = await Promise.all([byRaft, byEtcd].map(async (rpc) => {
+            await send(rpc, queues);
+            await until('all is mined', async () => (await Promise.all(people.map((one) => call(rpc, 'eth_getTransactionCount', [one.address, 'latest'])))).every((nonce, i) => Number(nonce) === queues[i].length), 120);
+            const { stateRoot, number } = await call(rpc, 'eth_getBlockByNumber', ['latest', false]);
+            return { stateRoot, number: Number(number) };
+        }));
+        check(roots[0].stateRoot === roots[1].stateRoot, `one state: ${JSON.stringify(roots)}`);
+        console.log(`${options.transactions} transactions in ${roots[0].number} and ${roots[1].number} blocks, one state`);
+    });
+});

@@ -8,6 +8,7 @@ import { Etcd } from './order/etcd.mjs';
 import { Link } from './order/link.mjs';
 import { Node, Payer, TILL } from './order/node.mjs';
 import { call, check, parseOptions, run, sleep, takeAway, until } from './lib.mjs';
+import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const options = parseOptions({ servers: 3, down: 4 });
 const dir = mkdtempSync(join(tmpdir(), 'otento-order-'));
@@ -46,117 +47,135 @@ async function settle() {
 
 let etcd = null;
 let link = null;
-try {
+await suite('ordering blocks through etcd', async () => {
+    onFailure(() => {
+        for (const node of nodes) console.error(`\n${node.name}:\n${(node.said + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
+    });
+    teardown(() => {
+        for (const payer of payers) payer.ended = true;
+        for (const node of nodes) node.process?.child.kill('SIGKILL');
+        etcd?.end();
+        link?.end();
+        takeAway(dir);
+    });
     writeFileSync(join(dir, 'genesis.json'), (await run(options.otento, ['genesis', '--fund', people.map((one) => one.address).join(',')])).stdout);
     etcd = await Etcd.start(dir, options.servers);
     const ordered = ['--order', etcd.order('ledger'), '--raftlogkeep', '30'];
     link = await Link.open(etcd.clients[0]);
-    nodes[0].start('--order', `etcd://${link.address}/ledger`, '--raftlogkeep', '30');
-    for (const node of nodes.slice(1)) node.start(...ordered);
-    await allReady();
-    say('three nodes have begun a ledger in etcd');
 
-    pay();
-    await sleep(1000);
-    const first = await leader();
-    await first.kill();
-    const second = await leader();
-    check(second !== first, 'another one leads');
-    await sleep(500);
-    first.start(...ordered);
-    await allReady();
-    say(`the leader was killed; ${await settle()}`);
-
-    // The one that leads cannot reach etcd any more, and sleeps; all the while it believes that it leads.
-    if (first !== nodes[0]) {
-        for (const node of nodes.slice(1)) await node.kill('SIGTERM');
-        await until('the first node leads', async () => await nodes[0].role() === 'minter');
+    step('three nodes start a chain in etcd', async () => {
+        nodes[0].start('--order', `etcd://${link.address}/ledger`, '--raftlogkeep', '30');
         for (const node of nodes.slice(1)) node.start(...ordered);
         await allReady();
-    }
-    pay();
-    await sleep(300);
-    link.cut();
-    const third = await until('another one leads', async () => (await Promise.all(nodes.slice(1).map((node) => node.role()))).includes('minter'), 20);
-    check(third, 'somebody else leads');
-    link.mend();
-    await sleep(500);
-    const now = await leader();
-    now.process.child.kill('SIGSTOP');
-    await sleep(5000);
-    now.process.child.kill('SIGCONT');
-    await sleep(300);
-    say(`a leader was cut off from etcd, another one slept; ${await settle()}`);
-
-    pay();
-    await sleep(300);
-    etcd.pause();
-    await sleep(options.down * 1000);
-    etcd.goOn();
-    await sleep(300);
-    if (options.servers > 1) {
-        const leads = await until('etcd has a leader', async () => { const i = await etcd.leader(); return i >= 0 ? { i } : null; });
-        etcd.kill(leads.i);
-        await sleep(2000);
-        etcd.serve(leads.i);
-    }
-    say(`etcd stood still and lost its leader; ${await settle()}`);
-
-    const late = nodes[1];
-    await late.kill();
-    const cuts = () => nodes.reduce((sum, node) => sum + (node === late ? 0 : node.process.stderr.split('log cut').length), 0);
-    const before = cuts();
-    pay();
-    await until('the log is cut behind it', () => cuts() > before + 1, 40);  // The first cut may spare what it had.
-    late.start(...ordered);
-    await allReady();
-    check(late.process.stderr.includes('fetching the state'), 'the log no longer reaches back to it');
-    say(`a node was away until the log began behind it; ${await settle()}`);
-
-    for (const node of nodes.slice(1)) await node.kill();
-    await until('the last one leads', async () => await nodes[0].role() === 'minter');
-    const alone = await people[0].signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 0, nonce: payers[0].nonce, to: TILL });
-    payers[0].nonce++;
-    check(await call(nodes[0].rpc, 'eth_sendRawTransactionSync', [alone]), 'one node is enough');
-    unpaid++;
-    await nodes[0].kill();
-    for (const node of nodes.slice(1)) rmSync(node.datadir, { recursive: true });
-    for (const node of nodes) node.start(...ordered);
-    pay();
-    await allReady();
-    say(`all were killed, two lost their disks; ${await settle()}`);
-
-    const refused = await call(nodes[0].rpc, 'raft_removePeer', [2]).then(() => '', (error) => error.message);
-    check(/etcd orders this ledger/.test(refused), `membership calls say why not: ${refused}`);
-
-    // Disks that were lost have ids that never come back.
-    const living = await until('three live', async () => {
-        const ids = (await call(nodes[0].rpc, 'raft_cluster')).map((one) => one.raftId);
-        return ids.length === 3 && ids;
     });
-    const gone = Array.from({ length: Math.max(...living) }, (_, i) => i + 1).filter((id) => !living.includes(id));
-    for (const node of nodes) await node.kill('SIGTERM');
-    for (const node of nodes) node.start('--members.gone', gone.join(','));
-    await allReady(60);
-    pay();
-    await sleep(500);
-    say(`Raft orders it now; ${await settle()}`);
-    for (const node of nodes) await node.kill();
-    for (const node of nodes) node.start('--order', etcd.order('again'));
-    await allReady(60);
-    pay();
-    await sleep(500);
-    say(`and etcd again; ${await settle()}`);
-    for (const node of nodes) await node.kill('SIGTERM');
-} catch (error) {
-    process.exitCode = 1;
-    console.error(error.stack);
-    for (const node of nodes) console.error(`\n${node.name}:\n${(node.said + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
-} finally {
-    for (const payer of payers) payer.ended = true;
-    for (const node of nodes) node.process?.child.kill('SIGKILL');
-    etcd?.end();
-    link?.end();
-    takeAway(dir);
-}
-process.exit();
+
+    let first;
+    step('another node takes over when the leader is killed', async () => {
+        pay();
+        await sleep(1000);
+        first = await leader();
+        await first.kill();
+        const second = await leader();
+        check(second !== first, 'another one leads');
+        await sleep(500);
+        first.start(...ordered);
+        await allReady();
+        say(`the leader was killed; ${await settle()}`);
+    });
+
+    step('nothing is lost when a leader is cut off from etcd or suspended', async () => {
+        if (first !== nodes[0]) {
+            for (const node of nodes.slice(1)) await node.kill('SIGTERM');
+            await until('the first node leads', async () => await nodes[0].role() === 'minter');
+            for (const node of nodes.slice(1)) node.start(...ordered);
+            await allReady();
+        }
+        pay();
+        await sleep(300);
+        link.cut();
+        const third = await until('another one leads', async () => (await Promise.all(nodes.slice(1).map((node) => node.role()))).includes('minter'), 20);
+        check(third, 'somebody else leads');
+        link.mend();
+        await sleep(500);
+        const now = await leader();
+        now.process.child.kill('SIGSTOP');
+        await sleep(5000);
+        now.process.child.kill('SIGCONT');
+        await sleep(300);
+        say(`a leader was cut off from etcd, another one slept; ${await settle()}`);
+    });
+
+    step('nothing is lost when etcd is suspended and loses its own leader', async () => {
+        pay();
+        await sleep(300);
+        etcd.pause();
+        await sleep(options.down * 1000);
+        etcd.goOn();
+        await sleep(300);
+        if (options.servers > 1) {
+            const leads = await until('etcd has a leader', async () => { const i = await etcd.leader(); return i >= 0 ? { i } : null; });
+            etcd.kill(leads.i);
+            await sleep(2000);
+            etcd.serve(leads.i);
+        }
+        say(`etcd stood still and lost its leader; ${await settle()}`);
+    });
+
+    step('a node that fell behind the compacted log fetches the state', async () => {
+        const late = nodes[1];
+        await late.kill();
+        const cuts = () => nodes.reduce((sum, node) => sum + (node === late ? 0 : node.process.stderr.split('log cut').length), 0);
+        const before = cuts();
+        pay();
+        await until('the log is cut behind it', () => cuts() > before + 1, 40);  // The first cut may spare what it had.
+        late.start(...ordered);
+        await allReady();
+        check(late.process.stderr.includes('fetching the state'), 'the log no longer reaches back to it');
+        say(`a node was away until the log began behind it; ${await settle()}`);
+    });
+
+    step('one node alone mines, and two nodes recover after losing their disks', async () => {
+        for (const node of nodes.slice(1)) await node.kill();
+        await until('the last one leads', async () => await nodes[0].role() === 'minter');
+        const alone = await people[0].signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 0, nonce: payers[0].nonce, to: TILL });
+        payers[0].nonce++;
+        check(await call(nodes[0].rpc, 'eth_sendRawTransactionSync', [alone]), 'one node is enough');
+        unpaid++;
+        await nodes[0].kill();
+        for (const node of nodes.slice(1)) rmSync(node.datadir, { recursive: true });
+        for (const node of nodes) node.start(...ordered);
+        pay();
+        await allReady();
+        say(`all were killed, two lost their disks; ${await settle()}`);
+    });
+
+    step('membership calls are rejected while etcd orders the blocks', async () => {
+        const refused = await call(nodes[0].rpc, 'raft_removePeer', [2]).then(() => '', (error) => error.message);
+        check(/etcd orders this ledger/.test(refused), `membership calls say why not: ${refused}`);
+    });
+
+    step('the cluster moves from etcd to Raft', async () => {
+        // Disks that were lost have ids that never come back.
+        const living = await until('three live', async () => {
+            const ids = (await call(nodes[0].rpc, 'raft_cluster')).map((one) => one.raftId);
+            return ids.length === 3 && ids;
+        });
+        const gone = Array.from({ length: Math.max(...living) }, (_, i) => i + 1).filter((id) => !living.includes(id));
+        for (const node of nodes) await node.kill('SIGTERM');
+        for (const node of nodes) node.start('--members.gone', gone.join(','));
+        await allReady(60);
+        pay();
+        await sleep(500);
+        say(`Raft orders it now; ${await settle()}`);
+    });
+
+    step('the cluster moves back to etcd', async () => {
+        for (const node of nodes) await node.kill();
+        for (const node of nodes) node.start('--order', etcd.order('again'));
+        await allReady(60);
+        pay();
+        await sleep(500);
+        say(`and etcd again; ${await settle()}`);
+        for (const node of nodes) await node.kill('SIGTERM');
+    });
+});

@@ -1,29 +1,39 @@
 // One account's transactions come through all nodes, the last one first, as many as each node queues. The leader has to hold them all:
 // what it refuses is offered again only seconds later, and in the same useless order.
 import { Wallet } from 'ethers';
-import { call, check, parseOptions, until, withCluster } from './lib.mjs';
+import { call, check, parseOptions, until } from './lib.mjs';
+import { clusterSuite, step } from './suite.mjs';
 
 const QUEUE = 40;
 // The leader stays, also on a busy machine: another one would have its queue filled by the others before its own turn.
 const flags = `--raftelectionmin 2000 --txpool.globalslots 10 --txpool.globalqueue ${QUEUE} --txpool.accountqueue ${QUEUE}`;
 
-await withCluster(parseOptions({ nodes: 3, flags }), async (cluster) => {
+await clusterSuite('transactions that arrive in reverse nonce order', parseOptions({ nodes: 3, flags }), async (cluster) => {
     const wallet = new Wallet(cluster.accounts[0].privateKey);
     const send = async ({ rpc }, nonce) => call(rpc, 'eth_sendRawTransaction',
         [await wallet.signTransaction({ chainId: 1337, type: 0, gasLimit: 21_000, nonce, to: wallet.address, value: 1 })]);
     const leader = await cluster.waitForLeader();
     const nodes = [leader, ...cluster.nodes.filter((node) => node !== leader)];
     const last = QUEUE * nodes.length;
-    for (const [place, node] of nodes.entries()) {
-        for (let nonce = last - place; nonce > 0; nonce -= nodes.length) await send(node, nonce);
-    }
-    await until('the leader holds all that was acknowledged', async () => Number((await call(leader.rpc, 'txpool_status')).queued) === last);
-    for (const node of nodes) {
-        const refusal = await send(node, last + 1).then(() => 'taken', (error) => error.message);
-        check(/limit|full/.test(refusal), `for clients the limits hold at ${node.name}: ${refusal}`);
-    }
-    await send(nodes[1], 0);
-    for (const { rpc } of nodes) {
-        await until('all are committed', async () => Number(await call(rpc, 'eth_getTransactionCount', [wallet.address, 'latest'])) === last + 1);
-    }
+
+    step('the leader queues all transactions that the nodes acknowledged', async () => {
+        for (const [place, node] of nodes.entries()) {
+            for (let nonce = last - place; nonce > 0; nonce -= nodes.length) await send(node, nonce);
+        }
+        await until('the leader holds all that was acknowledged', async () => Number((await call(leader.rpc, 'txpool_status')).queued) === last);
+    });
+
+    step('the queue limits still apply to clients', async () => {
+        for (const node of nodes) {
+            const refusal = await send(node, last + 1).then(() => 'taken', (error) => error.message);
+            check(/limit|full/.test(refusal), `for clients the limits hold at ${node.name}: ${refusal}`);
+        }
+    });
+
+    step('the first nonce releases all queued transactions', async () => {
+        await send(nodes[1], 0);
+        for (const { rpc } of nodes) {
+            await until('all are committed', async () => Number(await call(rpc, 'eth_getTransactionCount', [wallet.address, 'latest'])) === last + 1);
+        }
+    });
 });

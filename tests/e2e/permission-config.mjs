@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Wallet } from 'ethers';
 import { call, check, freePorts, parseOptions, run, takeAway, until } from './lib.mjs';
+import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const options = parseOptions({});
 const dir = mkdtempSync(join(tmpdir(), 'otento-permission-config-'));
@@ -39,7 +40,13 @@ const refused = async (wallet = stranger, act = 'transfer') => {
     check(/does not have permission/.test(error.message), `${act} is refused: ${error.message}`);
 };
 
-try {
+await suite('permission-config.json on a chain from GoQuorum', async () => {
+    onFailure(() => console.error(readFileSync(join(dir, 'otento.log'), 'utf8').slice(-3000)));
+    teardown((failed) => {
+        node?.kill('SIGKILL');
+        if (failed) console.error(`kept ${dir}`);
+        else takeAway(dir);
+    });
     const made = join(dir, 'made.json');
     writeFileSync(made, await otento('genesis', '--organisation', 'ACME', '--fund', admin.address));
     await otento('--datadir', join(dir, 'made'), 'init', made);
@@ -49,39 +56,40 @@ try {
     writeFileSync(genesis, JSON.stringify({ ...rest, config: { chainId: 1337, ...forks, isQuorum: true, qip714Block: FIRST_WITH_PERMISSIONS } }));
     await otento('--datadir', join(dir, 'node'), 'init', genesis);
     const file = join(dir, 'node/permission-config.json');
-    writeFileSync(file, JSON.stringify({ permissionModel: 'v2', ...config.otento.permissions, accounts: [] }));
-    const { code, stderr, stdout } = await run(options.otento, ['--datadir', join(dir, 'node'), '--permissioned', '--listen.addr', '127.0.0.1', '--port', '0', '--raftport', '0']);
-    check(code === 1 && /no accounts given in permission-config\.json\. Network cannot boot up/.test(stderr + stdout), `what is missing is said: ${stderr}${stdout}`);
-    writeFileSync(file, JSON.stringify({ permissionModel: 'v2', ...config.otento.permissions }));
 
-    await start('--permissioned');
-    check((await call(rpc, 'quorumPermission_orgList'))[0].orgId === 'ACME', 'the contracts are read');
-    for (let number = 1; number < FIRST_WITH_PERMISSIONS; number++) check(await send(stranger) === number, 'before that block everybody may do everything');
-    await refused();
-    await stop();
-    await start('--permissioned');
-    await refused();
-    check(await send(admin) === FIRST_WITH_PERMISSIONS, 'the administrator goes on');
-    await stop();
-    console.log('permission-config: the contracts hold from their block on');
+    step('a configuration without accounts stops the node', async () => {
+        writeFileSync(file, JSON.stringify({ permissionModel: 'v2', ...config.otento.permissions, accounts: [] }));
+        const { code, stderr, stdout } = await run(options.otento, ['--datadir', join(dir, 'node'), '--permissioned', '--listen.addr', '127.0.0.1', '--port', '0', '--raftport', '0']);
+        check(code === 1 && /no accounts given in permission-config\.json\. Network cannot boot up/.test(stderr + stdout), `what is missing is said: ${stderr}${stdout}`);
+        writeFileSync(file, JSON.stringify({ permissionModel: 'v2', ...config.otento.permissions }));
+    });
 
-    writeFileSync(file, JSON.stringify({ ...config.otento.permissions, permissionModel: 'v1' }));
-    await start('--permissioned');
-    await call(rpc, 'personal_importRawKey', [admin.privateKey.slice(2), 'x']);
-    await call(rpc, 'personal_unlockAccount', [admin.address, 'x', 0]);
-    for (const [access, acts] of FIRST_MODEL.entries()) {
-        const holder = Wallet.createRandom();
-        await call(rpc, 'quorumPermission_addNewRole', ['ACME', `ROLE${access}`, access, false, false]);
-        await call(rpc, 'quorumPermission_addAccountToOrg', [holder.address, 'ACME', `ROLE${access}`]);
-        for (const act of Object.keys(ACTS)) await (acts.includes(act) ? send(holder, act) : refused(holder, act));
-    }
-    await stop();
-    console.log('permission-config: accesses of the first model allow what they did');
-} catch (error) {
-    process.exitCode = 1;
-    console.error(`${error.stack}\n${readFileSync(join(dir, 'otento.log'), 'utf8').slice(-3000)}`);
-} finally {
-    node?.kill('SIGKILL');
-    if (process.exitCode) console.error(`kept ${dir}`);
-    else takeAway(dir);
-}
+    step('permissions apply from qip714Block on', async () => {
+        await start('--permissioned');
+        check((await call(rpc, 'quorumPermission_orgList'))[0].orgId === 'ACME', 'the contracts are read');
+        for (let number = 1; number < FIRST_WITH_PERMISSIONS; number++) check(await send(stranger) === number, 'before that block everybody may do everything');
+        await refused();
+        await stop();
+    });
+
+    step('permissions still apply after a restart', async () => {
+        await start('--permissioned');
+        await refused();
+        check(await send(admin) === FIRST_WITH_PERMISSIONS, 'the administrator goes on');
+        await stop();
+    });
+
+    step('the access levels of model v1 allow what they allow in GoQuorum', async () => {
+        writeFileSync(file, JSON.stringify({ ...config.otento.permissions, permissionModel: 'v1' }));
+        await start('--permissioned');
+        await call(rpc, 'personal_importRawKey', [admin.privateKey.slice(2), 'x']);
+        await call(rpc, 'personal_unlockAccount', [admin.address, 'x', 0]);
+        for (const [access, acts] of FIRST_MODEL.entries()) {
+            const holder = Wallet.createRandom();
+            await call(rpc, 'quorumPermission_addNewRole', ['ACME', `ROLE${access}`, access, false, false]);
+            await call(rpc, 'quorumPermission_addAccountToOrg', [holder.address, 'ACME', `ROLE${access}`]);
+            for (const act of Object.keys(ACTS)) await (acts.includes(act) ? send(holder, act) : refused(holder, act));
+        }
+        await stop();
+    });
+});

@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Interface, Wallet, getCreateAddress } from 'ethers';
 import { call, check, freePorts, parseOptions, run, takeAway, until } from './lib.mjs';
+import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const require = createRequire(new URL('goquorum/package.json', import.meta.url));
 const options = parseOptions({});
@@ -48,27 +49,32 @@ async function tryModel(model) {
         return getCreateAddress({ from: wallet.address, nonce });
     };
     const permission = (method, ...words) => call(rpc, `quorumPermission_${method}`, words, 30_000);
-    try {
-        const forks = Object.fromEntries(['homestead', 'eip150', 'eip155', 'eip158', 'byzantium'].map((fork) => [`${fork}Block`, 0]));
-        writeFileSync(join(dir, 'genesis.json'), JSON.stringify({ config: { chainId: 1337, ...forks, isQuorum: true, maxCodeSizeConfig: [{ block: 0, size: 35 }] },
-            difficulty: '0x0', gasLimit: '0xE0000000', alloc: {} }));
-        const made = await run(options.otento, ['--datadir', join(dir, 'node'), 'init', join(dir, 'genesis.json')]);
-        check(made.code === 0, made.stderr);
-        await start();
+    onFailure(() => console.error(readFileSync(join(dir, 'otento.log'), 'utf8').slice(-2000)));
+    teardown(() => {
+        node?.kill('SIGKILL');
+        takeAway(dir);
+    });
+    const forks = Object.fromEntries(['homestead', 'eip150', 'eip155', 'eip158', 'byzantium'].map((fork) => [`${fork}Block`, 0]));
+    writeFileSync(join(dir, 'genesis.json'), JSON.stringify({ config: { chainId: 1337, ...forks, isQuorum: true, maxCodeSizeConfig: [{ block: 0, size: 35 }] },
+        difficulty: '0x0', gasLimit: '0xE0000000', alloc: {} }));
+    const made = await run(options.otento, ['--datadir', join(dir, 'node'), 'init', join(dir, 'genesis.json')]);
+    check(made.code === 0, made.stderr);
+    await start();
 
-        // As the manual had it done: deployed, connected, booted.
+    let config, key;
+    step("the contracts are deployed and initialized as GoQuorum's manual describes", async () => {
         const contract = compile(model);
         const deploy = (name, ...words) => { const { abi, code } = contract(name); return send(guardian, { data: code + abi.encodeDeploy(words).slice(2) }); };
-        const config = { permissionModel: model, ...POLICY, accounts: [guardian.address], subOrgBreadth: 3, subOrgDepth: 4 };
+        config = { permissionModel: model, ...POLICY, accounts: [guardian.address], subOrgBreadth: 3, subOrgDepth: 4 };
         const upgradable = config.upgrdableAddress = await deploy('PermissionsUpgradable', guardian.address);
-        for (const [key, name] of Object.entries(MANAGERS)) config[key] = await deploy(name, upgradable);
+        for (const [field, name] of Object.entries(MANAGERS)) config[field] = await deploy(name, upgradable);
         config.interfaceAddress = await deploy('PermissionsInterface', upgradable);
-        config.implAddress = await deploy('PermissionsImplementation', upgradable, ...Object.keys(MANAGERS).map((key) => config[key]));
+        config.implAddress = await deploy('PermissionsImplementation', upgradable, ...Object.keys(MANAGERS).map((field) => config[field]));
         await send(guardian, { to: upgradable, data: contract('PermissionsUpgradable').abi.encodeFunctionData('init', [config.interfaceAddress, config.implAddress]) });
         const { abi } = contract('PermissionsInterface');
         const boot = (name, ...words) => send(guardian, { to: config.interfaceAddress, data: abi.encodeFunctionData(name, words) });
         const enode = (await run(options.otento, ['--datadir', join(dir, 'node'), '--advertise', '127.0.0.1', '--port', String(p2p), '--raftport', String(raft), 'enode'])).stdout.trim();
-        const [, key] = /enode:\/\/([0-9a-f]{128})/.exec(enode) ?? [];
+        [, key] = /enode:\/\/([0-9a-f]{128})/.exec(enode) ?? [];
         check(key, `the node's own address: ${enode}`);
         await boot('setPolicy', ...Object.values(POLICY));
         await boot('init', config.subOrgBreadth, config.subOrgDepth);
@@ -76,8 +82,9 @@ async function tryModel(model) {
         await boot('addAdminAccount', guardian.address);
         await boot('updateNetworkBootStatus');
         await stop();
+    });
 
-        // Under Otento's eyes.
+    step('the node reads the organisation, account, role and node from the contracts', async () => {
         writeFileSync(join(dir, 'node/permission-config.json'), JSON.stringify(config));
         await start('--permissioned');
         const [org] = await permission('orgList');
@@ -89,35 +96,39 @@ async function tryModel(model) {
         const [listed] = await permission('nodeList');
         check(listed.orgId === 'ADMINORG' && listed.status === 2 && listed.url.includes(key), JSON.stringify(listed));
         check(await permission('connectionAllowed', key, '127.0.0.1', p2p) === true, 'it may connect');
+    });
 
+    let clerk, head, stranger;
+    const found = async (list, name, value) => (await permission(list)).find((one) => one[name] === value)?.status;
+    step('an organisation is proposed and approved', async () => {
         await call(rpc, 'personal_importRawKey', [guardian.privateKey.slice(2), 'x']);
         await call(rpc, 'personal_unlockAccount', [guardian.address, 'x', 0]);
-        const [clerk, head, stranger] = Array.from({ length: 3 }, () => Wallet.createRandom());
+        [clerk, head, stranger] = Array.from({ length: 3 }, () => Wallet.createRandom());
         const other = `enode://${'7'.repeat(128)}@10.0.0.9:30303?discport=0&raftport=50400`;
         await permission('addOrg', 'SUN', other, head.address);
-        const found = async (list, name, value) => (await permission(list)).find((one) => one[name] === value)?.status;
         check(await found('orgList', 'fullOrgId', 'SUN') === 1 && await found('acctList', 'acctId', head.address.toLowerCase()) === 1, 'proposed');
         await permission('approveOrg', 'SUN', other, head.address);
         check(await found('orgList', 'fullOrgId', 'SUN') === 2 && await found('acctList', 'acctId', head.address.toLowerCase()) === 2, 'approved');
+    });
+
+    const may = (wallet, tx) => send(wallet, { gasLimit: 100_000, ...tx }).then(() => true, (error) => {
+        check(/does not have permission/.test(error.message), error.message);
+        return false;
+    });
+    let to;
+    step('accounts can do exactly what their roles allow', async () => {
         await permission('addNewRole', 'ADMINORG', 'CLERK', 1, false, false);
         await permission('addAccountToOrg', clerk.address, 'ADMINORG', 'CLERK');
-        const may = (wallet, tx) => send(wallet, { gasLimit: 100_000, ...tx }).then(() => true, (error) => {
-            check(/does not have permission/.test(error.message), error.message);
-            return false;
-        });
-        const to = head.address;
+        to = head.address;
         check(await may(head, { data: '0x00' }) && await may(clerk, { to }) && !await may(clerk, { data: '0x00' }) && !await may(stranger, { to }), 'everybody may what the role allows');
         check(await may(clerk, { to, data: '0x01' }) === (model === 'v1'), 'calls are a transfer in the first model only');
+    });
+
+    step('a suspended account cannot send', async () => {
         await permission('updateAccountStatus', 'ADMINORG', clerk.address, 1);
         check(await found('acctList', 'acctId', clerk.address.toLowerCase()) === 4 && !await may(clerk, { to }), 'suspended');
         await stop();
-        console.log(`permission-contracts: GoQuorum's own, ${model}, go on`);
-    } catch (error) {
-        throw new Error(`${model}: ${error.message}\n${readFileSync(join(dir, 'otento.log'), 'utf8').slice(-2000)}`, { cause: error });
-    } finally {
-        node?.kill('SIGKILL');
-        takeAway(dir);
-    }
+    });
 }
 
-for (const model of ['v1', 'v2']) await tryModel(model);
+for (const model of ['v1', 'v2']) await suite(`GoQuorum's permission contracts, model ${model}`, () => tryModel(model));

@@ -3,6 +3,7 @@
 import { Wallet } from 'ethers';
 import { call, check, parseOptions, run, sleep, until } from './lib.mjs';
 import { allReady, SelfStarting } from './self-starting.mjs';
+import { step } from './suite.mjs';
 
 const options = parseOptions({});
 const wallet = new Wallet(`0x${'5e'.repeat(32)}`);
@@ -14,51 +15,63 @@ async function pay(node) {
     return until('it is committed', () => call(node.rpc, 'eth_getTransactionReceipt', [hash]), 20);
 }
 
-await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } }, flags: ['--confirmations', 0] }).during(async (ledger) => {
+await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } }, flags: ['--confirmations', 0] }).suite('recovering from the loss of a majority', async (ledger) => {
     const [survivor, ...lost] = await ledger.found(3);
     const recover = (node, ...flags) => run(options.otento, ['--datadir', node.datadir, 'recover', ...flags]);
     for (let i = 0; i < 20; i++) await pay(survivor);
     const before = await call(survivor.rpc, 'eth_getBlockByNumber', ['latest', false]);
 
-    const busy = await recover(survivor);
-    check(busy.code === 1 && /in use by another process/.test(busy.stderr), `a node that runs is left alone: ${busy.stderr}`);
-    await survivor.stop('SIGKILL');
-    const needless = await recover(survivor, '--yes', 1337);
-    check(needless.code === 1 && /the ledger goes on: member \d follows member \d/.test(needless.stderr), `nothing is lost: ${needless.stderr}`);
+    step('`recover` rejects a running node, and a cluster that still has a leader', async () => {
+        const busy = await recover(survivor);
+        check(busy.code === 1 && /in use by another process/.test(busy.stderr), `a node that runs is left alone: ${busy.stderr}`);
+        await survivor.stop('SIGKILL');
+        const needless = await recover(survivor, '--yes', 1337);
+        check(needless.code === 1 && /the ledger goes on: member \d follows member \d/.test(needless.stderr), `nothing is lost: ${needless.stderr}`);
+    });
 
-    for (const node of lost) await node.stop('SIGKILL');
-    const doubted = await recover(survivor, '--yes', 1);
-    check(doubted.code === 1 && /nothing has changed/.test(doubted.stderr), `another ledger is meant: ${doubted.stderr}`);
-    const done = await recover(survivor, '--yes', 1337);
-    check(done.code === 0, `it recovers: ${done.stderr}`);
-    check(/this node/.test(done.stdout) && (done.stdout.match(/silent/g) ?? []).length >= 2, `it shows who is left: ${done.stdout}`);
+    step('`recover` needs the right chain ID, and lists the members', async () => {
+        for (const node of lost) await node.stop('SIGKILL');
+        const doubted = await recover(survivor, '--yes', 1);
+        check(doubted.code === 1 && /nothing has changed/.test(doubted.stderr), `another ledger is meant: ${doubted.stderr}`);
+        const done = await recover(survivor, '--yes', 1337);
+        check(done.code === 0, `it recovers: ${done.stderr}`);
+        check(/this node/.test(done.stdout) && (done.stdout.match(/silent/g) ?? []).length >= 2, `it shows who is left: ${done.stdout}`);
+    });
 
-    survivor.start();
-    await allReady([survivor]);
-    check((await call(survivor.rpc, 'eth_getBlockByNumber', [before.number, false])).hash === before.hash, 'what was committed is there');
-    const after = await pay(survivor);
-    check((await call(survivor.rpc, 'raft_cluster')).length === 1, 'it is alone');
+    let after;
+    step('the survivor continues alone with all committed blocks', async () => {
+        survivor.start();
+        await allReady([survivor]);
+        check((await call(survivor.rpc, 'eth_getBlockByNumber', [before.number, false])).hash === before.hash, 'what was committed is there');
+        after = await pay(survivor);
+        check((await call(survivor.rpc, 'raft_cluster')).length === 1, 'it is alone');
+    });
 
-    // They are two of three as far as they know. For seconds nobody may see one of them lead.
-    for (const node of lost) node.start();
-    const roles = new Set();
-    for (const end = Date.now() + 3000; Date.now() < end; await sleep(20)) {
-        for (const node of lost) {
-            const term = await call(node.rpc, 'otento_status').catch(() => null);
-            if (term?.role === 'minter') roles.add(node.name);
+    step('the two returning voters never elect a leader', async () => {
+        // They are two of three as far as they know. For seconds nobody may see one of them lead.
+        for (const node of lost) node.start();
+        const roles = new Set();
+        for (const end = Date.now() + 3000; Date.now() < end; await sleep(20)) {
+            for (const node of lost) {
+                const term = await call(node.rpc, 'otento_status').catch(() => null);
+                if (term?.role === 'minter') roles.add(node.name);
+            }
         }
-    }
-    check(roles.size === 0, `no majority of old leads: ${[...roles]}`);
-    await allReady(lost);
-    for (const node of lost) {
-        await until('it has what came after', () => call(node.rpc, 'eth_getTransactionReceipt', [after.transactionHash]), 20);
-    }
-    await until('three vote again', async () => (await call(survivor.rpc, 'raft_cluster')).filter((member) => member.role !== 'learner').length === 3, 40);
-    const ids = (await call(survivor.rpc, 'raft_cluster')).map((member) => member.raftId);
-    check(ids.filter((id) => id > 3).length === 2, `nobody came back under an old id: ${ids}`);
-    for (const node of lost) {
-        const block = await call(node.rpc, 'eth_getBlockByNumber', [after.blockNumber, false]);
-        check(block.hash === after.blockHash, 'all have one chain');
-    }
-    await pay(lost[0]);
+        check(roles.size === 0, `no majority of old leads: ${[...roles]}`);
+    });
+
+    step("the returning nodes join under new IDs and follow the survivor's chain", async () => {
+        await allReady(lost);
+        for (const node of lost) {
+            await until('it has what came after', () => call(node.rpc, 'eth_getTransactionReceipt', [after.transactionHash]), 20);
+        }
+        await until('three vote again', async () => (await call(survivor.rpc, 'raft_cluster')).filter((member) => member.role !== 'learner').length === 3, 40);
+        const ids = (await call(survivor.rpc, 'raft_cluster')).map((member) => member.raftId);
+        check(ids.filter((id) => id > 3).length === 2, `nobody came back under an old id: ${ids}`);
+        for (const node of lost) {
+            const block = await call(node.rpc, 'eth_getBlockByNumber', [after.blockNumber, false]);
+            check(block.hash === after.blockHash, 'all have one chain');
+        }
+        await pay(lost[0]);
+    });
 });

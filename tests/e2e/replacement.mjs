@@ -4,6 +4,7 @@ import { rmSync } from 'node:fs';
 import { Wallet } from 'ethers';
 import { call, check, parseOptions, sleep, until } from './lib.mjs';
 import { allReady, SelfStarting } from './self-starting.mjs';
+import { step } from './suite.mjs';
 
 const options = parseOptions({});
 const started = Date.now();
@@ -46,7 +47,7 @@ const members = (node) => call(node.rpc, 'raft_cluster');
 const idOf = async (asked, node) => (await members(asked)).find((member) => member.p2pPort === node.p2p)?.raftId;
 const voters = async (node) => (await members(node)).filter((member) => member.role !== 'learner').map((member) => member.raftId);
 
-await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } } }).during(async (ledger) => {
+await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } } }).suite('automatic replacement of nodes', async (ledger) => {
     let nodes = await ledger.found(3);
     await call(nodes[0].rpc, 'otento_setAutopilot', [{ stableSeconds: 1 }]);
     const payer = new Payer(ledger);
@@ -58,51 +59,63 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
         return added;
     };
 
-    // A spare stands by and does not vote; a silent voter keeps its vote until somebody says that it is gone.
-    const spare = await add();
-    const spareId = await idOf(nodes[0], spare);
-    await until('the spare stands by', async () => (await call(nodes[0].rpc, 'otento_autopilot')).next.why.includes('stands by'));
-    check(!(await voters(nodes[0])).includes(spareId), 'three voters are enough');
-    const [, , dead] = nodes;
-    const deadId = await idOf(nodes[0], dead);
-    const refusal = await call(nodes[0].rpc, 'otento_reportGone', [deadId]).catch((error) => error.message);
-    check(/answers, so it is not gone/.test(refusal), `a living member is not gone: ${refusal}`);
-    await dead.stop('SIGKILL');
-    rmSync(dead.datadir, { recursive: true });
-    await sleep(2000);
-    check((await voters(nodes[0])).includes(deadId), 'silence is not death');
-    const began = Date.now();
-    check(await call(nodes[0].rpc, 'otento_reportGone', [deadId]) === true, 'the report is taken');
-    await until('the spare has taken the place', async () => {
-        const now = await voters(nodes[0]);
-        return now.includes(spareId) && !now.includes(deadId);
-    }, 30);
-    say(`a dead voter was replaced within ${Date.now() - began} ms`);
-    nodes = [nodes[0], nodes[1], spare];
+    let spare, spareId;
+    step('a fourth node waits as a spare without a vote', async () => {
+        spare = await add();
+        spareId = await idOf(nodes[0], spare);
+        await until('the spare stands by', async () => (await call(nodes[0].rpc, 'otento_autopilot')).next.why.includes('stands by'));
+        check(!(await voters(nodes[0])).includes(spareId), 'three voters are enough');
+    });
 
-    // Everybody is exchanged: a new one comes, an old one is told to end.
-    for (const old of [...nodes]) {
-        const added = await add();
-        const oldId = await idOf(added, old);
-        await old.stop();
-        rmSync(old.datadir, { recursive: true });
-        check(/left the cluster/.test(old.log()), 'it has left the cluster');
-        nodes = [...nodes.filter((node) => node !== old), added];
-        await until('the newcomer votes in its place', async () => {
-            const now = await voters(added);
-            return now.length === 3 && !now.includes(oldId) && now.includes(await idOf(added, added));
+    let dead, deadId;
+    step('a responsive member cannot be reported as permanently failed', async () => {
+        [, , dead] = nodes;
+        deadId = await idOf(nodes[0], dead);
+        const refusal = await call(nodes[0].rpc, 'otento_reportGone', [deadId]).catch((error) => error.message);
+        check(/answers, so it is not gone/.test(refusal), `a living member is not gone: ${refusal}`);
+    });
+
+    step('an unresponsive voter stays a voter until it is reported, and then the spare replaces it', async () => {
+        await dead.stop('SIGKILL');
+        rmSync(dead.datadir, { recursive: true });
+        await sleep(2000);
+        check((await voters(nodes[0])).includes(deadId), 'silence is not death');
+        const began = Date.now();
+        check(await call(nodes[0].rpc, 'otento_reportGone', [deadId]) === true, 'the report is taken');
+        await until('the spare has taken the place', async () => {
+            const now = await voters(nodes[0]);
+            return now.includes(spareId) && !now.includes(deadId);
         }, 30);
-        say(`${old.name} was exchanged for ${added.name}`);
-    }
+        say(`a dead voter was replaced within ${Date.now() - began} ms`);
+        nodes = [nodes[0], nodes[1], spare];
+    });
 
-    const sent = await payer.stop();
-    check(sent.length > 50, `transactions came in all the time: ${sent.length}`);
-    for (const node of nodes) {
-        // A slow run sends more transactions than a node accepts connections, so the requests go in batches.
-        for (let from = 0; from < sent.length; from += 100) {
-            await until(`${node.name} has all that was accepted`, async () => (await Promise.all(
-                sent.slice(from, from + 100).map((hash) => call(node.rpc, 'eth_getTransactionReceipt', [hash])))).every(Boolean), 20);
+    step('every node in turn is exchanged for a new one', async () => {
+        for (const old of [...nodes]) {
+            const added = await add();
+            const oldId = await idOf(added, old);
+            await old.stop();
+            rmSync(old.datadir, { recursive: true });
+            check(/left the cluster/.test(old.log()), 'it has left the cluster');
+            nodes = [...nodes.filter((node) => node !== old), added];
+            await until('the newcomer votes in its place', async () => {
+                const now = await voters(added);
+                return now.length === 3 && !now.includes(oldId) && now.includes(await idOf(added, added));
+            }, 30);
+            say(`${old.name} was exchanged for ${added.name}`);
         }
-    }
-    say(`all ${sent.length} transactions are there`);
+    });
+
+    step('every node has every accepted transaction', async () => {
+        const sent = await payer.stop();
+        check(sent.length > 50, `transactions came in all the time: ${sent.length}`);
+        for (const node of nodes) {
+            // A slow run sends more transactions than a node accepts connections, so the requests go in batches.
+            for (let from = 0; from < sent.length; from += 100) {
+                await until(`${node.name} has all that was accepted`, async () => (await Promise.all(
+                    sent.slice(from, from + 100).map((hash) => call(node.rpc, 'eth_getTransactionReceipt', [hash])))).every(Boolean), 20);
+            }
+        }
+        say(`all ${sent.length} transactions are there`);
+    });
 });

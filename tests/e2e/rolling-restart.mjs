@@ -1,10 +1,11 @@
 // All nodes restarted in turn under load. A client that asks another node once when a node is away sees no failed call.
 import { Wallet } from 'ethers';
-import { call, check, parseOptions, sleep, withCluster } from './lib.mjs';
+import { call, check, parseOptions, sleep } from './lib.mjs';
+import { clusterSuite, step } from './suite.mjs';
 
 const options = parseOptions({ rounds: 1, clients: 4 });
 
-await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
+await clusterSuite('a rolling restart under load', { otento: options.otento, nodes: 3 }, async (cluster) => {
     await cluster.waitForLeader();
     let running = true;
     let calls = 0;
@@ -46,15 +47,21 @@ await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
             await sleep(20);
         }
     });
-    for (let round = 0; round < options.rounds; round++) {
-        for (const name of cluster.nodes.map((n) => n.name)) {
-            await sleep(500);
-            await cluster.restart(name);
+
+    step('no call fails for a client that retries once on another node', async () => {
+        for (let round = 0; round < options.rounds; round++) {
+            for (const name of cluster.nodes.map((n) => n.name)) {
+                await sleep(500);
+                await cluster.restart(name);
+            }
         }
-    }
-    running = false;
-    await Promise.all(clients);
-    check(failed.length === 0, `${failed.length} of ${calls} calls failed: ${failed.slice(0, 5).join('; ')}`);
-    await cluster.compareChains();
-    console.log(`${options.rounds * 3} restarts, ${calls} calls, ${retried} asked again, 0 failed`);
+        running = false;
+        await Promise.all(clients);
+        check(failed.length === 0, `${failed.length} of ${calls} calls failed: ${failed.slice(0, 5).join('; ')}`);
+    });
+
+    step('all chains are equal', async () => {
+        await cluster.compareChains();
+        console.log(`${options.rounds * 3} restarts, ${calls} calls, ${retried} asked again, 0 failed`);
+    });
 });

@@ -4,6 +4,7 @@ import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { check, freePorts, run, until } from './lib.mjs';
+import { onFailure, suite, teardown } from './suite.mjs';
 
 class Node {
     constructor(ledger, name, [p2p, raft, http], names) {
@@ -77,18 +78,17 @@ export class SelfStarting {
         return nodes;
     }
 
-    /// Runs `body`; afterwards nothing is left, or what explains its failure.
-    async during(body) {
-        let failure = null;
-        try {
-            await body(this);
-        } catch (error) {
-            failure = error;
-            console.error(`\nfailed: ${error.stack}`);
-            for (const node of this.nodes.filter((one) => one.process)) console.error(`\n${node.name}:\n${node.log().split('\n').slice(-12).join('\n')}`);
-        }
-        await this.end({ keep: failure !== null });
-        process.exit(failure ? 1 : 0);
+    /** Runs a suite on these nodes. After a failure it prints their last log lines and keeps their folder. */
+    suite(title, setup) {
+        return suite(title, async () => {
+            onFailure(() => {
+                for (const node of this.nodes.filter((one) => one.process)) {
+                    console.error(`\n${node.name}:\n${node.log().split('\n').slice(-12).join('\n')}`);
+                }
+            });
+            teardown((failed) => this.end({ keep: failed }));
+            await setup(this);
+        });
     }
 
     /// Kills all nodes and removes their folder.

@@ -2,7 +2,8 @@
 // off, and nobody waits for it.
 import { Wallet } from 'ethers';
 import WebSocket from 'ws';
-import { call, check, parseOptions, sleep, until, withCluster } from './lib.mjs';
+import { call, check, parseOptions, sleep, until } from './lib.mjs';
+import { clusterSuite, step } from './suite.mjs';
 
 const options = parseOptions({ subscribers: 1000, kills: 3 });
 // Its code emits a log without topics for whoever calls it: LOG0 over no bytes.
@@ -42,7 +43,7 @@ async function subscribe(url, problems) {
     return { told, socket };
 }
 
-await withCluster({ otento: options.otento, nodes: 5 }, async (cluster) => {
+await clusterSuite('a thousand subscribers', { otento: options.otento, nodes: 5 }, async (cluster) => {
     const watched = cluster.nodes.slice(0, 2);
     const wallet = new Wallet(cluster.accounts[0].privateKey);
     let nonce = 0;
@@ -52,38 +53,43 @@ await withCluster({ otento: options.otento, nodes: 5 }, async (cluster) => {
     const loud = (await send({ data: LOUD })).contractAddress;
     check(await call(watched[0].rpc, 'eth_getCode', [loud, 'latest']) === '0x60006000a0', 'the contract is loud');
 
-    const problems = [];
-    const subscribers = await Promise.all(Array.from({ length: options.subscribers }, (_, i) => subscribe(watched[i % 2].ws, problems)));
-    const idle = await connect(watched[1].ws, () => {});
-    const ended = new Promise((done) => idle.on('close', done));
-    for (let id = 1; id <= 1000; ++id) idle.send(JSON.stringify({ jsonrpc: '2.0', id, method: 'eth_subscribe', params: ['newHeads'] }));
-    await sleep(500);
-    idle.pause();
-
+    let subscribers, idle, ended;
     let logs = 0;
-    for (let kill = 0; kill <= options.kills; ++kill) {
-        for (let i = 0; i < 10; ++i, ++logs) check((await send({ to: loud })).logs.length === 1, 'a log');
-        if (kill === options.kills) break;
-        let leader = await until('a leader', () => cluster.leader());
-        while (watched.some((node) => node.name === leader.name)) {
-            await call(leader.rpc, 'otento_transferLeadership', [cluster.nodes[2 + kill % 3].raftId]).catch(() => {});
-            leader = await until('a leader', () => cluster.leader());
+    let head;
+    step('subscribers receive every block and log once and in order while leaders are killed', async () => {
+        const problems = [];
+        subscribers = await Promise.all(Array.from({ length: options.subscribers }, (_, i) => subscribe(watched[i % 2].ws, problems)));
+        idle = await connect(watched[1].ws, () => {});
+        ended = new Promise((done) => idle.on('close', done));
+        for (let id = 1; id <= 1000; ++id) idle.send(JSON.stringify({ jsonrpc: '2.0', id, method: 'eth_subscribe', params: ['newHeads'] }));
+        await sleep(500);
+        idle.pause();
+        for (let kill = 0; kill <= options.kills; ++kill) {
+            for (let i = 0; i < 10; ++i, ++logs) check((await send({ to: loud })).logs.length === 1, 'a log');
+            if (kill === options.kills) break;
+            let leader = await until('a leader', () => cluster.leader());
+            while (watched.some((node) => node.name === leader.name)) {
+                await call(leader.rpc, 'otento_transferLeadership', [cluster.nodes[2 + kill % 3].raftId]).catch(() => {});
+                leader = await until('a leader', () => cluster.leader());
+            }
+            cluster.kill(leader.name);
+            await cluster.gone(leader.name);
+            for (let i = 0; i < 5; ++i, ++logs) await send({ to: loud });
+            await cluster.bringBack(leader.name);
         }
-        cluster.kill(leader.name);
-        await cluster.gone(leader.name);
-        for (let i = 0; i < 5; ++i, ++logs) await send({ to: loud });
-        await cluster.bringBack(leader.name);
-    }
-    const head = Number(await call(watched[0].rpc, 'eth_blockNumber'));
-    await until('everybody has heard all', () => subscribers.every(({ told }) => told.logs >= logs && told.head >= head));
-    check(problems.length === 0, `${problems.length} problems: ${problems.slice(0, 5)}`);
-    check(subscribers.every(({ told }) => told.logs === logs), 'each log once');
+        head = Number(await call(watched[0].rpc, 'eth_blockNumber'));
+        await until('everybody has heard all', () => subscribers.every(({ told }) => told.logs >= logs && told.head >= head));
+        check(problems.length === 0, `${problems.length} problems: ${problems.slice(0, 5)}`);
+        check(subscribers.every(({ told }) => told.logs === logs), 'each log once');
+    });
 
-    // Far more than waits for anybody: it goes to sleep with a thousand subscriptions.
-    for (let i = 0; i < 30; ++i) await send({ to: loud });
-    idle.resume();
-    const reason = await Promise.race([ended, sleep(20_000).then(() => 'still connected')]);
-    check(reason !== 'still connected', 'who does not read is cut off');
-    for (const { socket } of subscribers) socket.terminate();
-    console.log(`${options.subscribers} subscribers heard ${logs} logs and ${head} blocks once and in order while ${options.kills} leaders were killed`);
+    step('a subscriber that stops reading is disconnected', async () => {
+        // Far more than waits for anybody: it goes to sleep with a thousand subscriptions.
+        for (let i = 0; i < 30; ++i) await send({ to: loud });
+        idle.resume();
+        const reason = await Promise.race([ended, sleep(20_000).then(() => 'still connected')]);
+        check(reason !== 'still connected', 'who does not read is cut off');
+        for (const { socket } of subscribers) socket.terminate();
+        console.log(`${options.subscribers} subscribers heard ${logs} logs and ${head} blocks once and in order while ${options.kills} leaders were killed`);
+    });
 });

@@ -8,6 +8,7 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync, statSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { check, freePorts, run, until } from './lib.mjs';
+import { independentStep, suite, teardown } from './suite.mjs';
 
 /// Answers that we give differently, and why.
 const DIFFERENT = {
@@ -130,11 +131,12 @@ async function runSet(path, faults) {
     }
 }
 
-let failed = 0;
-try {
+await suite('JSON-RPC transcripts of execution-apis', async () => {
+    teardown(() => rmSync(work, { recursive: true, force: true }));
     const faults = await schemas(options.schemas);
-    for (const set of sets) failed += await runSet(set, faults);
-} finally {
-    rmSync(work, { recursive: true, force: true });
-}
-process.exitCode = failed ? 1 : 0;
+    for (const set of sets) {
+        independentStep(`the responses match ${basename(set)}`, async () => {
+            check(await runSet(set, faults) === 0, 'no transcript differs without a listed reason');
+        });
+    }
+});

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, readlinkSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ROOT, call, check, run } from './lib.mjs';
+import { step, suite, teardown } from './suite.mjs';
 
 const dir = mkdtempSync(join(tmpdir(), 'otento-draft-'));
 async function succeed(program, ...words) {
@@ -14,21 +15,27 @@ const up = async (...words) => JSON.parse(await succeed(join(ROOT, 'scripts/up')
 const allRun = (preset) => JSON.parse(readFileSync(join(dir, 'fleet.json'))).nodes
     .every((node) => readlinkSync(`/proc/${node.process.pid}/exe`).includes(`/${preset}/bin/otento`));
 
-try {
-    const { balancer, nodes } = await up('--draft', '--any-ports');
-    check(nodes.length === 3 && allRun('draft'), 'three nodes run the draft');
-    await succeed(process.execPath, join(ROOT, 'examples/first-light/first-light.mjs'), '--transfers', '100');
-    const head = await call(balancer, 'eth_getBlockByNumber', ['latest', false]);
-    check(Number(head.number) > 0, 'the draft makes blocks');
+await suite('the first run of scripts/up', async () => {
+    teardown(async () => {
+        await run(join(ROOT, 'scripts/up'), ['--down', '--dir', dir], { timeout: 120_000 });
+        rmSync(dir, { recursive: true, force: true });
+    });
 
-    const after = await up();
-    check(allRun('release'), 'the next start gives every node the optimized program');
-    for (const node of after.nodes) {
-        check(readlinkSync(`/proc/${node.pid}/exe`).includes('/release/'), `${node.name} is told with its new process`);
-        check((await call(node.rpc, 'eth_getBlockByNumber', [head.number, false])).hash === head.hash, `${node.name} has kept the ledger`);
-    }
-} finally {
-    await run(join(ROOT, 'scripts/up'), ['--down', '--dir', dir], { timeout: 120_000 });
-    rmSync(dir, { recursive: true, force: true });
-}
-console.log('up-draft: all holds');
+    let head;
+    step('a cluster starts on the draft programs and mines blocks', async () => {
+        const { balancer, nodes } = await up('--draft', '--any-ports');
+        check(nodes.length === 3 && allRun('draft'), 'three nodes run the draft');
+        await succeed(process.execPath, join(ROOT, 'examples/first-light/first-light.mjs'), '--transfers', '100');
+        head = await call(balancer, 'eth_getBlockByNumber', ['latest', false]);
+        check(Number(head.number) > 0, 'the draft makes blocks');
+    });
+
+    step('the next run switches every node to the optimized program and keeps the chain', async () => {
+        const after = await up();
+        check(allRun('release'), 'the next start gives every node the optimized program');
+        for (const node of after.nodes) {
+            check(readlinkSync(`/proc/${node.pid}/exe`).includes('/release/'), `${node.name} is told with its new process`);
+            check((await call(node.rpc, 'eth_getBlockByNumber', [head.number, false])).hash === head.hash, `${node.name} has kept the ledger`);
+        }
+    });
+});

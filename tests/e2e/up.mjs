@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Wallet } from 'ethers';
 import { Cluster, ROOT, call, check, parseOptions, run, until } from './lib.mjs';
+import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const options = parseOptions({});
 const dir = mkdtempSync(join(tmpdir(), 'otento-up-'));
@@ -25,46 +26,57 @@ async function pay(url, nonce) {
     await until('it is mined', () => call(url, 'eth_getTransactionReceipt', [hash]));
 }
 
-try {
-    const { nodes, stdout } = await succeed('--any-ports', '--nodes', '3', '--wallet', '--json', '--', '--cache', '64');
-    const { balancer, wallet } = JSON.parse(stdout);
-    check((await (await fetch(`${wallet}/openapi.json`)).json()).openapi, 'the wallet serves');
-    check(names(nodes) === 'node1,node2,node3' && nodes.every((node) => node.raftId > 0 && node.pid > 0 && node.datadir.startsWith(dir)
-        && node.ws.startsWith('ws://') && /^enode:\/\/[0-9a-f]{128}@127/.test(node.enode) && node.readyMs > 0), stdout);
-    await pay(balancer, 0);
+await suite('scripts/up', async () => {
+    onFailure(() => {
+        if (existsSync(join(dir, 'fleet.log'))) console.error(readFileSync(join(dir, 'fleet.log'), 'utf8').split('\n').slice(-40).join('\n'));
+    });
+    teardown(async (failed) => {
+        await up('--down');
+        if (failed) console.error(`kept ${dir}`); else rmSync(dir, { recursive: true, force: true });
+    });
 
-    const { nodes: restarted } = await succeed('--restart', 'node2', '--json');
-    check(restarted[1].pid !== nodes[1].pid && restarted[0].pid === nodes[0].pid, 'one node has another process');
-    process.kill(restarted[0].pid, 'SIGKILL');
-    check(names((await succeed('--add', 'blue', '--json')).nodes) === 'node1,node2,node3,blue', 'a node is added under its name');
-    check(names((await succeed('--remove', 'node3', '--json')).nodes) === 'node1,node2,blue', 'a node is removed');
-    check(/there is no node nobody/.test((await up('--remove', 'nobody')).stderr), 'who is not there cannot go');
-    check(/has 3 nodes and keeps them; 'add'/.test((await succeed('--nodes', '5')).stderr), 'a cluster keeps its nodes');
-    check(/unknown option --node/.test((await up('--node', '5')).stderr), 'a misspelled option');
-    await pay(balancer, 1);
+    let nodes, stdout, balancer, wallet;
+    step('a cluster with a wallet starts and is described in JSON', async () => {
+        ({ nodes, stdout } = await succeed('--any-ports', '--nodes', '3', '--wallet', '--json', '--', '--cache', '64'));
+        ({ balancer, wallet } = JSON.parse(stdout));
+        check((await (await fetch(`${wallet}/openapi.json`)).json()).openapi, 'the wallet serves');
+        check(names(nodes) === 'node1,node2,node3' && nodes.every((node) => node.raftId > 0 && node.pid > 0 && node.datadir.startsWith(dir)
+            && node.ws.startsWith('ws://') && /^enode:\/\/[0-9a-f]{128}@127/.test(node.enode) && node.readyMs > 0), stdout);
+        await pay(balancer, 0);
+    });
 
-    writeFileSync(join(dir, 'notes.txt'), 'mine');
-    await succeed('--down', '--json');
-    const again = JSON.parse((await succeed('--json')).stdout);
-    check(Number(await call(again.balancer, 'eth_getBalance', [`0x${'77'.repeat(20)}`, 'latest'])) === 2, 'it goes on where it was');
-    const fresh = JSON.parse((await succeed('--json', '--fresh', '--any-ports')).stdout);
-    check(Number(await call(fresh.balancer, 'eth_blockNumber')) === 0 && existsSync(join(dir, 'notes.txt')), 'only the cluster is made anew');
-    await succeed('--down');
-    rmSync(dir, { recursive: true });
+    step('--restart, --add and --remove change a running cluster', async () => {
+        const { nodes: restarted } = await succeed('--restart', 'node2', '--json');
+        check(restarted[1].pid !== nodes[1].pid && restarted[0].pid === nodes[0].pid, 'one node has another process');
+        process.kill(restarted[0].pid, 'SIGKILL');
+        check(names((await succeed('--add', 'blue', '--json')).nodes) === 'node1,node2,node3,blue', 'a node is added under its name');
+        check(names((await succeed('--remove', 'node3', '--json')).nodes) === 'node1,node2,blue', 'a node is removed');
+    });
 
-    // The folder of a release without fleets, its nodes still running.
-    const former = new Cluster(options.otento, dir);
-    const [before] = await former.up('--any-ports', '--nodes', '3');
-    await pay(before.rpc, 0);
-    const adopted = JSON.parse((await succeed('--json', '--any-ports')).stdout);
-    check(adopted.nodes[0].rpc === before.rpc && adopted.nodes[0].enode.startsWith(before.enode.slice(0, 136)), 'nodes keep key and port');
-    await pay(adopted.balancer, 1);
-    console.log('scripts/up starts, changes, ends and takes over clusters');
-} catch (error) {
-    console.error(error.stack);
-    if (existsSync(join(dir, 'fleet.log'))) console.error(readFileSync(join(dir, 'fleet.log'), 'utf8').split('\n').slice(-40).join('\n'));
-    process.exitCode = 1;
-} finally {
-    await up('--down');
-    if (process.exitCode) console.error(`kept ${dir}`); else rmSync(dir, { recursive: true, force: true });
-}
+    step('mistaken options are explained', async () => {
+        check(/there is no node nobody/.test((await up('--remove', 'nobody')).stderr), 'who is not there cannot go');
+        check(/has 3 nodes and keeps them; 'add'/.test((await succeed('--nodes', '5')).stderr), 'a cluster keeps its nodes');
+        check(/unknown option --node/.test((await up('--node', '5')).stderr), 'a misspelled option');
+        await pay(balancer, 1);
+    });
+
+    step("a stopped cluster resumes, and --fresh replaces only the cluster's own files", async () => {
+        writeFileSync(join(dir, 'notes.txt'), 'mine');
+        await succeed('--down', '--json');
+        const again = JSON.parse((await succeed('--json')).stdout);
+        check(Number(await call(again.balancer, 'eth_getBalance', [`0x${'77'.repeat(20)}`, 'latest'])) === 2, 'it goes on where it was');
+        const fresh = JSON.parse((await succeed('--json', '--fresh', '--any-ports')).stdout);
+        check(Number(await call(fresh.balancer, 'eth_blockNumber')) === 0 && existsSync(join(dir, 'notes.txt')), 'only the cluster is made anew');
+        await succeed('--down');
+        rmSync(dir, { recursive: true });
+    });
+
+    step('a running cluster of a release without fleets is adopted', async () => {
+        const former = new Cluster(options.otento, dir);
+        const [before] = await former.up('--any-ports', '--nodes', '3');
+        await pay(before.rpc, 0);
+        const adopted = JSON.parse((await succeed('--json', '--any-ports')).stdout);
+        check(adopted.nodes[0].rpc === before.rpc && adopted.nodes[0].enode.startsWith(before.enode.slice(0, 136)), 'nodes keep key and port');
+        await pay(adopted.balancer, 1);
+    });
+});

@@ -6,14 +6,13 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Emulator } from './aws/emulator.mjs';
 import { ROOT, check, freePorts, parseOptions, run, takeAway, until } from './lib.mjs';
+import { onFailure, step, suite, teardown } from './suite.mjs';
 import { Postgres } from './wallet/wallet.mjs';
 
 const PASSWORD = 'Only for this test 1!';
 const options = parseOptions({});
 const programs = dirname(options.otento);
 const dir = mkdtempSync(join(tmpdir(), 'otento-wallet-aws-'));
-const began = Date.now();
-const say = (text) => console.log(`${((Date.now() - began) / 1000).toFixed(1).padStart(6)} s  ${text}`);
 
 const [api, databasePort, ...ports] = await freePorts(4);
 const cloud = new Emulator({ port: api, dir });
@@ -36,103 +35,127 @@ async function deploy() {
         Ledger: 'http://ledger.example:8545', Domain: 'coin.example', Certificate: 'arn:aws:acm:us-east-1:1:certificate/x', LogInPrefix: 'company-coin' });
 }
 
-try {
+await suite("the wallet's AWS deployment on an emulator", async () => {
+    onFailure(() => {
+        for (const port of ports) {
+            try { console.error(`${port}: ${readFileSync(join(dir, `wallet${port}.log`), 'utf8').slice(-1500)}`); } catch { /* It was not started. */ }
+        }
+    });
+    teardown(async (failed) => {
+        for (const wallet of wallets) wallet.kill('SIGKILL');
+        database?.process.kill('SIGKILL');
+        cloud.stop();
+        await fleet('down').catch(() => {});
+        if (failed) console.error(`kept ${dir}`);
+        else takeAway(dir);
+    });
     database = await Postgres.start(join(dir, 'postgres'), databasePort);
-    const [names, { balancer }] = await Promise.all([deploy(), fleet('up', '--any-ports', '--nodes', '1')]);
-    say(`${Object.keys(names).length} resources are deployed`);
 
-    // What the template's container runs; only where others are is of this machine.
-    const { taskDefinition } = await cloud.aws('ecs', 'describe-task-definition', '--task-definition', names.Task);
-    const [{ command }] = taskDefinition.containerDefinitions;
-    const start = (port) => {
-        const here = { '--database': database.url, '--nodes': balancer, '--listen': `127.0.0.1:${port}` };
-        const words = command.map((word, i) => here[command[i - 1]] ?? word);
-        check(Object.keys(here).every((flag) => command.includes(flag)), `the container is told them: ${command.join(' ')}`);
-        const disk = join(dir, `disk${port}`);
-        mkdirSync(disk);
-        const log = openSync(join(dir, `wallet${port}.log`), 'a');
-        wallets.push(spawn(join(programs, 'otento-wallet'), ['--dir', disk, ...words, '--discovery', `${cloud.url}/${names.People}/.well-known/openid-configuration`],
-            { stdio: ['ignore', log, log], env: cloud.env }));
-    };
-    ports.forEach(start);
-    const coins = await Promise.all(ports.map((port) => until(`the wallet at ${port} serves`, () => fetch(`http://127.0.0.1:${port}/api/start`).then((answer) => answer.json()))));
-    check(coins[0].coin.contract === coins[1].coin.contract && coins[0].coin.name === 'Sun', `both have the same coin: ${JSON.stringify(coins)}`);
-    say('two wallets have started at the same time, and made one coin');
+    let names, balancer;
+    step('the template deploys', async () => {
+        [names, { balancer }] = await Promise.all([deploy(), fleet('up', '--any-ports', '--nodes', '1')]);
+        console.log(`${Object.keys(names).length} resources are deployed`);
+    });
 
-    await cloud.aws('cognito-idp', 'update-user-pool-client', '--user-pool-id', names.People, '--client-id', names.Client, '--explicit-auth-flows', 'ALLOW_ADMIN_USER_PASSWORD_AUTH');
-    await cloud.aws('appsync', 'update-data-source', '--api-id', names.Api, '--name', 'wallet', '--type', 'HTTP', '--http-config', `endpoint=http://127.0.0.1:${ports[1]}`);
+    step('two wallets that start at the same time create one coin', async () => {
+        // What the template's container runs; only where others are is of this machine.
+        const { taskDefinition } = await cloud.aws('ecs', 'describe-task-definition', '--task-definition', names.Task);
+        const [{ command }] = taskDefinition.containerDefinitions;
+        const start = (port) => {
+            const here = { '--database': database.url, '--nodes': balancer, '--listen': `127.0.0.1:${port}` };
+            const words = command.map((word, i) => here[command[i - 1]] ?? word);
+            check(Object.keys(here).every((flag) => command.includes(flag)), `the container is told them: ${command.join(' ')}`);
+            const disk = join(dir, `disk${port}`);
+            mkdirSync(disk);
+            const log = openSync(join(dir, `wallet${port}.log`), 'a');
+            wallets.push(spawn(join(programs, 'otento-wallet'), ['--dir', disk, ...words, '--discovery', `${cloud.url}/${names.People}/.well-known/openid-configuration`],
+                { stdio: ['ignore', log, log], env: cloud.env }));
+        };
+        ports.forEach(start);
+        const coins = await Promise.all(ports.map((port) => until(`the wallet at ${port} serves`, () => fetch(`http://127.0.0.1:${port}/api/start`).then((answer) => answer.json()))));
+        check(coins[0].coin.contract === coins[1].coin.contract && coins[0].coin.name === 'Sun', `both have the same coin: ${JSON.stringify(coins)}`);
+    });
+
     const logIn = async (email, client) => (await cloud.aws('cognito-idp', 'admin-initiate-auth', '--user-pool-id', names.People, '--client-id', client,
         '--auth-flow', 'ADMIN_USER_PASSWORD_AUTH', '--auth-parameters', `USERNAME=${email},PASSWORD=${PASSWORD}`)).AuthenticationResult;
-    /// Somebody with a token, as an app has it.
-    const person = async (email, ...groups) => {
-        const user = ['--user-pool-id', names.People, '--username', email];
-        await cloud.aws('cognito-idp', 'admin-create-user', ...user, '--user-attributes', `Name=email,Value=${email}`, 'Name=email_verified,Value=true', `Name=name,Value=${email.split('@')[0]}`);
-        await cloud.aws('cognito-idp', 'admin-set-user-password', ...user, '--password', PASSWORD, '--permanent');
-        for (const group of groups) await cloud.aws('cognito-idp', 'admin-add-user-to-group', ...user, '--group-name', group);
-        const tokens = await logIn(email, names.Client);
-        const ask = async (token, query, variables = {}) => {
-            const answer = await fetch(`${cloud.url}/v1/apis/${names.Api}/graphql`, { method: 'POST', headers: { authorization: token, 'content-type': 'application/json' }, body: JSON.stringify({ query, variables }) });
-            const { data, errors } = await answer.json();
-            if (errors) throw new Error(errors[0].message);
-            return data;
+    let office, chidori, daichi, me;
+    step('Cognito users log in and read their profiles through AppSync', async () => {
+        await cloud.aws('cognito-idp', 'update-user-pool-client', '--user-pool-id', names.People, '--client-id', names.Client, '--explicit-auth-flows', 'ALLOW_ADMIN_USER_PASSWORD_AUTH');
+        await cloud.aws('appsync', 'update-data-source', '--api-id', names.Api, '--name', 'wallet', '--type', 'HTTP', '--http-config', `endpoint=http://127.0.0.1:${ports[1]}`);
+        /// Somebody with a token, as an app has it.
+        const person = async (email, ...groups) => {
+            const user = ['--user-pool-id', names.People, '--username', email];
+            await cloud.aws('cognito-idp', 'admin-create-user', ...user, '--user-attributes', `Name=email,Value=${email}`, 'Name=email_verified,Value=true', `Name=name,Value=${email.split('@')[0]}`);
+            await cloud.aws('cognito-idp', 'admin-set-user-password', ...user, '--password', PASSWORD, '--permanent');
+            for (const group of groups) await cloud.aws('cognito-idp', 'admin-add-user-to-group', ...user, '--group-name', group);
+            const tokens = await logIn(email, names.Client);
+            const ask = async (token, query, variables = {}) => {
+                const answer = await fetch(`${cloud.url}/v1/apis/${names.Api}/graphql`, { method: 'POST', headers: { authorization: token, 'content-type': 'application/json' }, body: JSON.stringify({ query, variables }) });
+                const { data, errors } = await answer.json();
+                if (errors) throw new Error(errors[0].message);
+                return data;
+            };
+            // A wallet answers "sending" after some seconds; an app then asks again.
+            const settle = (mutation, variables) => until('the payment has ended', async () =>
+                Object.values(await ask(tokens.IdToken, mutation, variables)).find(({ state }) => state !== 'sending'));
+            return { settle, ask: (query, variables) => ask(tokens.IdToken, query, variables), access: (query) => ask(tokens.AccessToken, query) };
         };
-        // A wallet answers "sending" after some seconds; an app then asks again.
-        const settle = (mutation, variables) => until('the payment has ended', async () =>
-            Object.values(await ask(tokens.IdToken, mutation, variables)).find(({ state }) => state !== 'sending'));
-        return { settle, ask: (query, variables) => ask(tokens.IdToken, query, variables), access: (query) => ask(tokens.AccessToken, query) };
-    };
-    const office = await person('aoi@example.com', 'coin-office');
-    const chidori = await person('chidori@example.com');
-    const daichi = await person('daichi@example.com');
-    const { me } = await chidori.ask('{ me { balance person { id name role } } }');
-    check(me.balance === '0.00' && me.person.name === 'chidori' && me.person.role === 'user', JSON.stringify(me));
-    check((await chidori.access('{ me { person { name } } }')).me.person.name === 'chidori', 'a token without a name takes none away');
-    const to = (await daichi.ask('{ me { person { id } } }')).me.person.id;
-    const minted = await office.settle('mutation($to: String!) { mint(once: "m", person: $to, amount: "10") { state } }', { to: me.person.id });
-    check(minted.state === 'done', 'the office makes coins');
+        office = await person('aoi@example.com', 'coin-office');
+        chidori = await person('chidori@example.com');
+        daichi = await person('daichi@example.com');
+        ({ me } = await chidori.ask('{ me { balance person { id name role } } }'));
+        check(me.balance === '0.00' && me.person.name === 'chidori' && me.person.role === 'user', JSON.stringify(me));
+        check((await chidori.access('{ me { person { name } } }')).me.person.name === 'chidori', 'a token without a name takes none away');
+    });
+
+    let to;
     const pay = 'mutation($to: String!) { pay(once: "lunch", to: $to, amount: "２．５０", message: "昼ごはん") { state amount } }';
-    for (let i = 0; i < 2; i++) check((await chidori.settle(pay, { to })).amount === '2.50', 'paid, and once');
-    const after = await daichi.ask('{ me { balance } history { from message amount } }');
-    check(after.me.balance === '2.50' && after.history.length === 1 && after.history[0].message === '昼ごはん', JSON.stringify(after));
-    for (const [pattern, question] of [[/your role/, ['{ audit { agrees } }']], [/you have 7\.50/, [pay.replace('lunch', 'all').replace('２．５０', '8'), { to }]]]) {
-        const error = await chidori.ask(...question).then(() => null, (e) => e);
-        check(error && pattern.test(error.message), `refused with ${pattern}: ${error?.message}`);
-    }
-    await office.ask('mutation($table: String!) { importPeople(table: $table) { people } }', { table: 'name,email\nDaichi,daichi@example.com\nEmi,emi@example.com' });
-    const colleagues = (await chidori.ask('{ people { name } }')).people.map(({ name }) => name).sort().join(' ');
-    check(colleagues === 'Emi aoi daichi', `a table of employees adds those who are new: ${colleagues}`);
-    const { UserPoolClient: other } = await cloud.aws('cognito-idp', 'create-user-pool-client', '--user-pool-id', names.People, '--client-name', 'other', '--explicit-auth-flows', 'ALLOW_ADMIN_USER_PASSWORD_AUTH');
-    const foreign = await logIn('chidori@example.com', other.ClientId);
-    for (const token of [foreign.IdToken, foreign.AccessToken]) {
-        const answer = await fetch(`http://127.0.0.1:${ports[0]}/api/me`, { headers: { authorization: `Bearer ${token}` } });
-        check(answer.status === 403, `a token for another application: ${answer.status} ${await answer.text()}`);
-    }
-    const { refusals } = await office.ask('{ refusals { what by } }');
-    check(refusals.some((one) => /token of the provider/.test(one.what)) && refusals.some((one) => one.by === 'chidori' && /role/.test(one.what)), JSON.stringify(refusals));
-    say('people of Cognito pay each other through AppSync');
+    step('an administrator mints coins, and a repeated payment is made once', async () => {
+        to = (await daichi.ask('{ me { person { id } } }')).me.person.id;
+        const minted = await office.settle('mutation($to: String!) { mint(once: "m", person: $to, amount: "10") { state } }', { to: me.person.id });
+        check(minted.state === 'done', 'the office makes coins');
+        for (let i = 0; i < 2; i++) check((await chidori.settle(pay, { to })).amount === '2.50', 'paid, and once');
+        const after = await daichi.ask('{ me { balance } history { from message amount } }');
+        check(after.me.balance === '2.50' && after.history.length === 1 && after.history[0].message === '昼ごはん', JSON.stringify(after));
+    });
 
-    // The emulator leaves arguments of a query out; its documents say that AppSync sends them.
-    const code = readFileSync(join(ROOT, 'deploy/aws/wallet/resolver.js'), 'utf8').replace(/^import .*$/m, '');
-    const { request } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
-    const asked = request({ info: { fieldName: 'people' }, args: { find: 'Emi' }, request: { headers: { authorization: 'Bearer x' } } });
-    check(asked.resourcePath === '/api/people' && asked.params.query.find === 'Emi' && asked.params.headers.Authorization === 'Bearer x', JSON.stringify(asked));
+    step('a missing role and insufficient funds are rejected', async () => {
+        for (const [pattern, question] of [[/your role/, ['{ audit { agrees } }']], [/you have 7\.50/, [pay.replace('lunch', 'all').replace('２．５０', '8'), { to }]]]) {
+            const error = await chidori.ask(...question).then(() => null, (e) => e);
+            check(error && pattern.test(error.message), `refused with ${pattern}: ${error?.message}`);
+        }
+    });
 
-    // All that /openapi.json has, but for what only browsers and chats do.
-    const { paths } = await (await fetch(`http://127.0.0.1:${ports[0]}/openapi.json`)).json();
-    const calls = Object.entries(paths).flatMap(([path, methods]) => Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`));
-    const missing = calls.filter((one) => !code.includes(`'${one}'`));
-    check(missing.every((one) => /login|logout|live|history\.csv|tokens|POST \/api\/chat$/.test(one)), `GraphQL has every call: ${missing}`);
-} catch (error) {
-    process.exitCode = 1;
-    console.error(`${error.stack}\n`);
-    for (const port of ports) {
-        try { console.error(`${port}: ${readFileSync(join(dir, `wallet${port}.log`), 'utf8').slice(-1500)}`); } catch { /* It was not started. */ }
-    }
-} finally {
-    for (const wallet of wallets) wallet.kill('SIGKILL');
-    database?.process.kill('SIGKILL');
-    cloud.stop();
-    await fleet('down').catch(() => {});
-    if (process.exitCode) console.error(`kept ${dir}`);
-    else takeAway(dir);
-}
+    step('an employee import adds only new users', async () => {
+        await office.ask('mutation($table: String!) { importPeople(table: $table) { people } }', { table: 'name,email\nDaichi,daichi@example.com\nEmi,emi@example.com' });
+        const colleagues = (await chidori.ask('{ people { name } }')).people.map(({ name }) => name).sort().join(' ');
+        check(colleagues === 'Emi aoi daichi', `a table of employees adds those who are new: ${colleagues}`);
+    });
+
+    step('tokens for another application are rejected and audited', async () => {
+        const { UserPoolClient: other } = await cloud.aws('cognito-idp', 'create-user-pool-client', '--user-pool-id', names.People, '--client-name', 'other', '--explicit-auth-flows', 'ALLOW_ADMIN_USER_PASSWORD_AUTH');
+        const foreign = await logIn('chidori@example.com', other.ClientId);
+        for (const token of [foreign.IdToken, foreign.AccessToken]) {
+            const answer = await fetch(`http://127.0.0.1:${ports[0]}/api/me`, { headers: { authorization: `Bearer ${token}` } });
+            check(answer.status === 403, `a token for another application: ${answer.status} ${await answer.text()}`);
+        }
+        const { refusals } = await office.ask('{ refusals { what by } }');
+        check(refusals.some((one) => /token of the provider/.test(one.what)) && refusals.some((one) => one.by === 'chidori' && /role/.test(one.what)), JSON.stringify(refusals));
+    });
+
+    let code;
+    step('the resolver forwards query arguments', async () => {
+        // The emulator leaves arguments of a query out; its documents say that AppSync sends them.
+        code = readFileSync(join(ROOT, 'deploy/aws/wallet/resolver.js'), 'utf8').replace(/^import .*$/m, '');
+        const { request } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
+        const asked = request({ info: { fieldName: 'people' }, args: { find: 'Emi' }, request: { headers: { authorization: 'Bearer x' } } });
+        check(asked.resourcePath === '/api/people' && asked.params.query.find === 'Emi' && asked.params.headers.Authorization === 'Bearer x', JSON.stringify(asked));
+    });
+
+    step('GraphQL covers every API call except those for browsers and chat', async () => {
+        const { paths } = await (await fetch(`http://127.0.0.1:${ports[0]}/openapi.json`)).json();
+        const calls = Object.entries(paths).flatMap(([path, methods]) => Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`));
+        const missing = calls.filter((one) => !code.includes(`'${one}'`));
+        check(missing.every((one) => /login|logout|live|history\.csv|tokens|POST \/api\/chat$/.test(one)), `GraphQL has every call: ${missing}`);
+    });
+});

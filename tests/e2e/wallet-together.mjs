@@ -3,6 +3,7 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { check, freePorts, parseOptions, run, until } from './lib.mjs';
+import { step, suite, teardown } from './suite.mjs';
 import { Wallet } from './wallet/wallet.mjs';
 
 const options = parseOptions({ only: '' });
@@ -99,19 +100,26 @@ async function lastAdministrator({ aoi, genki, hikari }) {
         'of two who dismiss each other one stays');
 }
 
-let failed = true;
-try {
+/** The behaviour that each case checks, by the function name that --only takes. */
+const BEHAVIOURS = {
+    firstStart: 'two wallets that start on an empty database create one coin',
+    payroll: 'a payroll that two administrators send is paid once',
+    proposal: 'a proposal that two administrators approve is executed once',
+    person: 'concurrent changes to one user are both kept',
+    lastAdministrator: 'two administrators cannot both demote each other',
+};
+
+await suite('two wallets on one PostgreSQL database', async () => {
+    teardown(async (failed) => {
+        for (const child of children) child.kill('SIGKILL');
+        await wallet.end(failed);
+    });
     const second = await wallet.second();
     const [aoi, genki, hikari, emi] = await Promise.all(['Aoi', 'Genki', 'Hikari', 'Emi'].map((name) => wallet.person(name)));
     for (const { id } of [genki, hikari]) await aoi.post('/api/admin/person', { person: id, role: 'admin' });
     const cases = [firstStart, payroll, proposal, person, lastAdministrator].filter(({ name }) => !options.only || name === options.only);
     check(cases.length > 0, `there is a case ${options.only}`);
     for (const one of cases) {
-        await one({ aoi, genki: genki.at(second.url), hikari, emi });
-        console.log(one.name);
+        step(BEHAVIOURS[one.name], () => one({ aoi, genki: genki.at(second.url), hikari, emi }));
     }
-    failed = false;
-} finally {
-    for (const child of children) child.kill('SIGKILL');
-    await wallet.end(failed);
-}
+});

@@ -3,7 +3,8 @@
 import { Wallet, WebSocketProvider } from 'ethers';
 import { createPublicClient, webSocket } from 'viem';
 import WebSocket from 'ws';
-import { call, check, freePorts, parseOptions, until, withCluster } from './lib.mjs';
+import { call, check, freePorts, parseOptions, until } from './lib.mjs';
+import { clusterSuite, step } from './suite.mjs';
 
 const options = parseOptions({});
 
@@ -79,21 +80,30 @@ async function withFlags(cluster) {
     check(await refused(shared.replace('http', 'ws'), { origin: 'https://evil.example' }) === '403', 'without a list only pages of this machine');
 }
 
-await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
+await clusterSuite('JSON-RPC over WebSocket', { otento: options.otento, nodes: 3 }, async (cluster) => {
     const [first, second] = cluster.nodes;
-    await withEthers(cluster, first.ws);
-    await plainly(first.ws);
-    await withFlags(cluster);
 
-    // A node that leaves says so; viem's client comes back by itself when the node does.
-    const idle = await connect(second.ws);
-    const client = createPublicClient({ transport: webSocket(second.ws, { keepAlive: { interval: 1000 }, reconnect: { attempts: 200, delay: 100 }, retryCount: 0 }) });
-    check(await client.getChainId() === 1337, 'viem: chain id');
-    cluster.kill(second.name, 'SIGTERM');
-    check(await idle.closed === 1001, 'a node that stops sends its clients elsewhere');
-    await cluster.gone(second.name);
-    await cluster.bringBack(second.name);
-    await until('viem: connected again', async () => await client.getBlockNumber() >= 1n);
-    (await client.transport.getRpcClient()).close();
-    console.log('websocket: ethers and viem, batches, errors, large messages, flags of geth, reconnect');
+    step('ethers sends a transfer and many concurrent calls', async () => {
+        await withEthers(cluster, first.ws);
+    });
+
+    step('batches, invalid JSON and large messages are handled', async () => {
+        await plainly(first.ws);
+    });
+
+    step("geth's flags select the port, the modules and the origins", async () => {
+        await withFlags(cluster);
+    });
+
+    step('a stopping node closes with code 1001, and viem reconnects when it returns', async () => {
+        const idle = await connect(second.ws);
+        const client = createPublicClient({ transport: webSocket(second.ws, { keepAlive: { interval: 1000 }, reconnect: { attempts: 200, delay: 100 }, retryCount: 0 }) });
+        check(await client.getChainId() === 1337, 'viem: chain id');
+        cluster.kill(second.name, 'SIGTERM');
+        check(await idle.closed === 1001, 'a node that stops sends its clients elsewhere');
+        await cluster.gone(second.name);
+        await cluster.bringBack(second.name);
+        await until('viem: connected again', async () => await client.getBlockNumber() >= 1n);
+        (await client.transport.getRpcClient()).close();
+    });
 });

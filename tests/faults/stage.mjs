@@ -110,7 +110,12 @@ export class Stage {
     /** Some percent of the packets between all nodes. @param {number} percent */
     lose(percent) { this.cluster.network.lose(this.ids, this.ids, percent); }
 
-    /** What nodes say takes its time, and some of it overtakes the rest. @param {number[]} ids @param {number} delay  In ms. @param {number} jitter */
+    /**
+     * Delays and reorders the packets that these nodes send.
+     * @param {number[]} ids
+     * @param {number} delay  In milliseconds.
+     * @param {number} jitter  In milliseconds.
+     */
     slow(ids, delay, jitter) { this.cluster.network.slow(ids, delay, jitter); }
 
     heal() { this.cluster.network.heal(); }

@@ -6,6 +6,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmdirS
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { ROOT, call, check, parseOptions, run, sleep, until, within } from '../e2e/lib.mjs';
+import { onFailure, step, suite, teardown } from '../e2e/suite.mjs';
 import { Machine, Skip, installDebian, sh } from './machine.mjs';
 
 const { Wallet } = createRequire(join(ROOT, 'tests/e2e/lib.mjs'))('ethers');
@@ -22,7 +23,7 @@ if (process.getuid() !== 0) {
 // All mounts go with the process, and with them whatever lies in the folder.
 if (!process.env.OTENTO_FOLDER) {
     const folder = mkdtempSync(join(tmpdir(), 'otento-package-'));
-    const { status } = spawnSync('unshare', ['--mount', '--propagation', 'private', process.execPath, ...process.argv.slice(1)],
+    const { status } = spawnSync('unshare', ['--mount', '--propagation', 'private', process.execPath, ...process.execArgv, ...process.argv.slice(1)],
         { stdio: 'inherit', env: { ...process.env, OTENTO_FOLDER: folder } });
     rmdirSync(folder);
     process.exit(status ?? 1);
@@ -32,8 +33,6 @@ const dir = process.env.OTENTO_FOLDER;
 sh('mount', '-t', 'tmpfs', 'tmpfs', dir);
 const net = `127.${1 + process.pid % 250}.${1 + (process.pid >> 8) % 250}`;
 const running = new Set();
-const began = Date.now();
-const say = (text) => console.log(`${((Date.now() - began) / 1000).toFixed(1).padStart(6)} s  ${text}`);
 
 /// Replaces what must be there.
 function edit(text, ...changes) {
@@ -129,78 +128,92 @@ async function serveCoin(server) {
     wallet.process.kill('SIGTERM');
     check(await wallet.ended === 0, 'the wallet ends without an error');
     running.delete(wallet);
-    say('a company coin is on it');
 }
 
-async function installAndServe(base, packages) {
-    const found = readdirSync(packages).filter((name) => name.endsWith('.deb')).sort();
-    check(found.length === 2 && found[0].startsWith('otento-wallet_'), `two packages: ${found}`);
-    const file = join(packages, found[1]);
-    const first = new Machine(join(dir, 'installed'), [base]);
-    first.pretendSystemd();
-    copyFileSync(file, first.path('/tmp/otento.deb'));
-    copyFileSync(join(packages, found[0]), first.path('/tmp/wallet.deb'));
-    first.run('apt-get update -qq && apt-get install -qq -y --no-install-recommends /tmp/otento.deb /tmp/wallet.deb');
-    check(first.asked().length === 0, 'an installation starts nothing');
-    check(/^Commit: /m.test(first.run('otento version')), 'the program runs');
-    check(first.run('stat -c "%U %a" /etc/otento /var/lib/otento') === 'root 750\notento 750\n', 'nobody else reads settings and ledger');
-    check(first.run('stat -c "%U %a" /etc/otento-wallet /var/lib/otento-wallet') === 'root 750\notento-wallet 700\n', 'nor keys');
-    say('the packages are installed');
+/** Registers the steps that install, run, upgrade and remove the Debian packages. */
+function registerPackageSteps(base, packages) {
+    let file, first;
+    step('the packages install, start nothing, and protect their files', () => {
+        const found = readdirSync(packages).filter((name) => name.endsWith('.deb')).sort();
+        check(found.length === 2 && found[0].startsWith('otento-wallet_'), `there are two packages: ${found}`);
+        file = join(packages, found[1]);
+        first = new Machine(join(dir, 'installed'), [base]);
+        first.pretendSystemd();
+        copyFileSync(file, first.path('/tmp/otento.deb'));
+        copyFileSync(join(packages, found[0]), first.path('/tmp/wallet.deb'));
+        first.run('apt-get update -qq && apt-get install -qq -y --no-install-recommends /tmp/otento.deb /tmp/wallet.deb');
+        check(first.asked().length === 0, 'an installation starts nothing');
+        check(/^Commit: /m.test(first.run('otento version')), 'the program runs');
+        check(first.run('stat -c "%U %a" /etc/otento /var/lib/otento') === 'root 750\notento 750\n', 'nobody else reads settings and ledger');
+        check(first.run('stat -c "%U %a" /etc/otento-wallet /var/lib/otento-wallet') === 'root 750\notento-wallet 700\n', 'nor keys');
+    });
 
-    const servers = [1, 2, 3].map((number) => new Server(number, [first.layer, base]));
-    const clients = Array.from({ length: CLIENTS }, () => new Client(servers));
-    const genesis = first.run(`otento genesis --fund ${clients.map((client) => client.wallet.address)}`);
-    const names = servers.map((server) => `"${server.host}:30303"`).join(', ');
-    for (const server of servers) {
-        server.write('/etc/otento/genesis.json', genesis);
-        server.write(SETTINGS, edit(server.read(SETTINGS), ['bootstrap-expect = 1', 'bootstrap-expect = 3'],
-            ['#join = ["node-1.example:30303", "node-2.example:30303", "node-3.example:30303"]', `join = [${names}]`],
-            ['#advertise = "node-1.example"', `advertise = "${server.host}"`],
-            ['port = 30303', `port = 30303\nlisten.addr = "${server.host}"`], ['addr = "127.0.0.1"', `addr = "${server.host}"`]));
-        server.start();
-    }
-    await until('the three are a ledger', async () => (await Promise.all(servers.map((server) => server.ready()))).every(Boolean));
-    check(/^ready: in sync$/m.test(servers[0].run('otento status /var/lib/otento')), 'otento status says so');
-    check(servers[0].run('otento attach --exec raft.cluster.length /var/lib/otento').trim() === '3', 'the console finds three members');
-    say('three machines serve a ledger');
-    await serveCoin(servers[2]);
+    let servers, clients;
+    step("three machines bootstrap a cluster with the unit's command line", async () => {
+        servers = [1, 2, 3].map((number) => new Server(number, [first.layer, base]));
+        clients = Array.from({ length: CLIENTS }, () => new Client(servers));
+        const genesis = first.run(`otento genesis --fund ${clients.map((client) => client.wallet.address)}`);
+        const names = servers.map((server) => `"${server.host}:30303"`).join(', ');
+        for (const server of servers) {
+            server.write('/etc/otento/genesis.json', genesis);
+            server.write(SETTINGS, edit(server.read(SETTINGS), ['bootstrap-expect = 1', 'bootstrap-expect = 3'],
+                ['#join = ["node-1.example:30303", "node-2.example:30303", "node-3.example:30303"]', `join = [${names}]`],
+                ['#advertise = "node-1.example"', `advertise = "${server.host}"`],
+                ['port = 30303', `port = 30303\nlisten.addr = "${server.host}"`], ['addr = "127.0.0.1"', `addr = "${server.host}"`]));
+            server.start();
+        }
+        await until('the three are a ledger', async () => (await Promise.all(servers.map((server) => server.ready()))).every(Boolean));
+        check(/^ready: in sync$/m.test(servers[0].run('otento status /var/lib/otento')), 'otento status says so');
+        check(servers[0].run('otento attach --exec raft.cluster.length /var/lib/otento').trim() === '3', 'the console finds three members');
+    });
 
-    const sending = clients.map((client) => client.run());
-    const acknowledged = () => clients.flatMap((client) => client.hashes);
-    const later = laterPackage(file);
-    for (const server of servers) {
-        const before = acknowledged().length;
-        await until('transactions go through', () => acknowledged().length > before + 20 * CLIENTS);
-        copyFileSync(later, server.path('/tmp/later.deb'));
-        const pid = server.process.pid;
-        server.run('dpkg -i /tmp/later.deb');
-        await server.obey();
-        check(server.process.pid !== pid, 'the upgrade has restarted the node');
-    }
-    for (const client of clients) client.ended = true;
-    await Promise.all(sending);
-    for (const server of servers) {
-        await Promise.all(acknowledged().map(async (hash) => {
-            const receipt = await until(`${hash} is mined`, () => call(server.rpc, 'eth_getTransactionReceipt', [hash]));
-            check(receipt.status === '0x1', `${hash} has succeeded`);
-        }));
-    }
-    say(`upgraded one after the other, ${acknowledged().length} acknowledged transactions, none lost`);
+    step('the wallet runs from its own package', async () => {
+        await serveCoin(servers[2]);
+    });
 
-    const [gone, stopped] = servers;
-    await stopped.stop();
-    stopped.run('dpkg -i /tmp/later.deb');
-    await stopped.obey();
-    check(!running.has(stopped), 'an upgrade starts no node that was stopped');
-    gone.run('apt-get remove -qq -y otento');
-    await gone.obey();
-    check(!running.has(gone), 'a node without its program is stopped');
-    check(gone.read(SETTINGS).includes(gone.host), 'its settings are still there');
-    gone.run('apt-get purge -qq -y otento otento-wallet');
-    check(otentoFiles(gone).join() === '/var/lib/otento,/var/lib/otento-wallet', `nothing is left but the ledger and keys: ${otentoFiles(gone)}`);
-    check(gone.run('ls /var/lib/otento/geth').includes('chaindata'), 'which is whole');
-    await servers[2].stop();
-    say('removed, and only the ledger is left');
+    step('a rolling upgrade under load loses no transaction', async () => {
+        const sending = clients.map((client) => client.run());
+        const acknowledged = () => clients.flatMap((client) => client.hashes);
+        const later = laterPackage(file);
+        for (const server of servers) {
+            const before = acknowledged().length;
+            await until('transactions go through', () => acknowledged().length > before + 20 * CLIENTS);
+            copyFileSync(later, server.path('/tmp/later.deb'));
+            const pid = server.process.pid;
+            server.run('dpkg -i /tmp/later.deb');
+            await server.obey();
+            check(server.process.pid !== pid, 'the upgrade has restarted the node');
+        }
+        for (const client of clients) client.ended = true;
+        await Promise.all(sending);
+        for (const server of servers) {
+            await Promise.all(acknowledged().map(async (hash) => {
+                const receipt = await until(`${hash} is mined`, () => call(server.rpc, 'eth_getTransactionReceipt', [hash]));
+                check(receipt.status === '0x1', `${hash} has succeeded`);
+            }));
+        }
+        console.log(`${acknowledged().length} transactions were acknowledged`);
+    });
+
+    let gone, stopped;
+    step('an upgrade does not start a stopped node', async () => {
+        [gone, stopped] = servers;
+        await stopped.stop();
+        stopped.run('dpkg -i /tmp/later.deb');
+        await stopped.obey();
+        check(!running.has(stopped), 'an upgrade starts no node that was stopped');
+    });
+
+    step('removing and purging the packages leaves only the chain and the keys', async () => {
+        gone.run('apt-get remove -qq -y otento');
+        await gone.obey();
+        check(!running.has(gone), 'a node without its program is stopped');
+        check(gone.read(SETTINGS).includes(gone.host), 'its settings are still there');
+        gone.run('apt-get purge -qq -y otento otento-wallet');
+        check(otentoFiles(gone).join() === '/var/lib/otento,/var/lib/otento-wallet', `nothing is left but the ledger and keys: ${otentoFiles(gone)}`);
+        check(gone.run('ls /var/lib/otento/geth').includes('chaindata'), 'which is whole');
+        await servers[2].stop();
+    });
 }
 
 async function unpackAnywhere(base, packages) {
@@ -212,7 +225,6 @@ async function unpackAnywhere(base, packages) {
     const bin = `'${folder}/${file.replace('.tar.gz', '')}/bin`;
     check(/^Commit: /m.test(machine.run(`${bin}/otento' version`)), 'the node runs where it was unpacked');
     check(machine.run(`${bin}/otento' attach --help`).startsWith('usage: otento attach'), 'and finds its console');
-    say('the tarball runs from a folder of its own');
 }
 
 /// What `docker build` and `docker run` do with the instructions that the file has.
@@ -252,34 +264,36 @@ async function serveImages(base, packages) {
     const wallet = await buildImage(base, packages, 'Containerfile.wallet');
     const [program] = wallet.image.ENTRYPOINT;
     check(wallet.machine.run(`runuser -u ${wallet.image.USER} -- ${program} --version`).startsWith('Otento'), 'the image of the wallet has it');
-    say('the image serves a ledger of one');
 }
 
-let code = 0;
+const base = join(dir, 'debian');
+const packages = join(dir, 'packages');
+const packing = run(join(ROOT, 'scripts/package'), ['--from', dirname(dirname(options.otento)), '--out', packages],
+    { timeout: 0, env: { ...process.env, DPKG_DEB_COMPRESSOR_LEVEL: '1' } });
 try {
-    const base = join(dir, 'debian');
-    const packages = join(dir, 'packages');
-    const packing = run(join(ROOT, 'scripts/package'), ['--from', dirname(dirname(options.otento)), '--out', packages],
-        { timeout: 0, env: { ...process.env, DPKG_DEB_COMPRESSOR_LEVEL: '1' } });
     await installDebian(base).finally(() => packing);
-    const { code: packed, stderr } = await packing;
-    check(packed === 0, `the packages are built: ${stderr}`);
-    say('there are a bare Debian and the packages');
-    await installAndServe(base, packages);
-    await unpackAnywhere(base, packages);
-    await serveImages(base, packages);
 } catch (error) {
-    if (error instanceof Skip) {
-        console.log(`skipped: ${error.message}`);
-        code = SKIPPED;
-    } else {
-        console.error(`\nfailed: ${error.stack}\n${error.stdout ?? ''}`);
+    if (!(error instanceof Skip)) throw error;
+    console.log(`skipped: ${error.message}`);
+    process.exit(SKIPPED);
+}
+
+await suite('the Debian packages, the tarball and the container images', () => {
+    onFailure(() => {
         for (const name of readdirSync(dir).filter((file) => file.endsWith('.log'))) {
             console.error(`\n${name}:\n${readFileSync(join(dir, name), 'utf8').split('\n').slice(-12).join('\n')}`);
         }
-        code = 1;
-    }
-}
-for (const node of running) node.process.kill('SIGKILL');
-await Promise.all([...running].map((node) => node.ended));
-process.exit(code);
+    });
+    teardown(async () => {
+        for (const node of running) node.process.kill('SIGKILL');
+        await Promise.all([...running].map((node) => node.ended));
+    });
+
+    step('the packages are built', async () => {
+        const { code: packed, stderr } = await packing;
+        check(packed === 0, `scripts/package succeeds: ${stderr}`);
+    });
+    registerPackageSteps(base, packages);
+    step('the tarball runs from any folder', () => unpackAnywhere(base, packages));
+    step('the container images run a node and the wallet program', () => serveImages(base, packages));
+});

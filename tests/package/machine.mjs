@@ -10,7 +10,15 @@ const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 export class Skip extends Error {}
 
 /** @type {(program: string, ...words: string[]) => string} */
-export const sh = (program, ...words) => execFileSync(program, words, { encoding: 'utf8', maxBuffer: 1 << 26, stdio: ['ignore', 'pipe', 'pipe'] });
+export function sh(program, ...words) {
+    try {
+        return execFileSync(program, words, { encoding: 'utf8', maxBuffer: 1 << 26, stdio: ['ignore', 'pipe', 'pipe'] });
+    } catch (error) {
+        // Commands in a machine write their errors to standard output, which the message would otherwise omit.
+        const failure = /** @type {Error & { stdout?: string }} */ (error);
+        throw new Error(`${failure.message}\n${failure.stdout ?? ''}`, { cause: error });
+    }
+}
 
 /**
  * Makes the root folder of a bare Debian 12, from the mirror that this machine uses.

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { check, parseOptions } from '../e2e/lib.mjs';
+import { independentStep, suite } from '../e2e/suite.mjs';
 import { sh } from './machine.mjs';
 
 const options = parseOptions({});
@@ -31,18 +32,32 @@ const same = (a, b, text) => check([...new Set(a)].sort().join(' ') === [...new 
 const page = readFileSync(join(manual, 'otento.1'), 'utf8').replace(/\\-/g, '-').replace(/\\e/g, '\\').replace(/\\&/g, '');
 const inPage = ({ head, text }) => check(page.includes(`\n.TP\n\\fB${head}\\fR\n${text}\n`), `the page has ${head}: ${text}`);
 
-const all = entries();
-check(all.length > 100, `help lists what there is: ${all.length}`);
-all.forEach(inPage);
-const subcommands = all.filter(({ head }) => !head.startsWith('--')).map(({ head }) => head.match(/^[a-z]+( [a-z]+)?/)[0].split(' '));
-same(offered(''), subcommands.map(([name]) => name), 'subcommands');
-same(offered('--'), flagsOf(all), 'flags of the node');
-for (const words of subcommands) {
-    const own = entries(...words);
-    own.forEach(inPage);
-    const takesAll = sh(options.otento, 'help', ...words).includes("The flags of 'otento' are understood");
-    same(offered(...words, '--'), [...flagsOf(own), ...takesAll ? flagsOf(all) : []], `flags of ${words.join(' ')}`);
-}
-same(offered('--datadir', 'import', 'account', 'l'), ['list'], 'a value is no subcommand');
-check(offered('--datadir', '').length === 0, 'files stand for values');
-console.log(`${all.length} entries and ${subcommands.length} subcommands are the same for --help, man and bash`);
+await suite('the man page and the bash completion', () => {
+    const all = entries();
+    check(all.length > 100, `help lists what there is: ${all.length}`);
+
+    independentStep('the man page has every top-level entry of the help', () => {
+        all.forEach(inPage);
+    });
+
+    let subcommands;
+    independentStep("bash completes the subcommands and the node's flags", () => {
+        subcommands = all.filter(({ head }) => !head.startsWith('--')).map(({ head }) => head.match(/^[a-z]+( [a-z]+)?/)[0].split(' '));
+        same(offered(''), subcommands.map(([name]) => name), 'subcommands');
+        same(offered('--'), flagsOf(all), 'flags of the node');
+    });
+
+    independentStep('the man page and bash have the flags of every subcommand', () => {
+        for (const words of subcommands) {
+            const own = entries(...words);
+            own.forEach(inPage);
+            const takesAll = sh(options.otento, 'help', ...words).includes("The flags of 'otento' are understood");
+            same(offered(...words, '--'), [...flagsOf(own), ...takesAll ? flagsOf(all) : []], `flags of ${words.join(' ')}`);
+        }
+    });
+
+    independentStep("bash does not treat a flag's value as a subcommand", () => {
+        same(offered('--datadir', 'import', 'account', 'l'), ['list'], 'a value is no subcommand');
+        check(offered('--datadir', '').length === 0, 'files stand for values');
+    });
+});

@@ -9,6 +9,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { readCluster, writeCluster } from '../e2e/cluster/nodes.mjs';
 import { ports } from '../e2e/cluster/ports.mjs';
 import { Cluster, TEST_DATA, call, check, parseOptions, until } from '../e2e/lib.mjs';
+import { onFailure, step, suite, teardown } from '../e2e/suite.mjs';
 import { sign } from '../faults/transfer.mjs';
 
 const options = parseOptions({});
@@ -87,21 +88,22 @@ async function refuseOtherLog() {
 }
 
 const cluster = new Cluster(options.otento, await unpack());
-let failed = false;
-try {
+await suite('data directories of release 64d5634', async () => {
+    onFailure(() => cluster.describe());
+    teardown((failed) => cluster.stop({ keep: failed }));
     const accounts = JSON.parse(readFileSync(join(cluster.dir, 'accounts.json')));
-    await cluster.up();
-    for (const node of cluster.nodes) await compare(node, accounts);
-    for (const [i, node] of cluster.nodes.entries()) await goOn(cluster, node, accounts[i]);
-    const height = await cluster.compareChains();
-    await refuseOtherLog();
-    console.log(`${facts.version}: ${facts.blocks.length} blocks with their receipts, ${accounts.length} accounts and ` +
-        `${facts.cluster.length} members are there, and the cluster has gone on to block ${height}`);
-} catch (error) {
-    failed = true;
-    console.error(`failed: ${error.stack}`);
-    cluster.describe();
-} finally {
-    await cluster.stop({ keep: failed });
-}
-process.exit(failed ? 1 : 0);
+
+    step('every node opens with the recorded blocks, receipts, accounts and members', async () => {
+        await cluster.up();
+        for (const node of cluster.nodes) await compare(node, accounts);
+    });
+
+    step('the cluster mines new blocks', async () => {
+        for (const [i, node] of cluster.nodes.entries()) await goOn(cluster, node, accounts[i]);
+        await cluster.compareChains();
+    });
+
+    step('a member with a different Raft log is rejected', async () => {
+        await refuseOtherLog();
+    });
+});

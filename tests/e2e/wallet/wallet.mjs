@@ -86,6 +86,7 @@ export class Wallet {
     /// @param postgres  Instead of a file: a server of its own
     start;  // What /api/start has answered.
 
+    /** Starts a cluster and a wallet. With `postgres`, the wallet uses its own PostgreSQL server instead of a file. */
     static async start({ otento, postgres = false }) {
         const wallet = new Wallet();
         const programs = dirname(otento);

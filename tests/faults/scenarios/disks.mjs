@@ -97,7 +97,7 @@ export const disks = {
 function full(who, under) {
     const after = who === 'all' ? 'with room again all go on' : 'the others go on, and it does with room again';
     return {
-        about: `the disk ${under ? `of ${under} ` : ''}is full on ${who}: ${after}`,
+        about: `The disk ${under ? `for ${under}/ ` : ''}is full on ${who === 'all' ? 'all nodes' : who}. ${after}`,
         disk: { size: SIZE, under },
         heavy: 20,
         async play(s) {
