@@ -11,8 +11,8 @@ import { compileToken } from './compile.mjs';
 const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
 const USAGE = `usage: node examples/first-light/first-light.mjs [--dir D] [--transfers N] [--fresh]
   --dir D         the folder of a cluster that scripts/up started (default build/up)
-  --transfers N   how many transfers (default 1000)
-  --fresh         bring up a cluster of its own in a temporary folder, and remove it at the end`;
+  --transfers N   the number of transfers to send (default 1000)
+  --fresh         start a new cluster in a temporary folder, and remove it at the end`;
 const COMMIT_TIMEOUT_MS = 60_000;
 const AT_ONCE = 50;
 
@@ -32,7 +32,7 @@ const started = Date.now();
 const say = (text) => console.log(`${((Date.now() - started) / 1000).toFixed(1).padStart(6)} s  ${text}`);
 const sleep = (ms) => new Promise((done) => setTimeout(done, ms));
 function check(condition, text) {
-    if (!condition) throw new Error(`does not hold: ${text}`);
+    if (!condition) throw new Error(`check failed: ${text}`);
 }
 
 const fleet = (...words) => JSON.parse(execFileSync(join(dirname(options.otento), 'otento-fleet'), [...words, '--dir', options.dir, '--json'],
@@ -68,7 +68,7 @@ async function leaderOf(nodes) {
         }
         await sleep(20);
     }
-    throw new Error('no node says that it is the minter');
+    throw new Error('no node became the leader (minter) within 10 s');
 }
 
 /// Hands a signed transaction to the node, or to the next one that takes it. What a node accepted is not sent again.
@@ -134,7 +134,7 @@ async function main() {
     for (const wallet of wallets.slice(1)) {
         await (await token.transfer(wallet.address, share)).wait();
     }
-    say(`${wallets.length - 1} accounts got their share`);
+    say(`${wallets.length - 1} accounts received tokens`);
 
     // --- A thousand transfers, signed beforehand, each account counting its own nonces.
     const network = { chainId: 1337, gasPrice: 0, gasLimit: 100_000, to: address, type: 0, value: 0 };
@@ -163,7 +163,7 @@ async function main() {
     let killed = null;
     let killing = null;
     const sending = inParallel(transfers, AT_ONCE, async (transfer, i) => {
-        check(await submit(nodes, i, transfer.raw) === transfer.hash, 'the node answers with the transaction hash');
+        check(await submit(nodes, i, transfer.raw) === transfer.hash, 'the node returns the transaction hash');
         sent++;
         if (sent === half && nodes.length >= 3) {
             killing = (async () => {
@@ -172,7 +172,7 @@ async function main() {
                 const at = Date.now();
                 say(`SIGKILL to the leader, ${killed.name}, after ${sent} transfers`);
                 const next = await leaderOf(nodes.filter((n) => n !== killed));
-                say(`${next.name} leads ${Date.now() - at} ms later`);
+                say(`${next.name} is the leader ${Date.now() - at} ms later`);
             })();
         }
     });
@@ -209,10 +209,10 @@ async function main() {
         for (const log of logs) {
             const transfer = wanted.get(log.transactionHash);
             check(log.args[0] === transfer.from && log.args[1] === transfer.to && log.args[2] === transfer.amount,
-                `the log of ${log.transactionHash} on ${node.name} says what was sent`);
+                `the log of ${log.transactionHash} on ${node.name} matches the transfer`);
         }
     }
-    say(`every balance and every log is right on every node`);
+    say('every balance and every log is correct on every node');
 
     // --- One chain.
     for (let number = 0; number <= height; number++) {
@@ -224,7 +224,7 @@ async function main() {
         }
     }
     say(`block hashes and state roots of all nodes agree at every height from 0 to ${height}`);
-    say('first light.');
+    say('first light: all checks passed');
     nodes.forEach((n) => n.provider.destroy());
 }
 

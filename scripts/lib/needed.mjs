@@ -1,4 +1,4 @@
-// Names what has to be built for some of the tests, one target a line, or `all`.
+// Prints the build targets that the selected tests need, one per line, or `all`.
 // usage: needed.mjs BUILD-FOLDER CTEST-ARGUMENTS…
 import { execFileSync } from 'node:child_process';
 import { join, relative } from 'node:path';
@@ -25,14 +25,14 @@ for (const argument of files) {
     const path = relative(build, argument);
     if (argument.startsWith(join(build, '/')) && targets.has(path)) needed.add(path);
 }
-// Some of its subcommands are programs of their own.
+// Some subcommands of otento run separate programs.
 if (needed.has('bin/otento')) for (const name of ['console', 'tools']) needed.add(`bin/otento-${name}`);
 
-// A unit test has a name once its program is built. The name begins with the module's: raft.ElectionTest.…
+// CTest knows a unit test's name only after its program is built. The name starts with the module: raft.ElectionTest.…
 for (const { name } of selected.filter((test) => test.name.endsWith('_NOT_BUILT'))) needed.add(name.replace('_NOT_BUILT', ''));
 const module = chosen.join(' ').match(/(?:-R|--tests-regex)[ =]?\^?([a-z0-9]+)/)?.[1];
 if (module && targets.has(`${module}_test`)) needed.add(`${module}_test`);
 
-// Nothing known: it may be a test within any of the programs.
+// If no target is known, the selection may name a unit test in any program.
 const everything = chosen.length === 0 || (needed.size === 0 && !selected.some((test) => test.command));
 console.log(everything ? 'all' : [...needed].join('\n'));

@@ -1,7 +1,7 @@
-// Seeded chance, so that a run can be repeated.
+// A seeded random number generator, so that a run can be repeated.
 
 /**
- * Gives numbers from 0 up to 1, the same ones for the same seed (mulberry32).
+ * Returns a generator of numbers in [0, 1). The same seed gives the same sequence (mulberry32).
  * @param {number} seed
  * @returns {() => number}
  */

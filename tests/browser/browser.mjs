@@ -1,4 +1,4 @@
-// A browser that remembers what no page of ours may do: write errors, or ask another host.
+// Drives Chromium, and records what Otento's pages must never do: log errors or contact another host.
 import { createRequire } from 'node:module';
 import { readFileSync } from 'node:fs';
 import { chromium } from 'playwright-core';
@@ -12,14 +12,14 @@ export const WIDTHS = { desktop: { width: 1280, height: 900 }, phone: { width: 3
 
 export const launch = () => chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: ['--no-sandbox'] });
 
-/// Where the page of a node is: at the node itself, or at a stand-in that serves the built files before it.
+/** Returns the URL of a node's explorer. The node serves it, unless `servedBy` selects the development server. */
 export async function pageOf(node, servedBy) {
     if (!servedBy) return { url: `${node.rpc}/`, close() {} };
-    check(servedBy === 'serve.mjs', '--served-by knows serve.mjs');
+    check(servedBy === 'serve.mjs', '--served-by is serve.mjs');
     return serve('explorer', node.rpc);
 }
 
-/// A window of that size on the page at `url`. `problems` fills with what must not be.
+/** Opens `url` in a new window. The result's `problems` collects console errors and requests to other hosts. */
 export async function open(browser, url, { size = 'desktop', scheme = 'light' } = {}) {
     const context = await browser.newContext({ viewport: WIDTHS[size], colorScheme: scheme, reducedMotion: 'reduce' });
     context.setDefaultTimeout(PATIENCE_MS);
@@ -27,13 +27,13 @@ export async function open(browser, url, { size = 'desktop', scheme = 'light' } 
     const watched = { page, context, url, problems: [], nodeIsAway: false };
     const { host } = new URL(url);
     const asked = (address) => {
-        if (!address.startsWith('data:') && new URL(address).host !== host) watched.problems.push(`asked another host: ${address}`);
+        if (!address.startsWith('data:') && new URL(address).host !== host) watched.problems.push(`request to another host: ${address}`);
     };
     page.on('request', (request) => asked(request.url()));
     page.on('websocket', (socket) => asked(socket.url()));
     page.on('pageerror', (error) => watched.problems.push(`uncaught: ${error.stack}`));
     page.on('console', (message) => {
-        // That there is no list of members yet is no fault, and neither is a network error while the node is away.
+        // A missing member list is expected, and so are network errors while the node is down.
         const expected = message.text().startsWith('Failed to load resource') && message.location().url.endsWith('/members');
         if (['error', 'warning'].includes(message.type()) && !expected && !watched.nodeIsAway) {
             watched.problems.push(`console: ${message.text()}`);
@@ -43,7 +43,7 @@ export async function open(browser, url, { size = 'desktop', scheme = 'light' } 
     return watched;
 }
 
-/// A node without a list of members answers for it with what its console says; `absent` takes the list away.
+/** Serves /members from raft_cluster if the node has no such route. With `absent`, the route returns 404 instead. */
 export async function standInForMembers({ page, url }, node, { absent = false } = {}) {
     if (absent) await page.route('**/members', (route) => route.fulfill({ status: 404, body: '' }));
     else if ((await fetch(`${url}members`)).status === 404) {
@@ -55,7 +55,7 @@ export async function standInForMembers({ page, url }, node, { absent = false } 
     await page.reload();
 }
 
-/// What accessibility rules find on the page as it is, by day, and its contrast by night; and that nothing sticks out at the side.
+/** Records accessibility violations in light mode, contrast violations in dark mode, and horizontal overflow. */
 export async function inspect({ page, problems }, view) {
     await page.evaluate(`globalThis.axe ?? (() => { ${AXE} })()`);
     for (const colorScheme of ['light', 'dark']) {
@@ -70,14 +70,14 @@ export async function inspect({ page, problems }, view) {
     if (excess > 0) problems.push(`${view} is ${excess} px wider than the window`);
 }
 
-/// What a browser hands to a page when these files, each a name and a text, are dropped on it.
+/** Returns the DataTransfer that a page receives when these [name, text] files are dropped on it. */
 export const dragged = (page, ...files) => page.evaluateHandle((all) => {
     const transfer = new globalThis.DataTransfer();
     for (const [name, text] of all) transfer.items.add(new globalThis.File([text], name));
     return transfer;
 }, files);
 
-/// Drops a file on the page, as from a folder of the desktop.
+/** Drops a file on the page. */
 export async function drop(page, name, text) {
     const dataTransfer = await dragged(page, [name, text]);
     await page.dispatchEvent('main', 'drop', { dataTransfer });

@@ -1,4 +1,4 @@
-// A company's coin on a real node: deployed, and used as on a working day.
+// Deploys a sample company coin on a real node, for the explorer's tests and screenshots.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
@@ -7,9 +7,9 @@ import { compile } from '../../examples/first-light/compile.mjs';
 
 const { ContractFactory, JsonRpcProvider, Network, Wallet } = createRequire(new URL('../e2e/lib.mjs', import.meta.url))('ethers');
 const HERE = dirname(fileURLToPath(import.meta.url));
-const GAS = 3_000_000;  // Nothing to estimate: what fails is to get into a block, too.
+const GAS = 3_000_000;  // A fixed limit skips estimation, so that failing calls are mined too.
 
-/// {abi, address, contract, wallets, settled}. `settled` waits for the receipt, whether it succeeded or not.
+/** Deploys the coin and returns it with its wallets. `settled` waits for a receipt, even of a failed transaction. */
 export async function deployCoin(rpc, accounts, { name = 'Harbour Credit', symbol = 'HBC' } = {}) {
     const provider = new JsonRpcProvider(rpc, Network.from(1337), { staticNetwork: true, pollingInterval: 30, cacheTimeout: -1 });
     const wallets = accounts.slice(0, 8).map((account) => new Wallet(account.privateKey, provider));

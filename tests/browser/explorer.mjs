@@ -1,4 +1,4 @@
-// The page of a real node in a real browser, as a desktop and as a phone see it.
+// Tests the explorer of a real node in Chromium, at desktop and phone size.
 import { parseOptions, check } from '../e2e/lib.mjs';
 import { clusterSuite, step, teardown } from '../e2e/suite.mjs';
 import { launch, open, pageOf, standInForMembers } from './browser.mjs';
@@ -33,7 +33,7 @@ await clusterSuite('the explorer in a browser', { otento: options.otento, nodes:
 
     let desktop, phone;
     step('every journey works on a desktop and on a phone', async () => {
-        // Both at once, each with accounts of its own, whose nonces the other does not touch.
+        // Both windows run at once, each with its own accounts so that their nonces do not collide.
         const people = [['desktop', 0, 2, 5], ['phone', 1, 3, 6]];
         [desktop, phone] = await Promise.all(people.map(async ([size, payer, signer, waiting]) => {
             const window = await open(browser, served.url, { size });

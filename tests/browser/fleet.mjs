@@ -1,4 +1,4 @@
-// The page of a fleet in a real browser, while a node is killed, one is added and one leaves. --out FOLDER takes the picture of docs/fleet.md.
+// Tests the fleet's status page in Chromium. With --out FOLDER it also saves the manual's screenshot.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -38,10 +38,10 @@ await suite("the fleet's status page in a browser", async () => {
             const { page } = window;
             await page.getByRole('row', { name: /^blue/ }).getByText('in sync').waitFor();
             await page.getByText('node1 has gone').waitFor();
-            check(await page.getByRole('row', { name: /^node1/ }).count() === 0, 'who has gone is no node any more');
-            // What it was stays to be seen.
+            check(await page.getByRole('row', { name: /^node1/ }).count() === 0, 'the drained node is no longer listed');
+            // The timeline still shows the earlier states.
             check(/leaving/.test(await page.getByRole('img', { name: /^node1/ }).getAttribute('aria-label')), 'node1 was leaving');
-            check(/starting/.test(await page.getByRole('img', { name: /^node2/ }).getAttribute('aria-label')), 'node2 was away');
+            check(/starting/.test(await page.getByRole('img', { name: /^node2/ }).getAttribute('aria-label')), 'node2 was restarting');
             await page.getByRole('button', { name: '1 hour' }).click();
             await inspect(window, 'the fleet');
         });

@@ -1,4 +1,4 @@
-// What people do on the page, each on a page of its own size. Everything waits for what is to be seen.
+// User journeys through the explorer. Each one runs in a given window and waits for the expected content.
 import { check, until } from '../e2e/lib.mjs';
 import { dragged, drop, inspect } from './browser.mjs';
 
@@ -14,7 +14,7 @@ async function search(page, text) {
     await page.getByRole('searchbox').press('Enter');
 }
 
-/// As many members as there are, and nothing about them where the node does not tell.
+/** Checks that the page lists `count` members, or no member table if `count` is 0. */
 export async function members({ page }, count) {
     if (count > 0) {
         await page.getByText(`all ${count} connected`).waitFor();
@@ -22,11 +22,11 @@ export async function members({ page }, count) {
         await page.getByRole('cell', { name: 'up to date' }).nth(count - 1).waitFor();
     } else {
         await seen(page, 'Newest block');
-        check(await page.getByRole('table').count() === 0, 'no table without members');
+        check(await page.getByRole('table').count() === 0, 'there is no table without members');
     }
 }
 
-/// A transaction that is sent while the page is open gets there by itself.
+/** Checks that a new transaction appears without a reload, except while the list is paused. */
 export async function live(window, coin) {
     const { page } = window;
     await seen(page, 'Newest block');
@@ -34,9 +34,9 @@ export async function live(window, coin) {
     await page.locator(`a[href="#/tx/${receipt.transactionHash}"]`).waitFor();
     await page.getByRole('button', { name: 'Pause' }).click();
     const hidden = await coin.settled(coin.contract.transfer(coin.wallets[1].address, 100n, coin.gas));
-    await until('the head of the page tells of the newest block', async () =>
+    await until('the page header shows the newest block', async () =>
         Number((await page.locator('.top .state').innerText()).replace(/\D/g, '')) >= Number(hidden.blockNumber), 10);
-    check(await page.locator(`a[href="#/tx/${hidden.transactionHash}"]`).count() === 0, 'a list that is paused stays as it is');
+    check(await page.locator(`a[href="#/tx/${hidden.transactionHash}"]`).count() === 0, 'a paused list does not change');
     await page.getByRole('button', { name: 'Go on' }).click();
     await page.locator(`a[href="#/tx/${hidden.transactionHash}"]`).waitFor();
     await inspect(window, 'home');
@@ -69,7 +69,7 @@ export async function searches(window, coin, facts) {
     await heading(page, 'There is nothing here');
 }
 
-/// The token is used with its ABI, which was dropped as Hardhat wrote it, on Windows.
+/** Drops a Hardhat artifact with Windows line endings, and uses its ABI to call the token and decode transactions. */
 export async function contract(window, coin, facts) {
     const { page } = window;
     await goTo(window, `address/${coin.address}`);
@@ -107,14 +107,14 @@ export async function contract(window, coin, facts) {
     await inspect(window, 'failed transaction');
 }
 
-/// What a wallet in the browser signs gets onto the chain. `request` is the wallet's side, outside of the page.
+/** Checks that a transaction signed by a browser wallet is mined. The fake wallet runs outside the page. */
 export async function wallet(window, coin) {
     const { page } = window;
     const { signer } = coin;
     await page.exposeFunction('askWallet', async ({ method, params }) => {
         if (method === 'eth_requestAccounts') return [signer.address];
         if (method === 'eth_chainId') return '0x539';
-        check(method === 'eth_sendTransaction', `the page asks the wallet for what it should, not ${method}`);
+        check(method === 'eth_sendTransaction', `the page calls only the expected wallet methods, not ${method}`);
         const [{ to, data, value }] = params;
         return (await signer.sendTransaction({ to, data, value, ...coin.gas })).hash;
     });
@@ -131,7 +131,7 @@ export async function wallet(window, coin) {
     await seen(page, '2.50 HBC');
 }
 
-/// One that waits for another of its sender is shown as waiting, and then as done, without a hand on the page.
+/** Checks that a transaction after a nonce gap is shown as pending, and then as mined without a reload. */
 export async function pending(window, coin) {
     const { page } = window;
     const sender = coin.waiting;
@@ -144,7 +144,7 @@ export async function pending(window, coin) {
     await seen(page, 'Succeeded');
 }
 
-/// Names and reasons that others chose are text, and do not wreck the page.
+/** Checks that untrusted names and revert reasons are shown as text and do not break the layout. */
 export async function hostile(window, coin, facts) {
     const { page } = window;
     await goTo(window, `tx/${facts.refused.transactionHash}`);
@@ -169,12 +169,13 @@ export async function hostile(window, coin, facts) {
     await inspect(window, 'hostile ABI');
     await goTo(window, `address/${coin.address}`);
     await page.locator('summary').getByText('WWWW').waitFor();
-    await page.getByRole('link', { name: SHOWN.slice(0, 10) }).first().waitFor();  // The name of the contract, in lists.
+    // Lists show the contract's name.
+    await page.getByRole('link', { name: SHOWN.slice(0, 10) }).first().waitFor();
     await inspect(window, 'contract with a hostile ABI');
-    check(await page.evaluate(() => globalThis.hurt === undefined && globalThis.document.images.length === 0), 'text of others stays text');
+    check(await page.evaluate(() => globalThis.hurt === undefined && globalThis.document.images.length === 0), 'untrusted text is not interpreted as HTML');
 }
 
-/// A file that is dropped is read, whatever the dialog is doing at that moment.
+/** Checks that a dropped file is read in every state of the dialog. */
 export async function files(window) {
     const { page } = window;
     const dialog = page.getByRole('dialog');
@@ -185,14 +186,15 @@ export async function files(window) {
     await dialog.waitFor();
     await page.keyboard.press('Escape');
     await dialog.waitFor({ state: 'detached' });
-    check(await opener.evaluate((button) => button === globalThis.document.activeElement), 'the keyboard goes on where it was');
+    check(await opener.evaluate((button) => button === globalThis.document.activeElement), 'the focus returns to the button');
 
     await opener.click();
-    await page.dispatchEvent('#abi-file', 'cancel', { bubbles: true });  // The chooser of files was closed, not the dialog.
+    // This closes the file chooser, not the dialog.
+    await page.dispatchEvent('#abi-file', 'cancel', { bubbles: true });
     await dialog.waitFor();
     await drop(page, 'onto the dialog.json', '[{');
     await seen(dialog, 'onto the dialog.json: That is not JSON');
-    // In one task: a browser tells only later that the dialog was closed.
+    // Closes and drops within one task, because the browser fires the close event later.
     await dialog.getByRole('button', { name: 'Cancel' }).evaluate((cancel, dataTransfer) => new Promise((closed) => {
         cancel.closest('dialog').addEventListener('close', () => closed());
         cancel.click();
@@ -214,17 +216,17 @@ export async function files(window) {
     for (const name of ['Deployed', 'Anywhere']) await page.getByRole('listitem').getByText(name).first().waitFor();
 }
 
-/// While the node is away the page says so, and when it is back the page goes on by itself.
+/** Checks that the page reports a stopped node, and resumes by itself when the node returns. */
 export async function away(window, coin, { stop, start }) {
     const { page } = window;
     await goTo(window, '');
     await seen(page, 'Newest block');
-    await page.mouse.move(0, 0);  // A list stands still under the pointer.
+    await page.mouse.move(0, 0);  // A list does not update under the pointer.
     window.nodeIsAway = true;
     await stop();
     await page.getByRole('status').getByText('The node is away').waitFor();
     const { y } = await page.locator('.top .state').boundingBox();
-    check(y < 60, 'the number of the newest block stays in its place');
+    check(y < 60, 'the newest block number stays in the header');
     await inspect(window, 'away');
     await start();
     await page.getByText('The node is away').waitFor({ state: 'detached' });

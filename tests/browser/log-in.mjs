@@ -1,4 +1,4 @@
-// People log in by OpenID Connect: a real browser, and a provider that is not ours (oidc-provider from npm).
+// Tests the wallet's OpenID Connect login in Chromium, against the third-party provider oidc-provider.
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
@@ -53,22 +53,22 @@ await suite('logging in to the wallet with OpenID Connect', async () => {
     step('users log in, and only members of the admin group see the admin page', async () => {
         office = await logIn('hanako');
         await office.getByText('山田 花子').first().waitFor();
-        await office.getByRole('link', { name: 'Office' }).waitFor();  // By her group.
+        await office.getByRole('link', { name: 'Office' }).waitFor();  // Her group makes her an administrator.
         const taro = await logIn('taro');
         await taro.getByText('Taro').first().waitFor();
-        check(await taro.getByRole('link', { name: 'Office' }).count() === 0, 'Taro is in no group');
+        check(await taro.getByRole('link', { name: 'Office' }).count() === 0, 'a user without the group has no admin link');
     });
 
     step('forged and denied login callbacks are rejected', async () => {
         const stranger = async (path, cookie = '') => (await fetch(`${wallet.url}${path}`, { redirect: 'manual', headers: { cookie } })).text();
-        check(/not begun here/.test(await stranger('/callback?code=stolen&state=guessed')), 'a state that this browser does not have');
-        check(/The log-in failed/.test(await stranger('/callback?code=stolen&state=x', 'otento_login=x')), 'a code that the provider did not give');
-        check(/lets nobody in: access_denied/.test(await stranger('/callback?error=access_denied&state=x', 'otento_login=x')), 'the provider says no');
+        check(/not begun here/.test(await stranger('/callback?code=stolen&state=guessed')), 'an unknown state is rejected');
+        check(/The log-in failed/.test(await stranger('/callback?code=stolen&state=x', 'otento_login=x')), 'a code that the provider did not issue is rejected');
+        check(/lets nobody in: access_denied/.test(await stranger('/callback?error=access_denied&state=x', 'otento_login=x')), 'a login that the provider denied is rejected');
     });
 
     step('auditors see the rejected logins', async () => {
         const refusals = await (await office.request.get(`${wallet.url}/api/audit/refusals`)).json();
         const told = refusals.map((one) => one.what).join();
-        check(/not begun here/.test(told) && /does not vouch for/.test(told), `auditors read of it: ${told}`);
+        check(/not begun here/.test(told) && /does not vouch for/.test(told), `the audit lists the rejected logins: ${told}`);
     });
 });

@@ -1,4 +1,5 @@
-// A ledger that decides who may do what shows its organisations, and what waits for approval, as a desktop and as a phone see it.
+// Checks that the explorer of a permissioned chain shows its organisations and pending approvals, at desktop and phone
+// size.
 import { call, check, parseOptions } from '../e2e/lib.mjs';
 import { clusterSuite, step, teardown } from '../e2e/suite.mjs';
 import { inspect, launch, open, pageOf } from './browser.mjs';

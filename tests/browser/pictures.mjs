@@ -1,4 +1,4 @@
-// Takes the pictures of docs/page.md: a company's coin on three real nodes, as a desktop and as a phone show it.
+// Takes the manual's screenshots of the explorer: a company coin on three real nodes, at desktop and phone size.
 import { mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { check, parseOptions, ROOT, withCluster } from '../e2e/lib.mjs';
@@ -12,7 +12,7 @@ const PAYMENTS = [
     [5, 7_320, 'Forklift service'], [4, 23_950, 'Customs, container 7'],
 ];
 
-/// As on a working day: a budget, wages, and payments with a purpose.
+/** Sends sample transactions: a budget, wages, and payments with a purpose. Returns the last receipt. */
 async function work({ contract, wallets, settled, gas }) {
     await settled(contract.addTeam('Logistics', wallets[1].address, 5_000_000n, gas));
     for (const [i, wallet] of wallets.slice(1).entries()) {

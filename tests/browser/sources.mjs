@@ -1,4 +1,4 @@
-// What the page makes of times, amounts, seals, typed values and ABI files, without a browser.
+// Tests how the explorer formats times, amounts and seals, and parses typed values and ABI files. It needs no browser.
 import { deepStrictEqual as same, match, throws } from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { independentStep, suite } from '../e2e/suite.mjs';

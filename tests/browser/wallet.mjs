@@ -1,5 +1,5 @@
-// The wallet's pages in a real browser, as two colleagues use them: one at a desk in English, one on a phone in Japanese.
-// --out FOLDER takes the pictures of docs/wallet.md.
+// Tests the wallet's pages in Chromium with two users: one on a desktop in English, and one on a phone in Japanese.
+// With --out FOLDER it also saves the manual's screenshots.
 import { join } from 'node:path';
 import { check, parseOptions } from '../e2e/lib.mjs';
 import { step, suite, teardown } from '../e2e/suite.mjs';
@@ -24,7 +24,7 @@ await suite("the wallet's pages in a browser", async () => {
     });
     const desk = await open(browser, `${wallet.url}/`, { size: 'desktop' });
     const phone = await open(browser, `${wallet.url}/`, { size: 'phone' });
-    // Nobody is logged in yet, which the browser calls an error.
+    // The browser logs the 400 and 403 responses that this test provokes as errors.
     const real = (window) => window.problems.filter((text) => !/status of 40[03]/.test(text));
 
     step('users choose a language and log in', async () => {
@@ -45,7 +45,8 @@ await suite("the wallet's pages in a browser", async () => {
         await pay.getByRole('button', { name: 'Pay' }).dblclick();
         await pay.getByText('Done').waitFor();
         await desk.page.getByRole('heading', { name: /You have 987\.50/ }).waitFor();
-        await phone.page.getByRole('heading', { name: /残高 1,012\.50/ }).waitFor();  // By itself.
+        // The balance updates without a reload.
+        await phone.page.getByRole('heading', { name: /残高 1,012\.50/ }).waitFor();
     });
 
     step("a bonus appears in a colleague's feed as plain text", async () => {
@@ -73,7 +74,7 @@ await suite("the wallet's pages in a browser", async () => {
         await desk.page.getByRole('button', { name: 'Make a token' }).click();
         await desk.page.getByText(/^otento_/).waitFor();
         await inspect(desk, 'profile');
-        check(await desk.page.getByRole('link', { name: 'Office' }).count() === 0, 'only administrators see the office');
+        check(await desk.page.getByRole('link', { name: 'Office' }).count() === 0, 'only administrators have the admin link');
     });
 
     step('an administrator mints coins and reads the audit and status pages', async () => {

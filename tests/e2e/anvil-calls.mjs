@@ -1,7 +1,8 @@
-// Calls as clients make them, right and wrong, for a node's own facts (see `facts` in anvil.mjs): [method, params][].
+// Valid and invalid JSON-RPC calls for anvil.mjs. They refer to the hashes and addresses that its `facts` function
+// returns.
 const TAGS = ['latest', 'earliest', 'pending', 'safe', 'finalized'];
 const ZERO = `0x${'00'.repeat(32)}`;
-/// Wrong in ways that people meet: nothing given, too much, a list that is none.
+/** Methods without parameters. Each is called with an empty list, no list, an extra argument and an object. */
 const WITHOUT = ['eth_chainId', 'eth_blockNumber', 'eth_syncing', 'eth_accounts', 'eth_gasPrice', 'eth_maxPriorityFeePerGas', 'net_version',
     'net_listening', 'net_peerCount', 'web3_clientVersion', 'eth_blobBaseFee', 'eth_coinbase', 'eth_mining', 'eth_hashrate',
     'eth_protocolVersion', 'txpool_status', 'txpool_content', 'txpool_inspect', 'eth_newBlockFilter', 'eth_newPendingTransactionFilter',
@@ -23,7 +24,7 @@ const accounts = (c) => [
 ];
 const transactions = (c) => [c.create, c.transfer, c.call, c.failed, c.dynamic, c.listed, c.unknown].map((hash) => [hash]).concat([['0x12'], []]);
 
-/// Method → lists of params.
+/** Returns the parameter lists to try, by method name. */
 const methods = (c) => ({
     ...Object.fromEntries(WITHOUT.map((method) => [method, [[], undefined, [1], {}]])),
     web3_sha3: [['0x1234'], ['0x123'], ['hello'], [], ['0x']],
@@ -75,7 +76,7 @@ const methods = (c) => ({
 
 export const calls = (facts) => Object.entries(methods(facts)).flatMap(([method, variants]) => variants.map((params) => [method, params]));
 
-/// Bodies that are no ordinary call.
+/** Request bodies that are malformed, or are notifications or batches. */
 export const BODIES = [
     '{', '[]', '1', '[1]', '', '{"jsonrpc":"1.0","id":1,"method":"eth_chainId"}', '{"jsonrpc":"2.0","id":1}',
     '{"jsonrpc":"2.0","method":"eth_chainId"}', '{"jsonrpc":"2.0","id":{},"method":"eth_chainId"}',

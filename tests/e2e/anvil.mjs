@@ -1,5 +1,5 @@
-// Otento beside Anvil: the same history on both, the same calls, right and wrong. Answers have to agree in shape and error code;
-// where they do not, docs/json-rpc.md says why (its section "Beside Anvil" is written from REASONS).
+// Creates the same history on Otento and on Anvil, and sends both the same valid and invalid calls. The responses must
+// have the same shape and error code, unless REASONS and the manual explain the difference.
 import { ContractFactory, JsonRpcProvider, Wallet } from 'ethers';
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { clusterSuite, step, teardown } from './suite.mjs';
 
 const options = parseOptions({ nodes: 1, all: false, flags: '--http.api eth,net,web3,debug,txpool --confirmations 0' });
 const ANVIL = join(ROOT, 'tests/e2e/libraries/node_modules/.bin/anvil');
-/// Of Anvil's well-known mnemonic.
+/** The first private key of Anvil's default mnemonic. */
 const ANVIL_KEY = '0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80';
 const { abi, bytecode } = compile(`
     // SPDX-License-Identifier: Apache-2.0
@@ -26,7 +26,7 @@ const { abi, bytecode } = compile(`
         function panic(uint256 n) external pure returns (uint256) { return 1 / n; }
     }`, 'Facts');
 
-/// [what differs, why]: the first that matches counts.
+/** Known differences, as pairs of a pattern and its explanation. The first matching pattern applies. */
 const REASONS = [
     [/ours .*anvil error -32601/, 'Anvil does not have the method'],
     [/anvil error -32602 invalid length/, 'optional parameters may be left out, as in geth'],
@@ -56,7 +56,7 @@ async function post(url, body) {
     return text === '' ? { nothing: true } : JSON.parse(text);
 }
 
-/// Makes the same history on a chain; what the calls are about.
+/** Sends the test's transactions to a chain, and returns the hashes, addresses and payloads that the calls use. */
 async function facts(url, key) {
     const provider = new JsonRpcProvider(url, undefined, { cacheTimeout: -1, pollingInterval: 50 });
     const rich = new Wallet(key, provider);
@@ -91,7 +91,7 @@ async function facts(url, key) {
     return out;
 }
 
-/// What kind of value stands at each path.
+/** Returns the kind of value at each path of a JSON value, as [path, kind] pairs. */
 function shape(value, path = '') {
     if (typeof value === 'string') {
         return [[path, !/^0x[0-9a-f]*$/i.test(value) ? 'text' : value.length > 40 ? 'data' : /^0x(0|[1-9a-f][0-9a-f]*)$/.test(value) ? 'quantity' : 'hex']];
@@ -123,7 +123,7 @@ await clusterSuite('JSON-RPC responses compared with Anvil', options, async (clu
     const theirs = `http://127.0.0.1:${port}`;
     const anvil = spawn(ANVIL, ['--port', port, '--gas-price', '0', '--block-base-fee-per-gas', '0', '--silent'].map(String), { stdio: 'ignore' });
     teardown(() => anvil.kill());
-    await until('Anvil serves', async () => (await post(theirs, '{"jsonrpc":"2.0","id":1,"method":"eth_chainId","params":[]}')).result);
+    await until('Anvil is running', async () => (await post(theirs, '{"jsonrpc":"2.0","id":1,"method":"eth_chainId","params":[]}')).result);
     const key = JSON.parse(readFileSync(join(cluster.dir, 'accounts.json')))[0].privateKey;
 
     let here, there;
@@ -145,8 +145,8 @@ await clusterSuite('JSON-RPC responses compared with Anvil', options, async (clu
             if (options.all || !reason) console.log(`${name.slice(0, 200)}\n    ${found}\n    ${reason ?? 'NO REASON'}`);
             if (reason) used.set(reason, (used.get(reason) ?? 0) + 1); else unexplained.push(name);
         }
-        console.log(`${pairs.length} calls, ${[...used.values()].reduce((sum, count) => sum + count, 0)} answered otherwise for ${used.size} reasons`);
-        check(unexplained.length === 0, `every difference has a reason, but ${unexplained.length}`);
+        console.log(`${pairs.length} calls, ${[...used.values()].reduce((sum, count) => sum + count, 0)} differ for ${used.size} reasons`);
+        check(unexplained.length === 0, `every difference has a reason; ${unexplained.length} have none`);
     });
 
     step('the manual lists the reason for every difference', () => {

@@ -1,6 +1,5 @@
-// The archive of a ledger under load, in a folder and in an object store that is not ours: archivers and nodes are killed, two
-// archivers share a place, everything is read back as geth would, restored whole, to a height and to a moment; then all nodes lose
-// their disks and the ledger goes on from the archive.
+// Archives a cluster under load to a folder and to a third-party S3 server, while archivers and nodes are killed. Then
+// restores the archive in several ways, and finally restores the whole cluster after it has lost all its disks.
 import { Wallet } from 'ethers';
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -10,14 +9,14 @@ import { JsonProcess, call, check, parseOptions, random, run, sleep, until } fro
 import { objectStore } from './s3/server.mjs';
 import { clusterSuite, step } from './suite.mjs';
 
-// Heights are compared with files, so no empty block may follow while somebody looks.
+// The test compares block numbers with archive files, so the nodes must not create empty blocks.
 const options = parseOptions({ kills: 8, seed: 7, nodes: 3, raftblocktime: 20, flags: '--confirmations 0' });
 const next = random(options.seed);
 const hex = (number) => '0x' + number.toString(16);
 const BUCKET = 'ledger';
 const PREFIX = 'prod/eu 1';
 
-/// Sends transfers until it is told to stop; nodes may come and go meanwhile.
+/** Sends transfers until it is stopped, and retries on another node when one is down. */
 class Traffic {
     constructor(cluster) {
         this.cluster = cluster;
@@ -42,11 +41,11 @@ class Traffic {
         return nonce;
     }
 
-    /// When all of it is in blocks.
+    /** Stops sending, and waits until every node has mined all transfers. */
     async stop() {
         this.stopped = true;
         const sent = await this.done;
-        await until('everything is mined', async () => (await Promise.all(this.cluster.nodes.map((node) =>
+        await until('all transfers are mined', async () => (await Promise.all(this.cluster.nodes.map((node) =>
             call(node.rpc, 'eth_getTransactionCount', [this.wallet.address, 'latest'])))).every((count) => Number(count) === sent));
     }
 }
@@ -57,16 +56,16 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
     const otento = (...words) => run(options.otento, words, { timeout: 0, env });
     const succeed = async (...words) => {
         const result = await otento(...words);
-        check(result.code === 0, `otento ${words.join(' ')} succeeds, but: ${result.stderr.slice(-900)}`);
+        check(result.code === 0, `otento ${words.join(' ')} succeeds: ${result.stderr.slice(-900)}`);
         return result.stdout ? JSON.parse(result.stdout.trim().split('\n').at(-1)) : null;
     };
     const refuse = async (pattern, ...words) => {
         const result = await otento(...words);
         const last = result.stderr.trim().split('\n').at(-1);
-        check(result.code === 1 && pattern.test(last), `otento ${words.join(' ')} is refused with ${pattern}; it said: ${last}`);
+        check(result.code === 1 && pattern.test(last), `otento ${words.join(' ')} fails with ${pattern}: ${last}`);
     };
 
-    // Somebody else's object store, which checks signatures.
+    // The S3 server verifies request signatures.
     const store = objectStore({ objectLock: true, directory: work('s3'), configureBuckets: [{ name: BUCKET }] });
     const { port } = await store.run();
     let requests = 0;
@@ -99,10 +98,10 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
     });
 
     step('an archiver switches to another node when its source is killed', async () => {
-        const source = (await archivers[0].until('a source is asked', (line) => line.number > heads[0])).source;
+        const source = (await archivers[0].until('the archiver reports its source', (line) => line.number > heads[0])).source;
         const victim = cluster.nodes.find((node) => node.rpc === source);
         cluster.kill(victim.name);
-        await archivers[0].until('another node is asked', (line) => line.source !== source && line.lag === 0);
+        await archivers[0].until('the archiver uses another node', (line) => line.source !== source && line.lag === 0);
         await cluster.bringBack(victim.name);
     });
 
@@ -114,7 +113,7 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
         const first = archivers.splice(0);
         for (const one of first) one.child.kill('SIGKILL');
         const before = Number(await call(rpcs[0], 'eth_blockNumber'));
-        await Promise.all(rivals.map((one) => one.until('the second one goes on', (line) => line.number > before)));
+        await Promise.all(rivals.map((one) => one.until('the second archiver continues', (line) => line.number > before)));
     });
 
     let height;
@@ -129,16 +128,16 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
         });
         const quiet = { requests, changed: statSync(join(folder, 'blocks')).mtimeMs };
         await sleep(7000);
-        check(requests === quiet.requests && statSync(join(folder, 'blocks')).mtimeMs === quiet.changed, 'nothing is asked and nothing written');
+        check(requests === quiet.requests && statSync(join(folder, 'blocks')).mtimeMs === quiet.changed, 'there are no new requests or writes');
     });
 
     let head;
     step('archivers exit cleanly on SIGTERM and leave complete archives', async () => {
         for (const one of rivals) one.child.kill('SIGTERM');
-        check((await Promise.all(rivals.map((one) => one.ended))).every((code) => code === 0), 'archivers end in order');
+        check((await Promise.all(rivals.map((one) => one.ended))).every((code) => code === 0), 'the archivers exit with code 0');
         const found = await Promise.all(places.map(verify));
         head = await call(rpcs[0], 'eth_getBlockByNumber', ['latest', false]);
-        check(found.every((one) => one.head === head.hash && one.number === height), 'both have the newest block');
+        check(found.every((one) => one.head === head.hash && one.number === height), 'both archives have the newest block');
         console.log(`  ${height} blocks in ${found.map((one) => one.files).join(' and ')} files`);
     });
 
@@ -146,13 +145,13 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
     step('the archive files have the same bytes as `otento export`', async () => {
         manifest = JSON.parse(readFileSync(join(folder, 'manifest.json')));
         const files = manifest.files.map((file) => readFileSync(join(folder, file.name)));
-        check(files.every((file, i) => createHash('sha256').update(file).digest('hex') === manifest.files[i].sha256), 'checksums');
+        check(files.every((file, i) => createHash('sha256').update(file).digest('hex') === manifest.files[i].sha256), 'the checksums in the manifest match the files');
         check(manifest.head.hash === head.hash && manifest.members.length === options.nodes, 'the manifest is up to date');
         const stopped = cluster.nodes[2];
         cluster.kill(stopped.name, 'SIGTERM');
         await cluster.gone(stopped.name);
-        check((await otento('export', '--datadir', stopped.datadir, work('chain.rlp'))).code === 0, 'otento export');
-        check(Buffer.concat(files).equals(readFileSync(work('chain.rlp'))), 'byte for byte the same');
+        check((await otento('export', '--datadir', stopped.datadir, work('chain.rlp'))).code === 0, 'otento export succeeds');
+        check(Buffer.concat(files).equals(readFileSync(work('chain.rlp'))), 'the archive files equal the export');
         await cluster.bringBack(stopped.name);
     });
 
@@ -167,34 +166,34 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
                 await attempt.ended;
             }
             const restored = await succeed(...words);
-            check(restored.head === head.hash && restored.stateRoot === head.stateRoot, `${place} is restored whole`);
+            check(restored.head === head.hash && restored.stateRoot === head.stateRoot, `${place} is restored completely`);
         }
     });
 
     step('a restore stops at a given block or time, and can continue from another archive', async () => {
         const middle = await call(rpcs[0], 'eth_getBlockByNumber', [hex(height >> 1), false]);
         const at = await succeed('restore', '--from', folder, '--datadir', work('height'), '--to-block', String(height >> 1), '--json');
-        check(at.head === middle.hash && at.stateRoot === middle.stateRoot, 'to a height');
+        check(at.head === middle.hash && at.stateRoot === middle.stateRoot, '--to-block restores up to that block');
         const moment = new Date(Number(middle.timestamp) * 1000).toISOString();
         const then = await succeed('restore', '--from', places[1], '--datadir', work('moment'), '--to-time', moment, '--json');
         const last = await call(rpcs[0], 'eth_getBlockByNumber', [hex(then.number), false]);
         const later = await call(rpcs[0], 'eth_getBlockByNumber', [hex(then.number + 1), false]);
         const ns = (block) => BigInt(block.timestampNanos ?? 0);
         const limit = BigInt(Date.parse(moment)) * 1_000_000n;
-        check(then.head === last.hash && ns(last) <= limit && ns(later) > limit, `to ${moment}: block ${then.number}`);
+        check(then.head === last.hash && ns(last) <= limit && ns(later) > limit, `--to-time ${moment} restores the last block before it; got block ${then.number}`);
         const more = await succeed('restore', '--from', folder, '--datadir', work('moment'), '--json');
-        check(more.head === head.hash, 'and on to the head, from another place');
+        check(more.head === head.hash, 'the restore continues to the head from the other archive');
     });
 
     step('a restore rejects a data directory of another chain or of a node that has run', async () => {
         const foreign = JSON.parse(readFileSync(work('genesis.json')));
         foreign.timestamp = '0x1';
         writeFileSync(work('foreign.json'), JSON.stringify(foreign));
-        check((await otento('init', '--datadir', work('foreign'), work('foreign.json'))).code === 0, 'another ledger');
+        check((await otento('init', '--datadir', work('foreign'), work('foreign.json'))).code === 0, 'a data directory of another chain is created');
         const snapshot = () => spawnSync('find', [work('foreign'), '-printf', '%p %s %T@\n'], { encoding: 'utf8' }).stdout;
         const untouched = snapshot();
         await refuse(/holds another ledger/, 'restore', '--from', folder, '--datadir', work('foreign'));
-        check(snapshot() === untouched, 'nothing has been touched');
+        check(snapshot() === untouched, 'the data directory is unchanged');
         await refuse(/is that of a node that has run/, 'restore', '--from', folder, '--datadir', cluster.nodes[0].datadir);
     });
 
@@ -217,12 +216,12 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
 
     step('an archiver fills a gap in the archive', async () => {
         check((await otento('archive', '--from', rpcs.join(','), '--to', work('other'), '--once')).code === 0, 'an archiver fills the gap');
-        check((await verify(work('other'))).head === head.hash, 'and it is whole again');
+        check((await verify(work('other'))).head === head.hash, 'the archive is complete again');
     });
 
     step('a cluster that lost all its disks continues from the archive', async () => {
         const left = archive(folder);
-        await left.until('the archiver is there', (line) => line.lag === 0);
+        await left.until('the archiver has caught up', (line) => line.lag === 0);
         const identities = cluster.nodes.map((node) => ['static-nodes.json', 'geth/nodekey'].map((file) =>
             [file, existsSync(join(node.datadir, file)) ? readFileSync(join(node.datadir, file)) : null]));
         for (const node of cluster.nodes) cluster.kill(node.name);
@@ -235,13 +234,13 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
         await Promise.all(cluster.nodes.map((node) => cluster.startOnly(node.name)));
         await cluster.waitForLeader();
         const reborn = new Traffic(cluster);
-        await left.until('the same archiver goes on with the restored ledger', (line) => line.number > height + 20);
+        await left.until('the same archiver continues with the restored cluster', (line) => line.number > height + 20);
         await reborn.stop();
         const end = await cluster.compareChains();
-        check((await call(rpcs[0], 'eth_getBlockByNumber', [hex(height), false])).hash === head.hash, 'the old blocks are there');
-        await left.until('to its head', (line) => line.number === end);
+        check((await call(rpcs[0], 'eth_getBlockByNumber', [hex(height), false])).hash === head.hash, 'the restored cluster has the old blocks');
+        await left.until('the archiver reaches the head', (line) => line.number === end);
         left.child.kill('SIGTERM');
-        check(await left.ended === 0 && (await verify(folder)).number === end, 'the archive has both lives');
+        check(await left.ended === 0 && (await verify(folder)).number === end, 'the archive has the blocks from before and after the restore');
         await store.close();
     });
 });

@@ -1,6 +1,6 @@
-// deploy/aws/template.yaml on an emulator that is not ours: events and its schedule start the workflow, which calls the function's
-// package, which keeps registry and target group in step with real nodes. They found a ledger, lose a machine, change one in order,
-// go on while AWS stands still, lose everything and come back from the archive. Amazon's command line reads what became of it.
+// Deploys deploy/aws/template.yaml on a third-party AWS emulator, with real nodes as its tasks. Events and a schedule
+// start the workflow, whose function keeps the service registry and the target group up to date. The test reads the
+// results with the AWS CLI.
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -11,7 +11,7 @@ import { ROOT, call, check, freePorts, parseOptions, run, takeAway, until } from
 import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const STACK = 'prod';
-const SOURCE = 'test.ecs';  // The emulator refuses events that claim to be from aws.ecs, as AWS does.
+const SOURCE = 'test.ecs';  // The emulator, like AWS, rejects events that claim to come from aws.ecs.
 const TOKEN = 'any-long-secret-of-this-test';
 const options = parseOptions({});
 const program = join(dirname(options.otento), 'otento-fleet');
@@ -36,7 +36,7 @@ async function deploy() {
     const names = await cloud.deploy(STACK, join(ROOT, 'deploy/aws/template.yaml'), {
         Vpc: Vpc.VpcId, Subnets: Subnet.SubnetId, BalancerSubnets: Subnet.SubnetId, ClientRange: '10.0.0.0/8', Image: 'otento', Files: 'files',
         JoinToken: TOKEN, StopEventSource: SOURCE });
-    // The function asks whoever plays ECS, and finds nodes at the ports of this test.
+    // Points the function at the fake ECS and at the node ports of this test.
     const { Environment } = await cloud.aws('lambda', 'get-function-configuration', '--function-name', names.Function);
     const variables = { ...Environment.Variables, ...ports, AWS_ENDPOINT_URL: cloud.url, AWS_ENDPOINT_URL_ECS: tasks.url };
     await cloud.aws('lambda', 'update-function-configuration', '--function-name', names.Function, '--environment',
@@ -56,18 +56,18 @@ await suite('the AWS deployment on an emulator', async () => {
     });
 
     step('the node program contains no AWS code', () => {
-        check(!readFileSync(options.otento).includes('AWS4-HMAC-SHA256'), 'nothing of AWS is in the node');
+        check(!readFileSync(options.otento).includes('AWS4-HMAC-SHA256'), 'the node program does not contain the AWS signing algorithm');
     });
 
     let names, cluster;
-    /// As the template's container has it.
+    /** Returns the environment that the template gives to a container. */
     const environment = (more = {}) => ({ ...cloud.env, ...ports, OTENTO_ENVIRONMENT: STACK, OTENTO_REGISTRY: names.Registry, OTENTO_NODES: '3',
         OTENTO_GENESIS: 's3://files/genesis.json', OTENTO_ARCHIVE: `s3://${names.Archive}/ledger`, OTENTO_JOIN_TOKEN: TOKEN, ...more });
     const registry = async () => (await cloud.aws('servicediscovery', 'list-instances', '--service-id', names.Registry)).Instances;
     const targets = async () => (await cloud.aws('elbv2', 'describe-target-health', '--target-group-arn', names.Targets))
         .TargetHealthDescriptions.map(({ Target }) => Target.Id).sort();
-    /// Tasks, registry and balancer agree, and everybody votes.
-    const inStep = (expected, seconds) => until(`${expected.map((task) => task.id)} are in step`, async () => {
+    /** Waits until the registry and the target group list exactly these tasks, and all of them are voters. */
+    const inStep = (expected, seconds) => until(`${expected.map((task) => task.id)} are registered voters`, async () => {
         const hosts = expected.map((task) => task.host).sort().join();
         const entries = await registry();
         return (await targets()).join() === hosts && entries.map((one) => one.Attributes.IP).sort().join() === hosts
@@ -84,7 +84,7 @@ await suite('the AWS deployment on an emulator', async () => {
     const pay = async (task) => {
         const hash = await call(task.rpc, 'eth_sendRawTransaction', [await wallet.signTransaction({
             chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1, nonce: sent++, to })]);
-        await until('it is mined', () => call(task.rpc, 'eth_getTransactionReceipt', [hash]));
+        await until('the payment is mined', () => call(task.rpc, 'eth_getTransactionReceipt', [hash]));
     };
     const balance = async (task) => Number(await call(task.rpc, 'eth_getBalance', [to, 'latest']));
     const stopped = (task) => cloud.aws('events', 'put-events', '--entries', JSON.stringify([tasks.stopEvent(task, SOURCE, names.Cluster ?? cluster)]));
@@ -139,21 +139,21 @@ await suite('the AWS deployment on an emulator', async () => {
             const { code, stdout } = await run(options.otento, ['archive', 'verify', place, '--json'], { env: cloud.env });
             return code === 0 ? JSON.parse(stdout).number : 0;
         };
-        await until('the archive has it all', async () => await archived() >= head);
+        await until('the archive has all blocks', async () => await archived() >= head);
         for (const task of tasks.living()) {
             tasks.kill(task);
             await stopped(task);
         }
         last = await archived();
         const waiting = tasks.start(environment());
-        await until('a new node founds no second ledger', () => /otento restore/.test(readFileSync(join(dir, `${waiting.id}.log`))), 60);
+        await until('the new node asks for a restore', () => /otento restore/.test(readFileSync(join(dir, `${waiting.id}.log`))), 60);
         tasks.kill(waiting);
     });
 
     step('new tasks restore the cluster from the archive', async () => {
         const restored = [1, 2, 3].map(() => tasks.start(environment({ OTENTO_RESTORE: String(last) })));
         await inStep(restored, 120);
-        check(await balance(restored[0]) === sent, 'every payment is there again');
+        check(await balance(restored[0]) === sent, 'the restored chain has every payment');
         await pay(restored[1]);
     });
 });

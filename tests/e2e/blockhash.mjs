@@ -78,6 +78,6 @@ await clusterSuite('BLOCKHASH on uncommitted parents', options, async (cluster) 
         await sleep(100);
         await cluster.up();
         check(await cluster.compareChains() >= height, 'the chain is whole after a restart of all');
-        console.log(`and again after kill -9 of all: ${await verify()} values`);
+        console.log(`after kill -9 of all nodes: ${await verify()} values agree`);
     });
 });

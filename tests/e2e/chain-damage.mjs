@@ -1,6 +1,6 @@
-// A damaged chain database on a chain whose raft log does not reach back to its beginning. The only member says what
-// to do and changes nothing; in a cluster the node comes back by itself under its raft id, with everything, and meanwhile
-// nobody is told that a transaction does not exist because it cannot be read.
+// Damages the chain database of nodes whose Raft logs have been compacted. A single node reports the remedy and changes
+// nothing. A member of a cluster repairs itself and keeps its Raft ID. Unreadable data must never be reported as
+// nonexistent.
 import { randomBytes } from 'node:crypto';
 import { closeSync, openSync, readFileSync, readdirSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ const PAYLOAD = 100_000;
 const database = (node) => join(node.datadir, 'geth/chaindata');
 const firstEntry = (node) => Number('0x' + readdirSync(join(node.datadir, 'raft-wal')).filter((f) => f.endsWith('.log')).sort()[0].slice(0, 16));
 
-/// Changes the first of these bytes in the table file that has them; gives back how to undo it.
+/** Flips a bit in the first table file that contains `bytes`, and returns a function that undoes the change. */
 function damage(node, bytes) {
     for (const name of readdirSync(database(node)).filter((f) => f.endsWith('.sst'))) {
         const path = join(database(node), name);
@@ -44,20 +44,21 @@ await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 
         for (let i = 0; i < count; i++) {
             payloads.push(randomBytes(PAYLOAD));
             sent.push(await send({ to: wallet.address, data: '0x' + payloads.at(-1).toString('hex') }));
-            if (i % 4 === 3 || i === count - 1) await until('they are mined', () => receipt(first, sent.at(-1)));
+            if (i % 4 === 3 || i === count - 1) await until('the transactions are mined', () => receipt(first, sent.at(-1)));
         }
     };
-    // A contract that is random bytes behind a STOP: PUSH2 size DUP1 PUSH1 11 PUSH0 CODECOPY PUSH0 RETURN.
+    // Deploys a contract whose code is STOP followed by random bytes. The init code is PUSH2 size DUP1 PUSH1 11 PUSH0
+    // CODECOPY PUSH0 RETURN.
     const code = Buffer.concat([Buffer.from([0]), randomBytes(20_000)]);
     const size = code.length.toString(16).padStart(4, '0');
     sent.push(await send({ data: `0x61${size}80600a5f395ff3` + code.toString('hex') }));
-    const contract = (await until('the contract is there', () => receipt(first, sent[0]))).contractAddress;
+    const contract = (await until('the contract is deployed', () => receipt(first, sent[0]))).contractAddress;
     await fill(options.megabytes * 10);
-    await until('the log was cut', () => firstEntry(first) > 1, 30);
+    await until('the Raft log is compacted', () => firstEntry(first) > 1, 30);
 
     const stop = async (node) => {
         cluster.kill(node.name, 'SIGTERM');
-        await until(`${node.name} ends`, () => { try { process.kill(cluster.node(node.name).pid, 0); return false; } catch { return true; } });
+        await until(`${node.name} has exited`, () => { try { process.kill(cluster.node(node.name).pid, 0); return false; } catch { return true; } });
     };
     let current;
     step('a single node whose database does not open names the remedy and changes nothing', async () => {
@@ -67,19 +68,19 @@ await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 
         const before = readdirSync(database(first)).sort().join();
         const said = await cluster.startFails(first);
         check(/database is damaged .*restore a backup of .*nothing has been changed/.test(said), said);
-        check(readdirSync(database(first)).sort().join() === before, 'nothing has been changed');
+        check(readdirSync(database(first)).sort().join() === before, 'the database files are unchanged');
         renameSync(current + '.away', current);
     });
 
     let undo;
     step('a single node with a damaged table serves the rest and reports the damage', async () => {
         const readiness = async (node) => (await fetch(`${node.rpc}/readyz`)).json();
-        const fails = (promise) => promise.then((result) => ({ message: `an answer: ${JSON.stringify(result).slice(0, 100)}` }), (error) => error);
+        const fails = (promise) => promise.then((result) => ({ message: `unexpected result: ${JSON.stringify(result).slice(0, 100)}` }), (error) => error);
         undo = damage(first, code.subarray(5000, 5032));
         await cluster.bringBack(first.name);
         const partly = await fails(call(first.rpc, 'eth_getCode', [contract, 'latest']));
         check(partly.code === 4444, partly.message);
-        await until('it serves what it can, and says so', async () => {
+        await until('the node is ready and reports the damage', async () => {
             const { ready, reason } = await readiness(first);
             return ready && /database is damaged .* restore a backup/.test(reason);
         });
@@ -91,7 +92,7 @@ await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 
         undo();
         rmSync(join(database(first), '.damage'));
         await cluster.bringBack(first.name);
-        check(await call(first.rpc, 'eth_getCode', [contract, 'latest']) === '0x' + code.toString('hex'), 'the backup is whole');
+        check(await call(first.rpc, 'eth_getCode', [contract, 'latest']) === '0x' + code.toString('hex'), "the restored database has the contract's code");
     });
 
     step('two nodes join and fetch all blocks', async () => {
@@ -100,7 +101,7 @@ await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 
             const id = await call(first.rpc, 'raft_addPeer', [node.enode], 20_000);
             await cluster.join(name, id);
         }
-        await until('all vote', async () => (await call(first.rpc, 'raft_cluster')).every((m) => m.role !== 'learner'));
+        await until('all members are voters', async () => (await call(first.rpc, 'raft_cluster')).every((m) => m.role !== 'learner'));
         await cluster.compareChains();
         const hasAll = (node) => until(`${node.name} has the old blocks`, async () => (await call(node.rpc, 'otento_status')).missingBlocks === 0);
         for (const node of cluster.nodes) await hasAll(node);
@@ -121,9 +122,9 @@ await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 
         await cluster.bringBack(first.name);
         asking = false;
         await asked;
-        check(nulls === 0, `${nulls} times a transaction that is mined was not there`);
-        check((await call(first.rpc, 'otento_status')).raftId === first.raftId, 'it kept its raft ID');
-        check(/is kept in .*chaindata.damaged-1; the chain comes again from another member/.test(cluster.log(first.name)), 'it says where the old one is');
+        check(nulls === 0, `a mined transaction is never reported as unknown; it was ${nulls} times`);
+        check((await call(first.rpc, 'otento_status')).raftId === first.raftId, 'the node kept its Raft ID');
+        check(/is kept in .*chaindata.damaged-1; the chain comes again from another member/.test(cluster.log(first.name)), 'the log names the folder of the damaged database');
         await cluster.compareChains();
     });
 
@@ -137,17 +138,17 @@ await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 
         const rightInTheEnd = (text, method, params, right) => until(`${text} is repaired`, async () => {
             const answer = await call(victim.rpc, method, params).catch((error) => error);
             if (!(answer instanceof Error)) {
-                check(answer !== null && right(answer), `a wrong answer: ${JSON.stringify(answer).slice(0, 100)}`);
+                check(answer !== null && right(answer), `the result is correct: ${JSON.stringify(answer).slice(0, 100)}`);
                 return true;
             }
-            // Without a code the node was not there: it starts again within its process.
+            // An error without a code is a connection error: the node is restarting within its process.
             check(answer.code === undefined || answer.code === 4444, answer.message);
             return false;
         }, 120);
         const block = await receipt(cluster.node('node3'), sent[6]).then((r) => r.blockNumber);
         await rightInTheEnd('the block', 'eth_getBlockByNumber', [block, true], (b) => b.transactions.some((t) => t.hash === sent[6]));
         await rightInTheEnd('the code', 'eth_getCode', [contract, 'latest'], (c) => c === '0x' + code.toString('hex'));
-        check(cluster.log('node2').includes('chaindata.damaged-1'), 'the old one is kept');
+        check(cluster.log('node2').includes('chaindata.damaged-1'), 'the damaged database is kept');
     });
 
     step('a member whose database was deleted fetches the chain again', async () => {
@@ -158,7 +159,7 @@ await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 
 
     step('all chains are equal and have every transaction', async () => {
         const height = await cluster.compareChains();
-        for (const hash of sent) check((await receipt(victim, hash)).status === '0x1', `${hash} is there`);
-        console.log(`${height} blocks whole after damage of all kinds; ${errors} times "cannot be read", never "not there"`);
+        for (const hash of sent) check((await receipt(victim, hash)).status === '0x1', `${hash} has a receipt`);
+        console.log(`${height} blocks are intact; ${errors} requests got the error for unreadable data`);
     });
 });

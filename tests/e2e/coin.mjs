@@ -1,5 +1,5 @@
-// contracts/Coin.sol by itself, on a ledger that knows no rule after Byzantium, as some that come from GoQuorum: who may do what, what
-// happens once, and what everybody has in the sum.
+// Tests contracts/Coin.sol without the wallet: its roles, its payment references and its total supply. The chain has no
+// forks after Byzantium, like some chains that come from GoQuorum.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,13 +15,13 @@ const dir = mkdtempSync(join(tmpdir(), 'otento-coin-'));
 const [http, p2p, raft] = await freePorts(3);
 const people = Array.from({ length: 4 }, () => Wallet.createRandom());
 
-/// Refused with that error of the contract.
+/** Checks that a call reverts with the contract's custom error `error`. */
 async function refused(error, method, ...words) {
     const thrown = await method.staticCall(...words).then(() => null, (e) => e);
-    check(thrown?.revert?.name === error, `refused with ${error}: ${thrown?.revert?.name ?? thrown?.message}`);
+    check(thrown?.revert?.name === error, `the call reverts with ${error}: ${thrown?.revert?.name ?? thrown?.message}`);
 }
 
-/// The opcodes of a program, without what they push and what the compiler writes behind it.
+/** Returns the opcodes in `code`, ignoring PUSH data and the compiler's trailing metadata. */
 function opcodes(code) {
     const bytes = Buffer.from(code.slice(2), 'hex');
     const end = bytes.length - 2 - bytes.readUInt16BE(bytes.length - 2);
@@ -46,7 +46,7 @@ await suite('the coin contract', async () => {
         await node.ended;
         rmSync(dir, { recursive: true, force: true });
     });
-    await until('the ledger serves', () => fetch(`${url}/readyz`).then((answer) => answer.ok));
+    await until('the node is ready', () => fetch(`${url}/readyz`).then((answer) => answer.ok));
     const provider = new JsonRpcProvider(url, Network.from(Number(genesis.config.chainId)), { staticNetwork: true, pollingInterval: 20, cacheTimeout: -1 });
     const [office, emi, juri, stranger] = people.map((one) => one.connect(provider));
     const { abi, bytecode } = compileCoin();
@@ -55,24 +55,24 @@ await suite('the coin contract', async () => {
     const by = (person) => coin.connect(person);
     const done = async (method, ...words) => {
         const receipt = await (await method(...words, { gasPrice: 0 })).wait();
-        check(receipt.status === 1, 'it succeeds');
+        check(receipt.status === 1, 'the transaction succeeds');
         return receipt.logs.map((log) => coin.interface.parseLog(log).name).join();
     };
     const balances = () => Promise.all([office, emi, juri, stranger].map((one) => coin.balanceOf(one.address)));
-    const sum = async () => check((await balances()).reduce((a, b) => a + b) === await coin.totalSupply(), 'all balances are the supply');
+    const sum = async () => check((await balances()).reduce((a, b) => a + b) === await coin.totalSupply(), 'the balances add up to the total supply');
 
     step('the coin has the given name and decimals, and never reads the block time', async () => {
-        check(await coin.name() === 'Sun' && await coin.decimals() === 2n, 'it is what was asked for');
-        check(!opcodes(await provider.getCode(await coin.getAddress())).has(TIMESTAMP), 'it knows no time: a Raft ledger counts it in nanoseconds');
+        check(await coin.name() === 'Sun' && await coin.decimals() === 2n, 'the name and decimals are those of the constructor');
+        check(!opcodes(await provider.getCode(await coin.getAddress())).has(TIMESTAMP), 'the code has no TIMESTAMP opcode, whose unit is nanoseconds on GoQuorum');
     });
 
     step('a payment reference can be used once, and a rejected payment does not use it up', async () => {
-        check(await done(coin.mint, emi.address, 1000, named('wages')) === 'Reference,Transfer', 'coins are made');
+        check(await done(coin.mint, emi.address, 1000, named('wages')) === 'Reference,Transfer', 'minting emits Reference and Transfer');
         await refused('ReferenceUsed', coin.mint, emi.address, 1000, named('wages'));
-        check(await done(by(emi).transferWithRef, juri.address, 250, named('lunch')) === 'Reference,Transfer', 'and paid');
+        check(await done(by(emi).transferWithRef, juri.address, 250, named('lunch')) === 'Reference,Transfer', 'a payment emits Reference and Transfer');
         await refused('ReferenceUsed', by(emi).transferWithRef, juri.address, 250, named('lunch'));
         await refused('ERC20InsufficientBalance', by(emi).transferWithRef, juri.address, 751, named('too much'));
-        check(await coin.isUsed(named('lunch')) && !await coin.isUsed(named('too much')), 'what was refused is not used up');
+        check(await coin.isUsed(named('lunch')) && !await coin.isUsed(named('too much')), 'only the successful payment used its reference');
         await done(coin.burn, juri.address, 50, named('mistake'));
         check((await balances()).join() === '0,750,200,0', String(await balances()));
     });
@@ -82,13 +82,13 @@ await suite('the coin contract', async () => {
         await done(coin.grantAllowances, [emi.address, juri.address], [100, 30]);
         await refused('UnequalLists', coin.grantAllowances, [emi.address], [1, 2]);
         give = [named('help'), id('Stayed until the sun came up')];
-        check(await done(by(emi).giveBonus, juri.address, 60, ...give) === 'Transfer,Bonus', 'a bonus makes its coins');
-        check(await coin.balanceOf(emi.address) === 750n && await coin.bonusAllowance(emi.address) === 40n, 'and costs nothing but allowance');
+        check(await done(by(emi).giveBonus, juri.address, 60, ...give) === 'Transfer,Bonus', 'a bonus emits Transfer and Bonus');
+        check(await coin.balanceOf(emi.address) === 750n && await coin.bonusAllowance(emi.address) === 40n, 'the bonus reduces the allowance but not the balance');
         await refused('AllowanceExceeded', by(emi).giveBonus, juri.address, 41, ...give);
         await refused('BonusToOneself', by(emi).giveBonus, emi.address, 1, ...give);
         await refused('AllowanceExceeded', by(stranger).giveBonus, juri.address, 1, ...give);
         await done(coin.beginPeriod);
-        check(await coin.bonusAllowance(emi.address) === 0n && await coin.bonusAllowance(juri.address) === 0n, 'what was left has lapsed');
+        check(await coin.bonusAllowance(emi.address) === 0n && await coin.bonusAllowance(juri.address) === 0n, 'the remaining allowances have expired');
     });
 
     step('privileged functions need a role, which can be granted and revoked', async () => {

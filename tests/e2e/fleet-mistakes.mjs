@@ -1,4 +1,4 @@
-// What people get wrong with a fleet: one sentence each, which names cause and way out, at once.
+// Checks that otento-fleet reports each common mistake promptly, in one line that names the cause and the remedy.
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -15,8 +15,8 @@ async function refused(pattern, dir, ...words) {
     const began = Date.now();
     const { code, stderr } = await fleet(dir, ...words);
     const lines = stderr.trim().split('\n');
-    check(code !== 0 && lines.length === 1 && pattern.test(stderr), `otento-fleet ${words.join(' ')} says ${stderr}`);
-    check(Date.now() - began < 10_000, 'it is said at once');
+    check(code !== 0 && lines.length === 1 && pattern.test(stderr), `otento-fleet ${words.join(' ')} fails with one line that matches ${pattern}: ${stderr}`);
+    check(Date.now() - began < 10_000, 'the error is reported within 10 seconds');
 }
 
 const [port] = await freePorts(1);
@@ -55,7 +55,7 @@ await suite('operator mistakes with otento-fleet', async () => {
 
     if (process.getuid() === 0) {
         independentStep('a missing HAProxy is reported with its installation command', async () => {
-            // A machine without HAProxy: an empty file in its place, for this process only.
+            // Hides HAProxy behind an empty file, for this process only.
             const { stderr } = await run('unshare', ['--mount', 'sh', '-c', 'mount --bind "$1" /usr/sbin/haproxy && shift && exec "$@"', 'sh', join(base, 'file'),
                 program, 'up', '--any-ports', '--dir', join(base, 'g')]);
             check(/HAProxy is missing: 'apt install haproxy'/.test(stderr), stderr);
@@ -66,15 +66,15 @@ await suite('operator mistakes with otento-fleet', async () => {
         for (const dir of ['one', 'other']) {
             const { code, stderr } = await fleet(dir, 'up', '--any-ports', '--balancer', 'none', '--page', 'none');
             check(code === 0, stderr);
-            check((await fleet(dir, 'down')).code === 0, 'it stops');
+            check((await fleet(dir, 'down')).code === 0, 'the fleet stops');
         }
         takeAway(join(base, 'one/node3'));
         const { code, stderr } = await run('cp', ['-r', join(base, 'other/node3'), join(base, 'one/node3')]);
         check(code === 0, stderr);
         const up = fleet('one', 'up');
-        await until('the fleet says what is wrong', async () => /node3 is the folder of another ledger than node1's: take it away/
+        await until('the fleet reports the wrong folder', async () => /node3 is the folder of another ledger than node1's: take it away/
             .test(JSON.parse((await fleet('one', 'status', '--json')).stdout).waits), 60);
         takeAway(join(base, 'one/node3'));
-        check((await up).code === 0, 'without it the node begins anew, and up returns');
+        check((await up).code === 0, 'up succeeds after the folder is removed');
     });
 });

@@ -1,5 +1,5 @@
-// A fleet on this machine, as an operator has it: clients hammer the balancer while every node is replaced, one dies with its disk,
-// all get another program and the host itself is killed. Nobody adds, promotes or removes a member by hand.
+// Runs a local fleet while clients send transactions through its balancer. Nodes are replaced, lose disks and are
+// upgraded, and the host process is killed. The test never adds, promotes or removes a member itself.
 import { copyFileSync, existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
@@ -10,7 +10,7 @@ import WebSocket from 'ws';
 import { call, check, parseOptions, run, takeAway, until } from './lib.mjs';
 import { onFailure, step, suite, teardown } from './suite.mjs';
 
-// --clients 10 --writes 10000 hammers it for as long as that takes.
+// For a longer run under more load, pass --clients 10 --writes 10000.
 const options = parseOptions({ clients: 1, writes: 0 });
 const program = join(dirname(options.otento), 'otento-fleet');
 const dir = mkdtempSync(join(tmpdir(), 'otento-fleet-'));
@@ -24,7 +24,7 @@ const fleet = async (...words) => {
 };
 const refused = async (pattern, ...words) => {
     const { code, stderr } = await run(program, [...words, '--dir', dir]);
-    check(code === 1 && pattern.test(stderr), `otento-fleet ${words.join(' ')} says ${stderr}`);
+    check(code === 1 && pattern.test(stderr), `otento-fleet ${words.join(' ')} fails with ${pattern}: ${stderr}`);
 };
 const names = async () => (await fleet('status')).nodes.map((node) => node.name).join();
 const serve = (expected) => until(`${expected} serve`, async () => {
@@ -32,7 +32,7 @@ const serve = (expected) => until(`${expected} serve`, async () => {
     return nodes.map((node) => node.name).join() === expected && nodes.every((node) => node.state === 'in sync' && node.target === 'serving');
 }, 60);
 
-/// Writes through the balancer and reads what it wrote, each call tried once more where it fails.
+/** Sends transfers through the balancer and reads each one back. A failed call is retried once. */
 class Client {
     writes = 0;
     retries = 0;
@@ -60,10 +60,10 @@ class Client {
                 if (!/already known|nonce too low/.test(error.message)) throw error;
                 return null;
             });
-            if (hash) await until('its receipt is there', () => this.#ask('eth_getTransactionReceipt', hash), 20);
-            else await until('it is in a block', async () => Number(await this.#ask('eth_getTransactionCount', this.wallet.address, 'latest')) > nonce, 20);
+            if (hash) await until('the transfer has a receipt', () => this.#ask('eth_getTransactionReceipt', hash), 20);
+            else await until('the transfer is in a block', async () => Number(await this.#ask('eth_getTransactionCount', this.wallet.address, 'latest')) > nonce, 20);
             const balance = Number(await this.#ask('eth_getBalance', to, 'latest'));
-            check(balance === nonce + 1, `a read after write ${nonce + 1} says ${balance}`);
+            check(balance === nonce + 1, `the balance after write ${nonce + 1} is up to date: ${balance}`);
             this.writes++;
         }
     }
@@ -72,11 +72,11 @@ class Client {
         this.goes = false;
         const failure = await this.ended;
         if (failure) throw failure;
-        say(`${this.writes} writes read back, ${this.retries} calls tried again`);
+        say(`${this.writes} writes read back, ${this.retries} calls retried`);
     }
 }
 
-/// Hears of every head, also while its node leaves: the gap between two connections is read.
+/** Subscribes to new heads and reconnects when its node leaves. `stop` compares the received heads with the chain. */
 class Listener {
     heads = [];
     connections = 0;
@@ -95,7 +95,7 @@ class Listener {
         this.socket.on('message', (text) => {
             const head = JSON.parse(text).params?.result;
             if (!head) return;
-            if (told.has(head.number)) this.failure = new Error(`head ${head.number} was told twice`);
+            if (told.has(head.number)) this.failure = new Error(`head ${head.number} was received twice`);
             told.add(head.number);
             this.heads[Number(head.number)] = head.hash;
         });
@@ -112,10 +112,10 @@ class Listener {
         for (let number = first; number < this.heads.length; number++) {
             const { hash } = await call(this.url, 'eth_getBlockByNumber', [`0x${number.toString(16)}`, false]);
             if (!this.heads[number]) missed++;
-            else check(this.heads[number] === hash, `head ${number} is the block that all have`);
+            else check(this.heads[number] === hash, `received head ${number} matches the chain`);
         }
-        check(this.heads.length - first > 100 && missed < this.connections * 20, `of ${this.heads.length - first} heads ${missed} came between connections`);
-        say(`${this.heads.length - first} heads over ${this.connections} connections, ${missed} between them`);
+        check(this.heads.length - first > 100 && missed < this.connections * 20, `few heads are missed while reconnecting: ${missed} of ${this.heads.length - first}`);
+        say(`${this.heads.length - first} heads over ${this.connections} connections, ${missed} missed`);
     }
 }
 
@@ -146,17 +146,17 @@ await suite('a local fleet under load', async () => {
         for (const i of [1, 2, 3]) {
             await fleet('replace', `node${i}`);
             await serve([1, 2, 3].map((n) => `node${i + n}`).join());
-            check(!existsSync(join(dir, `node${i}`)), 'its folder has gone with it');
+            check(!existsSync(join(dir, `node${i}`)), "the replaced node's folder is deleted");
             say(`node${i} was replaced`);
         }
     });
 
     step('a node that dies and loses its disk comes back', async () => {
         const [victim] = (await fleet('status')).nodes;
-        process.kill(victim.pid, 'SIGSTOP');  // The fleet must not start it again before the disk has gone.
+        process.kill(victim.pid, 'SIGSTOP');  // The fleet must not restart the node before its disk is deleted.
         takeAway(victim.datadir);
         process.kill(victim.pid, 'SIGKILL');
-        await until('it comes back', async () => (await fleet('status')).nodes[0].pid !== victim.pid);
+        await until('the node is restarted', async () => (await fleet('status')).nodes[0].pid !== victim.pid);
         await serve('node4,node5,node6');
     });
 
@@ -169,7 +169,7 @@ await suite('a local fleet under load', async () => {
         const { pid } = JSON.parse(readFileSync(join(dir, 'fleet.json'), 'utf8')).host;
         process.kill(pid, 'SIGKILL');
         await fleet('up');
-        await until('all run the other program', async () => (await fleet('status')).nodes.every((node) => node.binary === binary), 60);
+        await until('all nodes run the new program', async () => (await fleet('status')).nodes.every((node) => node.binary === binary), 60);
         await serve('node4,node5,node6');
     });
 
@@ -182,7 +182,7 @@ await suite('a local fleet under load', async () => {
         const written = () => clients.reduce((sum, client) => sum + client.writes, 0);
         await until(`${options.writes} writes`, () => written() >= options.writes || clients.some((client) => client.failed), 1200);
         for (const client of clients) await client.stop();
-        say(`${written()} writes in all, none stale`);
+        say(`${written()} writes in total, no stale read`);
         await listener.stop();
     });
 
@@ -192,7 +192,7 @@ await suite('a local fleet under load', async () => {
         const [leaver] = (await fleet('status')).nodes;
         await fleet('down');
         await refused(/no fleet runs/, 'status');
-        // Somebody else has a node's port by now: of any ports another one will do.
+        // Another process takes a node's port. With --any-ports the fleet may choose a new one.
         const squatter = createServer().listen(Number(new URL(leaver.rpc).port), '127.0.0.1');
         await once(squatter, 'listening');
         const [mover] = (await fleet('up')).nodes;
@@ -202,12 +202,12 @@ await suite('a local fleet under load', async () => {
 
     step('a stopped fleet can be upgraded, and keeps its nodes and blocks', async () => {
         process.kill(JSON.parse(readFileSync(join(dir, 'fleet.json'), 'utf8')).host.pid, 'SIGKILL');
-        await fleet('down');  // Also without its host.
+        await fleet('down');  // This must work without the host process.
         await refused(/false --version' fails/, 'upgrade', '--binary', '/bin/false');
         await fleet('upgrade', '--binary', options.otento);
         const { code, stderr } = await run(program, ['up', '--binary', binary, '--dir', dir]);
-        check(code === 0 && /keeps its program; 'upgrade/.test(stderr), `up changes no program, and says what does: ${stderr}`);
-        check((await fleet('status')).nodes.every((node) => node.binary === nodes[0].binary), 'a stopped fleet takes another program');
-        check(await names() === 'node4,node6' && Number(await call(balancer, 'eth_blockNumber')) >= height, 'it goes on where it was');
+        check(code === 0 && /keeps its program; 'upgrade/.test(stderr), `up keeps the program and points to upgrade: ${stderr}`);
+        check((await fleet('status')).nodes.every((node) => node.binary === nodes[0].binary), 'the upgrade of the stopped fleet took effect');
+        check(await names() === 'node4,node6' && Number(await call(balancer, 'eth_blockNumber')) >= height, 'the fleet has the same nodes and blocks');
     });
 });

@@ -1,5 +1,4 @@
-// One start command for every start: nodes with empty folders found a ledger together, whatever their order; the same line restarts
-// them, brings a fourth one in, and one whose disk was lost.
+// Checks that one command line serves every start of a node: to bootstrap a cluster, to restart, and to join.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { call, check, parseOptions, random, sleep, until } from './lib.mjs';
@@ -11,7 +10,7 @@ const next = random(options.seed);
 
 await new SelfStarting(options.otento).suite('bootstrapping with one start command', async (ledger) => {
     step('empty nodes bootstrap one cluster in any start order', async () => {
-        // 1. Any order, any gaps; one is killed and comes again, one loses its folder in the middle.
+        // The first node is killed and restarted. In every second round it also loses its data directory.
         for (let round = 1; round <= options.rounds; round++) {
             const names = join(ledger.dir, `round${round}`);
             const nodes = await ledger.make(3, names);
@@ -29,7 +28,7 @@ await new SelfStarting(options.otento).suite('bootstrapping with one start comma
             await allReady(nodes);
             const members = await Promise.all(nodes.map((node) => call(node.rpc, 'raft_cluster')));
             const keys = members.map((list) => list.map((member) => member.nodeId).sort().join());
-            check(members[0].length === 3 && new Set(keys).size === 1, 'all know the same three members');
+            check(members[0].length === 3 && new Set(keys).size === 1, 'all nodes list the same three members');
             if (round < options.rounds) await Promise.all(nodes.map((node) => node.stop()));
         }
     });
@@ -46,7 +45,7 @@ await new SelfStarting(options.otento).suite('bootstrapping with one start comma
         await nodes[2].stop('SIGKILL');
         for (const added of await ledger.make(2, nodes[0].names)) {
             added.start();
-            await until('another one is in', () => added.ready(), 60);
+            await until('the new node is ready', () => added.ready(), 60);
         }
     });
 
@@ -55,26 +54,26 @@ await new SelfStarting(options.otento).suite('bootstrapping with one start comma
         const { revision } = await call(nodes[0].rpc, 'otento_members');
         const change = call(nodes[0].rpc, 'otento_members', [{ after: revision, waitMs: 20_000 }], 25_000);
         await last.stop();
-        check((await change).revision !== revision, 'a change of the members is told');
-        await until('it is no member any more', async () => (await call(nodes[0].rpc, 'raft_cluster')).every((member) => member.raftId !== 5), 20);
+        check((await change).revision !== revision, 'the long poll returns a new revision');
+        await until('the node is no longer a member', async () => (await call(nodes[0].rpc, 'raft_cluster')).every((member) => member.raftId !== 5), 20);
         const ids = (await call(nodes[0].rpc, 'raft_cluster')).map((member) => member.raftId);
-        check(ids.join() === '1,2,3,4', `nobody is taken for another: ${ids}`);
+        check(ids.join() === '1,2,3,4', `the remaining members keep their IDs: ${ids}`);
     });
 
     step('a node that cannot bootstrap names the missing peer', async () => {
         const [odd] = await ledger.make(1, join(ledger.dir, 'odd'));
         writeFileSync(odd.names, `127.0.0.1:${odd.p2p}\n127.0.0.1:1`);
         odd.start(2);
-        await until('it says who is missing', () => /waiting to found a ledger.*127\.0\.0\.1:1/.test(odd.log()), 20);
+        await until('the log names the missing peer', () => /waiting to found a ledger.*127\.0\.0\.1:1/.test(odd.log()), 20);
         const { reason } = await (await fetch(`${odd.rpc}/readyz`)).json();
-        check(reason.includes('127.0.0.1:1'), `so does /readyz: ${reason}`);
+        check(reason.includes('127.0.0.1:1'), `/readyz names the missing peer: ${reason}`);
     });
 
     step('a single node bootstraps and restarts without a peer to learn its address from', async () => {
         const [alone] = await ledger.make(1, '');
         for (let start = 1; start <= 2; start++) {
             alone.start(1, null);
-            await until(`it is ready after start ${start}`, () => alone.ready(), 20);
+            await until(`the node is ready after start ${start}`, () => alone.ready(), 20);
             await alone.stop('SIGKILL');
         }
     });

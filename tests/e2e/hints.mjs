@@ -1,5 +1,5 @@
-// Crowds signed by ethers go in at every node. Followers check the senders by the leader's hints, also under a new leader, and name
-// the same ones as ethers.
+// Sends batches of transactions to every node. Followers verify the senders with the leader's hints, and must arrive at
+// the same senders as ethers.
 import { readFileSync } from 'node:fs';
 import { Wallet } from 'ethers';
 import { call, check, parseOptions, until } from './lib.mjs';
@@ -30,15 +30,15 @@ await clusterSuite('sender hints', parseOptions({ nodes: 3, raftblocktime: 1000 
         }));
         for (const { rpc } of nodes) {
             for (const { address } of wallets) {
-                await until('all are committed', async () => Number(await call(rpc, 'eth_getTransactionCount', [address, 'latest'])) === nonce);
+                await until('the batches are committed', async () => Number(await call(rpc, 'eth_getTransactionCount', [address, 'latest'])) === nonce);
             }
         }
     };
 
-    /// Hints may come too late for a block, so there are as many crowds as it takes.
+    /** Sends batches until every follower has used hints. Hints can arrive too late for any single block. */
     const crowdsAt = async (nodes) => {
         const before = await Promise.all(nodes.map(hinted));
-        await until(usesHints ? 'every follower has used hints' : 'nobody uses hints on this processor', async () => {
+        await until(usesHints ? 'every follower has used hints' : 'no node uses hints on this processor', async () => {
             await crowd(nodes);
             const users = (await Promise.all(nodes.map(hinted))).filter((count, i) => count > before[i]).length;
             return usesHints ? users >= nodes.length - 1 : users === 0;
@@ -55,7 +55,7 @@ await clusterSuite('sender hints', parseOptions({ nodes: 3, raftblocktime: 1000 
         await cluster.gone(name);
         await cluster.waitForLeader();
         await crowdsAt(cluster.nodes.filter((node) => node.name !== name));
-        await cluster.bringBack(name);  // It gets those blocks without hints.
+        await cluster.bringBack(name);  // The node receives the missed blocks without hints.
         await cluster.sameHeight();
     });
 
@@ -65,7 +65,7 @@ await clusterSuite('sender hints', parseOptions({ nodes: 3, raftblocktime: 1000 
             for (let number = Number(await call(rpc, 'eth_blockNumber')); number > 0; number--) {
                 all.push(...(await call(rpc, 'eth_getBlockByNumber', [`0x${number.toString(16)}`, true])).transactions);
             }
-            check(all.length === signers.size && all.every(({ hash, from }) => signers.get(hash) === from), `the senders at ${rpc} are those who signed`);
+            check(all.length === signers.size && all.every(({ hash, from }) => signers.get(hash) === from), `the senders at ${rpc} are the signers`);
         }
     });
 });

@@ -1,15 +1,17 @@
-// A cluster that goes on with a chain of GoQuorum's.
+// Helpers for tests whose cluster continues a chain imported from GoQuorum.
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { TEST_DATA, check, run } from './lib.mjs';
 
-/// Stops the cluster and gives each member the genesis and, if there is one, the chain of `file`: what each import said. Keys and
-/// addresses stay; `cluster.up()` goes on from there.
+/**
+ * Stops the cluster, initializes every member with `genesis`, and imports the chain in `file` if it is given. Returns
+ * the JSON output of each import. The nodes keep their keys and addresses, and `cluster.up()` starts them again.
+ */
 export async function takeChain(cluster, genesis, file) {
     const answers = [];
     const otento = async (...words) => {
         const { code, stdout, stderr } = await run(cluster.otento, words, { timeout: 0 });
-        check(code === 0, `otento ${words.join(' ')} succeeds, but: ${stderr.slice(-600)}`);
+        check(code === 0, `otento ${words.join(' ')} succeeds: ${stderr.slice(-600)}`);
         return stdout.trim().split('\n').at(-1);
     };
     await cluster.up('--down');
@@ -23,7 +25,7 @@ export async function takeChain(cluster, genesis, file) {
     return answers;
 }
 
-/// The chain that GoQuorum 2.4 wrote, an account of it with ether, and facts about it.
+/** Returns the paths of the chain that GoQuorum 2.4 wrote, a funded account, and the recorded facts about the chain. */
 export function quorumChain() {
     const folder = join(TEST_DATA, 'quorum24-chain-a');
     const read = (name) => JSON.parse(readFileSync(join(folder, name), 'utf8'));

@@ -27,13 +27,13 @@ export async function until(text, condition, seconds = 60) {
             if (value) return value;
             last = '';
         } catch (error) { last = ` (${error.message}${error.cause ? `: ${error.cause.message}` : ''})`; }
-        if (Date.now() > deadline) throw new Error(`not within ${seconds} s: ${text}${last}`);
+        if (Date.now() > deadline) throw new Error(`timed out after ${seconds} s waiting until: ${text}${last}`);
         await sleep(50);
     }
 }
 
 export function check(condition, text) {
-    if (!condition) throw new Error(`does not hold: ${text}`);
+    if (!condition) throw new Error(`check failed: ${text}`);
 }
 
 /// `--name value` and `--name` pairs of the command line over the defaults.

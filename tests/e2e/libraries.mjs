@@ -1,6 +1,6 @@
-// Transactions as libraries make them when nobody tells them a price: from accounts without ether, with the fees that each library
-// takes for right, and more than one confirmation awaited. --imported: on a chain that GoQuorum began, under its rules, with times
-// in seconds.
+// Sends transactions with common libraries and tools, from accounts without ether, with each library's default fees,
+// and waits for several confirmations. With --imported the chain comes from GoQuorum and keeps its rules, and RPC
+// reports times in seconds.
 import { ContractFactory, JsonRpcProvider, Wallet } from 'ethers';
 import { cpSync, symlinkSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -28,12 +28,12 @@ const { abi, bytecode } = compile(`
         function fail() external pure { require(false, "not today"); }
     }`, 'Counter', fork);
 
-/// What wallets add. GoQuorum's rules know no fees of this kind.
+/** The fees that wallets typically add. GoQuorum's rules have no EIP-1559 fees. */
 const TIP = options.imported ? {} : { maxFeePerGas: 3_000_000_000n, maxPriorityFeePerGas: 1_500_000_000n };
 
 const LEGACY = options.imported ? ['--legacy'] : [];
 
-/// An account that has nothing.
+/** Returns a new account without ether. */
 function poor() {
     const key = generatePrivateKey();
     return { key, address: privateKeyToAccount(key).address };
@@ -45,7 +45,7 @@ async function ethers(rpc) {
     const counter = await new ContractFactory(abi, bytecode, wallet).deploy();
     await counter.deploymentTransaction().wait(2);
     const added = await (await counter.add(7, TIP)).wait(5);
-    check(added.status === 1 && added.gasPrice === 0n && added.fee === 0n, 'ethers: a tip is taken and nothing charged');
+    check(added.status === 1 && added.gasPrice === 0n && added.fee === 0n, 'ethers: a tip is accepted and nothing is charged');
     check(await added.confirmations() >= 5 && await provider.getBalance(wallet.address) === 0n, 'ethers: five confirmations');
     provider.destroy();
     return counter.target;
@@ -60,27 +60,27 @@ async function viem(rpc, address) {
     check(receipt.status === 'success' && receipt.effectiveGasPrice === 0n, 'viem: three confirmations');
 }
 
-/// web3.js, both of its lines: 1.x is what most code for GoQuorum was written with.
+/** Tests one major version of web3.js. Most code for GoQuorum uses 1.x. */
 async function web3(rpc, name) {
     const loaded = require(name);
     const Web3 = loaded.Web3 ?? loaded;
     const client = new Web3(rpc);
-    // web3.js 4 asks for fees of London's kind unless it is told not to.
+    // By default web3.js 4 sends EIP-1559 transactions.
     if (options.imported && client.setConfig) client.setConfig({ defaultTransactionType: '0x0' });
     const account = client.eth.accounts.privateKeyToAccount(poor().key);
     client.eth.accounts.wallet.add(account);
     const contract = await new client.eth.Contract(abi).deploy({ data: '0x' + bytecode.replace(/^0x/, '') }).send({ from: account.address, gas: 1_000_000 });
     const added = await contract.methods.add(5).send({ from: account.address, gas: 100_000 });
-    check(BigInt(added.events.Counted.returnValues.value) === 5n, `${name}: an event`);
-    check(BigInt(await contract.methods.value().call()) === 5n, `${name}: a call`);
+    check(BigInt(added.events.Counted.returnValues.value) === 5n, `${name}: the receipt has the event`);
+    check(BigInt(await contract.methods.value().call()) === 5n, `${name}: a call returns the new value`);
     const events = await contract.getPastEvents('Counted', { fromBlock: 0 });
     check(events.length === 1, `${name}: past events`);
     const refused = await contract.methods.fail().call().then(() => '', (error) => JSON.stringify(error, Object.getOwnPropertyNames(error)));
-    check(refused.includes('not today'), `${name}: a reason: ${refused}`);
+    check(refused.includes('not today'), `${name}: the error has the revert reason: ${refused}`);
     check(BigInt(await client.eth.getBalance(account.address)) === 0n, `${name}: nothing is charged`);
 }
 
-/// What GoQuorum's own library adds to web3.js, as far as there is anything behind it here.
+/** Tests the Raft methods that GoQuorum's library adds to web3.js. */
 async function web3Quorum(rpc, cluster) {
     const Web3Quorum = require('web3js-quorum');
     const client = new Web3Quorum(new (require('web3'))(rpc), {}, true);
@@ -89,10 +89,10 @@ async function web3Quorum(rpc, cluster) {
     check(['minter', 'verifier'].includes(await client.raft.role()) && /^[0-9a-f]{128}$/.test(await client.raft.leader()), 'web3js-quorum: role and leader');
 }
 
-// The programs themselves: what npm puts into .bin hides their exit codes.
+// Uses the binaries directly, because npm's wrappers in .bin hide their exit codes.
 const foundry = (name) => join(folder, `node_modules/@foundry-rs/${name}-linux-amd64/bin/${name}`);
 
-/// `cast run` executes within itself, where fees cost something: its account has ether.
+/** Tests cast. Its account needs ether, because `cast run` replays locally and charges fees there. */
 async function cast(rpc, address, { privateKey: key, address: from }) {
     const ask = async (command, ...words) => {
         const { code, stdout, stderr } = await run(foundry('cast'), [command, '--rpc-url', rpc, ...words]);
@@ -117,7 +117,7 @@ async function forge(rpc, cluster) {
     check(code === 0 && stdout.includes('ONCHAIN EXECUTION COMPLETE & SUCCESSFUL'), `forge script: ${stdout} ${stderr}`);
 }
 
-/// Hardhat Ignition wants five confirmations of each batch.
+/** Tests Hardhat Ignition, which waits for five confirmations of each batch. */
 async function ignition(rpc, cluster) {
     const project = join(cluster.dir, 'hardhat');
     const from = join(ROOT, 'tests/e2e/hardhat');
@@ -130,7 +130,7 @@ async function ignition(rpc, cluster) {
     check(code === 0 && stdout.includes('successfully deployed'), `Hardhat Ignition: ${stdout} ${stderr}`);
 }
 
-/// Hardhat 3, with a Node.js of its own: it wants 22.
+/** Tests Hardhat 3. It needs Node.js 22, so the project has its own copy. */
 async function hardhat3(rpc, cluster) {
     const project = join(cluster.dir, 'hardhat3');
     const from = join(ROOT, 'tests/e2e/hardhat3');
@@ -143,15 +143,15 @@ async function hardhat3(rpc, cluster) {
         });
     const session = await hardhat('run', '--no-compile', 'session.js');
     check(session.stdout.includes('{"status":1,"fee":"0"}'), `Hardhat 3: ${session.stdout} ${session.stderr}`);
-    // Ignition refuses an account whose last transaction has fewer than five confirmations, and does not wait for them.
-    await until('Hardhat 3 with Ignition', async () => {
+    // Ignition fails, instead of waiting, while the account's last transaction has fewer than five confirmations.
+    await until('Hardhat 3 deploys with Ignition', async () => {
         const { code, stdout, stderr } = await hardhat('ignition', 'deploy', 'ignition/modules/pair.js');
         if (code === 0 && stdout.includes('successfully deployed')) return true;
         throw new Error(`${stdout} ${stderr}`.trim().slice(0, 500));
     }, 60);
 }
 
-/// Truffle, as projects for GoQuorum use it: the node signs.
+/** Tests Truffle with an account that the node signs for, as GoQuorum projects do. */
 async function truffle(rpc, cluster) {
     const project = join(cluster.dir, 'truffle');
     const from = join(ROOT, 'tests/e2e/truffle');
@@ -215,7 +215,7 @@ await clusterSuite('client libraries and tools with their default fees', options
 
     step('empty blocks are created only while a client waits, and all chains are equal', async () => {
         const head = BigInt(await call(rpc, 'eth_blockNumber'));
-        check(head - start < 150n, `${head} blocks: empty ones come only while somebody waits`);
+        check(head - start < 150n, `there are few empty blocks; the head is ${head}`);
         await cluster.compareChains();
     });
 });

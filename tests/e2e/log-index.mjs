@@ -1,4 +1,4 @@
-// ethers searches logs that are in the index and behind it: on the node that made them, after a kill, and on one that joins.
+// Searches logs with ethers, both in the indexed blocks and in the newer blocks that are not indexed yet.
 import { JsonRpcProvider, Network } from 'ethers';
 import { deployEmitter, indexedBlocks, topicsOf, transact } from './emitter.mjs';
 import { Cluster, call, check, parseOptions, until } from './lib.mjs';
@@ -22,7 +22,7 @@ await suite('the log index', async () => {
         const provider = new JsonRpcProvider(url, Network.from(1337), { staticNetwork: true });
         for (const [first, count] of [[0, 1], [17_999, 1], [18_000, 100], [39_900, 100], [30_000, 10_000], [40_000, 100]]) {
             const found = await provider.getLogs({ fromBlock: 0, address, topics: topicsOf(first, count) });
-            check(found.map(place).join() === emitted.slice(first, first + count).map(place).join(), `${count} logs from ${first} on, at ${url}`);
+            check(found.map(place).join() === emitted.slice(first, first + count).map(place).join(), `the search finds ${count} logs from log ${first} at ${url}`);
         }
         provider.destroy();
     };

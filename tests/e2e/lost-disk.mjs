@@ -1,4 +1,4 @@
-// A node loses its disk and is started again as before: it takes the place that it had, and nobody has to say so.
+// A node that lost its disk and starts with its usual command replaces its former membership without an operator.
 import { call, check, parseOptions, until } from './lib.mjs';
 import { allReady, SelfStarting } from './self-starting.mjs';
 import { step } from './suite.mjs';
@@ -11,7 +11,6 @@ await new SelfStarting(options.otento).suite('restarting a node that lost its di
     const members = (asked) => call(asked.rpc, 'raft_cluster');
 
     step('each voter in turn loses its disk and becomes a voter again', async () => {
-        // Every voter in turn: afterwards nothing is left of those that founded the ledger.
         for (const [i, lost] of nodes.entries()) {
             const other = nodes[(i + 1) % 3];
             const before = (await members(other)).find((member) => member.p2pPort === lost.p2p).raftId;
@@ -20,7 +19,7 @@ await new SelfStarting(options.otento).suite('restarting a node that lost its di
             const began = Date.now();
             lost.start();
             await allReady([lost]);
-            await until('it votes in the place of its former self', async () => {
+            await until('the node is a voter under a new Raft ID', async () => {
                 const now = await members(other);
                 return now.length === 3 && now.every((member) => member.role !== 'learner' && member.raftId !== before);
             }, 60);
@@ -29,6 +28,6 @@ await new SelfStarting(options.otento).suite('restarting a node that lost its di
     });
 
     step('no original Raft ID remains', async () => {
-        check((await members(nodes[0])).every((member) => member.raftId > 3), 'all have new ids');
+        check((await members(nodes[0])).every((member) => member.raftId > 3), 'all members have new Raft IDs');
     });
 });

@@ -1,4 +1,4 @@
-// What people get wrong at the command line: each ends the program with one sentence that names the cause and the way out.
+// Checks that each common command-line mistake ends the program with one line that names the cause and the remedy.
 import { spawn } from 'node:child_process';
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,46 +13,46 @@ const otento = (...words) => run(options.otento, words, { cwd: dir, timeout: 20_
 const NODE = ['--listen.addr', '127.0.0.1', '--port', '0', '--raftport', '0', '--bootstrap-expect', '1'];
 const start = (datadir, ...flags) => ['--datadir', datadir, ...NODE, ...flags];
 
-/** @type {[string, string[], RegExp, RegExp][]} What is wrong, the command line, the cause, the way out. */
+/** @type {[string, string[], RegExp, RegExp][]} Mistake, arguments, expected cause and remedy. */
 const MISTAKES = [
     ['a misspelt subcommand', ['nit', 'genesis.json'], /unknown subcommand "nit"/, /did you mean init\?/],
     ['an unknown flag', ['--datadirr', 'new'], /unknown flag --datadirr/, /did you mean --datadir\?/],
-    ['a port that is none', start('chain', '--http.port', '99999'), /"99999" for --http.port/, /must be a number from 0 to 65535/],
-    ['a switch with a word behind it', start('chain', '--http', 'true'), /unexpected argument "true"/, /--flag=true/],
+    ['an invalid port', start('chain', '--http.port', '99999'), /"99999" for --http.port/, /must be a number from 0 to 65535/],
+    ['a boolean flag with a separate value', start('chain', '--http', 'true'), /unexpected argument "true"/, /--flag=true/],
     ['no data directory', ['init', 'genesis.json'], /no data directory/, /--datadir DIR/],
     ['a wrong path', ['--datadir', 'nowhere', 'export', 'x.rlp'], /nowhere is not there/, /give --datadir the folder of a chain/],
     ['a file as data directory', start('genesis.json'), /genesis\.json is a file/, /--datadir names the folder of a chain/],
-    ['init forgotten', start('new'), /new has no chain/, /run 'otento --datadir new init GENESIS\.json' first/],
+    ['a start without init', start('new'), /new has no chain/, /run 'otento --datadir new init GENESIS\.json' first/],
     ['init without its file', ['--datadir', 'new', 'init'], /missing argument GENESIS\.json/, /usage: otento init --datadir DIR GENESIS\.json/],
-    ['a genesis file that is not there', ['--datadir', 'new', 'init', 'nothing.json'], /no genesis document nothing\.json/, /'otento genesis' prints one/],
-    ['settings that name a genesis file that is not there', start('new', '--genesis', 'nothing.json'), /no genesis document nothing\.json/, /'otento genesis'/],
-    ['a genesis file cut short', ['--datadir', 'new', 'init', 'cut.json'], /cut\.json: line 2, column 1: the text ends here/, /expected a name/],
+    ['a missing genesis file', ['--datadir', 'new', 'init', 'nothing.json'], /no genesis document nothing\.json/, /'otento genesis' prints one/],
+    ['a missing file for --genesis', start('new', '--genesis', 'nothing.json'), /no genesis document nothing\.json/, /'otento genesis'/],
+    ['a truncated genesis file', ['--datadir', 'new', 'init', 'cut.json'], /cut\.json: line 2, column 1: the text ends here/, /expected a name/],
     ['the genesis of another chain', ['--datadir', 'chain', 'init', 'other.json'], /that of another chain/, /take the right document or a new directory/],
     ['two nodes on one folder', start('running'), /running is in use by another process/, /stop the node that runs on it first/],
     ['a busy port of JSON-RPC', start('chain', '--http', '--http.port', String(port)), /address already in use/, /--http\.port take others/],
     ['a busy port of the cluster', start('fresh', '--port', String(port)), /address already in use/, /--port and --raftport take others/],
-    ['a password file that is not there', start('chain', '--unlock', '0', '--password', 'nothing'), /nothing: cannot open/, /--password names a file/],
+    ['a missing password file', start('chain', '--unlock', '0', '--password', 'nothing'), /nothing: cannot open/, /--password names a file/],
     ['accounts without passwords', start('chain', '--unlock', '0'), /the node asks nobody at its start/, /--unlock needs --password FILE/],
     ['a member without its port', start('fresh', '--join', 'node-1'), /--join node-1/, /want HOST:PORT/],
-    ['settings that nobody knows', start('chain', '--config', 'typo.toml'), /typo\.toml: unknown key raftprot/, /did you mean raftport\?/],
-    ['a node key cut short', start('chain', '--nodekeyhex', '12ab'), /node key/, /want 64 hexadecimal digits/],
-    ['a node asked that does not run', ['status', 'chain'], /no node runs on this data directory/, /--ipcpath/],
-    ['a node asked at a wrong port', ['status', `127.0.0.1:${nobody}`], /nobody answers there/, /--http\.port/],
-    ['a node asked for what it does not serve', ['status', `127.0.0.1:${port}`], /otento_status does not exist/, /--http\.api/],
+    ['an unknown configuration key', start('chain', '--config', 'typo.toml'), /typo\.toml: unknown key raftprot/, /did you mean raftport\?/],
+    ['a truncated node key', start('chain', '--nodekeyhex', '12ab'), /node key/, /want 64 hexadecimal digits/],
+    ['status of a stopped node', ['status', 'chain'], /no node runs on this data directory/, /--ipcpath/],
+    ['status at a wrong port', ['status', `127.0.0.1:${nobody}`], /nobody answers there/, /--http\.port/],
+    ['status of a node without the otento API', ['status', `127.0.0.1:${port}`], /otento_status does not exist/, /--http\.api/],
     ['no chain file to import', ['--datadir', 'fresh', 'import', 'genesis.json'], /no block starts here/, /import again to go on/],
     ['a subcommand of geth', ['console'], /not supported/, /run 'otento attach' beside it/],
-    ['half a subcommand', ['account'], /needs to know what to do/, /account new, account list/],
+    ['an incomplete subcommand', ['account'], /needs to know what to do/, /account new, account list/],
 ];
-/** Of a user who is not root. */
+/** A mistake that only a user other than root can make. */
 const DENIED = ['a folder of another user', start('theirs'), /theirs belongs to \S+, and \S+ may not write there/, /chown -R \S+ theirs/];
 
 async function judge([what, words, cause, wayOut], wrap = []) {
     const [program, ...first] = [...wrap, options.otento];
     const { code, stderr } = await run(program, [...first, ...words], { cwd: dir, timeout: 20_000 });
     const said = stderr.split('\n').filter((line) => line && !/^\d{4}-\d\d-\d\dT\S+ (info|warning|error) /.test(line));
-    check(code === 1 || code === 2, `${what}: it ends by itself, with an error; ${code}: ${stderr}`);
-    check(said.length === 1 && said[0].startsWith('error: '), `${what}: one sentence, not ${JSON.stringify(said)}`);
-    check(cause.test(said[0]) && wayOut.test(said[0]), `${what}: ${said[0]} says ${cause} and ${wayOut}`);
+    check(code === 1 || code === 2, `${what}: the program exits with an error; code ${code}: ${stderr}`);
+    check(said.length === 1 && said[0].startsWith('error: '), `${what}: the error is one line: ${JSON.stringify(said)}`);
+    check(cause.test(said[0]) && wayOut.test(said[0]), `${what}: ${said[0]} matches ${cause} and ${wayOut}`);
 }
 
 let node;

@@ -1,5 +1,5 @@
-// Nodes that know each other by a name server only: what it lists as a service, and every address behind a name. The server and the
-// file that names it are in a namespace of this test's own.
+// Nodes find each other through DNS only, by SRV records and by A records. The DNS server and resolv.conf exist only in
+// this test's own network and mount namespaces.
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -39,6 +39,6 @@ await new SelfStarting(options.otento).suite('discovery through DNS', async (led
     step('a fourth node joins through an A record', async () => {
         nodes[3].start(3, `dns:node1.ledger.test:${nodes[0].p2p}`);
         await allReady(nodes);
-        check((await call(nodes[3].rpc, 'raft_cluster')).length === 4, 'all have found each other');
+        check((await call(nodes[3].rpc, 'raft_cluster')).length === 4, 'the cluster has four members');
     });
 });

@@ -1,5 +1,5 @@
-// The port for operators as they use it: ethers with a fresh token for each request, a WebSocket, tokens of an identity provider,
-// client certificates over HTTPS; and what anybody else gets.
+// Tests the operator port with each kind of credential: tokens signed with the node's secret, tokens of an identity
+// provider, and TLS client certificates.
 import { FetchRequest, JsonRpcProvider } from 'ethers';
 import { createHmac, generateKeyPairSync, sign } from 'node:crypto';
 import { createServer } from 'node:http';
@@ -20,7 +20,7 @@ function secretToken(secret, claims = { iat: now() }) {
     return `${text}.${createHmac('sha256', Buffer.from(secret, 'hex')).update(text).digest('base64url')}`;
 }
 
-/// An identity provider as far as a ledger meets it: it publishes keys and signs tokens.
+/** A minimal identity provider that publishes its key and signs tokens. */
 class IdentityProvider {
     key = generateKeyPairSync('ec', { namedCurve: 'P-256' });
 
@@ -37,7 +37,7 @@ class IdentityProvider {
     }
 }
 
-/// What comes back for a call: {status, body}.
+/** Sends a call with an optional bearer token, and returns {status, body}. */
 async function ask(url, method, token) {
     const answer = await fetch(url, {
         method: 'POST', headers: { 'content-type': 'application/json', ...token && { authorization: `Bearer ${token}` } },
@@ -46,7 +46,7 @@ async function ask(url, method, token) {
     return { status: answer.status, body: await answer.text() };
 }
 
-/// The same over HTTPS with a client certificate.
+/** Calls admin_nodeInfo over HTTPS, with the client certificate `identity` if given, and returns {status, body}. */
 function askSecurely(port, folder, identity) {
     const file = (name) => readFileSync(join(folder, name));
     return new Promise((done, fail) => {
@@ -64,7 +64,7 @@ function askSecurely(port, folder, identity) {
     });
 }
 
-/// An authority, and certificates for the server and an operator, as an administrator makes them.
+/** Creates a certificate authority, a server certificate and an operator certificate with openssl. */
 async function makeCertificates(folder) {
     const openssl = async (...words) => {
         const { code, stderr } = await run('openssl', words, { timeout: 30_000 });
@@ -89,7 +89,7 @@ await clusterSuite('the authenticated operator port', options, async (cluster) =
         cluster.kill(node.name);
         await cluster.gone(node.name);
         await cluster.startOnly(node.name, ['--http.api', 'eth,net,web3', '--authrpc', '--authrpc.port', String(port), ...flags]);
-        await until('the port for operators is open', () => new Promise((done, fail) =>
+        await until('the operator port is open', () => new Promise((done, fail) =>
             connect(port, '127.0.0.1', function () { this.destroy(); done(true); }).once('error', fail)));
     };
 
@@ -101,7 +101,7 @@ await clusterSuite('the authenticated operator port', options, async (cluster) =
         for (const [token, why] of [[undefined, /missing token/], [secretToken('00'.repeat(32)), /signature/],
             [secretToken(secret, { iat: now() - 3600 }), /stale/], ['x', /malformed/]]) {
             const refused = await ask(url, 'admin_nodeInfo', token);
-            check(refused.status === 401 && why.test(refused.body), `refused with ${why}: ${refused.status} ${refused.body}`);
+            check(refused.status === 401 && why.test(refused.body), `the token is rejected with ${why}: ${refused.status} ${refused.body}`);
         }
         await until('probes need no token', async () => (await fetch(`${url}/readyz`)).status === 200);
     });
@@ -113,9 +113,9 @@ await clusterSuite('the authenticated operator port', options, async (cluster) =
             return each;
         };
         const provider = new JsonRpcProvider(connection, 1337, { staticNetwork: true });
-        check((await provider.send('admin_nodeInfo', [])).enode.startsWith('enode://'), 'ethers with a fresh token for each request');
+        check((await provider.send('admin_nodeInfo', [])).enode.startsWith('enode://'), 'ethers can call admin_nodeInfo');
         const account = await provider.send('personal_newAccount', ['correct horse']);
-        check(await provider.send('personal_unlockAccount', [account, 'correct horse', 60]) === true, 'accounts open at this port');
+        check(await provider.send('personal_unlockAccount', [account, 'correct horse', 60]) === true, 'accounts can be unlocked on this port');
         provider.destroy();
     });
 
@@ -125,15 +125,15 @@ await clusterSuite('the authenticated operator port', options, async (cluster) =
         socket.terminate();
         const stranger = new WebSocket(`ws://127.0.0.1:${port}`);
         const refusal = await new Promise((done) => stranger.once('error', done));
-        check(/401/.test(refusal.message), `a WebSocket needs a token, too: ${refusal.message}`);
+        check(/401/.test(refusal.message), `a WebSocket without a token is rejected: ${refusal.message}`);
     });
 
     step('with an identity provider, only its tokens for this audience are accepted', async () => {
         const login = new IdentityProvider();
         await restart('--authrpc.jwks', await login.listen(), '--authrpc.audience', 'ledger', '--authrpc.issuer', 'https://login.example');
-        check((await ask(url, 'admin_nodeInfo', login.token({ aud: 'ledger' }))).status === 200, 'a token of the provider');
-        check(/audience/.test((await ask(url, 'admin_nodeInfo', login.token({ aud: 'wallet' }))).body), 'not one for another program');
-        check((await ask(url, 'admin_nodeInfo', secretToken(secret))).status === 401, 'the secret counts no more');
+        check((await ask(url, 'admin_nodeInfo', login.token({ aud: 'ledger' }))).status === 200, "the provider's token is accepted");
+        check(/audience/.test((await ask(url, 'admin_nodeInfo', login.token({ aud: 'wallet' }))).body), 'a token for another audience is rejected');
+        check((await ask(url, 'admin_nodeInfo', secretToken(secret))).status === 401, "the node's secret is no longer accepted");
         login.server.close();
     });
 
@@ -141,9 +141,9 @@ await clusterSuite('the authenticated operator port', options, async (cluster) =
         await makeCertificates(cluster.dir);
         const file = (name) => join(cluster.dir, name);
         await restart('--authrpc.tlscert', file('localhost.pem'), '--authrpc.tlskey', file('localhost.key'), '--authrpc.clientca', file('ca.pem'));
-        const known = await until('the operator gets in', () => askSecurely(port, cluster.dir, 'operator'));
-        check(known.status === 200 && /enode/.test(known.body), 'a certificate is enough');
+        const known = await until('the operator can connect', () => askSecurely(port, cluster.dir, 'operator'));
+        check(known.status === 200 && /enode/.test(known.body), 'the client certificate is accepted');
         const unknown = await askSecurely(port, cluster.dir).then((answer) => answer.status, (error) => error.code);
-        check(typeof unknown === 'string', `nobody gets in without one: ${unknown}`);
+        check(typeof unknown === 'string', `a client without a certificate cannot connect: ${unknown}`);
     });
 });

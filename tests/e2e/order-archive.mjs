@@ -1,5 +1,5 @@
-// All disks of a ledger that an etcd orders are gone. Its archive has the blocks that the log has no more, and the log those that the
-// archive does not have yet.
+// A cluster that orders its blocks through etcd loses all its disks. The archive supplies the blocks that were
+// compacted out of the etcd log, and the log supplies those that were not archived yet.
 import { Wallet } from 'ethers';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -53,30 +53,30 @@ await suite('restoring an etcd-ordered cluster from its archive', async () => {
     etcd = await Etcd.start(dir);
     const how = ['--order', etcd.order('ledger'), '--raftlogkeep', '20', '--archive', archive];
     for (const node of nodes) node.start(...how);
-    await until('all are ready', async () => (await Promise.all(nodes.map((node) => node.ready()))).every(Boolean));
+    await until('all nodes are ready', async () => (await Promise.all(nodes.map((node) => node.ready()))).every(Boolean));
 
     step('the log is not compacted before its blocks are archived', async () => {
         await payFor(() => sleep(12_000));
-        check(await height() > 60 && cuts() === 0, 'without an archive nothing of the log goes');
+        check(await height() > 60 && cuts() === 0, 'the log has not been compacted');
     });
 
     let last;
     step('the log is compacted once an archiver runs', async () => {
         archiver = copy();
-        await payFor(() => until('the log is cut', () => cuts() > 0));
+        await payFor(() => until('the log is compacted', () => cuts() > 0));
         archiver.child.kill('SIGKILL');
         const before = await archived();
         await payFor(() => until('some blocks are in the log only', async () => await height() > before + 10));
         await allMined();
         last = await call(nodes[0].rpc, 'eth_getBlockByNumber', ['latest', false]);
-        console.log(`the archive ends at block ${before}, the ledger at ${Number(last.number)}`);
+        console.log(`the archive ends at block ${before}, the chain at ${Number(last.number)}`);
     });
 
     step('after all disks are lost, an empty node names the restore command', async () => {
         for (const node of nodes) await node.kill();
         for (const node of nodes) rmSync(node.datadir, { recursive: true });
         nodes[0].start(...how);
-        await until('an empty node says what to do', () => nodes[0].process.stderr.includes(`run: otento restore --from ${archive} --datadir ${nodes[0].datadir}`));
+        await until('the empty node names the restore command', () => nodes[0].process.stderr.includes(`run: otento restore --from ${archive} --datadir ${nodes[0].datadir}`));
         await nodes[0].kill('SIGTERM');
         rmSync(nodes[0].datadir, { recursive: true });
     });
@@ -89,6 +89,6 @@ await suite('restoring an etcd-ordered cluster from its archive', async () => {
         const sent = await allMined();
         for (const node of nodes) check((await call(node.rpc, 'eth_getBlockByNumber', [last.number, false])).hash === last.hash, `${node.name} has the same blocks`);
         await payFor(() => sleep(500));
-        console.log(`${sent} acknowledged, none lost with all disks, and the ledger goes on`);
+        console.log(`${sent} transactions were acknowledged, and none was lost`);
     });
 });

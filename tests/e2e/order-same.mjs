@@ -1,5 +1,5 @@
-// Two opinions on one load: the same transactions, in another order and other bundles, through the built-in Raft and through an etcd
-// that asks who one is, over TLS, and has little room. Both ledgers end with the same state.
+// Sends the same transactions, in different orders and batches, to a node that uses the built-in Raft and to one that
+// uses etcd with TLS and authentication. Both must reach the same state.
 import { Wallet } from 'ethers';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -26,7 +26,7 @@ async function serve(name, how) {
     return node.rpc;
 }
 
-/// Every account's in their order, as a chain wants them, and else as it comes.
+/** Sends the transactions in random batches. Each account's transactions stay in nonce order. */
 async function send(rpc, queues) {
     const rest = queues.map((queue) => [...queue]).filter((queue) => queue.length);
     while (rest.length) {
@@ -38,7 +38,7 @@ async function send(rpc, queues) {
         }).filter(Boolean);
         const answers = await (await fetch(rpc, { method: 'POST', headers: { 'content-type': 'application/json' },
             body: JSON.stringify(bundle.map((raw, id) => ({ jsonrpc: '2.0', id, method: 'eth_sendRawTransaction', params: [raw] }))) })).json();
-        for (const { error } of answers) check(!error, `taken: ${error?.message}`);
+        for (const { error } of answers) check(!error, `the transaction is accepted: ${error?.message}`);
     }
 }
 
@@ -48,7 +48,8 @@ async function certify() {
     await openssl('req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', path('ca.key'), '-out', path('ca.pem'), '-subj', '/CN=authority', '-days', '2');
     writeFileSync(path('names'), 'subjectAltName=IP:127.0.0.1');
     for (const name of ['server', 'client']) {
-        await openssl('req', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', path(`${name}.key`), '-out', path(`${name}.csr`), '-subj', `/O=${name}`);  // etcd's gateway refuses clients with a common name.
+        // etcd's gateway rejects client certificates that have a common name.
+        await openssl('req', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', path(`${name}.key`), '-out', path(`${name}.csr`), '-subj', `/O=${name}`);
         await openssl('x509', '-req', '-in', path(`${name}.csr`), '-CA', path('ca.pem'), '-CAkey', path('ca.key'), '-CAcreateserial', '-out', path(`${name}.pem`), '-days', '2', '-extfile', path('names'));
     }
     return path;
@@ -64,7 +65,7 @@ await suite('the same load under Raft and under etcd', async () => {
         takeAway(dir);
     });
     writeFileSync(join(dir, 'genesis.json'), (await run(options.otento, ['genesis', '--fund', people.map((one) => one.address).join(',')])).stdout);
-    // Accounts are told who they are before anybody asks for certificates.
+    // Creates the etcd users before TLS is enabled, because that helper uses plain HTTP.
     etcd = await Etcd.start(dir);
     await etcd.protect('only for this test');
     const path = await certify();
@@ -74,7 +75,7 @@ await suite('the same load under Raft and under etcd', async () => {
 
     step('a wrong etcd password is reported', async () => {
         const stranger = await run(options.otento, ['--datadir', join(dir, 'stranger'), '--genesis', join(dir, 'genesis.json'), ...how, '--order.user', 'ledger:guessed'], { timeout: 20_000 });
-        check(stranger.code === 1 && /authentication failed/.test(stranger.stderr), `who guesses is told: ${stranger.stderr.slice(-300)}`);
+        check(stranger.code === 1 && /authentication failed/.test(stranger.stderr), `the node reports the failed authentication: ${stranger.stderr.slice(-300)}`);
     });
 
     step('both nodes reach the same state root', async () => {
@@ -86,11 +87,11 @@ await suite('the same load under Raft and under etcd', async () => {
         }
         const roots = await Promise.all([byRaft, byEtcd].map(async (rpc) => {
             await send(rpc, queues);
-            await until('all is mined', async () => (await Promise.all(people.map((one) => call(rpc, 'eth_getTransactionCount', [one.address, 'latest'])))).every((nonce, i) => Number(nonce) === queues[i].length), 120);
+            await until('all transactions are mined', async () => (await Promise.all(people.map((one) => call(rpc, 'eth_getTransactionCount', [one.address, 'latest'])))).every((nonce, i) => Number(nonce) === queues[i].length), 120);
             const { stateRoot, number } = await call(rpc, 'eth_getBlockByNumber', ['latest', false]);
             return { stateRoot, number: Number(number) };
         }));
-        check(roots[0].stateRoot === roots[1].stateRoot, `one state: ${JSON.stringify(roots)}`);
-        console.log(`${options.transactions} transactions in ${roots[0].number} and ${roots[1].number} blocks, one state`);
+        check(roots[0].stateRoot === roots[1].stateRoot, `the state roots are equal: ${JSON.stringify(roots)}`);
+        console.log(`${options.transactions} transactions in ${roots[0].number} and ${roots[1].number} blocks`);
     });
 });

@@ -1,5 +1,5 @@
-// Blocks ordered by an etcd: whoever accepted a transaction, it is mined, while nodes and etcd are killed, paused and emptied; and a
-// ledger moves from Raft to etcd and back with all it has.
+// Checks that every accepted transaction is mined while nodes and etcd servers are killed, suspended and wiped. Then
+// moves the cluster from etcd to Raft and back.
 import { Wallet } from 'ethers';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,28 +19,28 @@ let unpaid = 0;
 
 const nodes = [];
 for (let i = 1; i <= 3; i++) nodes.push(await Node.make(options.otento, dir, `node${i}`));
-const allReady = (seconds) => until('all are ready', async () => (await Promise.all(nodes.map((node) => node.ready()))).every(Boolean), seconds);
-const leader = () => until('somebody leads', async () => {
+const allReady = (seconds) => until('all nodes are ready', async () => (await Promise.all(nodes.map((node) => node.ready()))).every(Boolean), seconds);
+const leader = () => until('a node is the leader', async () => {
     for (const node of nodes) if (await node.role() === 'minter') return node;
     return null;
 });
 const payers = people.map((wallet) => new Payer(wallet, nodes));
 let paying = [];
 const pay = () => { paying = payers.map((payer) => payer.go()); };
-/// Everything that was acknowledged is mined, and all have the same.
+/** Stops the payers, checks that every acknowledged transaction is mined on one chain, and returns a summary. */
 async function settle() {
     for (const payer of payers) payer.ended = true;
     await Promise.all(paying);
     await allReady();
     const sent = payers.reduce((sum, payer) => sum + payer.nonce, -unpaid);
-    await until('all is mined everywhere', async () => (await Promise.all(nodes.map((node) => node.balance(TILL)))).every((balance) => balance === sent));
+    await until('every node has mined all payments', async () => (await Promise.all(nodes.map((node) => node.balance(TILL)))).every((balance) => balance === sent));
     for (const hash of payers.flatMap((payer) => payer.hashes.slice(-20))) check((await call(nodes[0].rpc, 'eth_getTransactionReceipt', [hash])).status === '0x1', `${hash} has a receipt`);
     const height = Math.min(...await Promise.all(nodes.map((node) => call(node.rpc, 'eth_blockNumber').then(Number))));
     const blocks = await Promise.all(nodes.map((node) => call(node.rpc, 'eth_getBlockByNumber', [`0x${height.toString(16)}`, false])));
-    check(new Set(blocks.map((block) => block.hash)).size === 1, 'one chain');
+    check(new Set(blocks.map((block) => block.hash)).size === 1, 'all nodes have the same block');
     for (const node of nodes) {
         const ids = (await call(node.rpc, 'raft_cluster')).map((one) => one.raftId);
-        check(ids.join() === [...new Set(ids)].sort((a, b) => a - b).join(), `everybody once, in order: ${ids}`);
+        check(ids.join() === [...new Set(ids)].sort((a, b) => a - b).join(), `the member IDs are unique and sorted: ${ids}`);
     }
     return `${payers.reduce((sum, payer) => sum + payer.hashes.length, 0)} acknowledged, none lost, block ${height}`;
 }
@@ -76,11 +76,11 @@ await suite('ordering blocks through etcd', async () => {
         first = await leader();
         await first.kill();
         const second = await leader();
-        check(second !== first, 'another one leads');
+        check(second !== first, 'another node is the leader');
         await sleep(500);
         first.start(...ordered);
         await allReady();
-        say(`the leader was killed; ${await settle()}`);
+        say(`${await settle()}`);
     });
 
     step('nothing is lost when a leader is cut off from etcd or suspended', async () => {
@@ -93,8 +93,8 @@ await suite('ordering blocks through etcd', async () => {
         pay();
         await sleep(300);
         link.cut();
-        const third = await until('another one leads', async () => (await Promise.all(nodes.slice(1).map((node) => node.role()))).includes('minter'), 20);
-        check(third, 'somebody else leads');
+        const third = await until('another node is the leader', async () => (await Promise.all(nodes.slice(1).map((node) => node.role()))).includes('minter'), 20);
+        check(third, 'another node is the leader');
         link.mend();
         await sleep(500);
         const now = await leader();
@@ -102,7 +102,7 @@ await suite('ordering blocks through etcd', async () => {
         await sleep(5000);
         now.process.child.kill('SIGCONT');
         await sleep(300);
-        say(`a leader was cut off from etcd, another one slept; ${await settle()}`);
+        say(`${await settle()}`);
     });
 
     step('nothing is lost when etcd is suspended and loses its own leader', async () => {
@@ -118,7 +118,7 @@ await suite('ordering blocks through etcd', async () => {
             await sleep(2000);
             etcd.serve(leads.i);
         }
-        say(`etcd stood still and lost its leader; ${await settle()}`);
+        say(`${await settle()}`);
     });
 
     step('a node that fell behind the compacted log fetches the state', async () => {
@@ -127,36 +127,37 @@ await suite('ordering blocks through etcd', async () => {
         const cuts = () => nodes.reduce((sum, node) => sum + (node === late ? 0 : node.process.stderr.split('log cut').length), 0);
         const before = cuts();
         pay();
-        await until('the log is cut behind it', () => cuts() > before + 1, 40);  // The first cut may spare what it had.
+        // The first compaction may keep the node's last entry.
+        await until('the log is compacted beyond the stopped node', () => cuts() > before + 1, 40);
         late.start(...ordered);
         await allReady();
-        check(late.process.stderr.includes('fetching the state'), 'the log no longer reaches back to it');
-        say(`a node was away until the log began behind it; ${await settle()}`);
+        check(late.process.stderr.includes('fetching the state'), 'the node fetches the state');
+        say(`${await settle()}`);
     });
 
     step('one node alone mines, and two nodes recover after losing their disks', async () => {
         for (const node of nodes.slice(1)) await node.kill();
-        await until('the last one leads', async () => await nodes[0].role() === 'minter');
+        await until('the remaining node is the leader', async () => await nodes[0].role() === 'minter');
         const alone = await people[0].signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 0, nonce: payers[0].nonce, to: TILL });
         payers[0].nonce++;
-        check(await call(nodes[0].rpc, 'eth_sendRawTransactionSync', [alone]), 'one node is enough');
+        check(await call(nodes[0].rpc, 'eth_sendRawTransactionSync', [alone]), 'a single node mines a transaction');
         unpaid++;
         await nodes[0].kill();
         for (const node of nodes.slice(1)) rmSync(node.datadir, { recursive: true });
         for (const node of nodes) node.start(...ordered);
         pay();
         await allReady();
-        say(`all were killed, two lost their disks; ${await settle()}`);
+        say(`${await settle()}`);
     });
 
     step('membership calls are rejected while etcd orders the blocks', async () => {
         const refused = await call(nodes[0].rpc, 'raft_removePeer', [2]).then(() => '', (error) => error.message);
-        check(/etcd orders this ledger/.test(refused), `membership calls say why not: ${refused}`);
+        check(/etcd orders this ledger/.test(refused), `the error explains why: ${refused}`);
     });
 
     step('the cluster moves from etcd to Raft', async () => {
-        // Disks that were lost have ids that never come back.
-        const living = await until('three live', async () => {
+        // The IDs of the nodes that lost their disks never return, so they are reported as permanently failed.
+        const living = await until('three members are live', async () => {
             const ids = (await call(nodes[0].rpc, 'raft_cluster')).map((one) => one.raftId);
             return ids.length === 3 && ids;
         });
@@ -166,7 +167,7 @@ await suite('ordering blocks through etcd', async () => {
         await allReady(60);
         pay();
         await sleep(500);
-        say(`Raft orders it now; ${await settle()}`);
+        say(`${await settle()}`);
     });
 
     step('the cluster moves back to etcd', async () => {
@@ -175,7 +176,7 @@ await suite('ordering blocks through etcd', async () => {
         await allReady(60);
         pay();
         await sleep(500);
-        say(`and etcd again; ${await settle()}`);
+        say(`${await settle()}`);
         for (const node of nodes) await node.kill('SIGTERM');
     });
 });

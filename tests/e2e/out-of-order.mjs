@@ -1,11 +1,12 @@
-// One account's transactions come through all nodes, the last one first, as many as each node queues. The leader has to hold them all:
-// what it refuses is offered again only seconds later, and in the same useless order.
+// Sends one account's transactions in reverse nonce order, and fills the queue of every node. The leader must keep all
+// of them. A transaction that it rejects would be forwarded again only seconds later, and in the same order.
 import { Wallet } from 'ethers';
 import { call, check, parseOptions, until } from './lib.mjs';
 import { clusterSuite, step } from './suite.mjs';
 
 const QUEUE = 40;
-// The leader stays, also on a busy machine: another one would have its queue filled by the others before its own turn.
+// A long election timeout keeps the leader on a busy machine. Forwarded transactions would fill a new leader's queue
+// before the test sends to it.
 const flags = `--raftelectionmin 2000 --txpool.globalslots 10 --txpool.globalqueue ${QUEUE} --txpool.accountqueue ${QUEUE}`;
 
 await clusterSuite('transactions that arrive in reverse nonce order', parseOptions({ nodes: 3, flags }), async (cluster) => {
@@ -20,20 +21,20 @@ await clusterSuite('transactions that arrive in reverse nonce order', parseOptio
         for (const [place, node] of nodes.entries()) {
             for (let nonce = last - place; nonce > 0; nonce -= nodes.length) await send(node, nonce);
         }
-        await until('the leader holds all that was acknowledged', async () => Number((await call(leader.rpc, 'txpool_status')).queued) === last);
+        await until('the leader has queued every acknowledged transaction', async () => Number((await call(leader.rpc, 'txpool_status')).queued) === last);
     });
 
     step('the queue limits still apply to clients', async () => {
         for (const node of nodes) {
             const refusal = await send(node, last + 1).then(() => 'taken', (error) => error.message);
-            check(/limit|full/.test(refusal), `for clients the limits hold at ${node.name}: ${refusal}`);
+            check(/limit|full/.test(refusal), `${node.name} enforces its limit: ${refusal}`);
         }
     });
 
     step('the first nonce releases all queued transactions', async () => {
         await send(nodes[1], 0);
         for (const { rpc } of nodes) {
-            await until('all are committed', async () => Number(await call(rpc, 'eth_getTransactionCount', [wallet.address, 'latest'])) === last + 1);
+            await until('all transactions are committed', async () => Number(await call(rpc, 'eth_getTransactionCount', [wallet.address, 'latest'])) === last + 1);
         }
     });
 });

@@ -1,5 +1,5 @@
-// A chain from GoQuorum that has permission contracts goes on under them: named in permission-config.json, from qip714Block on, also
-// after a restart. Ours stand in for them, with the same storage. In the end what the accesses of the first model allow, 4.7.
+// A chain from GoQuorum keeps enforcing the permission contracts that permission-config.json names, from qip714Block
+// on. Otento's contracts stand in for GoQuorum's here, because they have the same storage layout.
 import { spawn } from 'node:child_process';
 import { mkdtempSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -25,7 +25,7 @@ const start = async (...flags) => {
     const log = openSync(join(dir, 'otento.log'), 'a');
     node = spawn(options.otento, ['--datadir', join(dir, 'node'), '--bootstrap-expect', '1', '--listen.addr', '127.0.0.1', '--port', p2p, '--raftport', raft,
         '--http', '--http.port', http, '--http.api', 'eth,personal,quorumPermission', '--allow-insecure-unlock', '--lightkdf', ...flags].map(String), { stdio: ['ignore', log, log] });
-    await until('it serves', async () => (await fetch(`${rpc}/readyz`)).ok);
+    await until('the node is ready', async () => (await fetch(`${rpc}/readyz`)).ok);
 };
 const stop = () => new Promise((done) => { node.on('exit', done); node.kill('SIGTERM'); });
 const ACTS = { transfer: { to: admin.address }, deploy: { data: '0x00' }, call: { to: admin.address, data: '0x01' } };
@@ -36,8 +36,8 @@ const send = async (wallet, act = 'transfer') => {
     return Number((await call(rpc, 'eth_sendRawTransactionSync', [raw])).blockNumber);
 };
 const refused = async (wallet = stranger, act = 'transfer') => {
-    const error = await send(wallet, act).then((number) => new Error(`block ${number} has it`), (e) => e);
-    check(/does not have permission/.test(error.message), `${act} is refused: ${error.message}`);
+    const error = await send(wallet, act).then((number) => new Error(`it was mined in block ${number}`), (e) => e);
+    check(/does not have permission/.test(error.message), `${act} is rejected: ${error.message}`);
 };
 
 await suite('permission-config.json on a chain from GoQuorum', async () => {
@@ -60,14 +60,14 @@ await suite('permission-config.json on a chain from GoQuorum', async () => {
     step('a configuration without accounts stops the node', async () => {
         writeFileSync(file, JSON.stringify({ permissionModel: 'v2', ...config.otento.permissions, accounts: [] }));
         const { code, stderr, stdout } = await run(options.otento, ['--datadir', join(dir, 'node'), '--permissioned', '--listen.addr', '127.0.0.1', '--port', '0', '--raftport', '0']);
-        check(code === 1 && /no accounts given in permission-config\.json\. Network cannot boot up/.test(stderr + stdout), `what is missing is said: ${stderr}${stdout}`);
+        check(code === 1 && /no accounts given in permission-config\.json\. Network cannot boot up/.test(stderr + stdout), `the node names the missing field: ${stderr}${stdout}`);
         writeFileSync(file, JSON.stringify({ permissionModel: 'v2', ...config.otento.permissions }));
     });
 
     step('permissions apply from qip714Block on', async () => {
         await start('--permissioned');
-        check((await call(rpc, 'quorumPermission_orgList'))[0].orgId === 'ACME', 'the contracts are read');
-        for (let number = 1; number < FIRST_WITH_PERMISSIONS; number++) check(await send(stranger) === number, 'before that block everybody may do everything');
+        check((await call(rpc, 'quorumPermission_orgList'))[0].orgId === 'ACME', 'the node reads the contracts');
+        for (let number = 1; number < FIRST_WITH_PERMISSIONS; number++) check(await send(stranger) === number, 'any account may send before qip714Block');
         await refused();
         await stop();
     });
@@ -75,7 +75,7 @@ await suite('permission-config.json on a chain from GoQuorum', async () => {
     step('permissions still apply after a restart', async () => {
         await start('--permissioned');
         await refused();
-        check(await send(admin) === FIRST_WITH_PERMISSIONS, 'the administrator goes on');
+        check(await send(admin) === FIRST_WITH_PERMISSIONS, 'the administrator can send');
         await stop();
     });
 

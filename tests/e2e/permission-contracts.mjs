@@ -1,5 +1,5 @@
-// GoQuorum's own permission contracts of both models, deployed and booted as its operators did, go on under Otento: what they hold is
-// read, accounts may do what their roles allow, and quorumPermission changes it.
+// Deploys and initializes GoQuorum's own permission contracts, in both models. Otento must read them, enforce their
+// roles, and change them through the quorumPermission API.
 import { spawn } from 'node:child_process';
 import { mkdtempSync, openSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -38,14 +38,14 @@ async function tryModel(model) {
         node = spawn(options.otento, ['--datadir', join(dir, 'node'), '--bootstrap-expect', '1', '--listen.addr', '127.0.0.1', '--port', p2p, '--raftport', raft,
             '--raftblocktime', '1', '--http', '--http.port', http, '--http.api', 'eth,personal,quorumPermission', '--allow-insecure-unlock', '--lightkdf', ...flags].map(String),
         { stdio: ['ignore', log, log] });
-        await until('it serves', async () => (await fetch(`${rpc}/readyz`)).ok);
+        await until('the node is ready', async () => (await fetch(`${rpc}/readyz`)).ok);
     };
     const stop = () => new Promise((done) => { node.on('exit', done); node.kill('SIGTERM'); });
     const send = async (wallet, tx) => {
         const nonce = Number(await call(rpc, 'eth_getTransactionCount', [wallet.address, 'pending']));
         const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 20_000_000, nonce, ...tx });
         const receipt = await call(rpc, 'eth_sendRawTransactionSync', [raw], 30_000);
-        check(Number(receipt.status) === 1, `it succeeds: ${JSON.stringify(tx).slice(0, 200)}`);
+        check(Number(receipt.status) === 1, `the transaction succeeds: ${JSON.stringify(tx).slice(0, 200)}`);
         return getCreateAddress({ from: wallet.address, nonce });
     };
     const permission = (method, ...words) => call(rpc, `quorumPermission_${method}`, words, 30_000);
@@ -75,7 +75,7 @@ async function tryModel(model) {
         const boot = (name, ...words) => send(guardian, { to: config.interfaceAddress, data: abi.encodeFunctionData(name, words) });
         const enode = (await run(options.otento, ['--datadir', join(dir, 'node'), '--advertise', '127.0.0.1', '--port', String(p2p), '--raftport', String(raft), 'enode'])).stdout.trim();
         [, key] = /enode:\/\/([0-9a-f]{128})/.exec(enode) ?? [];
-        check(key, `the node's own address: ${enode}`);
+        check(key, `the enode URL has a node ID: ${enode}`);
         await boot('setPolicy', ...Object.values(POLICY));
         await boot('init', config.subOrgBreadth, config.subOrgDepth);
         await (model === 'v1' ? boot('addAdminNode', enode) : boot('addAdminNode', key, '127.0.0.1', p2p, raft));
@@ -95,7 +95,7 @@ async function tryModel(model) {
         check(role.roleId === 'ADMIN' && role.access === 3 && role.isVoter && role.isAdmin && role.active, JSON.stringify(role));
         const [listed] = await permission('nodeList');
         check(listed.orgId === 'ADMINORG' && listed.status === 2 && listed.url.includes(key), JSON.stringify(listed));
-        check(await permission('connectionAllowed', key, '127.0.0.1', p2p) === true, 'it may connect');
+        check(await permission('connectionAllowed', key, '127.0.0.1', p2p) === true, 'the node is allowed to connect');
     });
 
     let clerk, head, stranger;
@@ -106,9 +106,9 @@ async function tryModel(model) {
         [clerk, head, stranger] = Array.from({ length: 3 }, () => Wallet.createRandom());
         const other = `enode://${'7'.repeat(128)}@10.0.0.9:30303?discport=0&raftport=50400`;
         await permission('addOrg', 'SUN', other, head.address);
-        check(await found('orgList', 'fullOrgId', 'SUN') === 1 && await found('acctList', 'acctId', head.address.toLowerCase()) === 1, 'proposed');
+        check(await found('orgList', 'fullOrgId', 'SUN') === 1 && await found('acctList', 'acctId', head.address.toLowerCase()) === 1, 'the organisation is proposed');
         await permission('approveOrg', 'SUN', other, head.address);
-        check(await found('orgList', 'fullOrgId', 'SUN') === 2 && await found('acctList', 'acctId', head.address.toLowerCase()) === 2, 'approved');
+        check(await found('orgList', 'fullOrgId', 'SUN') === 2 && await found('acctList', 'acctId', head.address.toLowerCase()) === 2, 'the organisation is approved');
     });
 
     const may = (wallet, tx) => send(wallet, { gasLimit: 100_000, ...tx }).then(() => true, (error) => {
@@ -120,13 +120,13 @@ async function tryModel(model) {
         await permission('addNewRole', 'ADMINORG', 'CLERK', 1, false, false);
         await permission('addAccountToOrg', clerk.address, 'ADMINORG', 'CLERK');
         to = head.address;
-        check(await may(head, { data: '0x00' }) && await may(clerk, { to }) && !await may(clerk, { data: '0x00' }) && !await may(stranger, { to }), 'everybody may what the role allows');
-        check(await may(clerk, { to, data: '0x01' }) === (model === 'v1'), 'calls are a transfer in the first model only');
+        check(await may(head, { data: '0x00' }) && await may(clerk, { to }) && !await may(clerk, { data: '0x00' }) && !await may(stranger, { to }), 'each account can do what its role allows');
+        check(await may(clerk, { to, data: '0x01' }) === (model === 'v1'), 'transfer access includes contract calls only in model v1');
     });
 
     step('a suspended account cannot send', async () => {
         await permission('updateAccountStatus', 'ADMINORG', clerk.address, 1);
-        check(await found('acctList', 'acctId', clerk.address.toLowerCase()) === 4 && !await may(clerk, { to }), 'suspended');
+        check(await found('acctList', 'acctId', clerk.address.toLowerCase()) === 4 && !await may(clerk, { to }), 'the account is suspended');
         await stop();
     });
 }

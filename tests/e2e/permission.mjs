@@ -1,5 +1,5 @@
-// Who may do what, decided on the ledger: three nodes, real transactions, and web3js-quorum where it has a call. The states of
-// organisations, nodes and accounts, what each access allows, and nodes that are let in, sent away and let in again.
+// Tests the permission contracts on three nodes, through web3js-quorum where it has the method: the states of
+// organisations, accounts and nodes, and what each access level allows.
 import { createRequire } from 'node:module';
 import { Wallet } from 'ethers';
 import { call, check, own, parseOptions, run, until } from './lib.mjs';
@@ -12,9 +12,9 @@ const options = parseOptions({});
 const FLAGS = '--http.api eth,net,web3,raft,otento,personal,quorumPermission --allow-insecure-unlock --lightkdf';
 const DONE = 'Action completed successfully';
 
-/** What a transaction does, by the bit that its sender needs. */
+/** The transaction fields for each kind of action that an access level can allow. */
 const ACTS = { transfer: { value: 1 }, deploy: { data: '0x00' }, call: { data: '0x01' } };
-/** Accesses of roles, docs/reference/permission-contracts.md#access-levels. */
+/** The actions that each access level allows. See docs/reference/permission-contracts.md. */
 const ACCESS = [[], ['transfer'], ['deploy'], ['transfer', 'deploy', 'call'], ['call'], ['transfer', 'call'], ['transfer', 'deploy'], ['deploy', 'call']];
 
 await clusterSuite('on-chain permissions', { otento: options.otento, nodes: 3, permissioned: 'ACME', flags: FLAGS }, async (cluster) => {
@@ -28,19 +28,19 @@ await clusterSuite('on-chain permissions', { otento: options.otento, nodes: 3, p
         await call(first.rpc, 'personal_unlockAccount', [address, 'x', 0], 30_000);
     };
     const refused = async (pattern, work) => {
-        const error = await work().then((result) => ({ message: `it was done: ${JSON.stringify(result)}` }), (e) => e);
-        check(pattern.test(error.message), `refused with ${pattern}: ${error.message}`);
+        const error = await work().then((result) => ({ message: `unexpected success: ${JSON.stringify(result)}` }), (e) => e);
+        check(pattern.test(error.message), `the call is rejected with ${pattern}: ${error.message}`);
     };
-    /** Of whom has to be named, which the library cannot. */
+    /** Calls a permission method with an explicit sender, which the library cannot do. */
     const by = (from, method, ...words) => call(first.rpc, `quorumPermission_${method}`, [...words, { from: from.address }], 30_000);
-    const both = async (work) => { for (let i = 0; i < 2; i++) check(await work() === DONE, 'approved'); };
+    const both = async (work) => { for (let i = 0; i < 2; i++) check(await work() === DONE, 'the approval succeeds'); };
     const state = async (list, key, value) => (await permission[list]()).find((one) => one[key].toLowerCase() === value.toLowerCase())?.status;
     const org = (id) => state('orgList', 'fullOrgId', id);
     const account = (one) => state('acctList', 'acctId', one.address);
     const node = async (url) => (await permission.nodeList()).find((one) => own({ enode: one.url }) === own({ enode: url }));
     const pending = async () => (await call(first.rpc, 'otento_permissions')).pending;
 
-    /** Through any node, until its block is there. */
+    /** Sends a transaction through the given node, and waits until it is mined. */
     const send = async (one, act, rpc = first.rpc) => {
         const nonce = Number(await call(rpc, 'eth_getTransactionCount', [one.address, 'pending']));
         const raw = await new Wallet(one.privateKey).signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 100_000, nonce,
@@ -58,10 +58,10 @@ await clusterSuite('on-chain permissions', { otento: options.otento, nodes: 3, p
         check(JSON.stringify(orgs) === JSON.stringify([{ fullOrgId: 'ACME', orgId: 'ACME', parentOrgId: '', ultimateParent: 'ACME', level: 1, subOrgList: [], status: 2 }]), JSON.stringify(orgs));
         const nodes = await permission.nodeList();
         check(nodes.length === 3 && nodes.every((one) => one.orgId === 'ACME' && one.status === 2) && nodes[0].url === first.enode, JSON.stringify(nodes));
-        check((await permission.acctList()).length === 2 && (await permission.roleList())[0].isAdmin, 'two administrators with their role');
+        check((await permission.acctList()).length === 2 && (await permission.roleList())[0].isAdmin, 'there are two administrators with an admin role');
         await send(ada, 'transfer');
         await refused(NO, () => send(cleo, 'transfer', second.rpc));
-        check(await permission.transactionAllowed({ from: cleo.address, to: ada.address }) === false && await permission.connectionAllowed(own(first), '127.0.0.1', 1), 'it can be asked');
+        check(await permission.transactionAllowed({ from: cleo.address, to: ada.address }) === false && await permission.connectionAllowed(own(first), '127.0.0.1', 1), 'transactionAllowed and connectionAllowed report the permissions');
     });
 
     let fourth, fifth;
@@ -70,21 +70,21 @@ await clusterSuite('on-chain permissions', { otento: options.otento, nodes: 3, p
         fifth = await cluster.prepare('node5');
         await refused(/special characters/, () => permission.addOrg('SUN & CO', fourth.enode, cleo.address));
         await refused(/Invalid enode id/, () => permission.addOrg('SUN', 'enode://12@h:1', cleo.address));
-        check(await permission.addOrg('SUN', fourth.enode, cleo.address) === DONE, 'proposed');
-        check(await org('SUN') === 1 && (await node(fourth.enode)).status === 1 && await account(cleo) === 1, 'all three wait');
-        check((await pending()).kind === 1 && (await pending()).voters === 2, 'and it is said');
+        check(await permission.addOrg('SUN', fourth.enode, cleo.address) === DONE, 'the proposal succeeds');
+        check(await org('SUN') === 1 && (await node(fourth.enode)).status === 1 && await account(cleo) === 1, 'the organisation, node and account await approval');
+        check((await pending()).kind === 1 && (await pending()).voters === 2, 'otento_permissions lists the pending operation');
         await refused(/Pending approvals/, () => permission.addOrg('MOON', fifth.enode, dan.address));
         await refused(/Nothing to approve/, () => permission.approveOrg('SUN', fourth.enode, dan.address));
         await refused(/network admin only/, () => by(ada, 'approveOrg', 'SUN', fourth.enode, cleo.address).then(() => unlock(cleo)).then(() => by(cleo, 'approveOrg', 'SUN', fourth.enode, cleo.address)));
         await refused(/double vote/, () => by(ada, 'approveOrg', 'SUN', fourth.enode, cleo.address));
-        check(await org('SUN') === 1, 'one of two is no majority');
-        // As the terminal says it, pasted.
+        check(await org('SUN') === 1, 'one approval of two is not a majority');
+        // The second administrator pastes the command that `otento permission` prints.
         const { stdout: told } = await run(options.otento, ['permission', first.datadir]);
         check(/^SUN {2}proposed$/m.test(told) && /1 of 2 administrators have approved/.test(told), told);
         const line = told.trimEnd().split('\n').at(-1).replace('otento', `"$0"`).replace('YOUR ADDRESS', ben.address);
         const pasted = await run('sh', ['-c', line, options.otento]);
         check(pasted.stdout.includes(DONE), `${line}: ${pasted.stdout}${pasted.stderr}`);
-        check(await org('SUN') === 2 && (await node(fourth.enode)).status === 2 && await account(cleo) === 2 && await pending() === null, 'approved, at once for everybody');
+        check(await org('SUN') === 2 && (await node(fourth.enode)).status === 2 && await account(cleo) === 2 && await pending() === null, 'the organisation, node and account are approved together');
         await refused(/Org already exists/, () => permission.addOrg('SUN', fifth.enode, dan.address));
         await refused(/Invalid account id/, () => by(dan, 'addOrg', 'X', fifth.enode, dan.address));
     });
@@ -93,7 +93,7 @@ await clusterSuite('on-chain permissions', { otento: options.otento, nodes: 3, p
         for (const [access, acts] of ACCESS.entries()) {
             const holder = others[access];
             await permission.addNewRole('SUN', `ROLE${access}`, access, false, false);
-            check(await permission.addAccountToOrg(holder.address, 'SUN', `ROLE${access}`) === DONE, 'has its role');
+            check(await permission.addAccountToOrg(holder.address, 'SUN', `ROLE${access}`) === DONE, 'the account gets its role');
             for (const [i, act] of Object.keys(ACTS).entries()) {
                 const { rpc } = cluster.nodes[(access + i) % 3];
                 await call(rpc, 'otento_awaitBlock', []);
@@ -105,20 +105,20 @@ await clusterSuite('on-chain permissions', { otento: options.otento, nodes: 3, p
 
     step('roles can be changed, and removed only when they are unused', async () => {
         await refused(/Account does not exists/, () => by(cleo, 'changeAccountRole', dan.address, 'SUN', 'ROLE1'));
-        check(await by(cleo, 'changeAccountRole', others[0].address, 'SUN', 'ROLE1') === DONE, 'who has a role gets another one');
+        check(await by(cleo, 'changeAccountRole', others[0].address, 'SUN', 'ROLE1') === DONE, "an account's role can be changed");
         await refused(/Role exists/, () => by(cleo, 'addNewRole', 'SUN', 'ROLE1', 1, false, false));
         await refused(/Accounts linked to the role/, () => by(cleo, 'removeRole', 'SUN', 'ROLE1'));
         await refused(/Admin role cannot be removed/, () => by(cleo, 'removeRole', 'SUN', 'ORGADMIN'));
         await permission.addNewRole('SUN', 'IDLE', 1, false, false);
-        check(await permission.removeRole('SUN', 'IDLE') === DONE, 'nobody has it');
-        check((await permission.roleList()).find((one) => one.roleId === 'IDLE').active === false, 'and it is listed as such');
+        check(await permission.removeRole('SUN', 'IDLE') === DONE, 'an unused role can be removed');
+        check((await permission.roleList()).find((one) => one.roleId === 'IDLE').active === false, 'the removed role is listed as inactive');
     });
 
     let clerk;
     step('an account can be suspended, blacklisted and recovered', async () => {
         clerk = others[3];
         const update = async (action, status) => {
-            check(await permission.updateAccountStatus('SUN', clerk.address, action) === DONE && await account(clerk) === status, `action ${action} makes it ${status}`);
+            check(await permission.updateAccountStatus('SUN', clerk.address, action) === DONE && await account(clerk) === status, `action ${action} sets the status to ${status}`);
         };
         await update(1, 4);
         await refused(NO, () => send(clerk, 'transfer'));
@@ -128,36 +128,35 @@ await clusterSuite('on-chain permissions', { otento: options.otento, nodes: 3, p
         await update(3, 5);
         await refused(/Blacklisted account/, () => by(cleo, 'updateAccountStatus', 'SUN', clerk.address, 2));
         await permission.recoverBlackListedAccount('SUN', clerk.address);
-        check(await account(clerk) === 7 && (await pending()).kind === 6, 'to be recovered');
+        check(await account(clerk) === 7 && (await pending()).kind === 6, "the account's recovery is pending");
         await both(() => permission.approveBlackListedAccountRecovery('SUN', clerk.address));
-        check(await account(clerk) === 2, 'recovered');
+        check(await account(clerk) === 2, 'the account is recovered');
         await send(clerk, 'transfer');
         await refused(/Operation not allowed/, () => by(cleo, 'updateAccountStatus', 'SUN', cleo.address, 1));
     });
 
     step('a new organisation administrator takes over only after approval', async () => {
         await permission.assignAdminRole('SUN', clerk.address, 'ORGADMIN');
-        check(await account(clerk) === 2 && (await pending()).kind === 4, 'it keeps what it has');
+        check(await account(clerk) === 2 && (await pending()).kind === 4, 'the account keeps its status until the approval');
         await send(clerk, 'transfer');
         await refused(/org admin only/, () => unlock(clerk).then(() => by(clerk, 'addNewRole', 'SUN', 'MORE', 3, false, false)));
         await both(() => permission.approveAdminRole('SUN', clerk.address));
-        check(await account(cleo) === 6 && await by(clerk, 'addNewRole', 'SUN', 'MORE', 3, false, false) === DONE, 'one organisation, one administrator');
-        // By the name of its role alone it is nobody elsewhere: also past the RPC, straight to the contract.
+        check(await account(cleo) === 6 && await by(clerk, 'addNewRole', 'SUN', 'MORE', 3, false, false) === DONE, 'the new administrator replaces the previous one');
+        // The role's name alone gives no rights in another organisation.
         await refused(/org admin only/, () => by(clerk, 'addNewRole', 'ACME', 'MORE', 3, false, false));
         await refused(/Invalid role/, () => by(clerk, 'addAccountToOrg', dan.address, 'SUN', 'ORGADMIN'));
     });
 
     step('a proposed network administrator has no rights, and the proposer can withdraw', async () => {
-        // Proposed only, an administrator of the network can propose nothing.
         await permission.assignAdminRole('ACME', dan.address, 'ADMIN');
         await unlock(dan);
         await refused(/network admin only/, () => by(dan, 'withdrawPendingOp'));
         await refused(/for a day only/, () => by(ben, 'withdrawPendingOp'));
-        check(await by(ada, 'withdrawPendingOp') === DONE && await pending() === null && await account(dan) === undefined, 'who has proposed may take it back');
+        check(await by(ada, 'withdrawPendingOp') === DONE && await pending() === null && await account(dan) === undefined, 'the proposer can withdraw the proposal');
     });
 
     step('sub-organisations own their nodes and are limited in depth and breadth', async () => {
-        check(await permission.addSubOrg('SUN', 'RAY', fifth.enode) === DONE && (await node(fifth.enode)).orgId === 'SUN.RAY', 'the node belongs to the part');
+        check(await permission.addSubOrg('SUN', 'RAY', fifth.enode) === DONE && (await node(fifth.enode)).orgId === 'SUN.RAY', 'the node belongs to the sub-organisation');
         for (const [above, name] of [['SUN.RAY', 'A'], ['SUN.RAY.A', 'B']]) await permission.addSubOrg(above, name, '');
         await refused(/Max depth/, () => by(clerk, 'addSubOrg', 'SUN.RAY.A.B', 'C', ''));
         for (const name of ['S2', 'S3', 'S4']) await permission.addSubOrg('SUN', name, '');
@@ -168,22 +167,22 @@ await clusterSuite('on-chain permissions', { otento: options.otento, nodes: 3, p
 
     step('an organisation can be suspended and reactivated', async () => {
         await permission.updateOrgStatus('SUN', 1);
-        check(await org('SUN') === 3 && (await pending()).kind === 2, 'to be suspended');
+        check(await org('SUN') === 3 && (await pending()).kind === 2, 'the suspension is pending');
         await send(clerk, 'transfer');
         await both(() => permission.approveOrgStatus('SUN', 1));
-        check(await org('SUN') === 4, 'suspended');
+        check(await org('SUN') === 4, 'the organisation is suspended');
         await refused(NO, () => send(clerk, 'transfer', third.rpc));
         await permission.updateOrgStatus('SUN', 2);
-        check(await org('SUN') === 5 && (await pending()).kind === 3, 'to go on');
+        check(await org('SUN') === 5 && (await pending()).kind === 3, 'the reactivation is pending');
         await both(() => permission.approveOrgStatus('SUN', 2));
-        check(await org('SUN') === 2, 'it goes on');
+        check(await org('SUN') === 2, 'the organisation is active again');
         await send(clerk, 'transfer', third.rpc);
         await refused(/Operation not allowed/, () => permission.updateOrgStatus('ACME', 1));
     });
 
     step('an approved node joins, and a blacklisted node joins only after its recovery', async () => {
         const change = async (action, status) => {
-            check(await permission.updateNodeStatus('SUN.RAY', fifth.enode, action) === DONE && (await node(fifth.enode)).status === status, `action ${action} makes it ${status}`);
+            check(await permission.updateNodeStatus('SUN.RAY', fifth.enode, action) === DONE && (await node(fifth.enode)).status === status, `action ${action} sets the status to ${status}`);
         };
         await change(1, 3);
         await change(2, 2);
@@ -191,22 +190,22 @@ await clusterSuite('on-chain permissions', { otento: options.otento, nodes: 3, p
         cluster.launch('node5');
         const says = async (one, pattern) => pattern.test(await (await fetch(`${one.rpc}/readyz`)).text());
         cluster.launch('node4');
-        await until('the approved one joins', () => says(fourth, /"ready":true/));
-        check(!(await call(first.rpc, 'raft_cluster')).some((one) => one.nodeId === own(fifth)), 'the other one does not');
+        await until('the approved node joins', () => says(fourth, /"ready":true/));
+        check(!(await call(first.rpc, 'raft_cluster')).some((one) => one.nodeId === own(fifth)), 'the blacklisted node does not join');
         await permission.recoverBlackListedNode('SUN.RAY', fifth.enode);
-        check((await node(fifth.enode)).status === 5 && (await pending()).kind === 5, 'to be recovered');
+        check((await node(fifth.enode)).status === 5 && (await pending()).kind === 5, "the node's recovery is pending");
         await both(() => call(first.rpc, 'quorumPermission_approveBlackListedNodeRecovery', ['SUN.RAY', fifth.enode]));
-        await until('it joins, too', () => says(fifth, /"ready":true/));
+        await until('the recovered node joins', () => says(fifth, /"ready":true/));
     });
 
     step('a deactivated node is removed from the cluster, and returns when it is activated', async () => {
         const members = async () => (await call(first.rpc, 'raft_cluster')).map((one) => one.nodeId);
-        await until('four can vote for each other', async () => (await members()).length === 5);
-        check(await permission.updateNodeStatus('ACME', third.enode, 1) === DONE, 'deactivated');
-        await until('it is no member', async () => !(await members()).includes(own(third)), 90);
+        await until('the cluster has five members', async () => (await members()).length === 5);
+        check(await permission.updateNodeStatus('ACME', third.enode, 1) === DONE, 'the deactivation succeeds');
+        await until('the node is no longer a member', async () => !(await members()).includes(own(third)), 90);
         await send(ada, 'transfer');
-        check(await permission.updateNodeStatus('ACME', third.enode, 2) === DONE, 'activated');
-        await until('it is a member again', async () => (await members()).includes(own(third)), 90);
+        check(await permission.updateNodeStatus('ACME', third.enode, 2) === DONE, 'the activation succeeds');
+        await until('the node is a member again', async () => (await members()).includes(own(third)), 90);
         for (const name of ['node4', 'node5']) await cluster.drop(name);
     });
 });

@@ -1,5 +1,5 @@
-// All disks are gone and an archive is there: nodes with empty folders begin no second ledger, restored ones begin only with the same
-// block, and then the ledger goes on.
+// After all disks are lost, empty nodes must not bootstrap a second chain while an archive exists. Restored nodes
+// bootstrap only when they all have the same head block.
 import { join } from 'node:path';
 import { Wallet } from 'ethers';
 import { call, check, parseOptions, run, until } from './lib.mjs';
@@ -15,7 +15,7 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
     const pay = async (node) => {
         const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1, nonce: nonce++, to: `0x${'77'.repeat(20)}` });
         const hash = await call(node.rpc, 'eth_sendRawTransaction', [raw]);
-        return until('it is committed', () => call(node.rpc, 'eth_getTransactionReceipt', [hash]), 20);
+        return until('the payment is committed', () => call(node.rpc, 'eth_getTransactionReceipt', [hash]), 20);
     };
     const otento = async (...words) => {
         const { code, stderr } = await run(options.otento, words);
@@ -36,8 +36,8 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
         await Promise.all(nodes.map((node) => node.stop('SIGKILL')));
         for (const node of nodes) await node.init();
         for (const node of nodes) node.start();
-        for (const node of nodes) await until('it says that the ledger exists', () => node.log().includes(`it exists, ${archive} has its blocks up to ${Number(last.number)}`), 30);
-        check(!(await Promise.all(nodes.map((node) => node.ready()))).some(Boolean), 'there is no second ledger');
+        for (const node of nodes) await until('the node reports the existing archive', () => node.log().includes(`it exists, ${archive} has its blocks up to ${Number(last.number)}`), 30);
+        check(!(await Promise.all(nodes.map((node) => node.ready()))).some(Boolean), 'no node is ready');
     });
 
     const restore = (node, ...upTo) => otento('restore', '--from', archive, '--datadir', node.datadir, ...upTo);
@@ -46,7 +46,7 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
         await restore(nodes[0], '--to-block', 5);
         for (const node of nodes.slice(1)) await restore(node);
         for (const node of nodes) node.start();
-        await until('it says that the chains differ', () => /has a chain up to block 10 .* this node one up to block 5/.test(nodes[0].log()), 30);
+        await until('the node reports that the chains differ', () => /has a chain up to block 10 .* this node one up to block 5/.test(nodes[0].log()), 30);
     });
 
     step('nodes that were restored to the same block continue the chain', async () => {
@@ -54,7 +54,7 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
         await restore(nodes[0]);
         nodes[0].start();
         await allReady(nodes);
-        check((await call(nodes[0].rpc, 'eth_getBlockByNumber', [last.number, false])).hash === last.hash, 'the blocks are there');
-        check(Number((await pay(nodes[1])).blockNumber) === Number(last.number) + 1, 'and the ledger goes on');
+        check((await call(nodes[0].rpc, 'eth_getBlockByNumber', [last.number, false])).hash === last.hash, 'the restored chain has the last block');
+        check(Number((await pay(nodes[1])).blockNumber) === Number(last.number) + 1, 'the next payment is in the next block');
     });
 });

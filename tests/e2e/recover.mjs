@@ -1,5 +1,5 @@
-// Two of three voters are lost: the survivor goes on alone in a new epoch, and the lost ones, which come back together and would be a
-// majority, neither lead nor serve what they had: they join anew.
+// Two of three voters are lost, and `otento recover` lets the survivor continue in a new epoch. When the two return,
+// they would be a majority of the old cluster. They must not elect a leader, and must join as new members.
 import { Wallet } from 'ethers';
 import { call, check, parseOptions, run, sleep, until } from './lib.mjs';
 import { allReady, SelfStarting } from './self-starting.mjs';
@@ -12,7 +12,7 @@ let nonce = 0;
 async function pay(node) {
     const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1, nonce: nonce++, to: `0x${'77'.repeat(20)}` });
     const hash = await call(node.rpc, 'eth_sendRawTransaction', [raw]);
-    return until('it is committed', () => call(node.rpc, 'eth_getTransactionReceipt', [hash]), 20);
+    return until('the payment is committed', () => call(node.rpc, 'eth_getTransactionReceipt', [hash]), 20);
 }
 
 await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } }, flags: ['--confirmations', 0] }).suite('recovering from the loss of a majority', async (ledger) => {
@@ -23,32 +23,32 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
 
     step('`recover` rejects a running node, and a cluster that still has a leader', async () => {
         const busy = await recover(survivor);
-        check(busy.code === 1 && /in use by another process/.test(busy.stderr), `a node that runs is left alone: ${busy.stderr}`);
+        check(busy.code === 1 && /in use by another process/.test(busy.stderr), `a running node is rejected: ${busy.stderr}`);
         await survivor.stop('SIGKILL');
         const needless = await recover(survivor, '--yes', 1337);
-        check(needless.code === 1 && /the ledger goes on: member \d follows member \d/.test(needless.stderr), `nothing is lost: ${needless.stderr}`);
+        check(needless.code === 1 && /the ledger goes on: member \d follows member \d/.test(needless.stderr), `a cluster with a leader is rejected: ${needless.stderr}`);
     });
 
     step('`recover` needs the right chain ID, and lists the members', async () => {
         for (const node of lost) await node.stop('SIGKILL');
         const doubted = await recover(survivor, '--yes', 1);
-        check(doubted.code === 1 && /nothing has changed/.test(doubted.stderr), `another ledger is meant: ${doubted.stderr}`);
+        check(doubted.code === 1 && /nothing has changed/.test(doubted.stderr), `a wrong chain ID is rejected: ${doubted.stderr}`);
         const done = await recover(survivor, '--yes', 1337);
-        check(done.code === 0, `it recovers: ${done.stderr}`);
-        check(/this node/.test(done.stdout) && (done.stdout.match(/silent/g) ?? []).length >= 2, `it shows who is left: ${done.stdout}`);
+        check(done.code === 0, `the recovery succeeds: ${done.stderr}`);
+        check(/this node/.test(done.stdout) && (done.stdout.match(/silent/g) ?? []).length >= 2, `the output lists the members: ${done.stdout}`);
     });
 
     let after;
     step('the survivor continues alone with all committed blocks', async () => {
         survivor.start();
         await allReady([survivor]);
-        check((await call(survivor.rpc, 'eth_getBlockByNumber', [before.number, false])).hash === before.hash, 'what was committed is there');
+        check((await call(survivor.rpc, 'eth_getBlockByNumber', [before.number, false])).hash === before.hash, 'the survivor has the committed blocks');
         after = await pay(survivor);
-        check((await call(survivor.rpc, 'raft_cluster')).length === 1, 'it is alone');
+        check((await call(survivor.rpc, 'raft_cluster')).length === 1, 'the survivor is the only member');
     });
 
     step('the two returning voters never elect a leader', async () => {
-        // They are two of three as far as they know. For seconds nobody may see one of them lead.
+        // By their own logs they are a majority, so the test watches them for three seconds.
         for (const node of lost) node.start();
         const roles = new Set();
         for (const end = Date.now() + 3000; Date.now() < end; await sleep(20)) {
@@ -57,20 +57,20 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
                 if (term?.role === 'minter') roles.add(node.name);
             }
         }
-        check(roles.size === 0, `no majority of old leads: ${[...roles]}`);
+        check(roles.size === 0, `neither returning node becomes the leader: ${[...roles]}`);
     });
 
     step("the returning nodes join under new IDs and follow the survivor's chain", async () => {
         await allReady(lost);
         for (const node of lost) {
-            await until('it has what came after', () => call(node.rpc, 'eth_getTransactionReceipt', [after.transactionHash]), 20);
+            await until('the node has the payment made after the recovery', () => call(node.rpc, 'eth_getTransactionReceipt', [after.transactionHash]), 20);
         }
-        await until('three vote again', async () => (await call(survivor.rpc, 'raft_cluster')).filter((member) => member.role !== 'learner').length === 3, 40);
+        await until('there are three voters again', async () => (await call(survivor.rpc, 'raft_cluster')).filter((member) => member.role !== 'learner').length === 3, 40);
         const ids = (await call(survivor.rpc, 'raft_cluster')).map((member) => member.raftId);
-        check(ids.filter((id) => id > 3).length === 2, `nobody came back under an old id: ${ids}`);
+        check(ids.filter((id) => id > 3).length === 2, `both returning nodes have new IDs: ${ids}`);
         for (const node of lost) {
             const block = await call(node.rpc, 'eth_getBlockByNumber', [after.blockNumber, false]);
-            check(block.hash === after.blockHash, 'all have one chain');
+            check(block.hash === after.blockHash, "the node has the survivor's block");
         }
         await pay(lost[0]);
     });

@@ -1,5 +1,5 @@
-// Nodes whose disks go with them: a dead voter is replaced by the spare that stands by, and every node is exchanged for a new one,
-// while transactions come in. Nobody adds, promotes or removes anybody.
+// Replaces a dead voter with a spare, and then exchanges every node for a new one, under load. The test never adds,
+// promotes or removes a member itself.
 import { rmSync } from 'node:fs';
 import { Wallet } from 'ethers';
 import { call, check, parseOptions, sleep, until } from './lib.mjs';
@@ -11,7 +11,7 @@ const started = Date.now();
 const say = (text) => console.log(`${((Date.now() - started) / 1000).toFixed(1).padStart(5)} s  ${text}`);
 const wallet = new Wallet(`0x${'5e'.repeat(32)}`);
 
-/// Sends one transaction after the other to whoever takes it, as a client behind a balancer does.
+/** Sends transactions one at a time to any node that accepts them, like a client behind a load balancer. */
 class Payer {
     sent = [];
     goes = true;
@@ -23,7 +23,7 @@ class Payer {
     async #run(ledger) {
         for (let nonce = 0; this.goes; nonce++) {
             const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1, nonce, to: `0x${'77'.repeat(20)}` });
-            const hash = await until('somebody takes a transaction', async () => {
+            const hash = await until('a node accepts the transaction', async () => {
                 for (const node of ledger.nodes.filter((one) => one.runs())) {
                     const taken = await call(node.rpc, 'eth_sendRawTransaction', [raw], 3_000)
                         .catch((error) => /already known|nonce too low/.test(error.message) ? 'known' : null);
@@ -63,8 +63,8 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
     step('a fourth node waits as a spare without a vote', async () => {
         spare = await add();
         spareId = await idOf(nodes[0], spare);
-        await until('the spare stands by', async () => (await call(nodes[0].rpc, 'otento_autopilot')).next.why.includes('stands by'));
-        check(!(await voters(nodes[0])).includes(spareId), 'three voters are enough');
+        await until('the autopilot keeps the spare in reserve', async () => (await call(nodes[0].rpc, 'otento_autopilot')).next.why.includes('stands by'));
+        check(!(await voters(nodes[0])).includes(spareId), 'the spare is not a voter');
     });
 
     let dead, deadId;
@@ -72,17 +72,17 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
         [, , dead] = nodes;
         deadId = await idOf(nodes[0], dead);
         const refusal = await call(nodes[0].rpc, 'otento_reportGone', [deadId]).catch((error) => error.message);
-        check(/answers, so it is not gone/.test(refusal), `a living member is not gone: ${refusal}`);
+        check(/answers, so it is not gone/.test(refusal), `the report is rejected: ${refusal}`);
     });
 
     step('an unresponsive voter stays a voter until it is reported, and then the spare replaces it', async () => {
         await dead.stop('SIGKILL');
         rmSync(dead.datadir, { recursive: true });
         await sleep(2000);
-        check((await voters(nodes[0])).includes(deadId), 'silence is not death');
+        check((await voters(nodes[0])).includes(deadId), 'the unresponsive member is still a voter');
         const began = Date.now();
-        check(await call(nodes[0].rpc, 'otento_reportGone', [deadId]) === true, 'the report is taken');
-        await until('the spare has taken the place', async () => {
+        check(await call(nodes[0].rpc, 'otento_reportGone', [deadId]) === true, 'the report is accepted');
+        await until('the spare has replaced the dead voter', async () => {
             const now = await voters(nodes[0]);
             return now.includes(spareId) && !now.includes(deadId);
         }, 30);
@@ -96,9 +96,9 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
             const oldId = await idOf(added, old);
             await old.stop();
             rmSync(old.datadir, { recursive: true });
-            check(/left the cluster/.test(old.log()), 'it has left the cluster');
+            check(/left the cluster/.test(old.log()), 'the old node has left the cluster');
             nodes = [...nodes.filter((node) => node !== old), added];
-            await until('the newcomer votes in its place', async () => {
+            await until('the new node has replaced the old voter', async () => {
                 const now = await voters(added);
                 return now.length === 3 && !now.includes(oldId) && now.includes(await idOf(added, added));
             }, 30);
@@ -108,14 +108,14 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
 
     step('every node has every accepted transaction', async () => {
         const sent = await payer.stop();
-        check(sent.length > 50, `transactions came in all the time: ${sent.length}`);
+        check(sent.length > 50, `transactions were accepted throughout: ${sent.length}`);
         for (const node of nodes) {
             // A slow run sends more transactions than a node accepts connections, so the requests go in batches.
             for (let from = 0; from < sent.length; from += 100) {
-                await until(`${node.name} has all that was accepted`, async () => (await Promise.all(
+                await until(`${node.name} has every accepted transaction`, async () => (await Promise.all(
                     sent.slice(from, from + 100).map((hash) => call(node.rpc, 'eth_getTransactionReceipt', [hash])))).every(Boolean), 20);
             }
         }
-        say(`all ${sent.length} transactions are there`);
+        say(`all ${sent.length} transactions are mined`);
     });
 });

@@ -1,4 +1,4 @@
-// Nodes that find their ledger by themselves: one start command for every start, in a folder of their own.
+// Nodes that bootstrap or join a cluster by themselves, with the same command line for every start.
 import { spawn } from 'node:child_process';
 import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,7 +11,7 @@ class Node {
         Object.assign(this, { ledger, name, p2p, raft, http, names, datadir: join(ledger.dir, name), rpc: `http://127.0.0.1:${http}` });
     }
 
-    /// An empty folder, whatever was there.
+    /** Replaces the data directory with a newly initialized one. */
     async init() {
         rmSync(this.datadir, { recursive: true, force: true });
         const { code, stderr } = await run(this.ledger.otento, ['--datadir', this.datadir, 'init', this.ledger.genesis]);
@@ -33,7 +33,7 @@ class Node {
     }
 
     runs() { return Boolean(this.process) && this.process.exitCode === null && this.process.signalCode === null; }
-    /// With a limit of its own: fetch has been seen to wait on without a connection.
+    /** Returns whether /readyz reports ready. It has a timeout, because fetch can hang without a connection. */
     ready() {
         return fetch(`${this.rpc}/readyz`, { signal: AbortSignal.timeout(5000) })
             .then((answer) => answer.status === 200, () => false);
@@ -53,7 +53,7 @@ export class SelfStarting {
             config: { chainId: 1337, otento: { freeGas: true } }, alloc, difficulty: '0x0', gasLimit: '0xE0000000' }));
     }
 
-    /// Nodes with empty folders that look for each other in the file `names`, not started.
+    /** Creates nodes that look up their peers in the file `names`. They are not started. */
     async make(count, names) {
         const ports = await freePorts(3 * count);
         const made = Array.from({ length: count }, (_, i) =>
@@ -63,12 +63,12 @@ export class SelfStarting {
         return made;
     }
 
-    /// Writes down who runs, as a name server would.
+    /** Writes the addresses of the running nodes to the file `names`, which stands in for DNS. */
     name(names) {
         writeFileSync(names, this.nodes.filter((node) => node.runs()).map((node) => `127.0.0.1:${node.p2p}`).join('\n'));
     }
 
-    /// A ledger of `count` nodes that runs.
+    /** Starts a new cluster of `count` nodes, and returns them when all are ready. */
     async found(count) {
         const names = join(this.dir, 'names');
         const nodes = await this.make(count, names);
@@ -91,7 +91,7 @@ export class SelfStarting {
         });
     }
 
-    /// Kills all nodes and removes their folder.
+    /** Kills all nodes, and removes their folder unless `keep` is set. */
     async end({ keep = false } = {}) {
         await Promise.all(this.nodes.filter((node) => node.runs()).map((node) => node.stop('SIGKILL')));
         if (keep) console.error(`kept ${this.dir}`); else rmSync(this.dir, { recursive: true, force: true });

@@ -1,6 +1,5 @@
-// JSON-RPC transcripts of the standard (execution-apis) against the node that ships: a genesis of Ethereum's public clients and
-// its chain are taken in, then each file's requests are sent and the answers compared. Files with the line `speconly:` give an
-// example only; there the answer has to fit the standard's schema.
+// Replays the JSON-RPC transcripts of execution-apis against a real node, after importing their genesis and chain. A
+// transcript marked `speconly:` is only an example, so its response only has to match the schema.
 // usage: transcripts.mjs --otento PATH --schemas openrpc.tar.zst FOLDER|ARCHIVE…
 import { Ajv } from 'ajv';
 import { spawn } from 'node:child_process';
@@ -10,10 +9,10 @@ import { basename, join } from 'node:path';
 import { check, freePorts, run, until } from './lib.mjs';
 import { independentStep, suite, teardown } from './suite.mjs';
 
-/// Answers that we give differently, and why.
+/** Transcripts to which Otento deliberately responds differently, with the reasons. */
 const DIFFERENT = {
-    'eth_sendRawTransaction/send-blob-tx.io': 'this pool takes no blobs',
-    'eth_estimateGas/estimate-simple-contract.io': '0.8 % above the least, as newer geths are',
+    'eth_sendRawTransaction/send-blob-tx.io': 'the transaction pool does not accept blobs',
+    'eth_estimateGas/estimate-simple-contract.io': 'the estimate is 0.8 % above the minimum, as in newer geth',
     'eth_getProof/get-account-proof-with-storage.io': 'a short key is a quantity, as the newest set says',
     'eth_getStorage/get-storage-invalid-key-too-large.io': '-32602, as the newest set says',
     'eth_getStorage/get-storage-invalid-key.io': '-32602, as the newest set says',
@@ -21,7 +20,7 @@ const DIFFERENT = {
     'eth_getStorageAt/get-storage-invalid-key.io': '-32602, as the newest set says',
     'testing_buildBlockV1': 'builds blocks for tests of beacon clients',
 };
-/// Members that older sets have and the newest does not, and the other way round.
+/** Fields that only some versions of the transcripts have. */
 const MAY_BE_MISSING = new Set(['totalDifficulty', 'blockTimestamp']);
 
 const options = { otento: 'build/release/bin/otento', schemas: '' };
@@ -33,7 +32,7 @@ for (let i = 2; i < process.argv.length; i++) {
 }
 const work = mkdtempSync(join(tmpdir(), 'otento-transcripts-'));
 
-/// A set's folder, unpacked if it is an archive.
+/** Returns the folder of a transcript set, and unpacks it first if it is an archive. */
 async function unpacked(path) {
     if (statSync(path).isDirectory()) return path;
     const { code, stderr } = await run('tar', ['--zstd', '-xf', path, '-C', work]);
@@ -41,7 +40,7 @@ async function unpacked(path) {
     return join(work, basename(path, '.tar.zst'));
 }
 
-/// Where two answers differ, or nothing. Messages of errors are prose.
+/** Returns the first difference between two responses, or an empty string. Error messages may differ. */
 function difference(ours, theirs, path = '') {
     const isObject = (value) => value !== null && typeof value === 'object';
     if (!isObject(ours) || !isObject(theirs) || Array.isArray(ours) !== Array.isArray(theirs)) {
@@ -59,7 +58,7 @@ function difference(ours, theirs, path = '') {
     return '';
 }
 
-/// What the standard's schema of a method finds wrong with a result.
+/** Returns a function that validates a method's result against its schema and returns the violations as text. */
 async function schemas(archive) {
     if (!archive) return () => '';
     const folder = await unpacked(archive);
@@ -73,7 +72,7 @@ async function schemas(archive) {
     };
 }
 
-/// What is wrong with one file, or nothing.
+/** Replays one transcript, and returns the first mismatch or an empty string. */
 async function judge(url, text, faults) {
     const example = /speconly:/.test(text);
     let request = '';
@@ -97,18 +96,18 @@ async function runSet(path, faults) {
         const { code, stderr } = await run(options.otento, ['--datadir', datadir, ...words]);
         return code === 0 ? '' : stderr.trim().split('\n').at(-1);
     };
-    check(/a genesis of Ethereum's public clients/.test(await otento('init', join(tests, 'genesis.json'))), 'no chain for daily use');
-    check(await otento('init', '--public-rules', join(tests, 'genesis.json')) === '', 'its genesis is taken');
+    check(/a genesis of Ethereum's public clients/.test(await otento('init', join(tests, 'genesis.json'))), 'init rejects a public genesis without --public-rules');
+    check(await otento('init', '--public-rules', join(tests, 'genesis.json')) === '', 'init accepts the genesis with --public-rules');
     const refused = await otento('import', join(tests, 'chain.rlp'));
-    check(refused === '', `its chain is taken: ${refused}`);
+    check(refused === '', `the chain is imported: ${refused}`);
     const [http, p2p, raft] = await freePorts(3);
     const node = spawn(options.otento, ['--datadir', datadir, '--listen.addr', '127.0.0.1', '--port', p2p, '--raftport', raft,
         '--http', '--http.port', http, '--http.api', 'eth,net,web3,debug,txpool'].map(String), { stdio: 'ignore' });
     const ended = new Promise((done) => node.once('exit', done));
     try {
         const url = `http://127.0.0.1:${http}`;
-        await until('the node serves', async () => (await fetch(`${url}/readyz`)).status === 200);
-        // What is sent fills the pool, which only the last ones look at.
+        await until('the node is ready', async () => (await fetch(`${url}/readyz`)).status === 200);
+        // Sent transactions stay in the pool, so the transcripts that send and inspect them run last.
         const order = (name) => name.startsWith('txpool_') ? 2 : name.startsWith('eth_sendRaw') ? 1 : 0;
         const files = readdirSync(tests, { recursive: true }).map(String).filter((name) => name.endsWith('.io')).sort()
             .sort((a, b) => order(a) - order(b));

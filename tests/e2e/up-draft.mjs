@@ -1,4 +1,5 @@
-// The first scripts/up: a ledger on the draft programs, whose nodes get the optimized ones and keep what they have.
+// The first scripts/up starts a cluster on the quickly built draft programs. A later run switches it to the optimized
+// ones.
 import { mkdtempSync, readFileSync, readlinkSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -27,15 +28,15 @@ await suite('the first run of scripts/up', async () => {
         check(nodes.length === 3 && allRun('draft'), 'three nodes run the draft');
         await succeed(process.execPath, join(ROOT, 'examples/first-light/first-light.mjs'), '--transfers', '100');
         head = await call(balancer, 'eth_getBlockByNumber', ['latest', false]);
-        check(Number(head.number) > 0, 'the draft makes blocks');
+        check(Number(head.number) > 0, 'the draft nodes mine blocks');
     });
 
     step('the next run switches every node to the optimized program and keeps the chain', async () => {
         const after = await up();
         check(allRun('release'), 'the next start gives every node the optimized program');
         for (const node of after.nodes) {
-            check(readlinkSync(`/proc/${node.pid}/exe`).includes('/release/'), `${node.name} is told with its new process`);
-            check((await call(node.rpc, 'eth_getBlockByNumber', [head.number, false])).hash === head.hash, `${node.name} has kept the ledger`);
+            check(readlinkSync(`/proc/${node.pid}/exe`).includes('/release/'), `the output has the new process ID of ${node.name}`);
+            check((await call(node.rpc, 'eth_getBlockByNumber', [head.number, false])).hash === head.hash, `${node.name} has kept the chain`);
         }
     });
 });

@@ -1,4 +1,4 @@
-// scripts/up as people and their scripts call it: what it prints, its options on a running cluster, and a folder of an earlier release.
+// Tests scripts/up: its output, its options for a running cluster, and its handling of an earlier release's folder.
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -23,7 +23,7 @@ async function pay(url, nonce) {
     const wallet = new Wallet(JSON.parse(readFileSync(join(dir, 'accounts.json')))[0].privateKey);
     const hash = await call(url, 'eth_sendRawTransaction', [await wallet.signTransaction({
         chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1, nonce, to: `0x${'77'.repeat(20)}` })]);
-    await until('it is mined', () => call(url, 'eth_getTransactionReceipt', [hash]));
+    await until('the payment is mined', () => call(url, 'eth_getTransactionReceipt', [hash]));
 }
 
 await suite('scripts/up', async () => {
@@ -47,16 +47,16 @@ await suite('scripts/up', async () => {
 
     step('--restart, --add and --remove change a running cluster', async () => {
         const { nodes: restarted } = await succeed('--restart', 'node2', '--json');
-        check(restarted[1].pid !== nodes[1].pid && restarted[0].pid === nodes[0].pid, 'one node has another process');
+        check(restarted[1].pid !== nodes[1].pid && restarted[0].pid === nodes[0].pid, 'only the restarted node has a new process');
         process.kill(restarted[0].pid, 'SIGKILL');
         check(names((await succeed('--add', 'blue', '--json')).nodes) === 'node1,node2,node3,blue', 'a node is added under its name');
         check(names((await succeed('--remove', 'node3', '--json')).nodes) === 'node1,node2,blue', 'a node is removed');
     });
 
     step('mistaken options are explained', async () => {
-        check(/there is no node nobody/.test((await up('--remove', 'nobody')).stderr), 'who is not there cannot go');
+        check(/there is no node nobody/.test((await up('--remove', 'nobody')).stderr), 'an unknown node cannot be removed');
         check(/has 3 nodes and keeps them; 'add'/.test((await succeed('--nodes', '5')).stderr), 'a cluster keeps its nodes');
-        check(/unknown option --node/.test((await up('--node', '5')).stderr), 'a misspelled option');
+        check(/unknown option --node/.test((await up('--node', '5')).stderr), 'a misspelled option is reported');
         await pay(balancer, 1);
     });
 
@@ -64,9 +64,9 @@ await suite('scripts/up', async () => {
         writeFileSync(join(dir, 'notes.txt'), 'mine');
         await succeed('--down', '--json');
         const again = JSON.parse((await succeed('--json')).stdout);
-        check(Number(await call(again.balancer, 'eth_getBalance', [`0x${'77'.repeat(20)}`, 'latest'])) === 2, 'it goes on where it was');
+        check(Number(await call(again.balancer, 'eth_getBalance', [`0x${'77'.repeat(20)}`, 'latest'])) === 2, 'the restarted cluster has both payments');
         const fresh = JSON.parse((await succeed('--json', '--fresh', '--any-ports')).stdout);
-        check(Number(await call(fresh.balancer, 'eth_blockNumber')) === 0 && existsSync(join(dir, 'notes.txt')), 'only the cluster is made anew');
+        check(Number(await call(fresh.balancer, 'eth_blockNumber')) === 0 && existsSync(join(dir, 'notes.txt')), '--fresh resets the chain and keeps other files');
         await succeed('--down');
         rmSync(dir, { recursive: true });
     });
@@ -76,7 +76,7 @@ await suite('scripts/up', async () => {
         const [before] = await former.up('--any-ports', '--nodes', '3');
         await pay(before.rpc, 0);
         const adopted = JSON.parse((await succeed('--json', '--any-ports')).stdout);
-        check(adopted.nodes[0].rpc === before.rpc && adopted.nodes[0].enode.startsWith(before.enode.slice(0, 136)), 'nodes keep key and port');
+        check(adopted.nodes[0].rpc === before.rpc && adopted.nodes[0].enode.startsWith(before.enode.slice(0, 136)), 'the nodes keep their keys and ports');
         await pay(adopted.balancer, 1);
     });
 });

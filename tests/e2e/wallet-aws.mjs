@@ -1,5 +1,5 @@
-// deploy/aws/wallet on an emulator that is not ours: the tasks run the very command that the template gives them, on new disks,
-// people come with tokens of Cognito, and apps ask AppSync, whose resolvers ask the wallet.
+// Deploys deploy/aws/wallet on a third-party AWS emulator. The wallets run the template's own command on empty disks.
+// Users log in with Cognito tokens, and apps call AppSync, whose resolvers call the wallet.
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -58,13 +58,13 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
     });
 
     step('two wallets that start at the same time create one coin', async () => {
-        // What the template's container runs; only where others are is of this machine.
+        // Runs the container's command, with only the addresses replaced by local ones.
         const { taskDefinition } = await cloud.aws('ecs', 'describe-task-definition', '--task-definition', names.Task);
         const [{ command }] = taskDefinition.containerDefinitions;
         const start = (port) => {
             const here = { '--database': database.url, '--nodes': balancer, '--listen': `127.0.0.1:${port}` };
             const words = command.map((word, i) => here[command[i - 1]] ?? word);
-            check(Object.keys(here).every((flag) => command.includes(flag)), `the container is told them: ${command.join(' ')}`);
+            check(Object.keys(here).every((flag) => command.includes(flag)), `the container's command has the address flags: ${command.join(' ')}`);
             const disk = join(dir, `disk${port}`);
             mkdirSync(disk);
             const log = openSync(join(dir, `wallet${port}.log`), 'a');
@@ -73,7 +73,7 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         };
         ports.forEach(start);
         const coins = await Promise.all(ports.map((port) => until(`the wallet at ${port} serves`, () => fetch(`http://127.0.0.1:${port}/api/start`).then((answer) => answer.json()))));
-        check(coins[0].coin.contract === coins[1].coin.contract && coins[0].coin.name === 'Sun', `both have the same coin: ${JSON.stringify(coins)}`);
+        check(coins[0].coin.contract === coins[1].coin.contract && coins[0].coin.name === 'Sun', `both wallets have the same coin: ${JSON.stringify(coins)}`);
     });
 
     const logIn = async (email, client) => (await cloud.aws('cognito-idp', 'admin-initiate-auth', '--user-pool-id', names.People, '--client-id', client,
@@ -82,7 +82,7 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
     step('Cognito users log in and read their profiles through AppSync', async () => {
         await cloud.aws('cognito-idp', 'update-user-pool-client', '--user-pool-id', names.People, '--client-id', names.Client, '--explicit-auth-flows', 'ALLOW_ADMIN_USER_PASSWORD_AUTH');
         await cloud.aws('appsync', 'update-data-source', '--api-id', names.Api, '--name', 'wallet', '--type', 'HTTP', '--http-config', `endpoint=http://127.0.0.1:${ports[1]}`);
-        /// Somebody with a token, as an app has it.
+        /** Creates a Cognito user, logs in, and returns functions that send GraphQL requests with the user's tokens. */
         const person = async (email, ...groups) => {
             const user = ['--user-pool-id', names.People, '--username', email];
             await cloud.aws('cognito-idp', 'admin-create-user', ...user, '--user-attributes', `Name=email,Value=${email}`, 'Name=email_verified,Value=true', `Name=name,Value=${email.split('@')[0]}`);
@@ -95,7 +95,7 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
                 if (errors) throw new Error(errors[0].message);
                 return data;
             };
-            // A wallet answers "sending" after some seconds; an app then asks again.
+            // After a few seconds the wallet responds with the state "sending". An app then repeats the request.
             const settle = (mutation, variables) => until('the payment has ended', async () =>
                 Object.values(await ask(tokens.IdToken, mutation, variables)).find(({ state }) => state !== 'sending'));
             return { settle, ask: (query, variables) => ask(tokens.IdToken, query, variables), access: (query) => ask(tokens.AccessToken, query) };
@@ -105,7 +105,7 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         daichi = await person('daichi@example.com');
         ({ me } = await chidori.ask('{ me { balance person { id name role } } }'));
         check(me.balance === '0.00' && me.person.name === 'chidori' && me.person.role === 'user', JSON.stringify(me));
-        check((await chidori.access('{ me { person { name } } }')).me.person.name === 'chidori', 'a token without a name takes none away');
+        check((await chidori.access('{ me { person { name } } }')).me.person.name === 'chidori', 'a token without a name does not erase the stored name');
     });
 
     let to;
@@ -113,8 +113,8 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
     step('an administrator mints coins, and a repeated payment is made once', async () => {
         to = (await daichi.ask('{ me { person { id } } }')).me.person.id;
         const minted = await office.settle('mutation($to: String!) { mint(once: "m", person: $to, amount: "10") { state } }', { to: me.person.id });
-        check(minted.state === 'done', 'the office makes coins');
-        for (let i = 0; i < 2; i++) check((await chidori.settle(pay, { to })).amount === '2.50', 'paid, and once');
+        check(minted.state === 'done', 'the administrator mints coins');
+        for (let i = 0; i < 2; i++) check((await chidori.settle(pay, { to })).amount === '2.50', 'the payment has the requested amount');
         const after = await daichi.ask('{ me { balance } history { from message amount } }');
         check(after.me.balance === '2.50' && after.history.length === 1 && after.history[0].message === '昼ごはん', JSON.stringify(after));
     });
@@ -122,14 +122,14 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
     step('a missing role and insufficient funds are rejected', async () => {
         for (const [pattern, question] of [[/your role/, ['{ audit { agrees } }']], [/you have 7\.50/, [pay.replace('lunch', 'all').replace('２．５０', '8'), { to }]]]) {
             const error = await chidori.ask(...question).then(() => null, (e) => e);
-            check(error && pattern.test(error.message), `refused with ${pattern}: ${error?.message}`);
+            check(error && pattern.test(error.message), `the request is rejected with ${pattern}: ${error?.message}`);
         }
     });
 
     step('an employee import adds only new users', async () => {
         await office.ask('mutation($table: String!) { importPeople(table: $table) { people } }', { table: 'name,email\nDaichi,daichi@example.com\nEmi,emi@example.com' });
         const colleagues = (await chidori.ask('{ people { name } }')).people.map(({ name }) => name).sort().join(' ');
-        check(colleagues === 'Emi aoi daichi', `a table of employees adds those who are new: ${colleagues}`);
+        check(colleagues === 'Emi aoi daichi', `the import adds only new users: ${colleagues}`);
     });
 
     step('tokens for another application are rejected and audited', async () => {
@@ -137,7 +137,7 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         const foreign = await logIn('chidori@example.com', other.ClientId);
         for (const token of [foreign.IdToken, foreign.AccessToken]) {
             const answer = await fetch(`http://127.0.0.1:${ports[0]}/api/me`, { headers: { authorization: `Bearer ${token}` } });
-            check(answer.status === 403, `a token for another application: ${answer.status} ${await answer.text()}`);
+            check(answer.status === 403, `a token for another application is rejected: ${answer.status} ${await answer.text()}`);
         }
         const { refusals } = await office.ask('{ refusals { what by } }');
         check(refusals.some((one) => /token of the provider/.test(one.what)) && refusals.some((one) => one.by === 'chidori' && /role/.test(one.what)), JSON.stringify(refusals));
@@ -145,7 +145,8 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
 
     let code;
     step('the resolver forwards query arguments', async () => {
-        // The emulator leaves arguments of a query out; its documents say that AppSync sends them.
+        // The emulator omits query arguments, although AppSync is documented to send them. So the resolver is called
+        // directly.
         code = readFileSync(join(ROOT, 'deploy/aws/wallet/resolver.js'), 'utf8').replace(/^import .*$/m, '');
         const { request } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
         const asked = request({ info: { fieldName: 'people' }, args: { find: 'Emi' }, request: { headers: { authorization: 'Bearer x' } } });

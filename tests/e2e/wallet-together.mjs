@@ -1,5 +1,5 @@
-// Two wallets on one PostgreSQL, and two administrators at them: what both do happens once. The database holds both at the place
-// where they can meet, so that they do in every run.
+// Two administrators act at the same time through two wallets, and each action must take effect once. Table locks force
+// the race in every run.
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { check, freePorts, parseOptions, run, until } from './lib.mjs';
@@ -16,31 +16,32 @@ async function sql(statement, url = wallet.database.url) {
     return stdout.trim();
 }
 
-/// Nobody writes to `table` until all `requests` have read what they can, and wait. What each one ends with.
+/** Locks `table` until all `requests` are blocked on a lock, and returns their settled results. */
 async function together(table, ...requests) {
     const holder = spawn('psql', ['-Xq', wallet.database.url], { stdio: ['pipe', 'ignore', 'inherit'] });
     children.push(holder);
     holder.stdin.write(`BEGIN; LOCK TABLE ${table} IN EXCLUSIVE MODE;\n`);
     await until(`${table} is locked`, () => sql(`SELECT 1 FROM pg_locks WHERE relation = '${table}'::regclass AND mode = 'ExclusiveLock' AND granted`));
     const ends = Promise.allSettled(requests.map((request) => request()));
-    await until('all wait', async () => Number(await sql('SELECT count(*) FROM pg_locks WHERE NOT granted')) >= requests.length);
+    await until('all requests are blocked', async () => Number(await sql('SELECT count(*) FROM pg_locks WHERE NOT granted')) >= requests.length);
     holder.stdin.end();
     return ends;
 }
 
-/// Likewise, and none is refused.
+/** Runs the requests like `together`, and checks that all of them succeed. */
 async function bothServed(table, ...requests) {
-    for (const { status, reason } of await together(table, ...requests)) check(status === 'fulfilled', `both are served: ${reason?.message}`);
+    for (const { status, reason } of await together(table, ...requests)) check(status === 'fulfilled', `both requests succeed: ${reason?.message}`);
 }
 
-const allSent = () => until('all is sent', async () => await sql("SELECT count(*) FROM payments WHERE state = 'sending'") === '0');
+const allSent = () => until('all payments are sent', async () => await sql("SELECT count(*) FROM payments WHERE state = 'sending'") === '0');
 
 async function firstStart() {
     await sql('CREATE DATABASE empty');
     const url = wallet.database.url.replace(/postgres$/, 'empty');
     const serve = (name) => ['serve', '--dir', join(wallet.dir, name), '--database', url, '--nodes', wallet.balancer];
-    check(/no coin yet/.test((await run(wallet.program, serve('tables'))).stderr), 'a wallet has made the tables');
-    // Indexes are written in the order of their age: both have found no office before either writes its id.
+    check(/no coin yet/.test((await run(wallet.program, serve('tables'))).stderr), 'a wallet has created the tables');
+    // PostgreSQL updates indexes in order of creation. This slow index lets both wallets find no treasury account
+    // before either inserts its ID.
     await sql(`CREATE FUNCTION slowly(text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(1); RETURN $1; END';
         CREATE INDEX ON people(slowly(id));
         ALTER TABLE people DROP CONSTRAINT people_pkey, DROP CONSTRAINT people_issuer_subject_key, ADD PRIMARY KEY(id), ADD UNIQUE(issuer, subject)`, url);
@@ -48,11 +49,11 @@ async function firstStart() {
         const child = spawn(wallet.program, [...serve(`disk${port}`), '--init', '--master-key', wallet.keys.at(-1), '--listen', `127.0.0.1:${port}`],
             { stdio: ['ignore', 'ignore', 'inherit'], env: wallet.env });
         children.push(child);
-        const { coin } = await until('it serves or ends', async () => child.exitCode === null ? (await fetch(`http://127.0.0.1:${port}/api/start`)).json() : {});
-        check(coin, 'a wallet that starts beside another one serves');
+        const { coin } = await until('the wallet serves or exits', async () => child.exitCode === null ? (await fetch(`http://127.0.0.1:${port}/api/start`)).json() : {});
+        check(coin, 'a wallet that starts at the same time as another one serves');
         return coin.contract;
     }));
-    check(coins[0] === coins[1], `both have the same coin: ${coins}`);
+    check(coins[0] === coins[1], `both wallets have the same coin: ${coins}`);
 }
 
 async function payroll({ aoi, genki }) {
@@ -60,13 +61,13 @@ async function payroll({ aoi, genki }) {
     const wages = (amount) => ({ table: `email,amount\njo@example.com,${amount}\nkim@example.com,${amount}` });
     const paid = () => sql("SELECT sum(amount::bigint) FROM payments JOIN people ON people.id = receiver WHERE email <> ''");
     await bothServed('payments', ...[aoi, genki].map((admin) => () => admin.post('/api/admin/payroll', wages(10), 'november')));
-    check(await paid() === '2000', `a table that two send at once is paid once: ${await paid()}`);
+    check(await paid() === '2000', `a payroll that two administrators send at once is paid once: ${await paid()}`);
     const first = await aoi.post('/api/admin/payroll', wages(10), 'december');
     const second = await genki.post('/api/admin/payroll', wages(10), 'december');
-    check(!first.again && second.again && await paid() === '4000', `and one that a colleague has paid: ${await paid()}`);
+    check(!first.again && second.again && await paid() === '4000', `a payroll that a colleague has paid is not paid again: ${await paid()}`);
     await aoi.post('/api/admin/payroll', wages(1), 'overtime');
     const other = await genki.post('/api/admin/payroll', wages(2), 'overtime');
-    check(!other.again && await paid() === '4600', `another table is paid, whatever key a colleague has used: ${await paid()}`);
+    check(!other.again && await paid() === '4600', `a different payroll is paid, even with a colleague's idempotency key: ${await paid()}`);
 }
 
 async function proposal({ aoi, genki, hikari, emi }) {
@@ -75,29 +76,29 @@ async function proposal({ aoi, genki, hikari, emi }) {
     const { id } = await propose('much');
     await bothServed('payments', ...[aoi, genki].map((admin) => () => admin.post('/api/admin/agree', { id })));
     await allSent();
-    check(await emi.balance() === 1500, `what two agree with at once happens once: ${await emi.balance()}`);
+    check(await emi.balance() === 1500, `a proposal that two administrators approve at once is executed once: ${await emi.balance()}`);
     const again = await propose('much');
-    check(again.state === 'done', `sent again, it says what became of it: ${JSON.stringify(again)}`);
-    // Whatever the request did after its answer is done when the wallet has answered another one.
+    check(again.state === 'done', `a repeated request returns the result: ${JSON.stringify(again)}`);
+    // Once the wallet has served another request, any background work of the repeated one has finished.
     await hikari.pay(aoi, '1', 'afterwards');
     const mints = await sql("SELECT count(*) FROM payments WHERE amount = '50000'");
-    check(mints === '1', `and makes nothing more: ${mints}`);
+    check(mints === '1', `the repeated request mints nothing more: ${mints}`);
     const [one, same] = [await propose('more'), await propose('more')];
-    check(one.id === same.id && (await aoi.get('/api/admin/proposals')).length === 1, 'a request that is sent again is one proposal');
+    check(one.id === same.id && (await aoi.get('/api/admin/proposals')).length === 1, 'a repeated request creates one proposal');
 }
 
 async function person({ aoi, genki, emi }) {
     await bothServed('people', () => aoi.post('/api/admin/person', { person: emi.id, active: 'false' }),
         () => genki.post('/api/admin/person', { person: emi.id, role: 'auditor' }));
     const found = await sql(`SELECT role, active FROM people WHERE id = '${emi.id}'`);
-    check(found === 'auditor|0', `neither of two changes undoes the other: ${found}`);
+    check(found === 'auditor|0', `neither change overwrites the other: ${found}`);
 }
 
 async function lastAdministrator({ aoi, genki, hikari }) {
     await aoi.post('/api/admin/person', { person: hikari.id, role: 'user' });
     const ends = await together('people', ...[[aoi, genki], [genki, aoi]].map(([admin, other]) => () => admin.post('/api/admin/person', { person: other.id, role: 'user' })));
     check(ends.filter(({ reason }) => reason?.status === 409).length === 1 && await sql("SELECT count(*) FROM people WHERE role = 'admin'") === '1',
-        'of two who dismiss each other one stays');
+        'one administrator remains when two demote each other');
 }
 
 /** The behaviour that each case checks, by the function name that --only takes. */

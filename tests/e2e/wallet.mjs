@@ -1,5 +1,5 @@
-// The company's coin through the wallet's API: paid once however often it is asked for, with the wallet and the ledger's leader killed in
-// between; a bonus that everybody reads; text that stays text; what is refused, and how; and every balance proven from events.
+// Tests the company coin through the wallet's API. Each payment must be made exactly once, even if the request is
+// repeated and the wallet and the cluster's leader are killed.
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { check, freePorts, parseOptions, until } from './lib.mjs';
@@ -7,15 +7,15 @@ import { step, suite, teardown } from './suite.mjs';
 import { Wallet } from './wallet/wallet.mjs';
 
 const options = parseOptions({ payments: 60, sweep: 10, leaders: false, postgres: false });
-const PAYMENT_MS = 80;  // From request to receipt, and somewhat more.
+const PAYMENT_MS = 80;  // A little longer than the time from a request to its receipt.
 const wallet = await Wallet.start(options);
 
 async function refused(pattern, status, work) {
     const error = await work.then(() => null, (e) => e);
-    check(error && pattern.test(error.message) && error.status === status, `refused with ${status} and ${pattern}: ${error?.status} ${error?.message}`);
+    check(error && pattern.test(error.message) && error.status === status, `the request is rejected with ${status} and ${pattern}: ${error?.status} ${error?.message}`);
 }
 
-/// A node that cannot say what somebody has does not make them poor.
+/** Checks that the wallet responds with 503, not with a zero balance, when its node cannot return a balance. */
 async function withoutAnswers(chidori, daichi, auditor) {
     let answer;
     const node = createServer(async (request, response) => {
@@ -45,21 +45,21 @@ await suite("the wallet's API", async () => {
     step('fifty identical requests make one payment', async () => {
         const fifty = await Promise.all(Array.from({ length: 50 }, () => chidori.pay(daichi, '１２．５０', 'lunch', { message: '=1+1 と\n<b>ランチ</b>' })));
         check(new Set(fifty.map((payment) => payment.id)).size === 1 && fifty.every((payment) => payment.state === 'done'), 'fifty requests are one payment');
-        check(await chidori.balance() === 987.5 && await daichi.balance() === 1012.5, 'it was paid once');
+        check(await chidori.balance() === 987.5 && await daichi.balance() === 1012.5, 'the amount moved once');
         await refused(/was used for another request/, 409, chidori.pay(daichi, '13', 'lunch'));
     });
 
     step("a payment's message is kept as text in the history and the CSV export", async () => {
         const [entry] = await daichi.get('/api/history');
         check(entry.message === '=1+1 と\n<b>ランチ</b>' && entry.from === 'Chidori' && !entry.outgoing, JSON.stringify(entry));
-        check((await daichi.get('/api/history.csv')).includes(`,"'=1+1 と\n<b>ランチ</b>"\r\n`), 'text stays text in a spreadsheet');
+        check((await daichi.get('/api/history.csv')).includes(`,"'=1+1 と\n<b>ランチ</b>"\r\n`), 'the CSV export escapes a formula');
     });
 
     let bonus;
     step("a bonus uses the giver's allowance and appears in the feed", async () => {
         bonus = await emi.post('/api/bonuses', { to: chidori.id, amount: '20', message: 'Stayed until the sun came up', category: 'help' }, 'thanks');
-        check(bonus.state === 'done' && await emi.balance() === 1000 && await chidori.balance() === 1007.5, 'a bonus costs its giver no coin');
-        const [told] = await until('everybody reads it', async () => { const feed = await daichi.get('/api/feed'); return feed.length && feed; });
+        check(bonus.state === 'done' && await emi.balance() === 1000 && await chidori.balance() === 1007.5, "a bonus does not reduce the giver's balance");
+        const [told] = await until('the bonus appears in the feed', async () => { const feed = await daichi.get('/api/feed'); return feed.length && feed; });
         check(told.message === 'Stayed until the sun came up' && told.from === 'Emi' && told.to === 'Chidori' && told.category === 'help', JSON.stringify(told));
         await refused(/980\.00 coins are left|more|left to give away/, 400, emi.post('/api/bonuses', { to: chidori.id, amount: '981', message: 'x' }, 'too much')
             .then((payment) => { throw Object.assign(new Error(payment.failure), { status: payment.state === 'failed' ? 400 : 0 }); }));
@@ -83,18 +83,18 @@ await suite("the wallet's API", async () => {
 
     step('an administrator imports and deactivates users, but the last administrator stays', async () => {
         const imported = await admin.post('/api/admin/import', { table: '氏名;メール\r\n山田 花子;hanako@example.com\r\n"Smith, Jo";jo@example.com\r\n' });
-        check(imported.people === 2 && (await chidori.get('/api/people?find=%E8%8A%B1'))[0].name === '山田 花子', 'employees come from a table');
+        check(imported.people === 2 && (await chidori.get('/api/people?find=%E8%8A%B1'))[0].name === '山田 花子', 'the employees are imported');
         await admin.post('/api/admin/person', { person: emi.id, active: 'false' });
         await refused(/log in first/, 403, emi.get('/api/me'));
         await refused(/last administrator/, 409, admin.post('/api/admin/person', { person: admin.id, role: 'user' }));
     });
 
     step('an administrator pauses and resumes the coin, and grants allowances', async () => {
-        check((await admin.post('/api/admin/pause', {}, 'stop')).state === 'done', 'paused');
-        check(/paused/.test((await chidori.pay(daichi, '1', 'paused')).failure), 'nothing moves');
-        check((await admin.post('/api/admin/resume', {}, 'go')).state === 'done', 'resumed');
+        check((await admin.post('/api/admin/pause', {}, 'stop')).state === 'done', 'the coin is paused');
+        check(/paused/.test((await chidori.pay(daichi, '1', 'paused')).failure), 'a payment fails while the coin is paused');
+        check((await admin.post('/api/admin/resume', {}, 'go')).state === 'done', 'the coin is resumed');
         const everybody = await admin.post('/api/admin/allowances', { amount: '50' }, 'december');
-        check(everybody.state === 'done' && (await chidori.get('/api/me')).toGiveAway === '50.00', 'everybody may give');
+        check(everybody.state === 'done' && (await chidori.get('/api/me')).toGiveAway === '50.00', 'users have the new allowance');
     });
 
     step('an API token acts within its scopes until it is revoked', async () => {
@@ -112,11 +112,11 @@ await suite("the wallet's API", async () => {
         const second = await wallet.person('Genki');
         await admin.post('/api/admin/person', { person: second.id, role: 'admin' });
         await admin.post('/api/admin/limit', { amount: '100' });
-        check((await admin.post('/api/admin/mint', { person: second.id, amount: '100.01' }, 'much')).state === 'proposed', 'one proposes');
+        check((await admin.post('/api/admin/mint', { person: second.id, amount: '100.01' }, 'much')).state === 'proposed', 'the mint becomes a proposal');
         const [proposal] = await admin.get('/api/admin/proposals');
         await refused(/somebody else has to agree/, 403, admin.post('/api/admin/agree', { id: proposal.id }, 'x'));
-        check((await second.post('/api/admin/agree', { id: proposal.id })).state === 'done' && await second.balance() === 1100.01, 'another one agrees');
-        check((await admin.post('/api/admin/limit', { amount: '1000' })).state === 'proposed', 'nor does one lift the limit');
+        check((await second.post('/api/admin/agree', { id: proposal.id })).state === 'done' && await second.balance() === 1100.01, 'a second administrator approves the mint');
+        check((await admin.post('/api/admin/limit', { amount: '1000' })).state === 'proposed', 'raising the limit also needs approval');
     });
 
     step('a payroll is paid once, and not at all if a line is wrong', async () => {
@@ -127,22 +127,20 @@ await suite("the wallet's API", async () => {
 
     step('a linked chat user gives a bonus with a signed command', async () => {
         const say2 = (user, text, trigger, key = 'chat secret') => wallet.chat({ user_id: user, text, trigger_id: trigger }, key);
-        check(/Who are you/.test((await say2('U1', '@Daichi 5 x', '1')).text), 'nobody knows U1 yet');
+        check(/Who are you/.test((await say2('U1', '@Daichi 5 x', '1')).text), 'the unlinked chat user is asked to link an account');
         await say2('U1', `link ${(await chidori.get('/api/chat/code')).code}`, '2');
         const thanks = await Promise.all([say2('U1', '@Daichi 5 for the <b>coffee</b>', '3'), say2('U1', '@Daichi 5 for the <b>coffee</b>', '3')]);
         check(thanks.every(({ text }) => text === 'Chidori gives Daichi 5.00 SUN: for the <b>coffee</b>'), JSON.stringify(thanks));
-        check(/only one colleague/.test((await say2('U1', '@i 5 x', '4')).text), 'more than one person has an i');
-        check(/signature/.test((await say2('U1', '@Daichi 5 x', '5', 'guessed')).error), 'whoever guesses the secret');
+        check(/only one colleague/.test((await say2('U1', '@i 5 x', '4')).text), 'an ambiguous name is rejected');
+        check(/signature/.test((await say2('U1', '@Daichi 5 x', '5', 'guessed')).error), 'a wrong signature is rejected');
         await daichi.pay(chidori, '5', 'the coffee');
     });
 
     step('auditors see the rejected requests', async () => {
         const refusals = await auditor.get('/api/audit/refusals');
         for (const what of [/session that has ended/, /role does not allow/, /somebody else's payment/, /page's own header/, /token that was revoked/, /did not sign/]) {
-            check(refusals.some((one) => what.test(one.what) && one.count > 0), `auditors read of ${what}: ${JSON.stringify(refusals)}`);
+            check(refusals.some((one) => what.test(one.what) && one.count > 0), `the audit lists ${what}: ${JSON.stringify(refusals)}`);
         }
-
-        // A second wallet on the same database: the same request at both is one payment.
     });
 
     if (options.postgres) {
@@ -163,22 +161,22 @@ await suite("the wallet's API", async () => {
         for (let kill = 0; kill < 3; kill++) {
             await new Promise((done) => { setTimeout(done, 150); });
             wallet.process.kill('SIGKILL');
-            const leader = await until('somebody leads', async () => (await wallet.fleet('status')).nodes.find((node) => node.role === 'leader' && node.pid));
+            const leader = await until('a node is the leader', async () => (await wallet.fleet('status')).nodes.find((node) => node.role === 'leader' && node.pid));
             process.kill(leader.pid, 'SIGKILL');
             await wallet.serve();
         }
         const settled = await Promise.all(paying);
-        check(settled.every((payment) => payment.state === 'done'), `all are done: ${settled.find((payment) => payment.state !== 'done')?.failure}`);
+        check(settled.every((payment) => payment.state === 'done'), `all payments are done: ${settled.find((payment) => payment.state !== 'done')?.failure}`);
         const half = options.payments / 2;
-        check(await chidori.balance() + await daichi.balance() === before, 'no coin came or went');
-        check(Math.abs(await daichi.balance() - 1012.5 - (3 - 1) * half) < 0.001, 'each was paid once');
+        check(await chidori.balance() + await daichi.balance() === before, 'the sum of both balances is unchanged');
+        check(Math.abs(await daichi.balance() - 1012.5 - (3 - 1) * half) < 0.001, 'each payment was made once');
     });
 
     step('a payment is made once, wherever between request and receipt the wallet is killed', async () => {
-        // One payment after the other, and the wallet dies a little later in each; with --leaders the ledger's leader, too.
+        // The kill comes a little later in each payment. With --leaders, the cluster's leader is killed too.
         const had = await daichi.balance();
         for (let i = 0; i < options.sweep; i++) {
-            const leader = options.leaders && (await until('somebody leads', async () => (await wallet.fleet('status')).nodes.find((node) => node.role === 'leader' && node.pid)));
+            const leader = options.leaders && (await until('a node is the leader', async () => (await wallet.fleet('status')).nodes.find((node) => node.role === 'leader' && node.pid)));
             const paid = chidori.settle(daichi, '0.01', `sweep ${i}`);
             await new Promise((done) => { setTimeout(done, PAYMENT_MS * i / options.sweep); });
             wallet.process.kill('SIGKILL');
@@ -186,16 +184,16 @@ await suite("the wallet's API", async () => {
             await wallet.serve();
             check((await paid).state === 'done', `payment ${i} is done`);
         }
-        check(Math.abs(await daichi.balance() - had - options.sweep / 100) < 0.001, `each of ${options.sweep} was paid once`);
+        check(Math.abs(await daichi.balance() - had - options.sweep / 100) < 0.001, `each of the ${options.sweep} payments was made once`);
     });
 
     step("the audit derives every balance from the contract's events", async () => {
-        const proof = await until('nothing moves', () => auditor.get('/api/audit'));
+        const proof = await until('the audit succeeds', () => auditor.get('/api/audit'));
         check(proof.agrees && proof.supply === proof.counted && proof.supply === '12155.51', JSON.stringify(proof).slice(0, 200));
     });
 
     step('the API has an OpenAPI document', async () => {
         const document = await (await fetch(`${wallet.url}/openapi.json`)).json();
-        check(document.openapi === '3.1.0' && document.paths['/api/payments'].post, 'the API is described');
+        check(document.openapi === '3.1.0' && document.paths['/api/payments'].post, 'the OpenAPI document describes the payments route');
     });
 });

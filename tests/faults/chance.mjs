@@ -1,4 +1,4 @@
-// Seeded choices of a run: which node, how long.
+// Seeded random choices, so that a run can be repeated.
 import { random } from '../../scripts/lib/random.mjs';
 
 export class Chance {
@@ -14,7 +14,7 @@ export class Chance {
     between(low, high) { return low + this.#next() * (high - low); }
 
     /**
-     * A whole number from 0 up to, not including, `limit`.
+     * Returns an integer from 0 up to, but not including, `limit`.
      * @param {number} limit
      */
     below(limit) { return Math.floor(this.#next() * limit); }
@@ -27,7 +27,7 @@ export class Chance {
     pick(list) { return list[this.below(list.length)]; }
 
     /**
-     * A copy in another order.
+     * Returns a shuffled copy of the list.
      * @template T
      * @param {readonly T[]} list
      * @returns {T[]}

@@ -1,5 +1,5 @@
-// The processes of one run, each in its own network namespace: made, started, ended, and brought back as a service
-// manager would when one ends by itself, which is written down.
+// Runs the nodes of one run, each in its own network namespace. A node that exits unexpectedly is recorded and
+// restarted, as a service manager would do.
 import { spawn } from 'node:child_process';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +10,7 @@ import { run } from './shell.mjs';
 const P2P = 30303;
 const RAFT = 20400;
 const RESTART_MS = 1000;
-/** A node that leaves for good may wait for its successor. */
+/** The time that a node gets to stop. A node that leaves the cluster may first wait for its successor. */
 const STOP_MS = 110_000;
 const WALLETS = 20;
 const TOKEN = 'let-me-in';
@@ -19,14 +19,14 @@ const TOKEN = 'let-me-in';
  * @typedef {object} Node
  * @property {number} id
  * @property {string} name
- * @property {number} raftId  Another one than `id` once it was replaced.
+ * @property {number} raftId  Differs from `id` after the node was replaced.
  * @property {Rpc} rpc
  * @property {string} folder  The data directory.
- * @property {string[]} flags  Further ones of this node.
+ * @property {string[]} flags  Extra flags for this node only.
  * @property {Record<string, string>} environment
  * @property {import('node:child_process').ChildProcess | null} process
- * @property {boolean} wanted  It should be running.
- * @property {number} spoken  Where in its log the present start begins.
+ * @property {boolean} wanted  Whether the node should be running.
+ * @property {number} spoken  The offset in the log file at which the current process began.
  */
 
 /** @typedef {{ node: Node, signal: string | null, code: number | null, said: string }} Accident */
@@ -44,11 +44,11 @@ export class Cluster {
     /**
      * @param {object} options
      * @param {string} options.otento
-     * @param {string} options.folder  Of the run; empty.
+     * @param {string} options.folder  The run's folder, which must be empty.
      * @param {number} options.nodes
-     * @param {string[]} options.flags  Of every node.
-     * @param {number} options.expect  So many found their ledger together, by one start command; 0: a list says who they are.
-     * @param {(root: string) => void} options.disk  Called for every data directory before anything is in it.
+     * @param {string[]} options.flags  Flags for every node.
+     * @param {number} options.expect  The value of --bootstrap-expect, or 0 to use static-nodes.json.
+     * @param {(root: string) => void} options.disk  Called for every data directory while it is still empty.
      */
     constructor({ otento, folder, nodes, flags, expect, disk }) {
         this.otento = otento;
@@ -75,12 +75,12 @@ export class Cluster {
     }
 
     /**
-     * Writes block 0 into a data directory.
+     * Writes the genesis block into a node's data directory.
      * @param {number} id
      */
     found(id) { run([this.otento, '--datadir', this.node(id).folder, 'init', join(this.folder, 'genesis.json')]); }
 
-    /** Takes whatever is on the disk of a stopped node. @param {number} id */
+    /** Deletes everything in the data directory of a stopped node. @param {number} id */
     empty(id) {
         const { folder } = this.node(id);
         for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true, force: true });
@@ -88,7 +88,7 @@ export class Cluster {
 
     get #names() { return join(this.folder, 'names'); }
 
-    /** What a name server would answer to nodes that look for each other. @param {number[]} ids */
+    /** Writes the addresses of these nodes to the discovery file, which stands in for DNS. @param {number[]} ids */
     name(ids) { renameSync(this.write('names.new', ids.map((id) => `${address(id)}:${P2P}\n`).join('')), this.#names); }
 
     /** @param {number} id */
@@ -103,10 +103,10 @@ export class Cluster {
             '--http.vhosts', '*', '--http.api', 'eth,net,web3,raft,otento,txpool,admin', ...this.flags, ...node.flags];
     }
 
-    /** The log lies beside the data directory, which may be full, or gone. @param {Node} node */
+    /** Returns the log's path. It is outside the data directory, which may be full or deleted. @param {Node} node */
     #logPath(node) { return join(this.folder, `${node.name}.log`); }
 
-    /** What a node has said since it was started. @param {number} id */
+    /** Returns what a node has logged since its last start. @param {number} id */
     said(id) {
         const path = this.#logPath(this.node(id));
         return existsSync(path) ? readFileSync(path).subarray(this.node(id).spoken).toString() : '';
@@ -139,7 +139,7 @@ export class Cluster {
     }
 
     /**
-     * Ends a node on purpose and waits until it is gone.
+     * Stops a node deliberately, and waits until it has exited.
      * @param {number} id
      * @param {NodeJS.Signals} [signal]
      */
@@ -151,7 +151,7 @@ export class Cluster {
         const gone = new Promise((done) => { child.once('exit', done); });
         child.kill(signal);
         const timer = setTimeout(() => {
-            this.accidents.push({ node, code: null, signal: null, said: `it does not end within ${STOP_MS / 1000} s of ${signal}` });
+            this.accidents.push({ node, code: null, signal: null, said: `the node did not exit within ${STOP_MS / 1000} s of ${signal}` });
             child.kill('SIGKILL');
         }, STOP_MS);
         await gone;
@@ -164,13 +164,13 @@ export class Cluster {
      */
     signal(id, signal) { this.node(id).process?.kill(signal); }
 
-    /** Ends whatever runs. */
+    /** Stops all nodes. */
     async stop() {
         for (const timer of this.#timers) clearTimeout(timer);
         await Promise.all(this.ids.map((id) => this.end(id)));
     }
 
-    /** @param {string} name  Of a file in the run's folder. @param {string} text */
+    /** @param {string} name  A file name in the run's folder. @param {string} text */
     write(name, text) {
         const path = join(this.folder, name);
         writeFileSync(path, text);

@@ -1,4 +1,4 @@
-// Disks and files: small disks that can be filled, and files that are damaged.
+// Disk faults: small disks that can be filled, and damage to files.
 import { closeSync, mkdirSync, openSync, readFileSync, readdirSync, rmSync, truncateSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { run } from './shell.mjs';
@@ -8,7 +8,7 @@ const BALLAST = 'ballast';
 /** @typedef {import('./chance.mjs').Chance} Chance */
 
 /**
- * A disk in memory; it goes with this process's mounts.
+ * Mounts a tmpfs, which disappears with this process's mount namespace.
  * @param {string} folder
  * @param {string} size  Such as "160m".
  */
@@ -17,7 +17,7 @@ export function mountDisk(folder, size) {
     run(['mount', '-t', 'tmpfs', '-o', `size=${size}`, 'tmpfs', folder]);
 }
 
-/** Writes until not one more byte fits. @param {string} folder */
+/** Fills the disk to the last byte. @param {string} folder */
 export function fillDisk(folder) {
     const file = openSync(join(folder, BALLAST), 'a');
     for (let size = 1 << 20; size >= 1;) {
@@ -29,7 +29,7 @@ export function fillDisk(folder) {
 /** @param {string} folder */
 export function freeDisk(folder) { rmSync(join(folder, BALLAST), { force: true }); }
 
-/** @typedef {(path: string, used: number, chance: Chance) => string} Blow  Damages a file, and says how. */
+/** @typedef {(path: string, used: number, chance: Chance) => string} Blow  Damages a file and describes the damage. */
 
 /** @type {Blow} */
 function flip(path, used, chance) {
@@ -37,33 +37,33 @@ function flip(path, used, chance) {
     const file = openSync(path, 'r+');
     writeSync(file, Buffer.of(readFileSync(path)[at] ^ (1 << chance.below(8))), 0, 1, at);
     closeSync(file);
-    return `a bit flipped at ${at}`;
+    return `had a bit flipped at offset ${at}`;
 }
 
 /** @type {Blow} */
 function shorten(path, used, chance) {
     const size = chance.below(used);
     truncateSync(path, size);
-    return `cut from ${used} to ${size} bytes`;
+    return `was truncated from ${used} to ${size} bytes`;
 }
 
 /** @type {Blow} */
 function empty(path) {
     truncateSync(path, 0);
-    return 'emptied';
+    return 'was emptied';
 }
 
 /** @type {Blow} */
 function remove(path) {
     rmSync(path);
-    return 'removed';
+    return 'was removed';
 }
 
 const SEGMENT = /^[0-9a-f]+-[0-9a-f]+\.log$/;
 const TABLE = /\.sst$/;
 
 /**
- * What can happen to a file of a stopped node. The newest of those that fit is meant, or any of them.
+ * A kind of damage to a stopped node. It applies to the newest matching file, or to a random one if `any` is set.
  * @typedef {{ folder: string, file: RegExp, any?: boolean, blow: Blow }} Damage
  */
 
@@ -90,7 +90,7 @@ export const DATABASE_DAMAGES = [
 /** @type {Damage} */
 export const JOURNAL_DAMAGE = { folder: 'geth', file: /^transactions\.journal$/, blow: flip };
 
-/** Behind the last byte that is not zero: files are made longer than they need to be. @param {string} path */
+/** Returns a file's length without its trailing zeros, because some files are preallocated. @param {string} path */
 function usedBytes(path) {
     const bytes = readFileSync(path);
     let end = bytes.length;
@@ -99,7 +99,7 @@ function usedBytes(path) {
 }
 
 /**
- * Damages a file below `root` and says which and how.
+ * Damages a file below `root`, and returns a description of what it did.
  * @param {string} root
  * @param {Damage} damage
  * @param {Chance} chance
@@ -107,7 +107,7 @@ function usedBytes(path) {
 export function damageFile(root, { folder, file, any = false, blow }, chance) {
     const found = readdirSync(join(root, folder)).filter((name) => file.test(name)).sort()
         .map((name) => ({ name, path: join(root, folder, name) })).filter(({ path }) => usedBytes(path) > 0);
-    if (found.length === 0) return `nothing, since ${folder} has no file like ${file.source} with anything in it`;
+    if (found.length === 0) return `nothing was damaged, because ${folder} has no nonempty file that matches ${file.source}`;
     const { name, path } = any ? chance.pick(found) : found[found.length - 1];
     return `${folder}/${name} ${blow(path, usedBytes(path), chance)}`;
 }

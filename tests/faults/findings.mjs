@@ -1,9 +1,7 @@
-// What is wrong, as far as the run has seen. A run without findings is right.
+// Collects the violations that a run has found. A run without findings passes.
 
 /**
- * `lost`: no node has an acknowledged transaction; `missing`: one of them has not; `diverged`: two histories, or money that was
- * made or lost; `stuck`: something that should have come did not; `stale`: an old head served as the leader's or while ready;
- * `accident`: a process ended by itself; `refused`: mined although an error had been answered; `wrong`: a scenario's own rule.
+ * The kinds of findings. README.md explains each of them.
  * @typedef {'lost' | 'missing' | 'diverged' | 'stuck' | 'stale' | 'accident' | 'refused' | 'wrong'} Kind
  */
 
@@ -26,7 +24,7 @@ export class Findings {
 
     get none() { return this.#kinds.size === 0; }
 
-    /** Such as "lost 3, stuck 1". */
+    /** Returns the counts by kind, such as "lost 3, stuck 1". */
     summary() { return [...this.#kinds].map(([kind, { count }]) => `${kind} ${count}`).join(', '); }
 
     lines() { return [...this.#kinds].flatMap(([kind, { examples }]) => examples.map((text) => `${kind}: ${text}`)); }

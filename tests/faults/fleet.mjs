@@ -1,5 +1,5 @@
-// What runs nodes that find their place by themselves: it starts new ones and ends old ones, and knows which are gone for good. Who
-// belongs to the ledger is the ledger's decision.
+// Acts as the task runner for nodes that bootstrap and join by themselves. It starts and stops nodes and reports
+// permanent failures. The cluster itself decides on its membership.
 import { address } from './network.mjs';
 import { run } from './shell.mjs';
 import { until } from './wait.mjs';
@@ -11,13 +11,13 @@ const REPORT_MS = 15_000;
 
 export class Fleet {
     #stage;
-    /** Whose each raft ID is, for ever. @type {Map<number, string>} */
+    /** The node ID that each Raft ID was first seen with. @type {Map<number, string>} */
     #owners = new Map();
 
     /** @param {import('./stage.mjs').Stage} stage */
     constructor(stage) { this.#stage = stage; }
 
-    /** A place where no node is. */
+    /** The ID of a machine on which no member runs. */
     get free() {
         const { ids, members } = this.#stage;
         const place = ids.find((id) => !members.includes(id));
@@ -25,7 +25,7 @@ export class Fleet {
         return place;
     }
 
-    /** As the leader has them. @returns {Promise<Member[]>} */
+    /** Returns the leader's member list, and checks that no Raft ID was reused. @returns {Promise<Member[]>} */
     async members() {
         const s = this.#stage;
         /** @type {Member[]} */
@@ -38,10 +38,10 @@ export class Fleet {
         return members;
     }
 
-    /** The raft ID of a node that runs. @param {number} id @returns {Promise<number>} */
+    /** Returns the Raft ID of a running node. @param {number} id @returns {Promise<number>} */
     async raftId(id) { return (await this.#stage.ask(id, 'otento_status')).raftId; }
 
-    /** Starts a new node, by the command that all have. */
+    /** Starts a new node with the common command line, and returns its ID. */
     enter() {
         const s = this.#stage;
         const id = this.free;
@@ -51,7 +51,7 @@ export class Fleet {
         return id;
     }
 
-    /** A node is killed, and gone with its disk. Nobody is told. @param {number} id */
+    /** Kills a node and discards its disk, without reporting the failure to the cluster. @param {number} id */
     async lose(id) {
         const s = this.#stage;
         s.members = s.others(id);
@@ -59,20 +59,20 @@ export class Fleet {
         await this.clear(id);
     }
 
-    /** A node is killed, and has a new disk. @param {number} id */
+    /** Kills a node and gives it a new, initialized disk. @param {number} id */
     async clear(id) {
         await this.#stage.wipe(id);
         this.#stage.cluster.found(id);
     }
 
-    /** A node is told to end, and its disk goes with it. @param {number} id */
+    /** Stops a node gracefully, discards its disk, and reports it as permanently failed. @param {number} id */
     async retire(id) {
         const s = this.#stage;
         const raftId = await this.raftId(id);
         await s.end([id], 'SIGTERM');
-        // Where only two vote, neither can be forgotten without its own word: the disk stays until that was heard.
+        // With two voters, a removal needs both votes. So the disk is kept until the node has left the cluster.
         while (s.members.length === 2 && !/left the cluster/.test(s.cluster.said(id))) {
-            s.say(`node${id} is still a member, and comes back to leave once more`);
+            s.say(`node${id} is still a member, and is restarted so that it can leave`);
             s.start(id);
             await s.ready(id);
             await s.end([id], 'SIGTERM');
@@ -81,7 +81,7 @@ export class Fleet {
         await this.report(raftId);
     }
 
-    /** Tells the members that one of them has gone for good. @param {number} raftId */
+    /** Reports a member as permanently failed. @param {number} raftId */
     async report(raftId) {
         const s = this.#stage;
         let why = '';
@@ -89,10 +89,10 @@ export class Fleet {
             const { rpc } = s.cluster.node(s.chance.pick(s.members));
             return rpc.ask('otento_reportGone', [raftId], REPORT_MS).catch((error) => { why = error.message; });
         }, s.patience);
-        if (!taken) s.giveUp(`nobody takes the report that member ${raftId} is gone: ${why}`);
+        if (!taken) s.giveUp(`no node accepts the report that member ${raftId} has failed permanently: ${why}`);
     }
 
-    /** Reports all members that are none of the nodes that run: their disks are gone. */
+    /** Reports every member that is not a running node as permanently failed. */
     async forget() {
         const { cluster, members } = this.#stage;
         const keys = members.map((id) => /node id ([0-9a-f]{128})/.exec(cluster.said(id))?.[1]);
@@ -100,7 +100,8 @@ export class Fleet {
     }
 
     /**
-     * The founders begin their ledger. Where one has lost its disk before that, the others say what to do, and it is done.
+     * Waits until the cluster has bootstrapped. If an initial member lost its disk, applies the remedy that the others
+     * name.
      * @param {number} emptied  The node whose disk was lost.
      */
     async begin(emptied) {
@@ -109,12 +110,12 @@ export class Fleet {
         const begun = await until(async () => {
             const says = await Promise.all(s.members.map((id) => s.readiness(id)));
             if (says.some(({ status }) => status === 200)) return true;
-            // It is none of them any more once it looks for a ledger to join.
+            // A node that is trying to join is no longer one of the initial members.
             const gone = says[emptied - 1].text.includes('joining') && says.map(({ text }) => advice.exec(text)?.[1]).find(Boolean);
             if (gone) await this.#leaveOut(gone, s.others(emptied));
             return false;
         }, s.patience);
-        if (!begun) s.giveUp(`no ledger begins: ${await s.describe()}`);
+        if (!begun) s.giveUp(`the cluster does not bootstrap: ${await s.describe()}`);
     }
 
     /** @param {string} raftId @param {number[]} ids */
@@ -127,17 +128,17 @@ export class Fleet {
         for (const id of ids) s.cluster.node(id).flags = [];
     }
 
-    /** Makes the data directory of an empty node from an archive. @param {number} id @param {string} place */
+    /** Restores an empty node's data directory from an archive. @param {number} id @param {string} place */
     restore(id, place) { run([this.#stage.cluster.otento, 'restore', '--from', place, '--datadir', this.#stage.cluster.node(id).folder]); }
 
-    /** Goes on with what one stopped node has, where the majority is lost. @param {number} id */
+    /** Runs `otento recover` on a stopped node, after the majority is lost. @param {number} id */
     recover(id) {
         const { cluster, say } = this.#stage;
         const said = run([...cluster.network.inside(id), cluster.otento, '--datadir', cluster.node(id).folder, 'recover', '--yes', CHAIN]);
         say(`otento recover:\n${said.trim()}`);
     }
 
-    /** Nodes come or leave, one after the other, until there are so many. @param {number} size */
+    /** Adds or retires nodes until the cluster has `size` members. @param {number} size */
     async resize(size) {
         const s = this.#stage;
         while (s.members.length < size) this.enter();
@@ -151,7 +152,7 @@ export class Fleet {
         await this.agree(size);
     }
 
-    /** The nodes that run, and nobody else, belong to the ledger, and so many of them vote. @param {number} voters */
+    /** Waits until the members are exactly the running nodes, and `voters` of them vote. @param {number} voters */
     async agree(voters) {
         const s = this.#stage;
         let seen = '';
@@ -162,23 +163,23 @@ export class Fleet {
             return members.length === ours.length && members.every(({ raftId }) => ours.includes(raftId)) &&
                 members.filter(({ role }) => role !== 'learner').length === voters;
         }, s.patience);
-        if (!agreed) s.giveUp(`nodes ${s.members} should be the members, and ${voters} of them vote: ${seen}; ${await this.#why()}`);
+        if (!agreed) s.giveUp(`expected nodes ${s.members} as members with ${voters} voters, found ${seen}; ${await this.#why()}`);
     }
 
-    /** What keeps the ledger from changing its members. */
+    /** Returns the autopilot's next planned action, which explains why the membership is not changing. */
     async #why() {
         const s = this.#stage;
         const { next } = await s.ask(await s.leader(), 'otento_autopilot');
         return `next: ${JSON.stringify(next)}`;
     }
 
-    /** In the short form a new node votes once it has been in sync for a second instead of ten. */
+    /** With --short, lets a new node vote after one second in sync instead of ten. */
     async hurry() { if (this.#stage.short) await this.choose({ stableSeconds: 1 }); }
 
-    /** @param {{ minVoters?: number, stableSeconds?: number }} settings  Of the autopilot. */
+    /** @param {{ minVoters?: number, stableSeconds?: number }} settings  The autopilot settings to apply. */
     async choose(settings) {
         const s = this.#stage;
         const chosen = await until(async () => s.cluster.node(await s.leader()).rpc.ask('otento_setAutopilot', [settings], REPORT_MS), s.patience);
-        if (!chosen) s.giveUp(`the members do not agree on ${JSON.stringify(settings)}`);
+        if (!chosen) s.giveUp(`the cluster does not accept the autopilot settings ${JSON.stringify(settings)}`);
     }
 }

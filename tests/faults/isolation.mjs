@@ -17,9 +17,9 @@ const children = new Set();
  */
 export function obstacle(otherTools = []) {
     const missing = [...TOOLS, ...otherTools].filter((tool) => spawnSync('sh', ['-c', `command -v ${tool}`]).status !== 0);
-    if (missing.length > 0) return `${missing.join(', ')} not installed; scripts/setup --tests installs what is missing`;
+    if (missing.length > 0) return `${missing.join(', ')} not installed; run scripts/setup --tests`;
     const { status, stderr } = spawnSync(NAMESPACES[0], [...NAMESPACES.slice(1), 'ip', 'link', 'set', 'lo', 'up']);
-    return status === 0 ? '' : `it may not make network namespaces; run as root, outside of containers (${String(stderr).trim()})`;
+    return status === 0 ? '' : `creating a network namespace failed; run as root, outside a container (${String(stderr).trim()})`;
 }
 
 /**

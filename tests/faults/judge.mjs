@@ -1,5 +1,5 @@
-// The verdict at the end, when nobody sends any more: every node is in service, has every acknowledged transaction and the same
-// blocks as all others and as it ever served, nothing was mined that had been refused, and the money adds up.
+// The final checks, after the load has stopped. Every member must be ready, have every acknowledged transaction, and
+// have the same blocks that any node ever served. No rejected transaction may be mined, and the balances must add up.
 import { hex } from './rpc.mjs';
 import { until } from './wait.mjs';
 
@@ -11,8 +11,8 @@ import { until } from './wait.mjs';
 
 /**
  * @param {{ cluster: Cluster, load: Load, watch: Watch, findings: Findings }} run
- * @param {{ members: number[], witnesses: number[] }} nodes  Those that have to be in service, and those that only have to answer.
- * @param {number} patience  Seconds that they are given.
+ * @param {{ members: number[], witnesses: number[] }} nodes  Members must be ready; the others must only serve reads.
+ * @param {number} patience  The time limit for all checks together.
  */
 export async function judge({ cluster, load, watch, findings }, { members, witnesses }, patience) {
     const end = performance.now() + 1000 * patience;
@@ -25,7 +25,7 @@ export async function judge({ cluster, load, watch, findings }, { members, witne
     const alive = [];
     for (const id of [...members, ...witnesses]) {
         if (await cluster.node(id).rpc.ask('eth_blockNumber').catch(() => null)) alive.push(id);
-        else findings.add('stuck', `node${id} does not answer`);
+        else findings.add('stuck', `node${id} does not respond`);
     }
     if (alive.length === 0) return;
     await judgeReceipts({ cluster, load, findings }, alive, left);
@@ -36,7 +36,7 @@ export async function judge({ cluster, load, watch, findings }, { members, witne
 }
 
 /**
- * A node that finds its database damaged answers errors until it has another one: it is asked again.
+ * Repeats `ask` until it succeeds. A node with a damaged database returns errors until it has replaced the database.
  * @template T @param {Findings} findings @param {() => number} left  Seconds. @param {() => Promise<T>} ask
  * @returns {Promise<T | null>}
  */
@@ -53,13 +53,18 @@ async function answered(findings, left, ask) {
             return false;
         }
     }, left());
-    if (!done) findings.add('stuck', `a node does not answer what it has: ${why}`);
+    if (!done) findings.add('stuck', `a node does not serve its blocks or balances: ${why}`);
     return answer;
 }
 
-/** Empty once the node is ready, or its reason. @param {Cluster} cluster @param {number} id @param {number} seconds */
+/**
+ * Waits for a node to be ready. Returns an empty string if it is, and otherwise the reason.
+ * @param {Cluster} cluster
+ * @param {number} id
+ * @param {number} seconds
+ */
 async function notReady(cluster, id, seconds) {
-    let reason = 'it does not answer';
+    let reason = 'it does not respond';
     const ready = await until(async () => {
         const { status, text } = await cluster.node(id).rpc.get('/readyz');
         reason = text;
@@ -71,7 +76,7 @@ async function notReady(cluster, id, seconds) {
 /** @param {{ cluster: Cluster, load: Load, findings: Findings }} run @param {number[]} ids @param {() => number} left  Seconds. */
 async function judgeReceipts({ cluster, load, findings }, ids, left) {
     const promised = load.acknowledged();
-    /** By how many nodes each is missing. @type {Map<string, number[]>} */
+    /** The nodes that lack each transaction, by hash. @type {Map<string, number[]>} */
     const missing = new Map();
     for (const id of ids) {
         let open = promised;
@@ -92,7 +97,7 @@ async function judgeReceipts({ cluster, load, findings }, ids, left) {
 /**
  * @param {{ cluster: Cluster, watch: Watch, findings: Findings }} run
  * @param {number[]} ids
- * @returns {Promise<Block[]>}  What all of them have.
+ * @returns {Promise<Block[]>}  The blocks up to the lowest head.
  */
 async function judgeBlocks({ cluster, watch, findings }, ids) {
     const heads = await Promise.all(ids.map(async (id) => Number(await cluster.node(id).rpc.ask('eth_blockNumber'))));
@@ -103,7 +108,7 @@ async function judgeBlocks({ cluster, watch, findings }, ids) {
         /** @type {(Block | null)[]} */
         const own = await cluster.node(id).rpc.askAll(numbers.map((number) => ['eth_getBlockByNumber', [hex(number), false]]));
         for (const [number, block] of own.entries()) {
-            if (block) watch.note(id, block);  // Which compares it.
+            if (block) watch.note(id, block);  // This compares it with the other nodes' blocks.
             else findings.add('missing', `node${id} has no block ${number}`);
         }
         if (own.every((block) => block !== null)) blocks = own;
@@ -116,20 +121,20 @@ function judgeContent(load, findings, blocks) {
     const mined = new Set();
     for (const [i, block] of blocks.entries()) {
         if (i > 0 && Number(block.timestamp) < Number(blocks[i - 1].timestamp)) {
-            findings.add('wrong', `the time goes back from block ${i - 1} to block ${i}`);
+            findings.add('wrong', `block ${i} has an earlier timestamp than block ${i - 1}`);
         }
         for (const hash of block.transactions) {
             const tx = load.sent.get(hash);
-            if (!tx) findings.add('diverged', `block ${i} has ${hash}, which nobody has sent`);
+            if (!tx) findings.add('diverged', `block ${i} has ${hash}, which no client sent`);
             if (mined.has(hash)) findings.add('diverged', `${hash} was mined twice`);
-            if (tx?.forgotten) findings.add('refused', `${hash} was mined in block ${i}, though the answer had been: ${tx.error}`);
+            if (tx?.forgotten) findings.add('refused', `${hash} was mined in block ${i}, although it was rejected with: ${tx.error}`);
             mined.add(hash);
         }
     }
 }
 
 /**
- * Money is neither made nor lost, and every account has what the transfers in the chain leave it.
+ * Checks that the sum of all balances is constant, and that each balance follows from the transfers in the chain.
  * @param {{ cluster: Cluster, load: Load, findings: Findings }} run
  * @param {number[]} ids
  * @param {Block[]} blocks

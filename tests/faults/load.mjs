@@ -1,15 +1,15 @@
-// What users do meanwhile: transfers from every account, in the order of their nonces.
+// Generates the load of a run: transfers from every account, in nonce order.
 //
-// Most clients are patient: they offer a transaction to one node after the other until one answers its hash. Every fifth is
-// particular: an error is an answer to it, so it forgets that transaction and signs another one in its place. Had the first one
-// been mined all the same, it would have paid twice.
+// Most clients retry a transaction on one node after another until a node returns its hash. Every fifth client is
+// strict: it trusts an error, abandons the transaction and signs a new one. If the abandoned one were mined anyway, the
+// client would have paid twice.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Refused } from './rpc.mjs';
 import { sign } from './transfer.mjs';
 
 const PATIENCE_MS = 5000;
 const PAUSE_MS = 50;
-const PARTICULAR = 5;  // One client of so many.
+const PARTICULAR = 5;  // One in this many clients is strict.
 const HEAVY_BYTES = 120_000;
 const HEAVY_GAS = 5_000_000;
 
@@ -20,27 +20,27 @@ const HEAVY_GAS = 5_000_000;
 /**
  * @typedef {object} Sent
  * @property {string} hash
- * @property {string} raw  Empty once its client is done with it.
+ * @property {string} raw  The signed transaction. Cleared when its client has finished with it.
  * @property {number} size  Bytes.
  * @property {string} from
  * @property {string} to
  * @property {number} value
  * @property {number} nonce
- * @property {number} acknowledged  When a node had answered that it has it (performance.now()); 0 if none has.
- * @property {string} error  The last one that was answered to it.
- * @property {boolean} forgotten  All that was ever answered to it were errors, and its client has taken them at their word.
+ * @property {number} acknowledged  When a node acknowledged it (performance.now()), or 0 if none has.
+ * @property {string} error  The last error that a node returned for it.
+ * @property {boolean} forgotten  Whether its client gave up, because every response was an error.
  */
 
-/** `absent`: nobody was there to hear the question; `silent`: it was asked and not answered. */
+/** `absent`: the connection was refused. `silent`: no response came. `overtaken`: another transaction has the nonce. */
 /** @typedef {'taken' | 'refused' | 'absent' | 'silent' | 'overtaken'} Answer */
 
-/** False if nobody listened, so that the question cannot be under way. @param {unknown} error */
+/** Returns false only if the connection was refused, so that the request cannot have arrived. @param {unknown} error */
 const wasHeard = (error) => /** @type {NodeJS.ErrnoException} */ (error).code !== 'ECONNREFUSED';
 
 export class Load {
-    /** By hash. @type {Map<string, Sent>} */
+    /** Every signed transaction, by hash. @type {Map<string, Sent>} */
     sent = new Map();
-    /** How often each error was answered. @type {Map<string, number>} */
+    /** How often each error message was returned. @type {Map<string, number>} */
     refusals = new Map();
     #running = false;
     /** @type {Promise<void>[]} */
@@ -53,7 +53,7 @@ export class Load {
     /**
      * @param {Cluster} cluster
      * @param {Chance} chance
-     * @param {{ rate: number, heavy: number }} options  Transfers a second; of them with a payload that fills a log.
+     * @param {{ rate: number, heavy: number }} options  Transfers per second, and large transfers per second.
      */
     constructor(cluster, chance, { rate, heavy }) {
         this.#cluster = cluster;
@@ -65,8 +65,8 @@ export class Load {
     acknowledged() { return [...this.sent.values()].filter((tx) => tx.acknowledged > 0); }
 
     /**
-     * Every client goes on after the last transaction that the chain has of it.
-     * @param {number} [asked]  A node that knows. Without one the ledger has yet to begin.
+     * Starts the clients, each at its account's next nonce.
+     * @param {number} [asked]  The node to read the nonces from. Omit it if the chain has not started.
      */
     async start(asked) {
         const { wallets } = this.#cluster;
@@ -86,9 +86,9 @@ export class Load {
     /**
      * @param {Wallet} wallet
      * @param {number} index
-     * @param {number} nonce  Of its first transaction.
-     * @param {number} pause  Milliseconds between two, on average.
-     * @param {number} payload  Bytes.
+     * @param {number} nonce  The nonce of the first transaction.
+     * @param {number} pause  The average time between two transactions, in milliseconds.
+     * @param {number} payload  The size of each transaction's data, in bytes.
      */
     async #client(wallet, index, nonce, pause, payload) {
         const particular = index % PARTICULAR === PARTICULAR - 1;
@@ -116,13 +116,13 @@ export class Load {
     }
 
     /**
-     * A transaction of the account that no client uses, offered to one node again and again: what it answers.
+     * Submits one transaction of the spare account to one node several times, and returns the outcomes.
      * @param {number} id
      * @param {number} times
      */
     async insist(id, times) {
         const wallet = this.#cluster.wallets[this.#cluster.wallets.length - 1];
-        const tx = this.#sign(wallet, 0, HEAVY_BYTES);  // Too large for what is left of a page.
+        const tx = this.#sign(wallet, 0, HEAVY_BYTES);  // Too large for the rest of a disk page.
         const answers = [];
         for (let time = 0; time < times; time++) answers.push(await this.submit(tx, id));
         tx.forgotten = answers.every((answer) => answer === 'refused');
@@ -130,9 +130,10 @@ export class Load {
     }
 
     /**
-     * Until a node has it, or the load ends. Where an earlier question got no answer, an error says nothing: it may be under way.
+     * Retries until a node accepts the transaction or the load stops. After a request without a response, an error
+     * proves nothing, because that request may still succeed.
      * @param {Sent} tx
-     * @param {number} first  Which node is asked first.
+     * @param {number} first  The index of the first node to try.
      * @param {boolean} particular
      * @returns {Promise<Answer>}
      */
@@ -150,7 +151,7 @@ export class Load {
     }
 
     /**
-     * Offers a transaction to one node.
+     * Submits a transaction to one node.
      * @param {Sent} tx
      * @param {number} id
      * @returns {Promise<Answer>}
@@ -159,11 +160,11 @@ export class Load {
         const { rpc } = this.#cluster.node(id);
         try {
             const hash = await rpc.ask('eth_sendRawTransaction', [tx.raw], PATIENCE_MS);
-            if (hash !== tx.hash) throw new Error(`node${id} answers ${hash} to ${tx.hash}`);
+            if (hash !== tx.hash) throw new Error(`node${id} returned the hash ${hash} for ${tx.hash}`);
         } catch (error) {
             if (!(error instanceof Refused)) return wasHeard(error) ? 'silent' : 'absent';
             if (/nonce too low/.test(error.message)) {
-                // Mined, and the answer to an earlier question was lost on the way; or another one has its place.
+                // Either this transaction was mined and an earlier response was lost, or another one has its nonce.
                 if (!await rpc.ask('eth_getTransactionReceipt', [tx.hash]).catch(() => null)) return 'overtaken';
             } else if (!/already known/.test(error.message)) {
                 tx.error = error.message;

@@ -1,4 +1,4 @@
-// Faults on real nodes: lists the scenarios, plays one, or plays many and sums them up.
+// The command line of scripts/faults: lists the fault scenarios, or runs some of them and prints a summary.
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -13,16 +13,16 @@ const HERE = dirname(fileURLToPath(import.meta.url));
 const ROOT = resolve(HERE, '../..');
 
 const USAGE = `usage: scripts/faults                        lists the scenarios
-       scripts/faults SCENARIO... [options]  plays them
-       scripts/faults --all [options]        plays all but soak and soak-fast, which take long
+       scripts/faults SCENARIO... [options]  runs the named scenarios
+       scripts/faults --all [options]        runs all scenarios except the long soak and soak-fast
        scripts/faults explore [options]      runs random operator actions; see its --help
-  --seed N        the same number, the same choices (default 1)
-  --seeds A-B     every scenario once for each of these
-  --jobs N        so many runs at the same time (default 1)
-  --short         one round of each, with short pauses
-  --otento PATH   the program (default build/release/bin/otento)
-  --runs DIR      where logs and, of a run that broke something, data are kept (default build/faults)
-Exit code 0: all was right; 1: something broke; ${CANNOT_RUN}: this machine cannot run them, and why.`;
+  --seed N        seed for the random choices (default 1)
+  --seeds A-B     run every scenario once for each seed from A to B
+  --jobs N        number of runs in parallel (default 1)
+  --short         run only the first round of each scenario, with shorter pauses
+  --otento PATH   the node program to test (default build/release/bin/otento)
+  --runs DIR      folder for the logs, and for the data of failed runs (default build/faults)
+Exit codes: 0 if all runs passed, 1 if one failed, 2 for a usage error, ${CANNOT_RUN} if this machine cannot run them.`;
 
 class UsageError extends Error {}
 
@@ -37,8 +37,8 @@ function readArguments(words) {
     const jobs = Number(values.jobs);
     const unknown = positionals.find((name) => !(name in scenarios));
     if (!range) throw new UsageError(`--seeds takes a number or a range such as 1-5, not '${values.seeds ?? values.seed}'`);
-    if (!(Number.isInteger(jobs) && jobs > 0)) throw new UsageError(`--jobs takes a number from 1 up, not '${values.jobs}'`);
-    if (unknown) throw new UsageError(`there is no scenario '${unknown}'; scripts/faults lists them`);
+    if (!(Number.isInteger(jobs) && jobs > 0)) throw new UsageError(`--jobs takes a positive integer, not '${values.jobs}'`);
+    if (unknown) throw new UsageError(`unknown scenario '${unknown}'; run scripts/faults to list them`);
 
     const names = values.all ? Object.keys(scenarios).filter((name) => !name.startsWith('soak')) : positionals;
     const [first, last] = [Number(range[1]), Number(range[2] ?? range[1])];
@@ -51,14 +51,14 @@ function readArguments(words) {
 
 /**
  * @param {Run} run
- * @param {boolean} aloud  What it says goes to the terminal, else into its folder.
+ * @param {boolean} aloud  If false, the run's output goes to a file in its folder.
  * @returns {Promise<Result>}
  */
 async function play(run, aloud) {
     const reported = await runIsolated(join(HERE, 'play.mjs'), run, aloud);
     /** @type {Result} */
     const result = reported ?? { scenario: run.scenario, seed: run.seed,
-        broken: 'the run itself', findings: [`it ended without a result; see ${run.folder}`], acknowledged: 0, blocks: 0,
+        broken: 'no result', findings: [`the run exited without a result; see ${run.folder}`], acknowledged: 0, blocks: 0,
         longestGapMs: 0, seconds: 0, refusals: {} };
     if (!result.broken) deleteData(run.folder);
     return result;
@@ -71,7 +71,7 @@ function table(rows) {
 }
 
 /** @param {Result} result */
-const row = ({ scenario, seed, broken, acknowledged, blocks, longestGapMs, seconds }) => [scenario, String(seed), broken || 'right',
+const row = ({ scenario, seed, broken, acknowledged, blocks, longestGapMs, seconds }) => [scenario, String(seed), broken || 'passed',
     String(acknowledged), String(blocks), `${(longestGapMs / 1000).toFixed(1)} s`, `${Math.round(seconds)} s`];
 
 /** @param {Run[]} runs @param {number} jobs */
@@ -84,7 +84,7 @@ async function playAll(runs, jobs) {
             const result = await play(run, runs.length === 1);
             results.push(result);
             const { scenario, seed, broken } = result;
-            if (runs.length > 1) console.log(`${results.length}/${runs.length}  ${scenario} ${seed}: ${broken || 'right'}`);
+            if (runs.length > 1) console.log(`${results.length}/${runs.length}  ${scenario} ${seed}: ${broken || 'passed'}`);
             for (const finding of result.findings) console.log(`  ${finding}`);
         }
     };
@@ -95,7 +95,7 @@ async function playAll(runs, jobs) {
         });
     }
     await Promise.all(Array.from({ length: jobs }, worker));
-    console.log('\n' + table([['scenario', 'seed', 'verdict', 'acknowledged', 'blocks', 'longest gap', 'took'], ...results.map(row)]));
+    console.log('\n' + table([['scenario', 'seed', 'result', 'acknowledged', 'blocks', 'longest gap', 'took'], ...results.map(row)]));
     return results.length === runs.length && results.every((result) => !result.broken);
 }
 
@@ -105,7 +105,7 @@ async function main() {
         console.log(`${USAGE}\n\n${table(Object.entries(scenarios).map(([name, { about }]) => [`  ${name}`, about]))}`);
         return 0;
     }
-    if (!existsSync(runs[0].otento)) throw new UsageError(`there is no program ${runs[0].otento}; scripts/build makes it`);
+    if (!existsSync(runs[0].otento)) throw new UsageError(`the program ${runs[0].otento} does not exist; build it with scripts/build`);
     const reason = obstacle();
     if (reason) {
         console.log(`skipped: this machine cannot run fault scenarios: ${reason}`);

@@ -1,5 +1,5 @@
-// The network of one run: a bridge in the run's own namespace, a namespace for each node, and losses at the ear of
-// the node that hears. The clients sit on the bridge and reach every node whatever is cut between them.
+// The network of one run: a bridge in the run's namespace, and one namespace for each node. Packets are dropped at the
+// receiving node. The clients are on the bridge, so they reach every node during any partition.
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -17,15 +17,18 @@ export const address = (id) => `10.77.0.${id}`;
 export class Network {
     #folder;
     #ids;
-    /** Percent of the packets that are lost, by who hears and who speaks. @type {Map<number, Map<number, number>>} */
+    /** The percentage of dropped packets, by receiver and then by sender. @type {Map<number, Map<number, number>>} */
     #losses = new Map();
-    /** Who carries the packets of a node whose links are slow. @type {Map<number, import('node:child_process').ChildProcess>} */
+    /**
+     * The process that delays a node's packets, by node ID.
+     * @type {Map<number, import('node:child_process').ChildProcess>}
+     */
     #carriers = new Map();
     #program = '';
 
     /**
      * @param {number[]} ids
-     * @param {string} folder  Keeps the files that hold the namespaces; they go with this process's mounts.
+     * @param {string} folder  The folder for the namespaces' mount points.
      */
     constructor(ids, folder) {
         this.#ids = ids;
@@ -49,7 +52,7 @@ export class Network {
     #space(id) { return join(this.#folder, `node${id}.net`); }
 
     /**
-     * What stands before a command that is to run where the node is.
+     * Returns the prefix that runs a command in the node's network namespace.
      * @param {number} id
      */
     inside(id) { return ['nsenter', `--net=${this.#space(id)}`]; }
@@ -66,7 +69,7 @@ export class Network {
     }
 
     /**
-     * What `listeners` hear from `speakers` is lost from now on, all of it or some percent.
+     * Drops the given percentage of the packets from `senders` to `receivers`.
      * @param {number[]} listeners
      * @param {number[]} speakers
      * @param {number} [percent]
@@ -81,7 +84,7 @@ export class Network {
     }
 
     /**
-     * What these nodes send to others takes `delay` ± `jitter` milliseconds from now on.
+     * Delays the packets that these nodes send to other nodes by `delay` ± `jitter` milliseconds.
      * @param {number[]} speakers
      * @param {number} delay
      * @param {number} jitter

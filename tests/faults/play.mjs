@@ -1,5 +1,5 @@
-// One run of one scenario: starts a ledger and its users, lets happen what is to happen, and judges. It runs in namespaces of its
-// own, which main.mjs makes, and ends when that does, which it notices by its standard input.
+// Runs one scenario: starts a cluster and its load, injects the faults, and verifies the result. main.mjs starts this
+// script in new namespaces. It exits when its standard input closes.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Chance } from './chance.mjs';
@@ -21,13 +21,13 @@ const RATE = 50;
  * @typedef {object} Result
  * @property {string} scenario
  * @property {number} seed
- * @property {string} broken  What was found, in short; empty if all was right.
+ * @property {string} broken  A summary of the findings. Empty if the run passed.
  * @property {string[]} findings
- * @property {number} acknowledged  Transactions.
+ * @property {number} acknowledged  The number of acknowledged transactions.
  * @property {number} blocks
- * @property {number} longestGapMs  Without a new block.
+ * @property {number} longestGapMs  The longest time without a new block.
  * @property {number} seconds
- * @property {Record<string, number>} refusals  How often which error was answered.
+ * @property {Record<string, number>} refusals  How often each error message was returned.
  */
 
 /** @param {Run} run @returns {Promise<Result>} */
@@ -44,7 +44,8 @@ async function play({ scenario: name, seed, otento, folder, short }) {
         disk: (root) => scenario.disk && mountDisk(join(root, scenario.disk.under ?? ''), scenario.disk.size) });
     process.stdin.on('end', () => cluster.stop().finally(() => process.exit(1))).resume();
     if (scenario.preload) preload(cluster, scenario.preload);
-    const users = new Chance(~seed);  // Of their own, or the choices of the scenario would depend on how fast they are.
+    // A separate generator keeps the scenario's choices independent of the clients' speed.
+    const users = new Chance(~seed);
     const load = new Load(cluster, users, { rate: scenario.rate ?? RATE, heavy: scenario.heavy ?? 0 });
     const watch = new Watch(cluster, users, findings);
     const members = cluster.ids.slice(0, scenario.expect ?? cluster.ids.length);
@@ -62,10 +63,10 @@ async function play({ scenario: name, seed, otento, folder, short }) {
         });
         stage.close();
         await load.stop();
-        say('judging');
+        say('verifying');
         await judge({ cluster, load, watch, findings }, stage, stage.patience);
         for (const { node, signal, code, said } of cluster.accidents.filter((one) => !stage.isExcused(one))) {
-            findings.add('accident', `${node.name} ended by itself, ${signal ?? `code ${code}`}: ${said}`);
+            findings.add('accident', `${node.name} exited unexpectedly, ${signal ?? `code ${code}`}: ${said}`);
         }
     } finally {
         stage.close();

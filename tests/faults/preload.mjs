@@ -1,4 +1,4 @@
-// Libraries that come before the C library of the nodes, and the files by which a scenario tells them what to do.
+// LD_PRELOAD libraries that fake a node's clock or disk syncs, and the files through which a scenario controls them.
 import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -6,7 +6,10 @@ import { run } from './shell.mjs';
 
 /** @typedef {import('./cluster.mjs').Cluster} Cluster */
 
-/** `clock`: libfaketime moves the wall clock, not the monotonic one; `sync`: slow and failing syncs. @typedef {'clock' | 'sync'} Preload */
+/**
+ * `clock` shifts the wall clock, but not the monotonic one. `sync` makes syncs slow or failing.
+ * @typedef {'clock' | 'sync'} Preload
+ */
 
 const SOURCE = join(dirname(fileURLToPath(import.meta.url)), 'sync.c');
 
@@ -28,13 +31,13 @@ function syncLibrary(cluster) {
     return library;
 }
 
-/** @param {Cluster} cluster @param {number} id @param {number} seconds  From the true time. */
+/** @param {Cluster} cluster @param {number} id @param {number} seconds  The offset from the real time. */
 export const setClock = (cluster, id, seconds) => cluster.write(`node${id}.clock`, `${seconds < 0 ? '' : '+'}${seconds}\n`);
 
-/** @param {Cluster} cluster @param {number} id @param {number | 'fail'} wanted  Milliseconds that a sync takes. */
+/** @param {Cluster} cluster @param {number} id @param {number | 'fail'} wanted  The duration of a sync, in milliseconds. */
 export const setSync = (cluster, id, wanted) => cluster.write(`node${id}.sync`, String(wanted));
 
-/** For every node from its next start on. @param {Cluster} cluster @param {Preload} what */
+/** Preloads the library into every node from its next start on. @param {Cluster} cluster @param {Preload} what */
 export function preload(cluster, what) {
     const library = what === 'clock' ? clockLibrary() : syncLibrary(cluster);
     for (const node of cluster.nodes) {

@@ -1,11 +1,11 @@
-// Questions to one node over HTTP. What a node refuses is told apart from what it never answered.
+// An HTTP and JSON-RPC client for one node, which distinguishes an error response from a missing response.
 import { Agent, request } from 'node:http';
 
 const PORT = 8545;
 const BATCH = 200;
 const agent = new Agent({ keepAlive: true, timeout: 4000 });
 
-/** The node answered, with an error. Anything else that is thrown means that no answer came. */
+/** The node returned a JSON-RPC error. Any other exception means that no response arrived. */
 export class Refused extends Error {}
 
 /** @typedef {[method: string, params?: unknown[]]} Call */
@@ -37,7 +37,7 @@ export class Rpc {
 
     /**
      * @param {string} path
-     * @param {number} [patience]  Milliseconds.
+     * @param {number} [patience]
      */
     async get(path, patience = 3000) {
         const { status, text } = await send(this.base + path, patience);
@@ -67,7 +67,7 @@ export class Rpc {
     }
 
     /**
-     * The results of a few calls that one answer holds, and the role that the node gave itself in it.
+     * Sends the calls as one batch. Returns their results, and the role that the node reported in the response.
      * @param {Call[]} calls
      * @param {number} [patience]
      * @returns {Promise<{ role: string | null, results: any[] }>}
@@ -84,7 +84,7 @@ export class Rpc {
     }
 
     /**
-     * The results of any number of calls, in their order.
+     * Sends any number of calls in batches, and returns their results in order.
      * @param {Call[]} calls
      * @returns {Promise<any[]>}
      */
@@ -97,7 +97,7 @@ export class Rpc {
     }
 
     /**
-     * A figure of /metrics; NaN where there is none.
+     * Returns the value of a metric, or NaN if /metrics does not have it.
      * @param {string} name
      */
     async metric(name) {

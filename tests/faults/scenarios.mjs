@@ -11,15 +11,15 @@ import { soak } from './scenarios/soak.mjs';
 
 /**
  * @typedef {object} Scenario
- * @property {string} about  What happens, and what has to come of it, in one line.
+ * @property {string} about  One line with the fault and the expected outcome.
  * @property {(stage: import('./stage.mjs').Stage) => Promise<void>} play
- * @property {number} [nodes]  3 if it does not say.
- * @property {string[]} [flags]  Of every node.
- * @property {number} [expect]  So many nodes found the ledger together, by one start command for all; the others may come later.
- * @property {boolean} [unfounded]  No node runs when the scenario begins, nor do users come.
- * @property {number} [rate]  Transfers a second.
- * @property {number} [heavy]  So many more a second with 120 KB each, which fill logs.
- * @property {{ size: string, under?: string }} [disk]  A disk in memory of its own for each data directory, or for a folder in it.
+ * @property {number} [nodes]  The number of nodes. The default is 3.
+ * @property {string[]} [flags]  Flags for every node.
+ * @property {number} [expect]  The value of --bootstrap-expect. The remaining nodes may join later.
+ * @property {boolean} [unfounded]  If true, the scenario itself starts the nodes and the load.
+ * @property {number} [rate]  Transfers per second.
+ * @property {number} [heavy]  Additional transfers per second with 120 KB of data each, to fill the logs.
+ * @property {{ size: string, under?: string }} [disk]  A tmpfs for each data directory, or for its folder `under`.
  * @property {import('./preload.mjs').Preload} [preload]
  */
 

@@ -1,8 +1,8 @@
-// Programs of the system that the rig calls: ip, nft, mount and their like.
+// Runs system programs such as ip, nft and mount.
 import { execFileSync } from 'node:child_process';
 
 /**
- * Runs a program to its end and gives what it said. Throws with its complaint if it fails.
+ * Runs a program and returns its standard output. Throws with its error output if it fails.
  * @param {string[]} words
  * @param {string} [input]
  */

@@ -1,5 +1,5 @@
-// Carries what one node sends, slowly: each packet that is routed to the tunnel `slow` of this network leaves by eth0 after DELAY ±
-// JITTER milliseconds, so that some overtake others. As `tc netem`, which not every kernel has.
+// Delays the packets of one node, like `tc netem`, which not every kernel has. Each packet that is routed to the tunnel
+// `slow` leaves through eth0 after DELAY ± JITTER milliseconds, so packets can be reordered.
 #include <arpa/inet.h>
 #include <fcntl.h>
 #include <linux/if_tun.h>
@@ -21,7 +21,7 @@ static struct {
     int64_t due;
     ssize_t length;
     char bytes[PACKET_MAX];
-} held[HELD_MAX];  // Without a length: free.
+} held[HELD_MAX];  // A slot with length 0 is free.
 
 static int64_t now_ms(void) {
     struct timespec now;
@@ -39,7 +39,7 @@ static void take(int tunnel, int delay, int jitter) {
     held[i].due = now_ms() + delay + (jitter ? rand() % (2 * jitter + 1) - jitter : 0);
 }
 
-/// Sends what is due, and says whether anything is left.
+/// Sends the packets that are due, and returns whether any remain.
 static int pass_on(int out) {
     const int64_t now = now_ms();
     int left = 0;
@@ -55,15 +55,15 @@ static int pass_on(int out) {
     return left;
 }
 
-int main(int argc, char **words) {
+int main(int argc, char **argv) {
     struct ifreq device = { .ifr_name = "slow", .ifr_flags = IFF_TUN | IFF_NO_PI };
     const int tunnel = open("/dev/net/tun", O_RDWR), out = socket(AF_INET, SOCK_RAW, IPPROTO_RAW);
     if (argc != 3 || ioctl(tunnel, TUNSETIFF, &device) || setsockopt(out, SOL_SOCKET, SO_BINDTODEVICE, "eth0", 5)) {
         perror("slow");
         return 1;
     }
-    struct pollfd news = { .fd = tunnel, .events = POLLIN };
+    struct pollfd input = { .fd = tunnel, .events = POLLIN };
     for (int left = 0;; left = pass_on(out)) {
-        if (poll(&news, 1, left ? 1 : -1) > 0) take(tunnel, atoi(words[1]), atoi(words[2]));
+        if (poll(&input, 1, left ? 1 : -1) > 0) take(tunnel, atoi(argv[1]), atoi(argv[2]));
     }
 }

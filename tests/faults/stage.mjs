@@ -1,5 +1,5 @@
-// The words in which scenarios are written: what can happen to a ledger, and what has to come of it. Waiting always means
-// waiting for a state, with a limit that a busy machine does not reach; what does not come is a finding and ends the scenario.
+// The operations that scenarios use to inject faults and to state their expectations. Every wait polls for a state,
+// with a timeout that even a busy machine does not reach. A timeout is a finding, and usually aborts the scenario.
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -8,21 +8,24 @@ import { address } from './network.mjs';
 import { until } from './wait.mjs';
 
 const PATIENCE_S = 120;
-/** Once something was found, the verdict is clear, and there is less reason to wait. */
+/** The shorter timeout that applies once the run has a finding and so has already failed. */
 const PATIENCE_AFTER_FINDING_S = 15;
 const REFILL_MS = 300;
-/** How much of its pauses a scenario keeps in its short form. */
+/** The factor by which --short scales the pauses. */
 const SHORT = 0.2;
-/** What the manual says to keep of a node (docs/operations.md, "Back up"). */
+/** The files of a node that the manual tells operators to back up. */
 const KEPT = ['geth/nodekey', 'geth/genesis.json', 'static-nodes.json'];
 
-/** What a node says that cannot help itself: which file to remove, or which call makes room for it. */
+/** Matches the remedy that a node names when it cannot recover: a file to remove, or a call of raft_removePeer. */
 const ADVICE = /\bremove\b|raft_removePeer/;
 
 /** @typedef {import('./cluster.mjs').Accident} Accident */
-/** What a node has: its head, and the acknowledged transactions up to there. @typedef {{ head: number, mined: Set<string> }} Inventory */
+/**
+ * A node's head block number and the acknowledged transactions that it has.
+ * @typedef {{ head: number, mined: Set<string> }} Inventory
+ */
 
-/** Something did not come that the rest of the scenario needs. */
+/** Thrown when a state that the rest of the scenario needs was not reached. */
 export class GivenUp extends Error {}
 
 export class Stage {
@@ -31,9 +34,9 @@ export class Stage {
     #excuses = [];
     #under;
     #short;
-    /** Nodes that belong to the ledger, and have to be in service at the end. */
+    /** The cluster's members, which must be ready at the end of the run. */
     members;
-    /** Nodes that are right to wait at the end, and have to serve what they have. @type {number[]} */
+    /** Nodes that need not be ready at the end, but must serve the data that they have. @type {number[]} */
     witnesses = [];
 
     /**
@@ -45,8 +48,8 @@ export class Stage {
      * @param {import('./chance.mjs').Chance} run.chance
      * @param {(text: string) => void} run.say
      * @param {boolean} run.short
-     * @param {number[]} run.members  At the beginning.
-     * @param {string} run.under  The folder within a data directory that has a disk of its own.
+     * @param {number[]} run.members  The initial members.
+     * @param {string} run.under  The folder within a data directory that is on a separate disk.
      */
     constructor({ cluster, load, watch, findings, chance, say, short, members, under }) {
         this.cluster = cluster;
@@ -60,17 +63,17 @@ export class Stage {
         this.members = members;
     }
 
-    /** Seconds within which everything has to come. */
+    /** The timeout of every wait, in seconds. */
     get patience() { return this.findings.none ? PATIENCE_S : PATIENCE_AFTER_FINDING_S; }
 
-    // --- Who
+    // Selecting nodes
 
     get ids() { return this.cluster.ids; }
 
-    /** Of the members. @param {number[]} ids */
+    /** Returns the members other than `ids`. @param {number[]} ids */
     others(...ids) { return this.members.filter((id) => !ids.includes(id)); }
 
-    /** The node that leads in the highest term. */
+    /** Returns the ID of the leader with the highest term. */
     async leader() {
         const found = await until(async () => {
             const claims = await Promise.all(this.cluster.running().map(async ({ id, rpc }) => {
@@ -79,12 +82,12 @@ export class Stage {
             }));
             return claims.filter((claim) => claim.term > 0).sort((a, b) => b.term - a.term)[0];
         }, this.patience);
-        return found?.id ?? this.giveUp('nobody leads');
+        return found?.id ?? this.giveUp('no node is the leader');
     }
 
     async follower() { return this.chance.pick(this.others(await this.leader())); }
 
-    // --- What happens
+    // Injecting faults
 
     /** @param {number[]} ids */
     start(...ids) { for (const id of ids) this.cluster.start(id); }
@@ -98,16 +101,20 @@ export class Stage {
     /** @param {number} id */
     wake(id) { this.cluster.signal(id, 'SIGCONT'); }
 
-    /** Neither hears the other. @param {number[]} one @param {number[]} other */
+    /** Drops all packets between two groups of nodes. @param {number[]} one @param {number[]} other */
     cut(one, other) {
         this.cluster.network.lose(one, other);
         this.cluster.network.lose(other, one);
     }
 
-    /** They do not hear those that speak, who hear them. @param {number[]} ids @param {number[]} speakers */
+    /**
+     * Drops the packets from `senders` to `ids`, but not those in the other direction.
+     * @param {number[]} ids
+     * @param {number[]} speakers
+     */
     deafen(ids, speakers) { this.cluster.network.lose(ids, speakers); }
 
-    /** Some percent of the packets between all nodes. @param {number} percent */
+    /** Drops a percentage of the packets between all nodes. @param {number} percent */
     lose(percent) { this.cluster.network.lose(this.ids, this.ids, percent); }
 
     /**
@@ -123,7 +130,10 @@ export class Stage {
     /** @param {number} id */
     #disk(id) { return join(this.cluster.node(id).folder, this.#under); }
 
-    /** Not one more byte fits, until there is room again: what a node frees is taken. @param {number[]} ids */
+    /**
+     * Fills the nodes' disks, and keeps filling any space that they release until `free` is called.
+     * @param {number[]} ids
+     */
     fill(...ids) {
         for (const id of ids) {
             fillDisk(this.#disk(id));
@@ -139,7 +149,7 @@ export class Stage {
         }
     }
 
-    /** Files of a stopped node. @param {number} id @param {import('./disks.mjs').Damage} damage */
+    /** Damages a file of a stopped node. @param {number} id @param {import('./disks.mjs').Damage} damage */
     damage(id, damage) {
         const what = damageFile(this.cluster.node(id).folder, damage, this.chance);
         this.say(`node${id}: ${what}`);
@@ -148,7 +158,7 @@ export class Stage {
     /** @param {number} id */
     #backup(id) { return join(this.cluster.folder, `node${id}.backup`); }
 
-    /** The data directory of a stopped node. @param {number} id */
+    /** Copies the data directory of a stopped node. @param {number} id */
     copy(id) {
         rmSync(this.#backup(id), { recursive: true, force: true });
         cpSync(this.cluster.node(id).folder, this.#backup(id), { recursive: true, filter: (path) => !path.endsWith('.ipc') });
@@ -162,13 +172,16 @@ export class Stage {
         await this.ready(id);
     }
 
-    /** Kills the node and puts the copy in the place of what it had. @param {number} id */
+    /** Kills the node and replaces its data directory with the copy. @param {number} id */
     async restore(id) {
         await this.wipe(id);
         cpSync(this.#backup(id), this.cluster.node(id).folder, { recursive: true });
     }
 
-    /** Kills the node and empties its disk, but for what the manual says to keep if that was kept. @param {number} id */
+    /**
+     * Kills the node and empties its disk. With `kept`, the files that operators back up survive.
+     * @param {number} id
+     */
     async wipe(id, { kept = false } = {}) {
         await this.end([id]);
         const { folder } = this.cluster.node(id);
@@ -178,7 +191,10 @@ export class Stage {
         if (kept) cpSync(safe, folder, { recursive: true });
     }
 
-    /** What the manual says to do about a lost disk: the old member out, a new one in. @param {number} id */
+    /**
+     * Replaces a node as the manual describes for a lost disk: removes the member and adds a new one.
+     * @param {number} id
+     */
     async replace(id) {
         await this.end([id]);
         const leader = this.cluster.node(await this.leader());
@@ -190,22 +206,22 @@ export class Stage {
         node.flags = this.others(id).flatMap((other) => ['--join', `${address(other)}:30303`]);
         this.start(id);
         const enode = await until(async () => /raft_addPeer\("(enode:[^"]+)"\)/.exec(this.cluster.said(id))?.[1], this.patience);
-        if (!enode) this.giveUp(`node${id} does not say how it is to be added`);
+        if (!enode) this.giveUp(`node${id} does not log the raft_addPeer call that adds it`);
         node.raftId = await leader.rpc.ask('raft_addPeer', [enode], 30_000);
         await this.ready(id);
     }
 
-    // --- Time
+    // Timing
 
-    /** Lets users go on for a while. @param {number} seconds */
+    /** Lets the load run for some seconds, or for a fraction of them with --short. @param {number} seconds */
     async pass(seconds) { await sleep(1000 * seconds * (this.#short ? SHORT : 1)); }
 
     get short() { return this.#short; }
 
-    /** All of them, or the first in the short form. @template T @param {T[]} list @returns {T[]} */
+    /** Returns the list, or only its first element with --short. @template T @param {T[]} list @returns {T[]} */
     rounds(list) { return this.#short ? list.slice(0, 1) : list; }
 
-    // --- What has to come
+    // Expectations
 
     /** @param {string} text @returns {never} */
     giveUp(text) {
@@ -213,24 +229,24 @@ export class Stage {
         throw new GivenUp(text);
     }
 
-    /** A rule that this scenario alone can check. @param {unknown} holds @param {string} text */
+    /** Records a finding unless a rule of this scenario holds. @param {unknown} holds @param {string} text */
     expect(holds, text) { if (!holds) this.findings.add('wrong', text); }
 
     /**
-     * What a node answers, however long a busy machine takes for it.
+     * Calls a method on a node, and retries until it succeeds or the timeout expires.
      * @param {number} id
      * @param {string} method
      * @returns {Promise<any>}
      */
     async ask(id, method) {
         const answer = await until(async () => ({ value: await this.cluster.node(id).rpc.ask(method) }), this.patience);
-        return answer ? answer.value : this.giveUp(`node${id} does not answer ${method}`);
+        return answer ? answer.value : this.giveUp(`node${id} does not respond to ${method}`);
     }
 
-    /** `/readyz`, or why there is none. @param {number} id */
+    /** Returns the node's /readyz response, or status 0 and the connection error. @param {number} id */
     async readiness(id) {
         const { rpc } = this.cluster.node(id);
-        return rpc.get('/readyz').catch((error) => ({ status: 0, text: `no answer (${error.message})` }));
+        return rpc.get('/readyz').catch((error) => ({ status: 0, text: `no response (${error.message})` }));
     }
 
     /** @param {number[]} ids */
@@ -243,14 +259,14 @@ export class Stage {
         this.say(`ready: ${ids.map((id) => `node${id}`).join(', ')}, after ${((performance.now() - began) / 1000).toFixed(1)} s`);
     }
 
-    /** The ledger goes on: so many new blocks. @param {number} blocks */
+    /** Waits until the chain has grown by this number of blocks. @param {number} blocks */
     async progress(blocks = 20) {
         const goal = this.watch.head + blocks;
         const came = await until(async () => this.watch.head >= goal, this.patience);
-        if (!came) this.giveUp(`no ${blocks} new blocks came; ${await this.describe()}`);
+        if (!came) this.giveUp(`the chain did not grow by ${blocks} blocks; ${await this.describe()}`);
     }
 
-    /** The ledger goes on to take what users send: so many megabytes more. @param {number} megabytes */
+    /** Waits until the nodes have acknowledged this many more megabytes of transactions. @param {number} megabytes */
     async written(megabytes) {
         const bytes = () => this.load.acknowledged().reduce((sum, tx) => sum + tx.size, 0);
         const goal = bytes() + 1e6 * megabytes;
@@ -258,14 +274,14 @@ export class Stage {
         while (bytes() < goal) {
             const next = Math.min(goal, bytes() + 1e6);
             const came = await until(async () => bytes() >= next, this.patience);
-            if (!came) this.giveUp(`users cannot send ${megabytes} MB more; ${await this.describe()}`);
+            if (!came) this.giveUp(`the nodes did not accept ${megabytes} MB more; ${await this.describe()}`);
         }
     }
 
     /**
-     * A node that was started on what is left of its files comes back by itself, or says what is to be done.
+     * Waits until a node that was started on damaged or missing files is ready, names a remedy, or keeps exiting.
      * @param {number} id
-     * @returns {Promise<string>}  `ready`, or its words.
+     * @returns {Promise<string>}  `ready`, or the node's message.
      */
     async outcome(id) {
         const earlier = this.cluster.accidents.length;
@@ -276,15 +292,15 @@ export class Stage {
             return status === 200 ? 'ready' : ends.length > 2 ? ends[0].said : ADVICE.test(text) ? text : null;
         }, this.patience);
         this.say(`node${id}: ${outcome}`);
-        return outcome ?? this.giveUp(`node${id} does not come back: ${(await this.readiness(id)).text}`);
+        return outcome ?? this.giveUp(`node${id} does not recover: ${(await this.readiness(id)).text}`);
     }
 
-    /** As outcome(), and where it says what is to be done, that helps. @param {number} id */
+    /** Waits for `outcome`, and replaces the node if it did not become ready by itself. @param {number} id */
     async recovers(id) {
         if (await this.outcome(id) !== 'ready') await this.replace(id);
     }
 
-    /** Whatever has been acknowledged so far is mined, by those that run. */
+    /** Checks that the running nodes mine every transaction that has been acknowledged so far. */
     async kept() {
         const { rpc } = this.cluster.node(await this.leader());
         let open = this.load.acknowledged();
@@ -293,13 +309,13 @@ export class Stage {
             open = open.filter((_, i) => !receipts[i]);
             return open.length === 0;
         }, this.patience);
-        for (const tx of open) this.findings.add('missing', `${tx.hash} was acknowledged and is not mined while a node is away`);
+        for (const tx of open) this.findings.add('missing', `${tx.hash} was acknowledged and is not mined while a node is down`);
     }
 
     /**
-     * A node takes no part, and says for whom it waits.
+     * Checks that a node is not ready, and that its reason names the members that it waits for.
      * @param {number} id
-     * @param {number[]} missing  Whom it has to name.
+     * @param {number[]} missing  The members that the reason must name.
      */
     async waitsFor(id, missing) {
         let text = '';
@@ -308,7 +324,7 @@ export class Stage {
             text = answer.text;
             return answer.status === 503 && missing.every((other) => new RegExp(`\\b(${address(other)}|${other})\\b`).test(text));
         }, this.patience);
-        this.expect(says, `node${id} does not wait${missing.map((other) => ` for node${other}`).join('')}: ${text}`);
+        this.expect(says, `node${id} does not report waiting${missing.map((other) => ` for node${other}`).join('')}: ${text}`);
     }
 
     /** @param {number} id @returns {Promise<Inventory>} */
@@ -321,7 +337,11 @@ export class Stage {
         return { head, mined: new Set(mined.map((tx) => tx.hash)) };
     }
 
-    /** As inventory(), with what waits to be mined: all that the node's disk has. @param {number} id @returns {Promise<Inventory>} */
+    /**
+     * Like `inventory`, but includes the transactions that are still in the node's pool.
+     * @param {number} id
+     * @returns {Promise<Inventory>}
+     */
     async holdings(id) {
         const { rpc } = this.cluster.node(id);
         const promised = this.load.acknowledged();
@@ -329,7 +349,10 @@ export class Stage {
         return { head: Number(await this.ask(id, 'eth_blockNumber')), mined: new Set(promised.filter((_, i) => known[i]).map((tx) => tx.hash)) };
     }
 
-    /** Too many disks are gone: nobody can be blamed for what was not on the one that is left. @param {Inventory} left */
+    /**
+     * Stops requiring the blocks and transactions that are not in `left`, after a majority of disks is lost.
+     * @param {Inventory} left
+     */
     forgive({ head, mined }) {
         this.watch.rewind(head);
         for (const tx of this.load.acknowledged()) if (!mined.has(tx.hash)) tx.acknowledged = 0;
@@ -339,7 +362,11 @@ export class Stage {
         return (await Promise.all(this.ids.map(async (id) => `node${id}: ${(await this.readiness(id)).text}`))).join('; ');
     }
 
-    /** It is right that this node ends by itself, if it says these words last. @param {number} id @param {RegExp} words */
+    /**
+     * Allows a node to exit by itself if its last error matches the pattern.
+     * @param {number} id
+     * @param {RegExp} words
+     */
     excuse(id, words) { this.#excuses.push({ id, words }); }
 
     /** @param {Accident} accident */
@@ -347,6 +374,6 @@ export class Stage {
         return signal === null && code !== null && this.#excuses.some(({ id, words }) => id === node.id && words.test(said));
     }
 
-    /** Nothing goes on by itself any more. */
+    /** Stops the timers that keep the disks full. */
     close() { for (const timer of this.#refills.values()) clearInterval(timer); }
 }

@@ -1,5 +1,5 @@
-// Comes before the C library of one node: its syncs take as many milliseconds as the file that SYNC_FILE names says, or fail with
-// an I/O error while that says "fail".
+// An LD_PRELOAD library that makes a node's syncs slow or failing. The file named by SYNC_FILE holds a delay in
+// milliseconds, or "fail" for an I/O error.
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>

@@ -1,4 +1,4 @@
-// Signed transfers, made without detours through text, so that the load costs little even with a payload.
+// Signs transfers without a client library, so that the load needs little CPU even with large payloads.
 import { RLP } from '@ethereumjs/rlp';
 import { secp256k1 } from '@noble/curves/secp256k1.js';
 import { keccak_256 } from '@noble/hashes/sha3.js';
@@ -9,7 +9,7 @@ const NOTHING = new Uint8Array();
 /** @typedef {{ nonce: number, gas: number, to: string, value: number, data?: Uint8Array }} Transfer */
 
 /**
- * A legacy transaction without a price (EIP-155), as raw bytes and hash.
+ * Signs a legacy EIP-155 transaction with gas price 0, and returns its raw bytes and its hash.
  * @param {Uint8Array} secret
  * @param {Transfer} transfer
  */

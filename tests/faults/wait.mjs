@@ -1,10 +1,10 @@
-// Waiting for a state instead of for a time.
+// Polls for a condition.
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const PAUSE_MS = 100;
 
 /**
- * What `condition` gives as soon as that is true; null if it is not within `seconds`. An error counts as not yet.
+ * Returns the first truthy result of `condition`, or null after `seconds`. An exception counts as a falsy result.
  * @template T
  * @param {() => Promise<T>} condition
  * @param {number} seconds

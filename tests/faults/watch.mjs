@@ -1,11 +1,11 @@
-// Looks at every node all the time: which block was served at which height, and how old the head was that a node served as the
-// leader's, or while it called itself ready.
+// Polls every node during a run. It detects different blocks at one height, and stale heads that a node serves as the
+// leader or while it is ready.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hex } from './rpc.mjs';
 
 const PAUSE_MS = 100;
 const PATIENCE_MS = 2000;
-/** A follower learns of a block a little later than the leader, and much later on a busy machine; this late it should know. */
+/** The age at which a head is stale. It allows for a follower that lags behind on a busy machine. */
 const STALE_MS = 5000;
 
 /** @typedef {{ hash: string, root: string, by: number, at: number }} Seen */
@@ -52,7 +52,10 @@ export class Watch {
         this.#headAt = now;
     }
 
-    /** Blocks above `number` went with the disks that had them: others may take their places. @param {number} number */
+    /**
+     * Forgets the blocks above `number`, which were lost with their disks and may be replaced.
+     * @param {number} number
+     */
     rewind(number) {
         for (const known of this.#seen.keys()) if (known > number) this.#seen.delete(known);
         this.head = Math.min(this.head, number);
@@ -60,7 +63,7 @@ export class Watch {
 
     /**
      * @param {import('./cluster.mjs').Node} node
-     * @param {boolean} wasReady  At the look before, which tells it from a node that has just caught up.
+     * @param {boolean} wasReady  Whether it was ready at the previous poll, and so has not just caught up.
      * @returns {Promise<boolean>}  Whether it is ready.
      */
     async #look(node, wasReady) {
@@ -76,7 +79,7 @@ export class Watch {
         const claims = [answer.role === 'minter' && 'as leader', ready && wasReady && 'while ready'].filter(Boolean);
         if (age > STALE_MS && claims.length > 0) {
             this.#findings.add('stale', `${node.name} served block ${number} ${claims.join(' and ')}, ` +
-                `${(age / 1000).toFixed(1)} s after there was a newer one; the newest was ${this.head}`);
+                `${(age / 1000).toFixed(1)} s after a newer block appeared; the newest block was ${this.head}`);
         }
         return ready;
     }
@@ -88,7 +91,7 @@ export class Watch {
         while (this.#running) {
             if (node.process !== process) ready = false;
             process = node.process;
-            // Whoever is cut off or asleep does not answer, and believes of itself what it did before.
+            // If the poll fails, the node's last known readiness still applies.
             if (process) ready = await this.#look(node, ready).catch(() => ready);
             await sleep(PAUSE_MS);
         }

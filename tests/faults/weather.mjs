@@ -1,4 +1,4 @@
-// Links between members that get worse and better again while a scenario goes on.
+// Injects and heals random network faults in the background while a scenario runs.
 import { Chance } from './chance.mjs';
 
 export class Weather {
@@ -7,7 +7,7 @@ export class Weather {
 
     /** @param {import('./stage.mjs').Stage} stage */
     constructor(stage) {
-        // Choices of its own, or those of the scenario would depend on how long things take.
+        // A separate generator keeps the scenario's choices independent of timing.
         this.#ended = this.#go(stage, new Chance(stage.chance.below(1e9)));
     }
 

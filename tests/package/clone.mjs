@@ -1,5 +1,5 @@
-// A newcomer's way from the sources: a clone by URL, the README's first command, cmake --install, and then a ledger on the
-// installed programs while the checkout is gone. It builds what is committed, with what the compiler cache has.
+// Follows a newcomer's path: clones the repository, runs the README's first command, installs with CMake, and runs the
+// installed programs without the checkout. It builds the committed sources and uses the compiler cache.
 import { existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -32,9 +32,9 @@ await suite('building and installing from a fresh clone', async () => {
     step('scripts/up builds the programs and starts a cluster', async () => {
         const shown = await succeed(up, '--any-ports');
         console.log(shown);
-        check(shown.match(/in sync/g)?.length === 3 && shown.includes('Try next'), 'the first command shows a ledger');
+        check(shown.match(/in sync/g)?.length === 3 && shown.includes('Try next'), 'the output shows three nodes in sync');
         const { nodes } = JSON.parse(await succeed(join(checkout, 'build/release/bin/otento-fleet'), 'status', '--json', '--dir', join(checkout, 'build/up')));
-        check(nodes.length === 3 && nodes.every((node) => node.binary.endsWith('/release/bin/otento')), 'and leaves it on the optimized program');
+        check(nodes.length === 3 && nodes.every((node) => node.binary.endsWith('/release/bin/otento')), 'the nodes run the optimized program');
         await succeed(up, '--down');
     });
 

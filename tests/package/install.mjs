@@ -1,5 +1,5 @@
-// The package on bare machines: it installs, three nodes found a ledger by the unit's own command line, another build takes the
-// place of the first one by one under load, and in the end nothing is left but the ledger. Then the tarball, and the image.
+// Installs the packages on minimal Debian systems, runs a cluster with the systemd unit's own command line, upgrades it
+// under load, and removes the packages. Then runs the tarball and the container images.
 import { spawnSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmdirSync } from 'node:fs';
@@ -17,10 +17,10 @@ const CLIENTS = 6;
 const options = parseOptions({});
 
 if (process.getuid() !== 0) {
-    console.log('skipped: only root can make root folders to install into');
+    console.log('skipped: only root can create the root file systems to install into');
     process.exit(SKIPPED);
 }
-// All mounts go with the process, and with them whatever lies in the folder.
+// Runs the test in its own mount namespace, so that its mounts and their contents vanish when it exits.
 if (!process.env.OTENTO_FOLDER) {
     const folder = mkdtempSync(join(tmpdir(), 'otento-package-'));
     const { status } = spawnSync('unshare', ['--mount', '--propagation', 'private', process.execPath, ...process.execArgv, ...process.argv.slice(1)],
@@ -34,7 +34,7 @@ sh('mount', '-t', 'tmpfs', 'tmpfs', dir);
 const net = `127.${1 + process.pid % 250}.${1 + (process.pid >> 8) % 250}`;
 const running = new Set();
 
-/// Replaces what must be there.
+/** Applies [from, to] replacements to `text`, and fails if one of them does not match. */
 function edit(text, ...changes) {
     for (const [from, to] of changes) {
         check(text.includes(from), `the settings have a line ${from}`);
@@ -60,12 +60,12 @@ class Server extends Machine {
 
     async stop() {
         this.process.kill('SIGTERM');
-        check(await this.ended === 0, 'the node ends without an error');
+        check(await this.ended === 0, 'the node exits with code 0');
     }
 
     ready() { return within(5000, (signal) => fetch(`${this.rpc}/readyz`, { signal })).then((answer) => answer.status === 200, () => false); }
 
-    /// What systemd does when the package's scripts ask it to.
+    /** Performs the systemctl commands that the package's scripts have issued. */
     async obey() {
         for (const line of this.asked()) {
             if (line.startsWith('try-restart otento.service')) {
@@ -76,13 +76,13 @@ class Server extends Machine {
             } else if (line.startsWith('stop otento.service')) {
                 if (running.has(this)) await this.stop();
             } else {
-                check(false, `the package asks for nothing else: systemctl ${line}`);
+                check(false, `the package issues no other command: systemctl ${line}`);
             }
         }
     }
 }
 
-/// Sends one transaction after another, to whoever answers, and remembers what was acknowledged.
+/** Sends transactions one at a time to any available server, and records the acknowledged hashes. */
 class Client {
     constructor(servers) {
         Object.assign(this, { servers, wallet: Wallet.createRandom(), hashes: [], ended: false });
@@ -104,7 +104,7 @@ class Client {
     }
 }
 
-/// The same package as a later version.
+/** Repacks the package with a higher version number, and returns the new file. */
 function laterPackage(file) {
     const tree = join(dir, 'later');
     sh('dpkg-deb', '-R', file, tree);
@@ -115,7 +115,7 @@ function laterPackage(file) {
 
 const otentoFiles = (machine) => machine.run('find / -xdev -name "*otento*" -not -path "/proc/*" -not -path "/tmp/*"').split('\n').filter(Boolean).sort();
 
-/// The company's coin beside a node, from its package's settings and unit.
+/** Runs the wallet next to a node, with the configuration and the unit from its package. */
 async function serveCoin(server) {
     const settings = '/etc/otento-wallet/wallet.toml';
     server.write(settings, edit(server.read(settings), ['http://127.0.0.1:8545', server.rpc], ['127.0.0.1:8600', `${server.host}:8600`]));
@@ -124,9 +124,9 @@ async function serveCoin(server) {
     wallet.ended = new Promise((done) => wallet.process.once('exit', done));
     running.add(wallet);
     const { coin } = await until('the wallet serves', () => fetch(`http://${server.host}:8600/api/start`).then((answer) => answer.json()));
-    check(coin.name === 'Sun' && coin.places === 2, `the coin of the settings: ${JSON.stringify(coin)}`);
+    check(coin.name === 'Sun' && coin.places === 2, `the coin matches the configuration: ${JSON.stringify(coin)}`);
     wallet.process.kill('SIGTERM');
-    check(await wallet.ended === 0, 'the wallet ends without an error');
+    check(await wallet.ended === 0, 'the wallet exits with code 0');
     running.delete(wallet);
 }
 
@@ -144,8 +144,8 @@ function registerPackageSteps(base, packages) {
         first.run('apt-get update -qq && apt-get install -qq -y --no-install-recommends /tmp/otento.deb /tmp/wallet.deb');
         check(first.asked().length === 0, 'an installation starts nothing');
         check(/^Commit: /m.test(first.run('otento version')), 'the program runs');
-        check(first.run('stat -c "%U %a" /etc/otento /var/lib/otento') === 'root 750\notento 750\n', 'nobody else reads settings and ledger');
-        check(first.run('stat -c "%U %a" /etc/otento-wallet /var/lib/otento-wallet') === 'root 750\notento-wallet 700\n', 'nor keys');
+        check(first.run('stat -c "%U %a" /etc/otento /var/lib/otento') === 'root 750\notento 750\n', 'other users cannot read the configuration or the chain');
+        check(first.run('stat -c "%U %a" /etc/otento-wallet /var/lib/otento-wallet') === 'root 750\notento-wallet 700\n', 'other users cannot read the wallet keys');
     });
 
     let servers, clients;
@@ -162,8 +162,8 @@ function registerPackageSteps(base, packages) {
                 ['port = 30303', `port = 30303\nlisten.addr = "${server.host}"`], ['addr = "127.0.0.1"', `addr = "${server.host}"`]));
             server.start();
         }
-        await until('the three are a ledger', async () => (await Promise.all(servers.map((server) => server.ready()))).every(Boolean));
-        check(/^ready: in sync$/m.test(servers[0].run('otento status /var/lib/otento')), 'otento status says so');
+        await until('all three nodes are ready', async () => (await Promise.all(servers.map((server) => server.ready()))).every(Boolean));
+        check(/^ready: in sync$/m.test(servers[0].run('otento status /var/lib/otento')), 'otento status reports that the node is ready');
         check(servers[0].run('otento attach --exec raft.cluster.length /var/lib/otento').trim() === '3', 'the console finds three members');
     });
 
@@ -177,7 +177,7 @@ function registerPackageSteps(base, packages) {
         const later = laterPackage(file);
         for (const server of servers) {
             const before = acknowledged().length;
-            await until('transactions go through', () => acknowledged().length > before + 20 * CLIENTS);
+            await until('transactions are being accepted', () => acknowledged().length > before + 20 * CLIENTS);
             copyFileSync(later, server.path('/tmp/later.deb'));
             const pid = server.process.pid;
             server.run('dpkg -i /tmp/later.deb');
@@ -207,11 +207,11 @@ function registerPackageSteps(base, packages) {
     step('removing and purging the packages leaves only the chain and the keys', async () => {
         gone.run('apt-get remove -qq -y otento');
         await gone.obey();
-        check(!running.has(gone), 'a node without its program is stopped');
-        check(gone.read(SETTINGS).includes(gone.host), 'its settings are still there');
+        check(!running.has(gone), 'removing the package stops the node');
+        check(gone.read(SETTINGS).includes(gone.host), 'the configuration is kept');
         gone.run('apt-get purge -qq -y otento otento-wallet');
-        check(otentoFiles(gone).join() === '/var/lib/otento,/var/lib/otento-wallet', `nothing is left but the ledger and keys: ${otentoFiles(gone)}`);
-        check(gone.run('ls /var/lib/otento/geth').includes('chaindata'), 'which is whole');
+        check(otentoFiles(gone).join() === '/var/lib/otento,/var/lib/otento-wallet', `only the chain and the keys remain: ${otentoFiles(gone)}`);
+        check(gone.run('ls /var/lib/otento/geth').includes('chaindata'), 'the chain database is kept');
         await servers[2].stop();
     });
 }
@@ -224,10 +224,13 @@ async function unpackAnywhere(base, packages) {
     sh('tar', '-C', machine.path(folder), '-xzf', join(packages, file));
     const bin = `'${folder}/${file.replace('.tar.gz', '')}/bin`;
     check(/^Commit: /m.test(machine.run(`${bin}/otento' version`)), 'the node runs where it was unpacked');
-    check(machine.run(`${bin}/otento' attach --help`).startsWith('usage: otento attach'), 'and finds its console');
+    check(machine.run(`${bin}/otento' attach --help`).startsWith('usage: otento attach'), 'the node finds its console program');
 }
 
-/// What `docker build` and `docker run` do with the instructions that the file has.
+/**
+ * Emulates `docker build` for the instructions that the container files use, and returns the machine and image
+ * settings.
+ */
 async function buildImage(base, packages, name) {
     const machine = new Machine(join(dir, name), [base]);
     const image = { USER: 'root', ENTRYPOINT: [] };
@@ -243,7 +246,7 @@ async function buildImage(base, packages, name) {
         } else if (instruction === 'USER') {
             image.USER = rest;
         } else {
-            check(['FROM', 'VOLUME', 'EXPOSE'].includes(instruction), `this test knows ${instruction}`);
+            check(['FROM', 'VOLUME', 'EXPOSE'].includes(instruction), `this test supports the instruction ${instruction}`);
         }
     }
     return { machine, image };
@@ -259,11 +262,11 @@ async function serveImages(base, packages) {
     const ended = new Promise((done) => node.process.once('exit', done));
     await until('the node of the image is ready', () => fetch(`http://${host}:8545/readyz`).then((answer) => answer.status === 200));
     node.process.kill('SIGTERM');
-    check(await ended === 0, 'and ends when it is told to');
+    check(await ended === 0, 'the node exits with code 0 on SIGTERM');
     running.delete(node);
     const wallet = await buildImage(base, packages, 'Containerfile.wallet');
     const [program] = wallet.image.ENTRYPOINT;
-    check(wallet.machine.run(`runuser -u ${wallet.image.USER} -- ${program} --version`).startsWith('Otento'), 'the image of the wallet has it');
+    check(wallet.machine.run(`runuser -u ${wallet.image.USER} -- ${program} --version`).startsWith('Otento'), 'the wallet image runs the wallet program');
 }
 
 const base = join(dir, 'debian');

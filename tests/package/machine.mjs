@@ -1,5 +1,5 @@
-// A machine for the tests of the package: a bare Debian with a layer of its own on top, in which commands run, and a unit as
-// systemd would run it. There is no systemd: a stand-in writes down what packages ask of it. The network is this machine's.
+// A test machine for the packages: an overlay on a minimal Debian, entered with chroot, on the host's network. It has
+// no systemd. A fake systemctl records its calls, and `startUnit` runs a unit's command as systemd would.
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { chmodSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,7 +21,7 @@ export function sh(program, ...words) {
 }
 
 /**
- * Makes the root folder of a bare Debian 12, from the mirror that this machine uses.
+ * Creates the root file system of a minimal Debian 12 from the host's mirror. Throws Skip if that fails.
  * @param {string} folder
  */
 export async function installDebian(folder) {
@@ -30,14 +30,14 @@ export async function installDebian(folder) {
         if (!mirror()) sh('apt-get', 'update', '-qq');
         await promisify(execFile)('debootstrap', ['--variant=minbase', 'bookworm', folder, mirror()], { maxBuffer: 1 << 26 });
     } catch (error) {
-        throw new Skip(`no Debian to install into: ${/** @type {Error} */ (error).message.split('\n')[0]}`);
+        throw new Skip(`cannot create a Debian system to install into: ${/** @type {Error} */ (error).message.split('\n')[0]}`);
     }
 }
 
 export class Machine {
     /**
-     * @param {string} folder  For its layer.
-     * @param {string[]} below  The root folders it consists of, the uppermost first.
+     * @param {string} folder  The folder for the machine's writable layer.
+     * @param {string[]} below  The read-only layers, topmost first.
      */
     constructor(folder, below) {
         this.layer = join(folder, 'layer');
@@ -58,14 +58,14 @@ export class Machine {
     write(path, content) { writeFileSync(this.path(path), content); }
 
     /**
-     * Runs a line of shell in it, as root.
+     * Runs a shell command in the machine as root, and returns its output.
      * @param {string} line
      */
     run(line) {
         return sh('chroot', this.root, 'env', '-i', `PATH=${PATH}`, 'DEBIAN_FRONTEND=noninteractive', 'sh', '-c', `exec 2>&1; ${line}`);
     }
 
-    /** From now on packages find a systemd, which does nothing. */
+    /** Installs a fake systemctl that only records its calls. */
     pretendSystemd() {
         mkdirSync(this.path('/run/systemd/system'), { recursive: true });
         this.write('/usr/bin/systemctl', '#!/bin/sh\necho "$*" >>/run/asked\n');
@@ -73,7 +73,7 @@ export class Machine {
         this.write('/run/asked', '');
     }
 
-    /** What packages have asked of it since the last look, but for reading units anew. */
+    /** Returns and clears the recorded systemctl calls, except for daemon-reload. */
     asked() {
         const lines = this.read('/run/asked').split('\n').filter((line) => line && !line.includes('daemon-reload'));
         this.write('/run/asked', '');
@@ -81,7 +81,7 @@ export class Machine {
     }
 
     /**
-     * Starts a program as a unit says.
+     * Starts the program of a systemd unit, with the unit's user, umask and limits.
      * @param {string} file
      * @param {string} log
      */

@@ -1,4 +1,4 @@
-// The page for man and the completion of bash say what --help says: every subcommand, every flag, with its words.
+// Checks that the man page and the bash completion have every subcommand and flag of --help, with the same text.
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { check, parseOptions } from '../e2e/lib.mjs';
@@ -8,7 +8,7 @@ import { sh } from './machine.mjs';
 const options = parseOptions({});
 const manual = join(dirname(dirname(options.otento)), 'manual');
 
-/// What help lists: {head, text} of each subcommand and flag.
+/** Returns the subcommands and flags that the help of `command` lists, each as {head, text}. */
 function entries(...command) {
     const found = [];
     for (const line of sh(options.otento, 'help', ...command).split('\n')) {
@@ -21,7 +21,7 @@ function entries(...command) {
 
 const flagsOf = (list) => list.flatMap(({ head }) => head.match(/--[^ ,]+/g) ?? []);
 
-/// What bash offers behind these words.
+/** Returns the completions that bash offers after these arguments. */
 function offered(...words) {
     const script = `source "$0"; COMP_WORDS=(otento "$@"); COMP_CWORD=$#; _otento; printf '%s\\n' "\${COMPREPLY[@]}"`;
     return sh('bash', '-c', script, join(manual, 'otento.bash'), ...words).split('\n').filter(Boolean);
@@ -34,7 +34,7 @@ const inPage = ({ head, text }) => check(page.includes(`\n.TP\n\\fB${head}\\fR\n
 
 await suite('the man page and the bash completion', () => {
     const all = entries();
-    check(all.length > 100, `help lists what there is: ${all.length}`);
+    check(all.length > 100, `the help lists more than 100 entries: ${all.length}`);
 
     independentStep('the man page has every top-level entry of the help', () => {
         all.forEach(inPage);
@@ -57,7 +57,7 @@ await suite('the man page and the bash completion', () => {
     });
 
     independentStep("bash does not treat a flag's value as a subcommand", () => {
-        same(offered('--datadir', 'import', 'account', 'l'), ['list'], 'a value is no subcommand');
-        check(offered('--datadir', '').length === 0, 'files stand for values');
+        same(offered('--datadir', 'import', 'account', 'l'), ['list'], 'a flag value is not a subcommand');
+        check(offered('--datadir', '').length === 0, "bash falls back to file names for a flag's value");
     });
 });

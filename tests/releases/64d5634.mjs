@@ -1,5 +1,5 @@
-// The data directories that an earlier release left open whole: the same blocks, receipts, accounts and members; then the cluster
-// goes on with new blocks. The ports of then may be taken, so that the members move first, as docs/operations.md says.
+// Opens the data directories that release 64d5634 wrote, compares their contents with the recorded facts, and mines new
+// blocks. The recorded ports may be in use, so the members first move to free ones.
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
@@ -16,7 +16,7 @@ const options = parseOptions({});
 const release = join(TEST_DATA, 'releases/64d5634');
 const facts = JSON.parse(readFileSync(join(release, 'facts.json')));
 
-/** The folder of the stopped cluster, with addresses that are free here. */
+/** Unpacks the stopped cluster, gives its nodes free ports, and returns its folder. */
 async function unpack() {
     const dir = mkdtempSync(join(tmpdir(), 'otento-release-'));
     execFileSync('tar', ['--zstd', '--no-same-owner', '--strip-components=1', '-xf', join(release, 'cluster.tar.zst'), '-C', dir]);
@@ -33,7 +33,7 @@ async function unpack() {
     return dir;
 }
 
-/** A node has what the facts say. */
+/** Checks a node's blocks, receipts, accounts and members against the recorded facts. */
 async function compare(node, accounts) {
     const ask = (method, ...params) => call(node.rpc, method, params);
     check(Number(await ask('eth_blockNumber')) === facts.head, `${node.name} opens at block ${facts.head}`);
@@ -42,7 +42,7 @@ async function compare(node, accounts) {
         const block = await ask('eth_getBlockByNumber', '0x' + fact.number.toString(16), true);
         const { hash, stateRoot, receiptsRoot } = block;
         const found = { number: fact.number, hash, stateRoot, receiptsRoot, transactions: block.transactions.length };
-        check(isDeepStrictEqual(found, fact), `${node.name}: block ${fact.number} is as it was: ${JSON.stringify(found)}`);
+        check(isDeepStrictEqual(found, fact), `${node.name}: block ${fact.number} is unchanged: ${JSON.stringify(found)}`);
         let gas = 0;
         for (const tx of block.transactions) {
             const receipt = await ask('eth_getTransactionReceipt', tx.hash);
@@ -50,28 +50,28 @@ async function compare(node, accounts) {
             gas += Number(receipt.gasUsed);
             sent.set(tx.from, (sent.get(tx.from) ?? 0) + 1);
         }
-        check(gas === Number(block.gasUsed), `${node.name}: the receipts of block ${fact.number} are whole`);
+        check(gas === Number(block.gasUsed), `${node.name}: the receipts of block ${fact.number} are complete`);
     }
     for (const { address } of accounts) {
         const nonce = Number(await ask('eth_getTransactionCount', address, 'latest'));
         check(nonce === (sent.get(address) ?? 0), `${node.name}: ${address} has the nonce that follows from the blocks: ${nonce}`);
-        check(BigInt(await ask('eth_getBalance', address, 'latest')) > 0n, `${node.name}: ${address} has money`);
+        check(BigInt(await ask('eth_getBalance', address, 'latest')) > 0n, `${node.name}: ${address} has a balance`);
     }
     const identity = (members) => members.map(({ raftId, nodeId }) => `${raftId} ${nodeId}`).sort();
     check(isDeepStrictEqual(identity(await ask('raft_cluster')), identity(facts.cluster)), `${node.name} knows the members`);
 }
 
-/** A node takes a transfer, and all have it. */
+/** Sends a transfer through `node`, and waits until every node has mined it. */
 async function goOn(cluster, node, account) {
     const nonce = Number(await call(node.rpc, 'eth_getTransactionCount', [account.address, 'latest']));
     const { raw, hash } = sign(Buffer.from(account.privateKey.slice(2), 'hex'), { nonce, gas: 21_000, to: account.address, value: 1 });
-    check(await call(node.rpc, 'eth_sendRawTransaction', [raw]) === hash, `${node.name} takes a transfer`);
+    check(await call(node.rpc, 'eth_sendRawTransaction', [raw]) === hash, `${node.name} accepts a transfer`);
     for (const other of cluster.nodes) {
         await until(`${other.name} has a new block`, () => call(other.rpc, 'eth_getTransactionReceipt', [hash]));
     }
 }
 
-/** The members' raft logs are remembered, too: who comes with another one has no vote. */
+/** Checks that the stored log IDs of the peers still apply: a member with a different Raft log is rejected. */
 async function refuseOtherLog() {
     const cluster = new Cluster(options.otento, await unpack());
     cluster.nodes = readCluster(cluster.dir).nodes;
@@ -80,7 +80,7 @@ async function refuseOtherLog() {
     try {
         for (const { name } of cluster.nodes) await cluster.startOnly(name);
         const { rpc } = cluster.prepared(third.name);
-        await until(`${third.name} is told that its raft log is another one`,
+        await until(`${third.name} reports that its Raft log is not the known one`,
             async () => (await (await fetch(`${rpc}/readyz`)).text()).includes('another raft log'));
     } finally {
         await cluster.stop();

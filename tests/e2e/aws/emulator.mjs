@@ -1,4 +1,4 @@
-// AWS for a test, on loopback: an emulator that is not ours, and Amazon's own command line to look into it.
+// Runs a third-party AWS emulator on loopback, and calls it with the AWS CLI.
 import { execFile, spawn } from 'node:child_process';
 import { openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,11 +7,11 @@ import { ROOT, check, until } from '../lib.mjs';
 const PROGRAMS = join(ROOT, 'build/tools/aws/bin');
 
 export class Emulator {
-    /// @param {{ port: number, dir: string, ecs?: string }} options  `ecs` is the URL of whoever plays ECS instead
+    /** @param {{ port: number, dir: string, ecs?: string }} options  `ecs` is the URL of a fake ECS to use instead. */
     constructor({ port, dir, ecs }) {
         this.dir = dir;
         this.url = `http://127.0.0.1:${port}`;
-        // Whatever forgets one of these must reach nobody: the addresses lead here, and the keys are none.
+        // Every endpoint points at the emulator and the keys are fake, so that no request can reach AWS.
         this.env = {
             PATH: `${PROGRAMS}:${process.env.PATH}`, HOME: dir, AWS_ENDPOINT_URL: this.url, AWS_ENDPOINT_URL_ECS: ecs ?? this.url, AWS_ACCESS_KEY_ID: 'test',
             AWS_SECRET_ACCESS_KEY: 'test', AWS_DEFAULT_REGION: 'us-east-1', AWS_DISABLE_HOST_PREFIX_INJECTION: 'true', AWS_EC2_METADATA_DISABLED: 'true',
@@ -22,10 +22,10 @@ export class Emulator {
     }
 
     async ready() {
-        await until('the emulator answers', () => fetch(`${this.url}/_ministack/health`).then((answer) => answer.ok));
+        await until('the emulator is running', () => fetch(`${this.url}/_ministack/health`).then((answer) => answer.ok));
     }
 
-    /// What `aws WORDS` answers.
+    /** Runs the AWS CLI with these arguments, and returns its output, parsed if it is JSON. */
     async aws(...words) {
         const { code, stdout, stderr } = await new Promise((done) => execFile(join(PROGRAMS, 'aws'), [...words, '--output', 'json'],
             { env: this.env, maxBuffer: 1 << 24 }, (error, out, err) => done({ code: error ? error.code : 0, stdout: out, stderr: err })));
@@ -33,9 +33,9 @@ export class Emulator {
         return stdout.trim().startsWith('{') ? JSON.parse(stdout) : stdout;
     }
 
-    /// Makes everything that the template has, and gives its physical names by their logical ones.
+    /** Deploys a CloudFormation template, and returns the physical resource IDs by their logical IDs. */
     async deploy(stack, template, parameters) {
-        // Emulators want a number where AWS takes the parameter's text.
+        // The emulator needs a number here, where AWS also accepts a parameter's string value.
         const text = readFileSync(template, 'utf8').replace(/DesiredCount: !Ref \w+/, `DesiredCount: ${parameters.Nodes ?? 3}`);
         const file = join(this.dir, 'template.yaml');
         writeFileSync(file, text);

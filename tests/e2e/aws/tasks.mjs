@@ -1,5 +1,5 @@
-// Plays ECS for a service of three tasks: each is a real `otento-fleet task` at a loopback address of its own, with a disk that goes
-// with it. No emulator gives tasks addresses without containers.
+// A fake ECS service. Each task is a real `otento-fleet task` with its own loopback address and an ephemeral disk.
+// Emulators need containers to give tasks their own addresses.
 import { spawn } from 'node:child_process';
 import { createServer } from 'node:http';
 import { mkdirSync, openSync } from 'node:fs';
@@ -23,7 +23,7 @@ export class Tasks {
         this.url = `http://127.0.0.1:${port}`;
     }
 
-    /// @param env  What the template gives to a container
+    /** Starts a task with the environment that the template gives to its container. */
     start(env) {
         const id = `task${this.all.length + 1}`;
         const host = `${this.net}.${this.all.length + 1}`;
@@ -38,14 +38,14 @@ export class Tasks {
         return task;
     }
 
-    /// Its machine is gone, disk included.
+    /** Simulates the loss of a task's machine and disk. */
     kill(task) {
         try { process.kill(-task.process.pid, 'SIGKILL'); } catch { /* It has ended. */ }
         task.ended ??= Date.now();
         takeAway(task.folder);
     }
 
-    /// As ECS ends a task: it is told to, and its disk goes when it has ended.
+    /** Stops a task as ECS does: sends SIGTERM, waits for the exit, and deletes the disk. */
     async stop(task) {
         task.process.kill('SIGTERM');
         await until(`${task.id} has ended`, () => task.ended, 110);
@@ -54,7 +54,7 @@ export class Tasks {
 
     living() { return this.all.filter((task) => !task.ended); }
 
-    /// The event that ECS sends when a task has ended, as the template's rule wants it.
+    /** Returns the event that ECS sends when a task has stopped, in the form that the template's rule matches. */
     stopEvent(task, source, cluster) {
         return { Source: source, DetailType: 'ECS Task State Change', Resources: [arn(task)],
             Detail: JSON.stringify({ clusterArn: cluster, taskArn: arn(task), lastStatus: 'STOPPED', desiredStatus: 'STOPPED' }) };

@@ -1,4 +1,4 @@
-// Nodes of a cluster on this machine: made, started, watched and stopped. For the end-to-end tests.
+// Creates, starts and stops the nodes of a local cluster for the end-to-end tests.
 import { spawn, execFileSync } from 'node:child_process';
 import { createECDH, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, openSync, readFileSync, writeFileSync, closeSync } from 'node:fs';
@@ -29,7 +29,7 @@ const clusterFile = (dir) => join(dir, 'cluster.json');
 export const readCluster = (dir) => existsSync(clusterFile(dir)) ? JSON.parse(readFileSync(clusterFile(dir), 'utf8')) : null;
 
 /**
- * What holds for one start only stays out of the file.
+ * A JSON replacer that omits the fields that describe only the current start.
  * @type {(key: string, value: unknown) => unknown}
  */
 const lasting = (key, value) => key === 'startedAt' || key === 'readyMs' ? undefined : value;
@@ -38,14 +38,15 @@ const lasting = (key, value) => key === 'startedAt' || key === 'readyMs' ? undef
 export const writeCluster = (dir, cluster) => writeFileSync(clusterFile(dir), JSON.stringify(cluster, lasting, 2) + '\n');
 
 /**
- * True if the process we started is still the one behind the pid.
+ * Returns whether the node's PID still belongs to the process that was started for it.
  * @param {ClusterNode} node
  * @returns {node is ClusterNode & { pid: number }}
  */
 export function alive(node) {
     if (!node.pid) return false;
     try {
-        const command = readFileSync(`/proc/${node.pid}/cmdline`, 'utf8');  // Empty while it ends: its files are still open.
+        // Empty while the process exits with its files still open.
+        const command = readFileSync(`/proc/${node.pid}/cmdline`, 'utf8');
         return (command === '' || command.includes(node.datadir)) && !readFileSync(`/proc/${node.pid}/stat`, 'utf8').includes(') Z ');
     } catch {
         return false;
@@ -53,8 +54,8 @@ export function alive(node) {
 }
 
 /**
- * What `ask` answers, unless it takes longer, whether it heeds the signal or not. The timer of AbortSignal.timeout() keeps no process alive: one that waits for a
- * node which starts anew would end, and say nothing.
+ * Returns the result of `ask`, or throws after `ms` milliseconds even if `ask` ignores the abort signal.
+ * AbortSignal.timeout() is not enough: its timer does not keep the process alive, so a test could exit silently.
  * @template T
  * @param {number} ms
  * @param {(signal: AbortSignal) => Promise<T>} ask
@@ -67,7 +68,7 @@ export async function within(ms, ask) {
     /** @type {Promise<never>} */
     const silence = new Promise((_, fail) => {
         timer = setTimeout(() => {
-            const error = new Error(`no answer within ${ms} ms`);
+            const error = new Error(`no response within ${ms} ms`);
             fail(error);
             controller.abort(error);
         }, ms);
@@ -83,7 +84,7 @@ export async function within(ms, ask) {
 export const sleep = (ms) => new Promise((done) => { setTimeout(done, ms); });
 
 /**
- * An organisation in the genesis, with all nodes.
+ * Adds an organisation to the genesis. It owns all nodes, and the first two accounts administer it.
  * @param {string} dir
  * @param {string} organisation
  */
@@ -154,12 +155,12 @@ export function start(otento, cluster, node) {
 }
 
 /**
- * Returns when the node serves, or throws what keeps it.
+ * Waits until the node is ready. Throws with the reason if the node exits or the wait times out.
  * @param {ClusterNode} node
  */
 export async function ready(node) {
     const deadline = Date.now() + READY_TIMEOUT_MS;
-    let reason = 'it does not answer';
+    let reason = 'it does not respond';
     while (Date.now() < deadline) {
         if (!alive(node)) {
             throw new UserError(`${node.name} stopped; its log says:\n` +
@@ -211,14 +212,14 @@ export async function stop(node) {
 }
 
 /**
- * What programs are told about a node.
+ * Returns the fields of a node that the JSON output includes.
  * @param {ClusterNode} node
  */
 export const visible = ({ name, raftId, rpc, ws, pid, datadir, enode, readyMs }) =>
     ({ name, raftId, rpc, ws: ws ?? null, pid, datadir, enode, readyMs });
 
 /**
- * A node that is to join: its folder, key and genesis, entered in the cluster's file. Not started.
+ * Creates the data directory and key of a new node, and adds it to cluster.json. The node is not started.
  * @param {string} otento
  * @param {string} dir
  * @param {Cluster} cluster
@@ -250,7 +251,7 @@ export async function prepare(otento, dir, cluster, name) {
 }
 
 /**
- * Calls a method on the first of the running nodes that can answer.
+ * Calls a method on the running members in turn, and returns the first successful result.
  * @param {Cluster} cluster
  * @param {string} method
  * @param {unknown[]} [params]
@@ -269,7 +270,7 @@ export async function callAny(cluster, method, params) {
 }
 
 /**
- * Makes a node, has the cluster add it, starts it and waits until it is ready.
+ * Creates a node, starts it, adds it to the cluster and waits until it is ready.
  * @param {string} otento
  * @param {string} dir
  * @param {Cluster} cluster
@@ -286,7 +287,7 @@ export async function add(otento, dir, cluster, name, { learner = false } = {}) 
 }
 
 /**
- * Takes a node out of the cluster and stops it; its folder stays.
+ * Removes a node from the cluster and stops it. Its data directory is kept.
  * @param {string} dir
  * @param {Cluster} cluster
  * @param {string} name

@@ -1,4 +1,4 @@
-// Ports of the nodes, each for one test alone: tests run side by side, and while a node is restarted nobody listens on its own.
+// Reserves loopback ports for one test. Tests run in parallel, and a node's ports look free while it restarts.
 import { closeSync, existsSync, mkdirSync, openSync, readdirSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -9,14 +9,14 @@ const KEPT_MS = 15 * 60_000;  // No test takes longer.
 const reservations = join(tmpdir(), `otento-test-ports-${process.getuid?.()}`);
 
 /**
- * Above those that `otento-fleet --any-ports` takes, and below those that outgoing connections are given: Linux takes these from
- * 32768 on, gVisor from 16000 on. Some ports below these fetch() refuses, as browsers do ("bad port").
+ * Returns a random port above the range of `otento-fleet --any-ports` and below the ephemeral range, which starts at
+ * 32768 on Linux and at 16000 on gVisor. fetch() rejects some lower ports as "bad port".
  */
 const anyPort = () => 12_000 + Math.floor(Math.random() * 4_000);
 
 /**
  * Reserves the port by creating a file in the folder of the current period. A reservation also holds during the next period.
- * Files are removed only when nobody reads them any more, so two processes cannot both take over an expired reservation.
+ * Files are removed only when no process reads them any more, so two processes cannot both take an expired reservation.
  * @param {number} port
  */
 function reserve(port) {
@@ -48,7 +48,7 @@ const isFree = (port) => new Promise((done) => {
 });
 
 /**
- * Loopback ports that are ours from now on.
+ * Reserves and returns `count` free loopback ports.
  * @param {number} count
  * @returns {Promise<number[]>}
  */
@@ -63,9 +63,9 @@ export async function freePorts(count) {
 }
 
 /**
- * The ports of node number `place`: the usual ones where they are free, or any.
+ * Returns the ports for the node with this index: the default ports if they are free, and otherwise random ones.
  * @param {number} place
- * @param {Set<number>} taken  By the cluster's other nodes.
+ * @param {Set<number>} taken  The ports of the cluster's other nodes.
  * @param {boolean} [anyPorts]
  */
 export async function ports(place, taken, anyPorts) {

@@ -1,4 +1,5 @@
-// Brings up, restarts and stops a cluster of real nodes on this machine. Unlike a fleet's, a node that a test has ended stays down.
+// Starts, restarts and stops a local cluster of real nodes. Unlike a fleet, it does not restart a node that a test has
+// killed.
 import { rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,18 +9,18 @@ const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '../../..');
 
 const USAGE = `usage: up.mjs [options]            start a cluster and return when every node is ready
        up.mjs --restart NAME       restart one node of a running cluster
-       up.mjs --add [NAME]         make a node and join it to a running cluster
+       up.mjs --add [NAME]         create a node and add it to a running cluster
        up.mjs --remove NAME        take a node out of a running cluster and stop it
        up.mjs --down               stop it (its data stays)
   --nodes N          how many nodes (default 3)
-  --dir D            where data, logs and keys live (default build/up)
+  --dir D            folder for data, logs and keys (default build/up)
   --json             print one JSON object and nothing else on standard output
-  --fresh            delete what is in the folder first
-  --any-ports        not the usual ports, so that other clusters can run beside it
-  --raftblocktime MS shortest time between blocks, on the average (default 50)
-  --permissioned ORG the first two accounts administer the ledger for ORG, which has the nodes
-  -- FLAGS…          further flags of every node, such as --txpool.globalslots 5000
-The folder keeps the cluster: the same command starts it again with everything it had.`;
+  --fresh            delete the folder's contents first
+  --any-ports        use random ports, so that several clusters can run at once
+  --raftblocktime MS minimum average time between blocks (default 50)
+  --permissioned ORG enable permissions; ORG owns the nodes, and the first two accounts administer it
+  -- FLAGS…          extra flags for every node, such as --txpool.globalslots 5000
+The folder stores the cluster, so the same command starts it again with its data.`;
 
 /**
  * @typedef {{
@@ -129,7 +130,7 @@ async function main() {
     }
     if (cluster && options.counted && cluster.nodes.length !== options.nodes) {
         console.error(`notice: the cluster in ${options.dir} has ${cluster.nodes.length} nodes and keeps them; ` +
-            '--add and --remove NAME change that, --fresh begins anew');
+            'use --add or --remove NAME to change the nodes, or --fresh to start over');
     }
     const running = cluster ?? await create(options);
     if (cluster && options.flags) cluster.flags = options.flags;

@@ -1,4 +1,4 @@
-// An etcd for a test: one server, or a cluster of them, on loopback.
+// Runs one etcd server, or a cluster of them, on loopback.
 import { spawn } from 'node:child_process';
 import { openSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ export class Etcd {
         etcd.log = openSync(join(dir, 'etcd.log'), 'a');
         etcd.servers = etcd.words.map(() => null);
         etcd.words.forEach((_, i) => etcd.serve(i));
-        await until('etcd answers', async () => (await etcd.ask(0, '/v3/kv/range', { key: 'eA==' })).header);
+        await until('etcd is running', async () => (await etcd.ask(0, '/v3/kv/range', { key: 'eA==' })).header);
         return etcd;
     }
 
@@ -29,12 +29,12 @@ export class Etcd {
     async ask(i, path, body) {
         return (await fetch(`http://${this.clients[i]}${path}`, { method: 'POST', body: JSON.stringify(body), signal: AbortSignal.timeout(3000) })).json();
     }
-    /// Which of them leads the others.
+    /** Returns the index of the leading server, or -1 if there is none. */
     async leader() {
         const all = await Promise.all(this.clients.map((_, i) => this.ask(i, '/v3/maintenance/status', {}).catch(() => null)));
         return all.findIndex((one) => one && one.leader === one.header.member_id);
     }
-    /// As somebody of that name, where etcd asks who one is.
+    /** Enables authentication, with a user "ledger" that can read and write the keys below /ledger/. */
     async protect(password) {
         for (const name of ['root', 'ledger']) {
             await this.ask(0, '/v3/auth/user/add', { name, password });
@@ -45,7 +45,7 @@ export class Etcd {
         await this.ask(0, '/v3/auth/role/grant', { name: 'ledger', perm: { permType: 'READWRITE', key, range_end: Buffer.from('/ledger0').toString('base64') } });
         await this.ask(0, '/v3/auth/enable', {});
     }
-    /// Starts the only server again, which from now on proves itself and wants the same of others.
+    /** Restarts the only server with TLS, and makes it require client certificates. */
     async secure(path) {
         this.servers[0].kill('SIGTERM');
         await new Promise((done) => { this.servers[0].once('exit', done); });

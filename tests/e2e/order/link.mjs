@@ -1,4 +1,4 @@
-// A link to a server, which can be cut.
+// A TCP proxy that can simulate a network partition.
 import { connect, createServer } from 'node:net';
 
 export class Link {
@@ -11,7 +11,7 @@ export class Link {
             const far = connect(Number(port), host);
             for (const [one, other] of [[near, far], [far, near]]) {
                 link.sockets.add(one);
-                one.on('data', (data) => { if (!link.isCut) other.write(data); });  // As packets that get lost.
+                one.on('data', (data) => { if (!link.isCut) other.write(data); });  // A cut link drops the data.
                 one.on('close', () => { link.sockets.delete(one); other.destroy(); });
                 one.on('error', () => {});
             }

@@ -1,10 +1,10 @@
-// Nodes of a ledger that an etcd orders, and who pays there.
+// Nodes that order their blocks through etcd, and clients that send payments to them.
 import { join } from 'node:path';
 import { JsonProcess, call, freePorts, sleep, within } from '../lib.mjs';
 
 export const TILL = `0x${'77'.repeat(20)}`;
 
-/// With `genesis.json` in the same folder.
+/** A node that reads `genesis.json` from the parent folder of its data directory. */
 export class Node {
     static async make(otento, dir, name) {
         const ports = await freePorts(3);
@@ -24,7 +24,7 @@ export class Node {
     balance(address) { return call(this.rpc, 'eth_getBalance', [address, 'latest']).then(Number); }
 }
 
-/// Somebody who pays without a pause, and remembers what was acknowledged.
+/** Sends payments continuously, and records the hashes that the nodes acknowledge. */
 export class Payer {
     constructor(wallet, nodes) {
         Object.assign(this, { wallet, nodes, hashes: [], ended: false, nonce: 0 });

@@ -1,5 +1,5 @@
-// An object store that is not ours, made as firm as S3 says of itself: an object is there whole or not at all, and who reads one
-// while it is replaced gets the old one or the new one. s3rver alone writes into the place where others read already.
+// Runs the third-party S3 server s3rver, with S3's atomic writes added: a reader gets the complete old or new object.
+// Unmodified, s3rver overwrites a file while clients are reading it.
 import { createHash } from 'node:crypto';
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -41,7 +41,7 @@ export function objectStore({ objectLock = false, ...options }) {
     }
     store.putObject = async (object) => {
         const parts = [];
-        for await (const part of object.content) parts.push(part);  // Throws if the sender goes away before the end.
+        for await (const part of object.content) parts.push(part);  // Throws if the client disconnects early.
         const content = Buffer.concat(parts);
         checkUpload(object.content.headers, content, objectLock);
         const md5 = createHash('md5').update(content).digest('hex');

@@ -1,4 +1,4 @@
-// A ledger with a wallet in front of it, as `scripts/up --wallet` starts them, and people who use its API.
+// Starts a cluster and a wallet as `scripts/up --wallet` does, and provides clients for the wallet's API.
 import { spawn } from 'node:child_process';
 import { createHmac } from 'node:crypto';
 import { chmodSync, mkdirSync, mkdtempSync, openSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
@@ -18,10 +18,10 @@ class Person {
         return body;
     }
 
-    /// A program that acts for this person.
+    /** Returns a client that acts for this user with an API token. */
     program(token) { return Object.assign(new Person(this.url, this, ''), { token, csrf: '' }); }
 
-    /// The same session at another wallet.
+    /** Returns a client that uses the same session at another wallet. */
     at(url) { return Object.assign(new Person(url, this, this.cookie), { csrf: this.csrf }); }
 
     get(path) { return this.#ask(path); }
@@ -30,7 +30,7 @@ class Person {
     }
     pay(to, amount, once, more = {}) { return this.post('/api/payments', { to: to.id, amount, ...more }, once); }
 
-    /// As the page does it: whatever breaks in between, the same wish is told again until its end is known.
+    /** Pays as the web page does: repeats the request with the same idempotency key until its outcome is known. */
     async settle(to, amount, once) {
         for (;;) {
             const payment = await this.pay(to, amount, once).catch((error) => {
@@ -41,7 +41,7 @@ class Person {
             await new Promise((done) => { setTimeout(done, 50); });
         }
     }
-    /// As soon as the ledger answers: leaders that are killed one after the other leave no majority for a moment.
+    /** Returns the user's balance. Retries on status 503, because killing leaders briefly leaves no majority. */
     async balance() {
         for (;;) {
             const me = await this.get('/api/me').catch((error) => {
@@ -62,7 +62,7 @@ export async function logInAs(url, user) {
     return person;
 }
 
-/// A PostgreSQL server in a folder, as whoever may run one: it refuses root.
+/** A PostgreSQL server in a folder. PostgreSQL does not run as root, so root starts it as the user postgres. */
 export class Postgres {
     static async start(folder, port) {
         const programs = join('/usr/lib/postgresql', readdirSync('/usr/lib/postgresql').sort().at(-1), 'bin');
@@ -70,21 +70,20 @@ export class Postgres {
         mkdirSync(folder);
         if (process.getuid() === 0) {
             chmodSync(dirname(folder), 0o755);
-            check((await run('chown', ['postgres:', folder])).code === 0, 'the folder is its own');
+            check((await run('chown', ['postgres:', folder])).code === 0, 'the user postgres owns the folder');
         }
         const made = await run(as[0], [...as.slice(1), join(programs, 'initdb'), '-D', join(folder, 'data'), '-A', 'trust', '-U', 'wallet']);
         check(made.code === 0, made.stderr);
         const server = new Postgres();
         server.url = `postgres://wallet@127.0.0.1:${port}/postgres`;
         server.process = spawn(as[0], [...as.slice(1), join(programs, 'postgres'), '-D', join(folder, 'data'), '-p', String(port), '-h', '127.0.0.1', '-k', ''], { stdio: 'ignore' });
-        await until('PostgreSQL answers', async () => (await run(join(programs, 'pg_isready'), ['-h', '127.0.0.1', '-p', String(port)])).code === 0);
+        await until('PostgreSQL is ready', async () => (await run(join(programs, 'pg_isready'), ['-h', '127.0.0.1', '-p', String(port)])).code === 0);
         return server;
     }
 }
 
 export class Wallet {
-    /// @param postgres  Instead of a file: a server of its own
-    start;  // What /api/start has answered.
+    start;  // The response of /api/start.
 
     /** Starts a cluster and a wallet. With `postgres`, the wallet uses its own PostgreSQL server instead of a file. */
     static async start({ otento, postgres = false }) {
@@ -104,7 +103,7 @@ export class Wallet {
         if (postgres) wallet.database = await Postgres.start(join(wallet.dir, 'postgres'), databasePort);
         wallet.url = `http://127.0.0.1:${port}`;
         if (postgres) {
-            // As on AWS: the office's key never leaves the service that keeps it.
+            // As on AWS, the treasury key never leaves KMS.
             const [kmsPort] = await freePorts(1);
             wallet.cloud = new Emulator({ port: kmsPort, dir: wallet.dir });
             await wallet.cloud.ready();
@@ -122,7 +121,7 @@ export class Wallet {
         return wallet;
     }
 
-    /// A PKCS#11 token for the office's key and for the one that seals the master key, in SoftHSM.
+    /** Creates a PKCS#11 token in SoftHSM for the treasury key and for the key that encrypts the master key. */
     async useToken() {
         const pin = join(this.dir, 'pin');
         mkdirSync(join(this.dir, 'tokens'));
@@ -137,14 +136,14 @@ export class Wallet {
 
     words() { return ['--dir', join(this.dir, 'wallet'), '--nodes', this.balancer, ...(this.database ? ['--database', this.database.url] : [])]; }
 
-    /// @param logIn  How people log in; a demonstration lets them choose
+    /** Starts the wallet. `logIn` holds the login flags; with --demo, a visitor can choose any user. */
     async serve(logIn = ['--demo']) {
         const log = openSync(join(this.dir, 'wallet.log'), 'a');
         this.process = spawn(this.program, ['serve', ...logIn, '--chat-secret', join(this.dir, 'chat'), '--listen', this.url.slice(7), ...this.words()], { stdio: ['ignore', log, log], env: this.env });
         await until('the wallet serves', async () => (await fetch(`${this.url}/api/start`)).ok);
     }
 
-    /// Another one on the same database.
+    /** Starts and returns a second wallet on the same database. */
     async second(balancer = this.balancer) {
         const [port] = await freePorts(1);
         const other = Object.assign(new Wallet(), this, { url: `http://127.0.0.1:${port}`, balancer });
@@ -153,7 +152,7 @@ export class Wallet {
         return other;
     }
 
-    /// What a chat service posts when somebody writes a command.
+    /** Sends a signed slash command as a chat service would, and returns the response. */
     async chat(fields, secret) {
         const body = new URLSearchParams(fields).toString();
         const time = Math.floor(Date.now() / 1000);
@@ -162,7 +161,7 @@ export class Wallet {
             'content-type': 'application/x-www-form-urlencoded', 'x-slack-request-timestamp': String(time), 'x-slack-signature': signature } })).json();
     }
 
-    /// Somebody who has logged in.
+    /** Logs in as the demo user whose name starts with `name`. */
     person(name) {
         return logInAs(this.url, this.start.people.find((one) => one.name.startsWith(name)));
     }

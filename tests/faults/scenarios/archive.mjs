@@ -1,4 +1,4 @@
-// All disks are lost, and an archive is left.
+// The scenario in which all disks are lost and only an archive remains.
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -8,9 +8,9 @@ import { until } from '../wait.mjs';
 
 /** @typedef {import('../stage.mjs').Stage} Stage */
 
-/** `otento archive` beside the users, in the network of the clients. */
+/** An `otento archive` process that runs in the clients' network. */
 class Archiver {
-    /** The newest block that is safe, and how many would be lost now, in its own words. */
+    /** The newest archived block and the lag behind the head, as the archiver last reported them. */
     said = { number: 0, lag: 0 };
     #stage;
     #process;
@@ -29,7 +29,7 @@ class Archiver {
     /** @param {number} number */
     async reaches(number) {
         const reached = await until(async () => this.said.number >= number, this.#stage.patience);
-        if (!reached) this.#stage.giveUp(`the archive does not get to block ${number}: ${JSON.stringify(this.said)}`);
+        if (!reached) this.#stage.giveUp(`the archive does not reach block ${number}: ${JSON.stringify(this.said)}`);
     }
 
     /** @param {NodeJS.Signals} signal */
@@ -42,7 +42,7 @@ class Archiver {
 /** @type {import('../scenarios.mjs').Scenarios} */
 export const archive = {
     archive: {
-        about: 'all nodes are killed and lose their disks at once: the archive brings the ledger back, but for the lag that it told',
+        about: 'All nodes lose their disks at once. The archive restores every block that it reported as archived.',
         expect: 3,
         async play(s) {
             const nodes = new Fleet(s);
@@ -64,8 +64,8 @@ export const archive = {
             s.start(...s.chance.shuffle(s.ids));
             await s.ready(...s.ids);
             const left = await s.inventory(1);
-            s.say(`of ${had} blocks ${left.head} are back; the archive had told of ${number}, ${lag} behind`);
-            s.expect(left.head >= number, `block ${number} was said to be safe, and only ${left.head} are back`);
+            s.say(`restored ${left.head} of ${had} blocks; the archiver had reported block ${number} with a lag of ${lag}`);
+            s.expect(left.head >= number, `block ${number} was reported as archived, but only ${left.head} blocks were restored`);
             s.forgive(left);
 
             const next = new Archiver(s, place);

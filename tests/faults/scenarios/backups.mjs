@@ -1,14 +1,15 @@
-// Lost disks and old copies of data directories.
+// Scenarios with lost disks and outdated copies of data directories.
 //
-// A node that was put back to an old copy of itself has forgotten what it had confirmed. It confirms nothing and votes for nobody
-// until a leader that was elected without it has caught it up, or all members are there, who then go on from the most complete log.
+// A node that is restored from an old copy has forgotten entries and votes that it acknowledged. It does not
+// acknowledge or vote until a leader that was elected without it has caught it up, or until all members are present and
+// continue from the most complete log.
 
 /** @typedef {import('../stage.mjs').Stage} Stage */
 
 /** @type {import('../scenarios.mjs').Scenarios} */
 export const backups = {
     wipe: {
-        about: 'a follower loses its data directory and is started as before: the others go on, and it comes back as the manual says',
+        about: 'A follower restarts with an empty disk. The others continue, and it is replaced as the manual describes.',
         async play(s) {
             const victim = await s.follower();
             await s.wipe(victim);
@@ -20,7 +21,7 @@ export const backups = {
     },
 
     'wipe-keep': {
-        about: 'a follower loses its data directory but for the files of the manual: it comes back by itself, or says how',
+        about: 'A follower loses its data but keeps its key and configuration. It recovers or names the remedy.',
         async play(s) {
             const victim = await s.follower();
             await s.wipe(victim, { kept: true });
@@ -31,14 +32,14 @@ export const backups = {
     },
 
     'wipe-leader': {
-        about: 'the leader is cut off, then gone together with its disk: whatever was acknowledged is mined by the others',
+        about: 'The leader is cut off and then loses its disk. The others mine every acknowledged transaction.',
         async play(s) {
             const victim = await s.leader();
             s.cut([victim], s.others(victim));
-            await s.pass(5);  // What it answers for now is nowhere else.
+            await s.pass(5);  // The isolated leader must not acknowledge transactions that only it has.
             await s.wipe(victim);
             s.heal();
-            s.say(`leader node${victim} is gone with its disk`);
+            s.say(`leader node${victim} has lost its disk`);
             await s.progress();
             await s.kept();
             await s.replace(victim);
@@ -46,7 +47,7 @@ export const backups = {
     },
 
     majority: {
-        about: 'two of three disks are lost for good: the third node takes nothing on, and keeps what it has',
+        about: 'Two of three disks are lost permanently. The third node stops being ready and keeps its data.',
         async play(s) {
             const survivor = await s.leader();
             const lost = s.others(survivor);
@@ -60,7 +61,7 @@ export const backups = {
     },
 
     'majority-keep': {
-        about: 'two of three disks are lost but for the files of the manual, the third node runs: no new ledger begins',
+        about: 'Two of three nodes lose their data but keep their keys. They do not start a new chain.',
         async play(s) {
             const survivor = await s.leader();
             await loseTwo(s, survivor);
@@ -70,7 +71,7 @@ export const backups = {
     },
 
     'majority-late': {
-        about: 'as majority-keep, and the third node comes later: the two empty ones begin no new ledger, and wait for it',
+        about: 'Like majority-keep, but the third node starts later. The two empty nodes wait for it.',
         async play(s) {
             const survivor = await s.leader();
             const lost = s.others(survivor);
@@ -86,14 +87,14 @@ export const backups = {
     },
 
     restore: {
-        about: 'a follower, then the leader, is put back to an old copy of itself while all others are well: it is caught up',
+        about: 'A follower, then the leader, is restored from an old copy. The healthy nodes catch it up.',
         async play(s) {
             for (const who of s.rounds(['a follower', 'the leader'])) {
                 const victim = who === 'the leader' ? await s.leader() : await s.follower();
                 await s.backup(victim);
                 await s.progress(100);
                 await s.restore(victim);
-                s.say(`${who}, node${victim}, is back at its copy`);
+                s.say(`${who}, node${victim}, was restored from its copy`);
                 s.start(victim);
                 await s.ready(victim);
                 await s.progress();
@@ -102,7 +103,7 @@ export const backups = {
     },
 
     rollback: {
-        about: 'a node at an old copy meets one that was away, the leader is down: no block is replaced, they wait for the leader',
+        about: 'The leader is down, one node is an old copy, and the other is behind. They wait for the leader.',
         async play(s) {
             const leader = await s.leader();
             const [restored, away] = s.chance.shuffle(s.others(leader));
@@ -112,7 +113,7 @@ export const backups = {
             await s.progress(50);
             await s.restore(restored);
             await s.end([leader], 'SIGTERM');
-            s.say(`node${restored} is back at its copy, node${away} was away, leader node${leader} is down`);
+            s.say(`node${restored} was restored from its copy, node${away} is behind, and leader node${leader} is down`);
             s.start(restored, away);
             await s.waitsFor(restored, [leader]);
             await s.pass(10);
@@ -124,7 +125,7 @@ export const backups = {
     },
 
     'restore-all': {
-        about: 'all disks are lost, each node is put back to a copy of another moment: they wait for all, and the most complete log wins',
+        about: 'Each node is restored from a copy of a different age. They wait for each other and use the newest log.',
         async play(s) {
             const order = s.chance.shuffle(s.ids);
             const newest = order[order.length - 1];
@@ -147,7 +148,7 @@ export const backups = {
     },
 
     moved: {
-        about: 'the whole cluster is stopped, copied and started from the copies: it goes on by itself with all it had',
+        about: 'The whole cluster is stopped, copied and started from the copies. It continues with all its data.',
         async play(s) {
             await s.end(s.ids, 'SIGTERM');
             for (const id of s.ids) {
@@ -161,7 +162,7 @@ export const backups = {
     },
 
     founders: {
-        about: 'two of three founders start a new ledger, the third comes later: they wait for it, and begin together',
+        about: 'Two of three initial members start first. They wait for the third before they create any block.',
         async play(s) {
             await s.load.stop();
             await Promise.all(s.ids.map((id) => s.wipe(id, { kept: true })));
@@ -170,14 +171,18 @@ export const backups = {
             s.start(...s.others(late));
             for (const id of s.others(late)) await s.waitsFor(id, [late]);
             await s.pass(10);
-            s.expect(s.watch.head === 0, `two founders of three have made ${s.watch.head} blocks`);
+            s.expect(s.watch.head === 0, `two of three initial members have created ${s.watch.head} blocks`);
             s.start(late);
             await goOn(s, late);
         },
     },
 };
 
-/** All but the survivor have only the files of the manual left. @param {Stage} s @param {number} survivor */
+/**
+ * Wipes all nodes except the survivor, keeping only the files that operators back up.
+ * @param {Stage} s
+ * @param {number} survivor
+ */
 async function loseTwo(s, survivor) {
     await Promise.all(s.others(survivor).map((id) => s.wipe(id, { kept: true })));
     await s.load.stop();
@@ -185,7 +190,7 @@ async function loseTwo(s, survivor) {
 }
 
 /**
- * The survivor's ledger is the only one: all go on with it, or the empty nodes are kept out and say what is to be done.
+ * Checks that the survivor's chain stays the only one. The empty nodes must either follow it or name a remedy.
  * @param {Stage} s
  * @param {number} survivor
  */
@@ -199,7 +204,11 @@ async function beginNothing(s, survivor) {
     }
 }
 
-/** All are there, and users come back, who ask one of them where they were. @param {Stage} s @param {number} asked */
+/**
+ * Waits until all nodes are ready, and restarts the load at the nonces that one of them reports.
+ * @param {Stage} s
+ * @param {number} asked
+ */
 async function goOn(s, asked) {
     await s.ready(...s.ids);
     await s.load.start(asked);

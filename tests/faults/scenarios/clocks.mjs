@@ -1,9 +1,9 @@
-// A wall clock that jumps while the node runs. The monotonic clock stays true.
+// Scenarios in which a node's wall clock jumps. The monotonic clock is unaffected.
 import { setClock } from '../preload.mjs';
 
 const MINUTE = 60;
 const DAY = 86_400;
-/** Seconds that the time of a new block may be from the true one. A busy machine makes blocks late, a wrong clock makes them wrong. */
+/** The allowed difference between a new block's time and the real time, in seconds. It allows for a busy machine. */
 const OFF_MAX = 30;
 
 /** @type {import('../scenarios.mjs').Scenarios} */
@@ -15,7 +15,7 @@ export const clocks = {
 /** @param {'a follower' | 'the leader'} who @returns {import('../scenarios.mjs').Scenario} */
 function jump(who) {
     return {
-        about: `the clock of ${who} jumps by a minute and by a day, back and forth: blocks go on and keep to the true time`,
+        about: `The clock of ${who} jumps by a minute and a day in both directions. Blocks keep the real time.`,
         preload: 'clock',
         async play(s) {
             for (const seconds of s.rounds([-MINUTE, MINUTE, -DAY, DAY])) {
@@ -39,5 +39,5 @@ async function keepsTime(s) {
     const { rpc } = s.cluster.node(await s.leader());
     const { number, timestamp } = await rpc.ask('eth_getBlockByNumber', ['latest', false]);
     const off = Math.round(Number(timestamp) - Date.now() / 1000);
-    s.expect(Math.abs(off) <= OFF_MAX, `the time of block ${Number(number)} is ${off} s from the true one`);
+    s.expect(Math.abs(off) <= OFF_MAX, `the time of block ${Number(number)} differs from the real time by ${off} s`);
 }

@@ -1,18 +1,18 @@
-// Damaged files of a stopped node: flipped bits, short, empty and missing files.
+// Scenarios that damage the files of a stopped node: flipped bits, and truncated, empty and missing files.
 import { DATABASE_DAMAGES, JOURNAL_DAMAGE, LOG_DAMAGES } from '../disks.mjs';
 
-/** On a chain whose log does not reach back to its beginning any more, as after ten minutes of load. */
+/** Flags that make the nodes compact their Raft logs early, as they would after ten minutes of load. */
 const OLD = ['--raftlogkeep', '100'];
 
 /** @type {import('../scenarios.mjs').Scenarios} */
 export const damages = {
-    'damage-log': damage('raft log', LOG_DAMAGES, []),
-    'damage-log-old': damage('raft log', LOG_DAMAGES, OLD),
+    'damage-log': damage('Raft log', LOG_DAMAGES, []),
+    'damage-log-old': damage('Raft log', LOG_DAMAGES, OLD),
     'damage-db': damage('database', DATABASE_DAMAGES, []),
     'damage-db-old': damage('database', DATABASE_DAMAGES, OLD),
 
     'damage-journal': {
-        about: 'a node that is cut off is killed, and its journal of transactions gets a flipped bit: nothing acknowledged is lost',
+        about: 'An isolated node is killed and its transaction journal is corrupted. No acknowledged transaction is lost.',
         async play(s) {
             for (const _ of s.rounds([1, 2])) {
                 const victim = await s.follower();
@@ -35,15 +35,15 @@ export const damages = {
  * @returns {import('../scenarios.mjs').Scenario}
  */
 function damage(what, ways, flags) {
-    const old = flags.length > 0 ? ', on a chain whose log no longer begins at 1' : '';
+    const old = flags.length > 0 ? ' after log compaction' : '';
     return {
-        about: `the ${what} of a stopped node is damaged in ${ways.length} ways${old}: it comes back, or says how`,
+        about: `The ${what} of a stopped node is damaged in ${ways.length} ways${old}. It recovers or names the remedy.`,
         flags,
         async play(s) {
             if (flags.length) await s.progress(300);
             for (const [round, way] of s.rounds(ways).entries()) {
                 const victim = round % 3 === 2 ? await s.leader() : await s.follower();
-                // A clean stop writes tables; what comes after it is in the logs alone.
+                // A clean stop writes table files. Later blocks are only in the write-ahead logs.
                 await s.end([victim], 'SIGTERM');
                 s.start(victim);
                 await s.ready(victim);
@@ -53,7 +53,7 @@ function damage(what, ways, flags) {
                 s.start(victim);
                 await s.recovers(victim);
                 await s.progress();
-                await s.recovers(victim);  // Some damage is found only when the place is read.
+                await s.recovers(victim);  // Some damage is found only when that data is read.
             }
         },
     };

@@ -3,11 +3,11 @@ import { setSync } from '../preload.mjs';
 
 /** @typedef {import('../scenarios.mjs').Scenario} Scenario */
 
-/** Room for what a run writes on a busy machine, too, where it takes longer. */
+/** The disk size. It allows for the extra data that a slow run on a busy machine writes. */
 const SIZE = '500m';
-/** What a raft log has reserved at most: a disk that is full does not matter to it before. */
+/** The most space that the Raft log preallocates. A full disk affects the log only after that is used. */
 const RESERVED_MB = 34;
-/** What a node may say that cannot start, since it has nowhere to write. */
+/** Matches the error of a node that cannot start because its disk is full. */
 const FULL = /no space|disk is full/i;
 
 /** @type {import('../scenarios.mjs').Scenarios} */
@@ -20,7 +20,7 @@ export const disks = {
     'full-log-all': full('all', 'raft-wal'),
 
     'full-kill': {
-        about: 'all disks are full, and all nodes are killed and started meanwhile: with room again they go on, and nothing is lost',
+        about: 'All nodes are killed and restarted while their disks are full. With free space they continue without loss.',
         disk: { size: SIZE },
         heavy: 20,
         async play(s) {
@@ -38,14 +38,14 @@ export const disks = {
     },
 
     'full-known': {
-        about: 'a follower, cut off and with a full disk, is offered one transaction thrice: its answers hold when it is killed',
+        about: 'An isolated follower with a full disk gets one transaction three times. Its responses hold after a kill.',
         disk: { size: SIZE },
         async play(s) {
             const victim = await s.follower();
             s.cut([victim], s.others(victim));
             s.fill(victim);
             await s.pass(3);
-            s.say(`it answers: ${await s.load.insist(victim, 3)}`);
+            s.say(`outcomes: ${await s.load.insist(victim, 3)}`);
             await s.end([victim]);
             s.free(victim);
             s.heal();
@@ -55,7 +55,7 @@ export const disks = {
     },
 
     slow: {
-        about: 'every sync of one node takes up to 2 s, of a follower, then of the leader: the ledger goes on',
+        about: 'Every disk sync takes up to 2 s, first on a follower and then on the leader. The cluster continues.',
         preload: 'sync',
         async play(s) {
             const times = s.rounds([50, 500, 2000]);
@@ -73,7 +73,7 @@ export const disks = {
     },
 
     eio: {
-        about: 'for a moment no sync succeeds, on a follower, then on the leader: the others go on, and the node comes back by itself',
+        about: 'Disk syncs fail briefly, first on a follower and then on the leader. The node recovers by itself.',
         preload: 'sync',
         async play(s) {
             for (const who of ['a follower', 'the leader']) {
@@ -91,11 +91,11 @@ export const disks = {
 
 /**
  * @param {'a follower' | 'the leader' | 'all'} who
- * @param {string} [under]  The folder that alone has no room.
+ * @param {string} [under]  If given, only this folder of the data directory is on the full disk.
  * @returns {Scenario}
  */
 function full(who, under) {
-    const after = who === 'all' ? 'with room again all go on' : 'the others go on, and it does with room again';
+    const after = who === 'all' ? 'They resume when space is freed.' : 'The others continue, and it resumes when space is freed.';
     return {
         about: `The disk ${under ? `for ${under}/ ` : ''}is full on ${who === 'all' ? 'all nodes' : who}. ${after}`,
         disk: { size: SIZE, under },
@@ -104,7 +104,7 @@ function full(who, under) {
             for (const _ of s.rounds([1, 2])) {
                 const victims = who === 'all' ? s.ids : [who === 'the leader' ? await s.leader() : await s.follower()];
                 s.fill(...victims);
-                s.say(`no room on node ${victims.join(', ')}`);
+                s.say(`the disk is full on node ${victims.join(', ')}`);
                 if (who === 'all') {
                     await s.pass(25);
                 } else {

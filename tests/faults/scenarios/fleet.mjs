@@ -1,4 +1,4 @@
-// Nodes that come and go by themselves: one start command for every start, and nobody who adds, promotes or removes them.
+// Scenarios in which nodes bootstrap, join and leave by themselves, with the same command line for every start.
 import { Fleet } from '../fleet.mjs';
 import { Weather } from '../weather.mjs';
 
@@ -12,7 +12,7 @@ const MISHAPS = ['disk', 'restart', 'deaf', 'none'];
 /** @type {import('../scenarios.mjs').Scenarios} */
 export const fleet = {
     founding: {
-        about: 'four empty nodes come in any order, go, restart, lose disks and do not hear each other: one ledger begins, never two',
+        about: 'Four empty nodes start in any order, with restarts, lost disks and packet loss. Exactly one cluster forms.',
         expect: 3,
         nodes: 4,
         unfounded: true,
@@ -21,15 +21,15 @@ export const fleet = {
             s.members = s.ids;
             s.cluster.name(s.ids);
             await s.load.start();
-            // All that are named have to answer before a ledger begins. Until the last one comes there is none that could be lost.
+            // Bootstrapping needs a response from every listed node, so no chain exists before the last one starts.
             const order = s.chance.shuffle(s.ids);
             for (const [i, id] of order.entries()) {
                 await s.pass(i > 0 ? s.chance.between(0, 10) : 0);
                 s.start(id);
-                s.say(`node${id} comes`);
+                s.say(`node${id} starts`);
                 if (i < order.length - 1) await disturb(s, s.chance.pick(order.slice(0, i + 1)), s.chance.pick(MISHAPS));
             }
-            // From now on there may be one at any moment. It bears the loss of one disk.
+            // From here on the cluster may exist at any moment. It tolerates the loss of one disk.
             let emptied = 0;
             for (const mishap of s.chance.shuffle(MISHAPS)) {
                 await s.pass(s.chance.between(0, 4));
@@ -48,7 +48,7 @@ export const fleet = {
     },
 
     replacement: {
-        about: 'a voter is gone with its disk, which is reported; a new node takes its place, and how long that took is told',
+        about: 'A voter loses its disk and is reported as failed. A new node replaces it, and the time is printed.',
         expect: 3,
         nodes: 4,
         async play(s) {
@@ -72,7 +72,7 @@ export const fleet = {
     },
 
     renewal: {
-        about: 'every node is exchanged for a new one with a new disk, one after the other: in comes the new one, the old one leaves',
+        about: 'Every node in turn is replaced: a new node joins, and then the old one leaves.',
         expect: 3,
         nodes: 4,
         async play(s) {
@@ -91,7 +91,7 @@ export const fleet = {
     },
 
     recovery: {
-        about: 'most voters are lost, with their disks or without: the survivor goes on with what it has, the others come back to that',
+        about: 'A majority of voters is lost. The survivor continues after `otento recover`, and the others rejoin it.',
         expect: 3,
         async play(s) {
             const nodes = new Fleet(s);
@@ -105,7 +105,7 @@ export const fleet = {
                 await s.end(lost);
                 s.heal();
                 const emptied = s.chance.pick([[], [], [s.chance.pick(lost)]]);
-                s.say(`node${survivor} is left${lags ? ', and lacks what was new' : ''}; lost disks: ${emptied.length}`);
+                s.say(`node${survivor} survives${lags ? ' without the newest blocks' : ''}; lost disks: ${emptied.length}`);
                 await s.load.stop();
                 const left = await s.holdings(survivor);
                 await s.end([survivor], s.chance.pick(['SIGTERM', 'SIGKILL']));
@@ -116,7 +116,7 @@ export const fleet = {
                 await s.ready(survivor);
                 await s.load.start(survivor);
                 await s.progress();
-                // As far as they know they are a majority.
+                // By their own logs, the returning nodes are a majority.
                 s.start(...lost);
                 await s.ready(...lost);
                 await nodes.agree(3);
@@ -127,7 +127,7 @@ export const fleet = {
     },
 
     links: {
-        about: 'three members become five, three, one and three again while links are cut, slow and lossy: the ledger goes on',
+        about: 'The cluster is resized from 3 to 5, 3, 1 and 3 members over cut, slow and lossy links. It keeps mining.',
         expect: 3,
         nodes: 5,
         async play(s) {
@@ -149,8 +149,8 @@ export const fleet = {
 /** @param {Stage} s @param {number} id @param {Mishap} mishap */
 async function disturb(s, id, mishap) {
     const other = s.chance.pick(s.others(id));
-    s.say({ disk: `node${id} loses its disk`, restart: `node${id} is killed`, deaf: `node${id} does not hear node${other}`,
-        none: 'all is quiet' }[mishap]);
+    s.say({ disk: `node${id} loses its disk`, restart: `node${id} is killed`, deaf: `node${id} receives nothing from node${other}`,
+        none: 'no fault' }[mishap]);
     if (mishap === 'deaf') s.deafen([id], [other]);
     if (mishap !== 'disk' && mishap !== 'restart') return;
     await s.end([id]);

@@ -1,48 +1,48 @@
-// Cut and lossy networks. As long as a majority has a node that all of it hears, the ledger has to go on.
+// Scenarios with partitions and packet loss. The cluster must continue as long as one node can reach a majority.
 
 /** @typedef {import('../stage.mjs').Stage} Stage */
 /** @typedef {import('../scenarios.mjs').Scenario} Scenario */
 
 /** @type {import('../scenarios.mjs').Scenarios} */
 export const network = {
-    split: cut('the leader and one more of five are cut off from the rest', 5, async (s) => {
+    split: cut('The leader and one other node of five are cut off from the rest', 5, async (s) => {
         const leader = await s.leader();
         const minority = [leader, s.chance.pick(s.others(leader))];
         s.cut(minority, s.others(...minority));
-        return `nodes ${minority} are cut off, with the leader`;
+        return `nodes ${minority}, which include the leader, are cut off`;
     }),
 
-    alone: cut('the leader is cut off from all others', 3, async (s) => {
+    alone: cut('The leader is cut off from all other nodes', 3, async (s) => {
         const leader = await s.leader();
         s.cut([leader], s.others(leader));
-        return `leader node${leader} is alone`;
+        return `leader node${leader} is cut off`;
     }),
 
-    oneway: cut('the leader hears nobody, or nobody hears it, or a follower hears nobody', 3, async (s) => {
+    oneway: cut('The leader cannot receive or cannot send, or a follower cannot receive', 3, async (s) => {
         const leader = await s.leader();
         const follower = s.chance.pick(s.others(leader));
         return s.chance.pick([
-            () => { s.deafen([leader], s.others(leader)); return `leader node${leader} is deaf`; },
-            () => { s.deafen(s.others(leader), [leader]); return `leader node${leader} is mute`; },
-            () => { s.deafen([follower], s.others(follower)); return `follower node${follower} is deaf`; },
+            () => { s.deafen([leader], s.others(leader)); return `leader node${leader} cannot receive`; },
+            () => { s.deafen(s.others(leader), [leader]); return `leader node${leader} cannot send`; },
+            () => { s.deafen([follower], s.others(follower)); return `follower node${follower} cannot receive`; },
         ])();
     }),
 
-    bridge: cut('two halves of five that only one node sees both of', 5, async (s) => {
+    bridge: cut('Five nodes are split into two pairs, and only the fifth node reaches both', 5, async (s) => {
         const [middle, a, b, c, d] = s.chance.shuffle(s.ids);
         s.cut([a, b], [c, d]);
-        return `node${middle} sees nodes ${[a, b]} and nodes ${[c, d]}, which do not see each other`;
+        return `node${middle} reaches nodes ${[a, b]} and nodes ${[c, d]}, which cannot reach each other`;
     }),
 
-    bridge3: cut('the leader and a follower do not see each other, the third node sees both', 3, async (s) => {
+    bridge3: cut('The leader and a follower cannot reach each other, but both reach the third node', 3, async (s) => {
         const leader = await s.leader();
         const other = s.chance.pick(s.others(leader));
         s.cut([leader], [other]);
-        return `leader node${leader} and node${other} do not see each other`;
+        return `leader node${leader} and node${other} cannot reach each other`;
     }),
 
     flap: {
-        about: 'another node is cut off every other second, for 30 s: nothing is lost, and the ledger goes on afterwards',
+        about: 'A random node is cut off every other second for 30 s. Nothing is lost, and the cluster continues.',
         async play(s) {
             for (let time = 0; time < 15; time++) {
                 const victim = s.chance.pick(s.ids);
@@ -61,7 +61,7 @@ export const network = {
 };
 
 /**
- * The network is cut in some way, for a while, and is whole again, a few times.
+ * Returns a scenario that partitions the network and heals it, three times.
  * @param {string} about
  * @param {number} nodes
  * @param {(s: Stage) => Promise<string>} happen
@@ -69,7 +69,7 @@ export const network = {
  */
 function cut(about, nodes, happen) {
     return {
-        about: `${about}: the rest goes on, and all together afterwards`,
+        about: `${about}. The majority continues, and all nodes recover.`,
         nodes,
         async play(s) {
             for (const _ of s.rounds([1, 2, 3])) {
@@ -88,7 +88,7 @@ function cut(about, nodes, happen) {
 /** @param {number} percent @returns {Scenario} */
 function loss(percent) {
     return {
-        about: `${percent} % of the packets between nodes are lost for 40 s: the ledger goes on`,
+        about: `${percent} % of the packets between nodes are lost for 40 s. The cluster continues.`,
         async play(s) {
             s.lose(percent);
             await s.pass(40);

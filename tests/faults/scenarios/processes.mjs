@@ -1,14 +1,14 @@
-// Killed and sleeping processes.
+// Scenarios that kill or suspend processes.
 
 /** @type {import('../scenarios.mjs').Scenarios} */
 export const processes = {
     kill: {
-        about: 'SIGKILL of the leader, a follower and all at once: each comes back, the others go on meanwhile',
+        about: 'The leader, a follower and then all nodes get SIGKILL. Each recovers, and any majority keeps mining.',
         async play(s) {
             for (const who of s.rounds(['leader', 'follower', 'all', 'leader', 'follower', 'all'])) {
                 const victims = who === 'all' ? s.ids : [who === 'leader' ? await s.leader() : await s.follower()];
                 await s.end(victims);
-                s.say(`killed the ${who}: ${victims}`);
+                s.say(`killed ${who}: node ${victims}`);
                 if (who !== 'all') await s.progress();
                 s.start(...victims);
                 await s.ready(...victims);
@@ -18,12 +18,12 @@ export const processes = {
     },
 
     pause: {
-        about: 'the leader sleeps for up to 20 s: another one leads, and what it says when it wakes is not old',
+        about: 'The leader is suspended for up to 20 s. Another node takes over, and the old one serves no stale head.',
         async play(s) {
             for (const seconds of s.rounds(s.chance.shuffle([1, 3, 8, 20]))) {
                 const old = await s.leader();
                 s.freeze(old);
-                s.say(`leader node${old} sleeps for ${seconds} s`);
+                s.say(`leader node${old} is suspended for ${seconds} s`);
                 await s.pass(seconds);
                 s.wake(old);
                 await s.ready(old);
@@ -36,7 +36,7 @@ export const processes = {
     'down-large': down(10),
 
     away: {
-        about: 'a follower is away for longer than the raft log reaches, and is killed four times while it catches up',
+        about: 'A follower falls behind the compacted Raft log, and is killed four times while it catches up.',
         flags: ['--raftlogkeep', '100'],
         async play(s) {
             for (const _ of s.rounds([1, 2])) {
@@ -57,15 +57,15 @@ export const processes = {
 
 /** @param {number} heavy @returns {import('../scenarios.mjs').Scenario} */
 function down(heavy) {
-    const much = heavy > 0 ? ', under 1 MB of transactions a second' : '';
+    const much = heavy > 0 ? ', under 1 MB of transactions a second' : ', with 1 MB of transactions per second';
     return {
-        about: `the leader is killed and stays away${much}: whatever was acknowledged is mined without it`,
+        about: `The leader is killed and stays down${much}. The others mine every acknowledged transaction.`,
         heavy,
         async play(s) {
             for (const _ of s.rounds([1, 2])) {
                 const leader = await s.leader();
                 await s.end([leader]);
-                s.say(`leader node${leader} is away`);
+                s.say(`leader node${leader} is down`);
                 await s.progress();
                 await s.kept();
                 await s.pass(10);

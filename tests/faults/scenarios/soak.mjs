@@ -1,4 +1,4 @@
-// Long load: descriptors, threads, memory and the raft log stay within bounds.
+// Long runs that check that file descriptors, threads, memory and the Raft log stay bounded.
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { run } from '../shell.mjs';
@@ -6,7 +6,7 @@ import { run } from '../shell.mjs';
 /** @typedef {{ descriptors: number, threads: number, memory: number, log: number }} Usage  Memory and log in MB. */
 /** @typedef {import('../cluster.mjs').Node} Node */
 
-/** How much each may grow once the load has gone on for a fifth of the time. @type {Usage} */
+/** The allowed growth of each value after the first fifth of the run. @type {Usage} */
 const GROWTH = { descriptors: 50, threads: 4, memory: 150, log: 200 };
 
 /** @type {import('../scenarios.mjs').Scenarios} */
@@ -15,7 +15,7 @@ export const soak = { soak: last(20, 50), 'soak-fast': last(9, 200) };
 /** @param {number} minutes @param {number} rate @returns {import('../scenarios.mjs').Scenario} */
 function last(minutes, rate) {
     return {
-        about: `${minutes} minutes of ${rate} transfers a second: descriptors, threads, memory and raft log stay within bounds`,
+        about: `${minutes} minutes of ${rate} transfers per second. Descriptors, threads, memory and the Raft log stay bounded.`,
         rate,
         async play(s) {
             /** @type {Usage[]} */
