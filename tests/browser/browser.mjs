@@ -6,7 +6,7 @@ import { serve } from '../../web/serve.mjs';
 import { call, check } from '../e2e/lib.mjs';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-const PATIENCE_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 
 export const WIDTHS = { desktop: { width: 1280, height: 900 }, phone: { width: 390, height: 844 } };
 
@@ -22,20 +22,20 @@ export async function pageOf(node, servedBy) {
 /** Opens `url` in a new window. The result's `problems` collects console errors and requests to other hosts. */
 export async function open(browser, url, { size = 'desktop', scheme = 'light' } = {}) {
     const context = await browser.newContext({ viewport: WIDTHS[size], colorScheme: scheme, reducedMotion: 'reduce' });
-    context.setDefaultTimeout(PATIENCE_MS);
+    context.setDefaultTimeout(TIMEOUT_MS);
     const page = await context.newPage();
-    const watched = { page, context, url, problems: [], nodeIsAway: false };
+    const watched = { page, context, url, problems: [], nodeIsDown: false };
     const { host } = new URL(url);
-    const asked = (address) => {
+    const checkHost = (address) => {
         if (!address.startsWith('data:') && new URL(address).host !== host) watched.problems.push(`request to another host: ${address}`);
     };
-    page.on('request', (request) => asked(request.url()));
-    page.on('websocket', (socket) => asked(socket.url()));
+    page.on('request', (request) => checkHost(request.url()));
+    page.on('websocket', (socket) => checkHost(socket.url()));
     page.on('pageerror', (error) => watched.problems.push(`uncaught: ${error.stack}`));
     page.on('console', (message) => {
         // A missing member list is expected, and so are network errors while the node is down.
         const expected = message.text().startsWith('Failed to load resource') && message.location().url.endsWith('/members');
-        if (['error', 'warning'].includes(message.type()) && !expected && !watched.nodeIsAway) {
+        if (['error', 'warning'].includes(message.type()) && !expected && !watched.nodeIsDown) {
             watched.problems.push(`console: ${message.text()}`);
         }
     });
@@ -44,7 +44,7 @@ export async function open(browser, url, { size = 'desktop', scheme = 'light' } 
 }
 
 /** Serves /members from raft_cluster if the node has no such route. With `absent`, the route returns 404 instead. */
-export async function standInForMembers({ page, url }, node, { absent = false } = {}) {
+export async function mockMembers({ page, url }, node, { absent = false } = {}) {
     if (absent) await page.route('**/members', (route) => route.fulfill({ status: 404, body: '' }));
     else if ((await fetch(`${url}members`)).status === 404) {
         await page.route('**/members', async (route) => {

@@ -1,7 +1,7 @@
 // Tests the explorer of a real node in Chromium, at desktop and phone size.
 import { parseOptions, check } from '../e2e/lib.mjs';
 import { clusterSuite, step, teardown } from '../e2e/suite.mjs';
-import { launch, open, pageOf, standInForMembers } from './browser.mjs';
+import { launch, open, pageOf, mockMembers } from './browser.mjs';
 import { deployCoin } from './coin.mjs';
 import * as journeys from './journeys.mjs';
 
@@ -38,7 +38,7 @@ await clusterSuite('the explorer in a browser', { otento: options.otento, nodes:
         [desktop, phone] = await Promise.all(people.map(async ([size, payer, signer, waiting]) => {
             const window = await open(browser, served.url, { size });
             const mine = { ...coin, contract: contract.connect(wallets[payer]), signer: wallets[signer], waiting: wallets[waiting] };
-            await standInForMembers(window, node, { absent: size === 'phone' });
+            await mockMembers(window, node, { absent: size === 'phone' });
             await journeys.members(window, size === 'phone' ? 0 : cluster.nodes.length);
             for (const name of ['live', 'searches', 'contract', 'wallet', 'pending', 'hostile', 'files']) {
                 await journeys[name](window, mine, facts).catch((error) => {

@@ -53,7 +53,7 @@ await suite("the fleet's status page in a browser", async () => {
     });
 
     step('the page reports that the fleet has stopped', async () => {
-        for (const window of windows) window.nodeIsAway = true;
+        for (const window of windows) window.nodeIsDown = true;
         await fleet('down');
         await both(({ page }) => page.getByText("The fleet's host does not answer").waitFor());
     });

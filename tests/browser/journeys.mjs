@@ -222,7 +222,7 @@ export async function away(window, coin, { stop, start }) {
     await goTo(window, '');
     await seen(page, 'Newest block');
     await page.mouse.move(0, 0);  // A list does not update under the pointer.
-    window.nodeIsAway = true;
+    window.nodeIsDown = true;
     await stop();
     await page.getByRole('status').getByText('The node is away').waitFor();
     const { y } = await page.locator('.top .state').boundingBox();
@@ -230,7 +230,7 @@ export async function away(window, coin, { stop, start }) {
     await inspect(window, 'away');
     await start();
     await page.getByText('The node is away').waitFor({ state: 'detached' });
-    window.nodeIsAway = false;
+    window.nodeIsDown = false;
     const { transactionHash } = await coin.settled(coin.contract.transfer(coin.wallets[1].address, 100n, coin.gas));
     await page.locator(`a[href="#/tx/${transactionHash}"]`).waitFor();
 }

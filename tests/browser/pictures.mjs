@@ -2,7 +2,7 @@
 import { mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { check, parseOptions, ROOT, withCluster } from '../e2e/lib.mjs';
-import { drop, launch, open, pageOf, standInForMembers } from './browser.mjs';
+import { drop, launch, open, pageOf, mockMembers } from './browser.mjs';
 import { deployCoin } from './coin.mjs';
 
 const options = parseOptions({ 'served-by': '', out: join(ROOT, 'docs/pictures') });
@@ -59,7 +59,7 @@ await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
             await take('transaction');
 
             await page.goto(served.url);
-            await standInForMembers(window, node);
+            await mockMembers(window, node);
             await page.getByText('all 3 connected').waitFor();
             await page.getByRole('link', { name: 'Harbour Credit' }).first().waitFor();
             await take('home');

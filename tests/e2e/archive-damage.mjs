@@ -41,7 +41,7 @@ describe('a damaged archive', () => {
     before(async () => {
         store = objectStore({ directory: path('s3'), configureBuckets: [{ name: 'ledger' }] });
         env.AWS_ENDPOINT_URL_S3 = `http://127.0.0.1:${(await store.run()).port}`;
-        [node] = await cluster.found(3);
+        [node] = await cluster.bootstrap(3);
         for (let i = 0; i < 3; i++) await mintAndArchive();
     });
     after(async () => {

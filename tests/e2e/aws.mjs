@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { Wallet } from 'ethers';
 import { Emulator } from './aws/emulator.mjs';
 import { Tasks } from './aws/tasks.mjs';
-import { ROOT, call, check, freePorts, parseOptions, run, takeAway, until } from './lib.mjs';
+import { ROOT, call, check, freePorts, parseOptions, run, removeFolder, until } from './lib.mjs';
 import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const STACK = 'prod';
@@ -52,7 +52,7 @@ await suite('the AWS deployment on an emulator', async () => {
         tasks.end();
         cloud.stop();
         if (failed) console.error(`kept ${dir}`);
-        else takeAway(dir);
+        else removeFolder(dir);
     });
 
     step('the node program contains no AWS code', () => {
@@ -120,7 +120,7 @@ await suite('the AWS deployment on an emulator', async () => {
 
     step('the cluster keeps mining while AWS is unavailable', async () => {
         process.kill(-cloud.process.pid, 'SIGSTOP');
-        for (const task of tasks.living()) await pay(task);
+        for (const task of tasks.running()) await pay(task);
         process.kill(-cloud.process.pid, 'SIGCONT');
         await inStep([third, fourth, fifth], 60);
     });
@@ -140,7 +140,7 @@ await suite('the AWS deployment on an emulator', async () => {
             return code === 0 ? JSON.parse(stdout).number : 0;
         };
         await until('the archive has all blocks', async () => await archived() >= head);
-        for (const task of tasks.living()) {
+        for (const task of tasks.running()) {
             tasks.kill(task);
             await stopped(task);
         }

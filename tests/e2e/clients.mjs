@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { createPublicClient, createWalletClient, defineChain, http, parseAbi } from 'viem';
 import { privateKeyToAccount } from 'viem/accounts';
 import { compile } from '../../examples/first-light/compile.mjs';
-import { quorumChain, takeChain } from './imported.mjs';
+import { quorumChain, importChain } from './imported.mjs';
 import { call, check, parseOptions, ROOT, sleep } from './lib.mjs';
 import { clusterSuite, step } from './suite.mjs';
 
@@ -148,7 +148,7 @@ async function withFetch(cluster, address) {
 await clusterSuite('client libraries', options, async (cluster) => {
     if (options.imported) {
         const { genesis, file } = quorumChain();
-        await takeChain(cluster, genesis, file);
+        await importChain(cluster, genesis, file);
         await cluster.up();
         await cluster.waitForLeader();
     }

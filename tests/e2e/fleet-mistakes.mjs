@@ -3,7 +3,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { check, freePorts, parseOptions, run, takeAway, until } from './lib.mjs';
+import { check, freePorts, parseOptions, run, removeFolder, until } from './lib.mjs';
 import { independentStep, step, suite, teardown } from './suite.mjs';
 
 const options = parseOptions({});
@@ -25,7 +25,7 @@ await suite('operator mistakes with otento-fleet', async () => {
     teardown(async () => {
         somebody.close();
         for (const dir of ['one', 'other']) await fleet(dir, 'down');
-        takeAway(base);
+        removeFolder(base);
     });
 
     independentStep('a balancer port that is in use is reported', async () => {
@@ -68,13 +68,13 @@ await suite('operator mistakes with otento-fleet', async () => {
             check(code === 0, stderr);
             check((await fleet(dir, 'down')).code === 0, 'the fleet stops');
         }
-        takeAway(join(base, 'one/node3'));
+        removeFolder(join(base, 'one/node3'));
         const { code, stderr } = await run('cp', ['-r', join(base, 'other/node3'), join(base, 'one/node3')]);
         check(code === 0, stderr);
         const up = fleet('one', 'up');
         await until('the fleet reports the wrong folder', async () => /node3 is the folder of another ledger than node1's: take it away/
             .test(JSON.parse((await fleet('one', 'status', '--json')).stdout).waits), 60);
-        takeAway(join(base, 'one/node3'));
+        removeFolder(join(base, 'one/node3'));
         check((await up).code === 0, 'up succeeds after the folder is removed');
     });
 });

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Wallet } from 'ethers';
 import WebSocket from 'ws';
-import { call, check, parseOptions, run, takeAway, until } from './lib.mjs';
+import { call, check, parseOptions, run, removeFolder, until } from './lib.mjs';
 import { onFailure, step, suite, teardown } from './suite.mjs';
 
 // For a longer run under more load, pass --clients 10 --writes 10000.
@@ -125,7 +125,7 @@ await suite('a local fleet under load', async () => {
     });
     teardown(async (failed) => {
         await run(program, ['down', '--dir', dir]);
-        if (failed) console.error(`kept ${dir}`); else takeAway(dir);
+        if (failed) console.error(`kept ${dir}`); else removeFolder(dir);
     });
 
     step('`status` fails before the fleet is started', async () => {
@@ -154,7 +154,7 @@ await suite('a local fleet under load', async () => {
     step('a node that dies and loses its disk comes back', async () => {
         const [victim] = (await fleet('status')).nodes;
         process.kill(victim.pid, 'SIGSTOP');  // The fleet must not restart the node before its disk is deleted.
-        takeAway(victim.datadir);
+        removeFolder(victim.datadir);
         process.kill(victim.pid, 'SIGKILL');
         await until('the node is restarted', async () => (await fleet('status')).nodes[0].pid !== victim.pid);
         await serve('node4,node5,node6');

@@ -6,7 +6,7 @@ import { existsSync, renameSync, rmSync } from 'node:fs';
  * Removes a folder if it exists, by renaming it first. A plain rmSync() can fail, because a process that was just
  * killed may finish one more write, and a fleet recreates a node's folder as soon as a file is missing.
  */
-export function takeAway(folder) {
+export function removeFolder(folder) {
     if (!existsSync(folder)) return;
     const aside = `${folder}.${randomUUID()}`;
     renameSync(folder, aside);

@@ -5,7 +5,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Wallet, decodeRlp, encodeRlp } from 'ethers';
-import { JsonProcess, TEST_DATA, call, check, freePorts, parseOptions, sleep, takeAway } from './lib.mjs';
+import { JsonProcess, TEST_DATA, call, check, freePorts, parseOptions, sleep, removeFolder } from './lib.mjs';
 import { QuorumSource, loadBlocks } from './quorum-source.mjs';
 import { onFailure, step, suite, teardown } from './suite.mjs';
 
@@ -65,7 +65,7 @@ await suite('following a GoQuorum network and cutting over', async () => {
     onFailure(() => console.error(`kept ${root}`));
     teardown(async (failed) => {
         for (const one of sources) await one.down().catch(() => {});
-        if (!failed) takeAway(root);
+        if (!failed) removeFolder(root);
     });
     mkdirSync(root, { recursive: true });
 

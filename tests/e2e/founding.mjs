@@ -8,12 +8,12 @@ import { step } from './suite.mjs';
 const options = parseOptions({ seed: 1, rounds: 3 });
 const next = random(options.seed);
 
-await new SelfStarting(options.otento).suite('bootstrapping with one start command', async (ledger) => {
+await new SelfStarting(options.otento).suite('bootstrapping with one start command', async (cluster) => {
     step('empty nodes bootstrap one cluster in any start order', async () => {
         // The first node is killed and restarted. In every second round it also loses its data directory.
         for (let round = 1; round <= options.rounds; round++) {
-            const names = join(ledger.dir, `round${round}`);
-            const nodes = await ledger.make(3, names);
+            const names = join(cluster.dir, `round${round}`);
+            const nodes = await cluster.make(3, names);
             writeFileSync(names, nodes.map((node) => `127.0.0.1:${node.p2p}`).join('\n'));
             const order = [...nodes].sort(() => next() - 0.5);
             for (const [i, node] of order.entries()) {
@@ -35,7 +35,7 @@ await new SelfStarting(options.otento).suite('bootstrapping with one start comma
 
     let nodes;
     step('the same command restarts the nodes', async () => {
-        nodes = ledger.nodes.slice(-3);
+        nodes = cluster.nodes.slice(-3);
         await Promise.all(nodes.map((node) => node.stop()));
         for (const node of nodes) node.start();
         await allReady(nodes);
@@ -43,14 +43,14 @@ await new SelfStarting(options.otento).suite('bootstrapping with one start comma
 
     step('new nodes join with the same command while one member is down', async () => {
         await nodes[2].stop('SIGKILL');
-        for (const added of await ledger.make(2, nodes[0].names)) {
+        for (const added of await cluster.make(2, nodes[0].names)) {
             added.start();
             await until('the new node is ready', () => added.ready(), 60);
         }
     });
 
     step('a node leaves on SIGTERM, and a long poll reports the change', async () => {
-        const last = ledger.nodes.at(-1);
+        const last = cluster.nodes.at(-1);
         const { revision } = await call(nodes[0].rpc, 'otento_members');
         const change = call(nodes[0].rpc, 'otento_members', [{ after: revision, waitMs: 20_000 }], 25_000);
         await last.stop();
@@ -61,7 +61,7 @@ await new SelfStarting(options.otento).suite('bootstrapping with one start comma
     });
 
     step('a node that cannot bootstrap names the missing peer', async () => {
-        const [odd] = await ledger.make(1, join(ledger.dir, 'odd'));
+        const [odd] = await cluster.make(1, join(cluster.dir, 'odd'));
         writeFileSync(odd.names, `127.0.0.1:${odd.p2p}\n127.0.0.1:1`);
         odd.start(2);
         await until('the log names the missing peer', () => /waiting to found a ledger.*127\.0\.0\.1:1/.test(odd.log()), 20);
@@ -70,7 +70,7 @@ await new SelfStarting(options.otento).suite('bootstrapping with one start comma
     });
 
     step('a single node bootstraps and restarts without a peer to learn its address from', async () => {
-        const [alone] = await ledger.make(1, '');
+        const [alone] = await cluster.make(1, '');
         for (let start = 1; start <= 2; start++) {
             alone.start(1, null);
             await until(`the node is ready after start ${start}`, () => alone.ready(), 20);

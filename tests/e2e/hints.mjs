@@ -15,7 +15,7 @@ await clusterSuite('sender hints', parseOptions({ nodes: 3, raftblocktime: 1000 
     const signers = new Map();
     let nonce = 0;
 
-    const crowd = async (nodes) => {
+    const sendBatches = async (nodes) => {
         const batches = await Promise.all(wallets.map((wallet) => Promise.all(Array.from({ length: EACH }, async (_, id) => ({
             jsonrpc: '2.0', id, method: 'eth_sendRawTransaction',
             params: [await wallet.signTransaction({ chainId: 1337, type: id % 3, gasLimit: 21_000, nonce: nonce + id, to: wallet.address, value: 1 })],
@@ -36,17 +36,17 @@ await clusterSuite('sender hints', parseOptions({ nodes: 3, raftblocktime: 1000 
     };
 
     /** Sends batches until every follower has used hints. Hints can arrive too late for any single block. */
-    const crowdsAt = async (nodes) => {
+    const sendUntilHinted = async (nodes) => {
         const before = await Promise.all(nodes.map(hinted));
         await until(usesHints ? 'every follower has used hints' : 'no node uses hints on this processor', async () => {
-            await crowd(nodes);
+            await sendBatches(nodes);
             const users = (await Promise.all(nodes.map(hinted))).filter((count, i) => count > before[i]).length;
             return usesHints ? users >= nodes.length - 1 : users === 0;
         }, 120);
     };
 
     step("followers use the leader's hints if the processor supports them", async () => {
-        await crowdsAt(cluster.nodes);
+        await sendUntilHinted(cluster.nodes);
     });
 
     step('followers also use the hints of a new leader', async () => {
@@ -54,7 +54,7 @@ await clusterSuite('sender hints', parseOptions({ nodes: 3, raftblocktime: 1000 
         cluster.kill(name);
         await cluster.gone(name);
         await cluster.waitForLeader();
-        await crowdsAt(cluster.nodes.filter((node) => node.name !== name));
+        await sendUntilHinted(cluster.nodes.filter((node) => node.name !== name));
         await cluster.bringBack(name);  // The node receives the missed blocks without hints.
         await cluster.sameHeight();
     });

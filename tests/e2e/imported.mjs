@@ -7,11 +7,11 @@ import { TEST_DATA, check, run } from './lib.mjs';
  * Stops the cluster, initializes every member with `genesis`, and imports the chain in `file` if it is given. Returns
  * the JSON output of each import. The nodes keep their keys and addresses, and `cluster.up()` starts them again.
  */
-export async function takeChain(cluster, genesis, file) {
+export async function importChain(cluster, genesis, file) {
     const answers = [];
-    const otento = async (...words) => {
-        const { code, stdout, stderr } = await run(cluster.otento, words, { timeout: 0 });
-        check(code === 0, `otento ${words.join(' ')} succeeds: ${stderr.slice(-600)}`);
+    const otento = async (...args) => {
+        const { code, stdout, stderr } = await run(cluster.otento, args, { timeout: 0 });
+        check(code === 0, `otento ${args.join(' ')} succeeds: ${stderr.slice(-600)}`);
         return stdout.trim().split('\n').at(-1);
     };
     await cluster.up('--down');

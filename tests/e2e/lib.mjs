@@ -9,7 +9,7 @@ import { alive, prepare, readCluster, ready, start, stop, within, writeCluster }
 
 export { random } from '../../scripts/lib/random.mjs';
 export { freePorts } from './cluster/ports.mjs';
-export { takeAway } from './folders.mjs';
+export { removeFolder } from './folders.mjs';
 export { within } from './cluster/nodes.mjs';
 
 export const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '../..');

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { createPublicClient, createWalletClient, defineChain, http } from 'viem';
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts';
 import { compile } from '../../examples/first-light/compile.mjs';
-import { quorumChain, takeChain } from './imported.mjs';
+import { quorumChain, importChain } from './imported.mjs';
 import { call, check, parseOptions, ROOT, run, until } from './lib.mjs';
 import { clusterSuite, independentStep, step } from './suite.mjs';
 
@@ -167,7 +167,7 @@ async function truffle(rpc, cluster) {
 await clusterSuite('client libraries and tools with their default fees', options, async (cluster) => {
     if (options.imported) {
         const { genesis, file } = quorumChain();
-        await takeChain(cluster, genesis, file);
+        await importChain(cluster, genesis, file);
         await cluster.up();
         await cluster.waitForLeader();
     }

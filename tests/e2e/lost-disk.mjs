@@ -5,8 +5,8 @@ import { step } from './suite.mjs';
 
 const options = parseOptions({});
 
-await new SelfStarting(options.otento).suite('restarting a node that lost its disk', async (ledger) => {
-    const nodes = await ledger.found(3);
+await new SelfStarting(options.otento).suite('restarting a node that lost its disk', async (cluster) => {
+    const nodes = await cluster.bootstrap(3);
     await call(nodes[0].rpc, 'otento_setAutopilot', [{ stableSeconds: 1 }]);
     const members = (asked) => call(asked.rpc, 'raft_cluster');
 

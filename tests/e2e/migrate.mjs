@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { takeChain } from './imported.mjs';
+import { importChain } from './imported.mjs';
 import { TEST_DATA, call, check, hardhat, parseOptions, random, run, sleep } from './lib.mjs';
 import { clusterSuite, step } from './suite.mjs';
 
@@ -109,7 +109,7 @@ await clusterSuite('migrating from GoQuorum', options, async (cluster) => {
     const work = (name) => join(cluster.dir, name);
 
     step("every member imports GoQuorum's chain and reaches its head", async () => {
-        for (const got of await takeChain(cluster, genesis, join(vectors, 'chain.rlp.gz'))) {
+        for (const got of await importChain(cluster, genesis, join(vectors, 'chain.rlp.gz'))) {
             const facts = JSON.parse(readFileSync(join(vectors, 'facts.json')));
             check(got.number === facts.height && got.head === facts.blocks.at(-1).hash && got.stateRoot === facts.finalStateRoot,
                 'each node has GoQuorum\'s head');

@@ -46,13 +46,13 @@ const MISTAKES = [
 /** A mistake that only a user other than root can make. */
 const DENIED = ['a folder of another user', start('theirs'), /theirs belongs to \S+, and \S+ may not write there/, /chown -R \S+ theirs/];
 
-async function judge([what, words, cause, wayOut], wrap = []) {
+async function checkMistake([what, words, cause, remedy], wrap = []) {
     const [program, ...first] = [...wrap, options.otento];
     const { code, stderr } = await run(program, [...first, ...words], { cwd: dir, timeout: 20_000 });
     const said = stderr.split('\n').filter((line) => line && !/^\d{4}-\d\d-\d\dT\S+ (info|warning|error) /.test(line));
     check(code === 1 || code === 2, `${what}: the program exits with an error; code ${code}: ${stderr}`);
     check(said.length === 1 && said[0].startsWith('error: '), `${what}: the error is one line: ${JSON.stringify(said)}`);
-    check(cause.test(said[0]) && wayOut.test(said[0]), `${what}: ${said[0]} matches ${cause} and ${wayOut}`);
+    check(cause.test(said[0]) && remedy.test(said[0]), `${what}: ${said[0]} matches ${cause} and ${remedy}`);
 }
 
 let node;
@@ -76,11 +76,11 @@ await suite('command-line mistakes', async () => {
     node = spawn(options.otento, start('running', '--http', '--http.port', String(port)), { cwd: dir, stdio: 'ignore' });
     await until('a node runs', () => fetch(`http://127.0.0.1:${port}/readyz`).then((answer) => answer.status === 200));
 
-    for (const mistake of MISTAKES) independentStep(`the error explains ${mistake[0]}`, () => judge(mistake));
+    for (const mistake of MISTAKES) independentStep(`the error explains ${mistake[0]}`, () => checkMistake(mistake));
     if (process.getuid() === 0) {
         independentStep(`the error explains ${DENIED[0]}`, async () => {
             chmodSync(dir, 0o755);
-            await judge(DENIED, ['setpriv', '--reuid=65534', '--clear-groups']);
+            await checkMistake(DENIED, ['setpriv', '--reuid=65534', '--clear-groups']);
         });
     }
 

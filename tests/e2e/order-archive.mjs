@@ -4,9 +4,9 @@ import { Wallet } from 'ethers';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { JsonProcess, call, check, parseOptions, run, sleep, takeAway, until } from './lib.mjs';
+import { JsonProcess, call, check, parseOptions, run, sleep, removeFolder, until } from './lib.mjs';
 import { Etcd } from './order/etcd.mjs';
-import { Node, Payer, TILL } from './order/node.mjs';
+import { Node, Payer, RECIPIENT } from './order/node.mjs';
 import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const options = parseOptions({});
@@ -29,7 +29,7 @@ const payFor = async (condition) => {
 const allMined = async () => {
     const sent = payers.reduce((sum, payer) => sum + payer.nonce, 0);
     await until(`all ${sent} are mined`, async () => {
-        const balances = await Promise.all(nodes.map((node) => node.balance(TILL)));
+        const balances = await Promise.all(nodes.map((node) => node.balance(RECIPIENT)));
         check(balances.every((balance) => balance === sent), balances.join());
         return true;
     });
@@ -40,14 +40,14 @@ let etcd = null;
 let archiver = null;
 await suite('restoring an etcd-ordered cluster from its archive', async () => {
     onFailure(() => {
-        for (const node of nodes) console.error(`\n${node.name}:\n${(node.said + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
+        for (const node of nodes) console.error(`\n${node.name}:\n${(node.previousLog + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
     });
     teardown(() => {
         for (const payer of payers) payer.ended = true;
         for (const node of nodes) node.process?.child.kill('SIGKILL');
         archiver?.child.kill('SIGKILL');
         etcd?.end();
-        takeAway(dir);
+        removeFolder(dir);
     });
     writeFileSync(join(dir, 'genesis.json'), (await run(options.otento, ['genesis', '--fund', people.map((one) => one.address).join(',')])).stdout);
     etcd = await Etcd.start(dir);

@@ -5,7 +5,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Etcd } from './order/etcd.mjs';
-import { JsonProcess, call, check, freePorts, parseOptions, random, run, takeAway, until } from './lib.mjs';
+import { JsonProcess, call, check, freePorts, parseOptions, random, run, removeFolder, until } from './lib.mjs';
 import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const options = parseOptions({ transactions: 2000, accounts: 40, seed: 1 });
@@ -62,14 +62,14 @@ await suite('the same load under Raft and under etcd', async () => {
     teardown(() => {
         for (const node of nodes) node.child.kill('SIGKILL');
         etcd?.end();
-        takeAway(dir);
+        removeFolder(dir);
     });
     writeFileSync(join(dir, 'genesis.json'), (await run(options.otento, ['genesis', '--fund', people.map((one) => one.address).join(',')])).stdout);
     // Creates the etcd users before TLS is enabled, because that helper uses plain HTTP.
     etcd = await Etcd.start(dir);
-    await etcd.protect('only for this test');
+    await etcd.enableAuth('only for this test');
     const path = await certify();
-    await etcd.secure(path);
+    await etcd.enableTls(path);
     const [server] = etcd.clients;
     const how = ['--order', `etcds://${server}/ledger`, '--order.cacert', path('ca.pem'), '--order.cert', path('client.pem'), '--order.key', path('client.key')];
 

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Etcd } from './order/etcd.mjs';
 import { Link } from './order/link.mjs';
-import { Node, Payer, TILL } from './order/node.mjs';
-import { call, check, parseOptions, run, sleep, takeAway, until } from './lib.mjs';
+import { Node, Payer, RECIPIENT } from './order/node.mjs';
+import { call, check, parseOptions, run, sleep, removeFolder, until } from './lib.mjs';
 import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const options = parseOptions({ servers: 3, down: 4 });
@@ -33,7 +33,7 @@ async function settle() {
     await Promise.all(paying);
     await allReady();
     const sent = payers.reduce((sum, payer) => sum + payer.nonce, -unpaid);
-    await until('every node has mined all payments', async () => (await Promise.all(nodes.map((node) => node.balance(TILL)))).every((balance) => balance === sent));
+    await until('every node has mined all payments', async () => (await Promise.all(nodes.map((node) => node.balance(RECIPIENT)))).every((balance) => balance === sent));
     for (const hash of payers.flatMap((payer) => payer.hashes.slice(-20))) check((await call(nodes[0].rpc, 'eth_getTransactionReceipt', [hash])).status === '0x1', `${hash} has a receipt`);
     const height = Math.min(...await Promise.all(nodes.map((node) => call(node.rpc, 'eth_blockNumber').then(Number))));
     const blocks = await Promise.all(nodes.map((node) => call(node.rpc, 'eth_getBlockByNumber', [`0x${height.toString(16)}`, false])));
@@ -49,14 +49,14 @@ let etcd = null;
 let link = null;
 await suite('ordering blocks through etcd', async () => {
     onFailure(() => {
-        for (const node of nodes) console.error(`\n${node.name}:\n${(node.said + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
+        for (const node of nodes) console.error(`\n${node.name}:\n${(node.previousLog + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
     });
     teardown(() => {
         for (const payer of payers) payer.ended = true;
         for (const node of nodes) node.process?.child.kill('SIGKILL');
         etcd?.end();
         link?.end();
-        takeAway(dir);
+        removeFolder(dir);
     });
     writeFileSync(join(dir, 'genesis.json'), (await run(options.otento, ['genesis', '--fund', people.map((one) => one.address).join(',')])).stdout);
     etcd = await Etcd.start(dir, options.servers);
@@ -95,7 +95,7 @@ await suite('ordering blocks through etcd', async () => {
         link.cut();
         const third = await until('another node is the leader', async () => (await Promise.all(nodes.slice(1).map((node) => node.role()))).includes('minter'), 20);
         check(third, 'another node is the leader');
-        link.mend();
+        link.reconnect();
         await sleep(500);
         const now = await leader();
         now.process.child.kill('SIGSTOP');
@@ -110,7 +110,7 @@ await suite('ordering blocks through etcd', async () => {
         await sleep(300);
         etcd.pause();
         await sleep(options.down * 1000);
-        etcd.goOn();
+        etcd.resume();
         await sleep(300);
         if (options.servers > 1) {
             const leads = await until('etcd has a leader', async () => { const i = await etcd.leader(); return i >= 0 ? { i } : null; });
@@ -138,7 +138,7 @@ await suite('ordering blocks through etcd', async () => {
     step('one node alone mines, and two nodes recover after losing their disks', async () => {
         for (const node of nodes.slice(1)) await node.kill();
         await until('the remaining node is the leader', async () => await nodes[0].role() === 'minter');
-        const alone = await people[0].signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 0, nonce: payers[0].nonce, to: TILL });
+        const alone = await people[0].signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 0, nonce: payers[0].nonce, to: RECIPIENT });
         payers[0].nonce++;
         check(await call(nodes[0].rpc, 'eth_sendRawTransactionSync', [alone]), 'a single node mines a transaction');
         unpaid++;

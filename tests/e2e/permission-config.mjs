@@ -5,7 +5,7 @@ import { mkdtempSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Wallet } from 'ethers';
-import { call, check, freePorts, parseOptions, run, takeAway, until } from './lib.mjs';
+import { call, check, freePorts, parseOptions, run, removeFolder, until } from './lib.mjs';
 import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const options = parseOptions({});
@@ -45,7 +45,7 @@ await suite('permission-config.json on a chain from GoQuorum', async () => {
     teardown((failed) => {
         node?.kill('SIGKILL');
         if (failed) console.error(`kept ${dir}`);
-        else takeAway(dir);
+        else removeFolder(dir);
     });
     const made = join(dir, 'made.json');
     writeFileSync(made, await otento('genesis', '--organisation', 'ACME', '--fund', admin.address));

@@ -6,7 +6,7 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Interface, Wallet, getCreateAddress } from 'ethers';
-import { call, check, freePorts, parseOptions, run, takeAway, until } from './lib.mjs';
+import { call, check, freePorts, parseOptions, run, removeFolder, until } from './lib.mjs';
 import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const require = createRequire(new URL('goquorum/package.json', import.meta.url));
@@ -52,7 +52,7 @@ async function tryModel(model) {
     onFailure(() => console.error(readFileSync(join(dir, 'otento.log'), 'utf8').slice(-2000)));
     teardown(() => {
         node?.kill('SIGKILL');
-        takeAway(dir);
+        removeFolder(dir);
     });
     const forks = Object.fromEntries(['homestead', 'eip150', 'eip155', 'eip158', 'byzantium'].map((fork) => [`${fork}Block`, 0]));
     writeFileSync(join(dir, 'genesis.json'), JSON.stringify({ config: { chainId: 1337, ...forks, isQuorum: true, maxCodeSizeConfig: [{ block: 0, size: 35 }] },

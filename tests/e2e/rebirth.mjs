@@ -10,7 +10,7 @@ const options = parseOptions({});
 const wallet = new Wallet(`0x${'5e'.repeat(32)}`);
 const flags = ['--confirmations', 0];
 
-await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } }, flags }).suite('restarting a cluster that lost all disks but has an archive', async (ledger) => {
+await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } }, flags }).suite('restarting a cluster that lost all disks but has an archive', async (cluster) => {
     let nonce = 0;
     const pay = async (node) => {
         const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1, nonce: nonce++, to: `0x${'77'.repeat(20)}` });
@@ -21,12 +21,12 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
         const { code, stderr } = await run(options.otento, words);
         check(code === 0, `${words[0]}: ${stderr}`);
     };
-    const archive = join(ledger.dir, 'archive');
+    const archive = join(cluster.dir, 'archive');
     flags.push('--archive', archive);
 
     let nodes, last;
     step('a cluster mines payments and is archived', async () => {
-        nodes = await ledger.found(3);
+        nodes = await cluster.bootstrap(3);
         for (let i = 0; i < 10; i++) await pay(nodes[0]);
         last = await call(nodes[0].rpc, 'eth_getBlockByNumber', ['latest', false]);
         await otento('archive', '--from', nodes.map((node) => node.rpc).join(), '--to', archive, '--once');

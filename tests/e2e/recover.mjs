@@ -15,8 +15,8 @@ async function pay(node) {
     return until('the payment is committed', () => call(node.rpc, 'eth_getTransactionReceipt', [hash]), 20);
 }
 
-await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } }, flags: ['--confirmations', 0] }).suite('recovering from the loss of a majority', async (ledger) => {
-    const [survivor, ...lost] = await ledger.found(3);
+await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } }, flags: ['--confirmations', 0] }).suite('recovering from the loss of a majority', async (cluster) => {
+    const [survivor, ...lost] = await cluster.bootstrap(3);
     const recover = (node, ...flags) => run(options.otento, ['--datadir', node.datadir, 'recover', ...flags]);
     for (let i = 0; i < 20; i++) await pay(survivor);
     const before = await call(survivor.rpc, 'eth_getBlockByNumber', ['latest', false]);

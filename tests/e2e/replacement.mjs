@@ -16,15 +16,15 @@ class Payer {
     sent = [];
     goes = true;
 
-    constructor(ledger) {
-        this.ended = this.#run(ledger);
+    constructor(cluster) {
+        this.ended = this.#run(cluster);
     }
 
-    async #run(ledger) {
+    async #run(cluster) {
         for (let nonce = 0; this.goes; nonce++) {
             const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1, nonce, to: `0x${'77'.repeat(20)}` });
             const hash = await until('a node accepts the transaction', async () => {
-                for (const node of ledger.nodes.filter((one) => one.runs())) {
+                for (const node of cluster.nodes.filter((one) => one.isRunning())) {
                     const taken = await call(node.rpc, 'eth_sendRawTransaction', [raw], 3_000)
                         .catch((error) => /already known|nonce too low/.test(error.message) ? 'known' : null);
                     if (taken) return taken;
@@ -47,13 +47,13 @@ const members = (node) => call(node.rpc, 'raft_cluster');
 const idOf = async (asked, node) => (await members(asked)).find((member) => member.p2pPort === node.p2p)?.raftId;
 const voters = async (node) => (await members(node)).filter((member) => member.role !== 'learner').map((member) => member.raftId);
 
-await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } } }).suite('automatic replacement of nodes', async (ledger) => {
-    let nodes = await ledger.found(3);
+await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } } }).suite('automatic replacement of nodes', async (cluster) => {
+    let nodes = await cluster.bootstrap(3);
     await call(nodes[0].rpc, 'otento_setAutopilot', [{ stableSeconds: 1 }]);
-    const payer = new Payer(ledger);
+    const payer = new Payer(cluster);
     const add = async () => {
-        const [added] = await ledger.make(1, nodes[0].names);
-        ledger.name(added.names);
+        const [added] = await cluster.make(1, nodes[0].names);
+        cluster.publishAddresses(added.names);
         added.start();
         await allReady([added]);
         return added;

@@ -7,23 +7,23 @@ import { check, freePorts, run, until } from './lib.mjs';
 import { onFailure, suite, teardown } from './suite.mjs';
 
 class Node {
-    constructor(ledger, name, [p2p, raft, http], names) {
-        Object.assign(this, { ledger, name, p2p, raft, http, names, datadir: join(ledger.dir, name), rpc: `http://127.0.0.1:${http}` });
+    constructor(cluster, name, [p2p, raft, http], names) {
+        Object.assign(this, { cluster, name, p2p, raft, http, names, datadir: join(cluster.dir, name), rpc: `http://127.0.0.1:${http}` });
     }
 
     /** Replaces the data directory with a newly initialized one. */
     async init() {
         rmSync(this.datadir, { recursive: true, force: true });
-        const { code, stderr } = await run(this.ledger.otento, ['--datadir', this.datadir, 'init', this.ledger.genesis]);
+        const { code, stderr } = await run(this.cluster.otento, ['--datadir', this.datadir, 'init', this.cluster.genesis]);
         check(code === 0, `init: ${stderr}`);
     }
 
     start(expect = 3, names = `file:${this.names}`) {
-        const log = openSync(join(this.ledger.dir, `${this.name}.log`), 'a');
-        this.process = spawn(this.ledger.otento, ['--datadir', this.datadir, '--bootstrap-expect', expect, ...(names ? ['--join', names] : []),
+        const log = openSync(join(this.cluster.dir, `${this.name}.log`), 'a');
+        this.process = spawn(this.cluster.otento, ['--datadir', this.datadir, '--bootstrap-expect', expect, ...(names ? ['--join', names] : []),
             '--listen.addr', '127.0.0.1', '--port', this.p2p, '--raftport', this.raft, '--http', '--http.port', this.http,
             '--http.api', 'eth,raft,otento', '--join-token', 'let-me-in', '--accept-join-token', 'let-me-in', '--leave-on-terminate',
-            ...this.ledger.flags].map(String), { stdio: ['ignore', log, log] });
+            ...this.cluster.flags].map(String), { stdio: ['ignore', log, log] });
         this.ended = new Promise((done) => this.process.once('exit', done));
     }
 
@@ -32,14 +32,14 @@ class Node {
         await this.ended;
     }
 
-    runs() { return Boolean(this.process) && this.process.exitCode === null && this.process.signalCode === null; }
+    isRunning() { return Boolean(this.process) && this.process.exitCode === null && this.process.signalCode === null; }
     /** Returns whether /readyz reports ready. It has a timeout, because fetch can hang without a connection. */
     ready() {
         return fetch(`${this.rpc}/readyz`, { signal: AbortSignal.timeout(5000) })
             .then((answer) => answer.status === 200, () => false);
     }
 
-    log() { return readFileSync(join(this.ledger.dir, `${this.name}.log`), 'utf8'); }
+    log() { return readFileSync(join(this.cluster.dir, `${this.name}.log`), 'utf8'); }
 }
 
 export const allReady = (nodes) => until(`${nodes.map((node) => node.name)} are in sync`,
@@ -64,12 +64,12 @@ export class SelfStarting {
     }
 
     /** Writes the addresses of the running nodes to the file `names`, which stands in for DNS. */
-    name(names) {
-        writeFileSync(names, this.nodes.filter((node) => node.runs()).map((node) => `127.0.0.1:${node.p2p}`).join('\n'));
+    publishAddresses(names) {
+        writeFileSync(names, this.nodes.filter((node) => node.isRunning()).map((node) => `127.0.0.1:${node.p2p}`).join('\n'));
     }
 
     /** Starts a new cluster of `count` nodes, and returns them when all are ready. */
-    async found(count) {
+    async bootstrap(count) {
         const names = join(this.dir, 'names');
         const nodes = await this.make(count, names);
         writeFileSync(names, nodes.map((node) => `127.0.0.1:${node.p2p}`).join('\n'));
@@ -93,7 +93,7 @@ export class SelfStarting {
 
     /** Kills all nodes, and removes their folder unless `keep` is set. */
     async end({ keep = false } = {}) {
-        await Promise.all(this.nodes.filter((node) => node.runs()).map((node) => node.stop('SIGKILL')));
+        await Promise.all(this.nodes.filter((node) => node.isRunning()).map((node) => node.stop('SIGKILL')));
         if (keep) console.error(`kept ${this.dir}`); else rmSync(this.dir, { recursive: true, force: true });
     }
 }

@@ -73,7 +73,7 @@ async function schemas(archive) {
 }
 
 /** Replays one transcript, and returns the first mismatch or an empty string. */
-async function judge(url, text, faults) {
+async function replay(url, text, faults) {
     const example = /speconly:/.test(text);
     let request = '';
     for (const line of text.split('\n')) {
@@ -116,7 +116,7 @@ async function runSet(path, faults) {
         const failed = [];
         const different = [];
         for (const name of files) {
-            const found = await judge(url, readFileSync(join(tests, name), 'utf8'), faults);
+            const found = await replay(url, readFileSync(join(tests, name), 'utf8'), faults);
             if (!found) passed++;
             else if (DIFFERENT[name] ?? DIFFERENT[name.split('/')[0]]) different.push(name);
             else failed.push(`${name} ${found}`);

@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, openSync, readFileSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Emulator } from './aws/emulator.mjs';
-import { ROOT, check, freePorts, parseOptions, run, takeAway, until } from './lib.mjs';
+import { ROOT, check, freePorts, parseOptions, run, removeFolder, until } from './lib.mjs';
 import { onFailure, step, suite, teardown } from './suite.mjs';
 import { Postgres } from './wallet/wallet.mjs';
 
@@ -47,7 +47,7 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         cloud.stop();
         await fleet('down').catch(() => {});
         if (failed) console.error(`kept ${dir}`);
-        else takeAway(dir);
+        else removeFolder(dir);
     });
     database = await Postgres.start(join(dir, 'postgres'), databasePort);
 

@@ -25,16 +25,16 @@ const TOKEN = 'let-me-in';
  * @property {string[]} flags  Extra flags for this node only.
  * @property {Record<string, string>} environment
  * @property {import('node:child_process').ChildProcess | null} process
- * @property {boolean} wanted  Whether the node should be running.
- * @property {number} spoken  The offset in the log file at which the current process began.
+ * @property {boolean} desired  Whether the node should be running.
+ * @property {number} logOffset  The offset in the log file at which the current process began.
  */
 
-/** @typedef {{ node: Node, signal: string | null, code: number | null, said: string }} Accident */
+/** @typedef {{ node: Node, signal: string | null, code: number | null, lastLine: string }} Crash */
 /** @typedef {{ address: string, secret: Uint8Array }} Wallet */
 
 export class Cluster {
-    /** @type {Accident[]} */
-    accidents = [];
+    /** @type {Crash[]} */
+    crashes = [];
     /** @type {Node[]} */
     nodes;
     /** @type {Wallet[]} */
@@ -57,7 +57,7 @@ export class Cluster {
         this.ids = Array.from({ length: nodes }, (_, i) => i + 1);
         this.network = new Network(this.ids, folder);
         this.nodes = this.ids.map((id) => ({ id, name: `node${id}`, raftId: id, rpc: new Rpc(address(id)),
-            folder: join(folder, `node${id}`), flags: [], environment: {}, process: null, wanted: false, spoken: 0 }));
+            folder: join(folder, `node${id}`), flags: [], environment: {}, process: null, desired: false, logOffset: 0 }));
         for (const node of this.nodes) {
             mkdirSync(node.folder);
             disk(node.folder);
@@ -68,7 +68,7 @@ export class Cluster {
                 '--join-token', TOKEN, '--accept-join-token', TOKEN, '--leave-on-terminate'];
             for (const { id } of this.nodes) this.empty(id);
         }
-        for (const node of this.nodes) this.found(node.id);
+        for (const node of this.nodes) this.initialize(node.id);
         this.wallets = JSON.parse(readFileSync(join(folder, 'accounts.json'), 'utf8')).slice(0, WALLETS).map(
             (/** @type {{ address: string, privateKey: string }} */ account) =>
                 ({ address: account.address.toLowerCase(), secret: Buffer.from(account.privateKey.slice(2), 'hex') }));
@@ -78,7 +78,7 @@ export class Cluster {
      * Writes the genesis block into a node's data directory.
      * @param {number} id
      */
-    found(id) { run([this.otento, '--datadir', this.node(id).folder, 'init', join(this.folder, 'genesis.json')]); }
+    initialize(id) { run([this.otento, '--datadir', this.node(id).folder, 'init', join(this.folder, 'genesis.json')]); }
 
     /** Deletes everything in the data directory of a stopped node. @param {number} id */
     empty(id) {
@@ -89,7 +89,7 @@ export class Cluster {
     get #names() { return join(this.folder, 'names'); }
 
     /** Writes the addresses of these nodes to the discovery file, which stands in for DNS. @param {number[]} ids */
-    name(ids) { renameSync(this.write('names.new', ids.map((id) => `${address(id)}:${P2P}\n`).join('')), this.#names); }
+    publishAddresses(ids) { renameSync(this.write('names.new', ids.map((id) => `${address(id)}:${P2P}\n`).join('')), this.#names); }
 
     /** @param {number} id */
     node(id) { return this.nodes[id - 1]; }
@@ -107,9 +107,9 @@ export class Cluster {
     #logPath(node) { return join(this.folder, `${node.name}.log`); }
 
     /** Returns what a node has logged since its last start. @param {number} id */
-    said(id) {
+    output(id) {
         const path = this.#logPath(this.node(id));
-        return existsSync(path) ? readFileSync(path).subarray(this.node(id).spoken).toString() : '';
+        return existsSync(path) ? readFileSync(path).subarray(this.node(id).logOffset).toString() : '';
     }
 
     /** @param {number} id */
@@ -117,22 +117,22 @@ export class Cluster {
         const node = this.node(id);
         if (node.process) return;
         const path = this.#logPath(node);
-        node.wanted = true;
-        node.spoken = existsSync(path) ? readFileSync(path).length : 0;
+        node.desired = true;
+        node.logOffset = existsSync(path) ? readFileSync(path).length : 0;
         const log = openSync(path, 'a');
-        const [program, ...words] = this.#command(node);
-        const child = spawn(program, words, { stdio: ['ignore', log, log], env: { ...process.env, ...node.environment } });
+        const [program, ...args] = this.#command(node);
+        const child = spawn(program, args, { stdio: ['ignore', log, log], env: { ...process.env, ...node.environment } });
         closeSync(log);
         node.process = child;
         child.on('exit', (code, signal) => {
             node.process = null;
-            if (!node.wanted) return;
-            const lines = this.said(id).trim().split('\n');
-            const said = lines.findLast((line) => /error|crashed/.test(line)) ?? lines[lines.length - 1];
-            this.accidents.push({ node, code, signal, said });
+            if (!node.desired) return;
+            const lines = this.output(id).trim().split('\n');
+            const lastLine = lines.findLast((line) => /error|crashed/.test(line)) ?? lines[lines.length - 1];
+            this.crashes.push({ node, code, signal, lastLine });
             const timer = setTimeout(() => {
                 this.#timers.delete(timer);
-                if (node.wanted) this.start(id);
+                if (node.desired) this.start(id);
             }, RESTART_MS);
             this.#timers.add(timer);
         });
@@ -145,13 +145,13 @@ export class Cluster {
      */
     async end(id, signal = 'SIGKILL') {
         const node = this.node(id);
-        node.wanted = false;
+        node.desired = false;
         const child = node.process;
         if (!child) return;
         const gone = new Promise((done) => { child.once('exit', done); });
         child.kill(signal);
         const timer = setTimeout(() => {
-            this.accidents.push({ node, code: null, signal: null, said: `the node did not exit within ${STOP_MS / 1000} s of ${signal}` });
+            this.crashes.push({ node, code: null, signal: null, lastLine: `the node did not exit within ${STOP_MS / 1000} s of ${signal}` });
             child.kill('SIGKILL');
         }, STOP_MS);
         await gone;

@@ -5,7 +5,7 @@ import { run } from './shell.mjs';
 
 const BALLAST = 'ballast';
 
-/** @typedef {import('./chance.mjs').Chance} Chance */
+/** @typedef {import('./random.mjs').Random} Random */
 
 /**
  * Mounts a tmpfs, which disappears with this process's mount namespace.
@@ -29,31 +29,31 @@ export function fillDisk(folder) {
 /** @param {string} folder */
 export function freeDisk(folder) { rmSync(join(folder, BALLAST), { force: true }); }
 
-/** @typedef {(path: string, used: number, chance: Chance) => string} Blow  Damages a file and describes the damage. */
+/** @typedef {(path: string, used: number, random: Random) => string} Corruption  Damages a file and describes the damage. */
 
-/** @type {Blow} */
-function flip(path, used, chance) {
-    const at = chance.below(used);
+/** @type {Corruption} */
+function flip(path, used, random) {
+    const at = random.below(used);
     const file = openSync(path, 'r+');
-    writeSync(file, Buffer.of(readFileSync(path)[at] ^ (1 << chance.below(8))), 0, 1, at);
+    writeSync(file, Buffer.of(readFileSync(path)[at] ^ (1 << random.below(8))), 0, 1, at);
     closeSync(file);
     return `had a bit flipped at offset ${at}`;
 }
 
-/** @type {Blow} */
-function shorten(path, used, chance) {
-    const size = chance.below(used);
+/** @type {Corruption} */
+function shorten(path, used, random) {
+    const size = random.below(used);
     truncateSync(path, size);
     return `was truncated from ${used} to ${size} bytes`;
 }
 
-/** @type {Blow} */
+/** @type {Corruption} */
 function empty(path) {
     truncateSync(path, 0);
     return 'was emptied';
 }
 
-/** @type {Blow} */
+/** @type {Corruption} */
 function remove(path) {
     rmSync(path);
     return 'was removed';
@@ -64,31 +64,31 @@ const TABLE = /\.sst$/;
 
 /**
  * A kind of damage to a stopped node. It applies to the newest matching file, or to a random one if `any` is set.
- * @typedef {{ folder: string, file: RegExp, any?: boolean, blow: Blow }} Damage
+ * @typedef {{ folder: string, file: RegExp, any?: boolean, corrupt: Corruption }} Damage
  */
 
 /** @type {Damage[]} */
 export const LOG_DAMAGES = [
-    { folder: 'raft-wal', file: SEGMENT, any: true, blow: flip },
-    { folder: 'raft-wal', file: SEGMENT, blow: shorten },
-    { folder: 'raft-wal', file: /^vote$/, blow: flip },
-    { folder: 'raft-wal', file: /^base$/, blow: flip },
-    { folder: 'raft-wal', file: /^vote$/, blow: empty },
-    { folder: 'raft-wal', file: SEGMENT, blow: remove },
+    { folder: 'raft-wal', file: SEGMENT, any: true, corrupt: flip },
+    { folder: 'raft-wal', file: SEGMENT, corrupt: shorten },
+    { folder: 'raft-wal', file: /^vote$/, corrupt: flip },
+    { folder: 'raft-wal', file: /^base$/, corrupt: flip },
+    { folder: 'raft-wal', file: /^vote$/, corrupt: empty },
+    { folder: 'raft-wal', file: SEGMENT, corrupt: remove },
 ];
 
 /** @type {Damage[]} */
 export const DATABASE_DAMAGES = [
-    { folder: 'geth/chaindata', file: TABLE, any: true, blow: flip },
-    { folder: 'geth/chaindata', file: TABLE, any: true, blow: shorten },
-    { folder: 'geth/chaindata', file: /^\d+\.log$/, blow: flip },
-    { folder: 'geth/chaindata', file: /^MANIFEST/, blow: flip },
-    { folder: 'geth/chaindata', file: TABLE, any: true, blow: remove },
-    { folder: 'geth/chaindata', file: /^CURRENT$/, blow: remove },
+    { folder: 'geth/chaindata', file: TABLE, any: true, corrupt: flip },
+    { folder: 'geth/chaindata', file: TABLE, any: true, corrupt: shorten },
+    { folder: 'geth/chaindata', file: /^\d+\.log$/, corrupt: flip },
+    { folder: 'geth/chaindata', file: /^MANIFEST/, corrupt: flip },
+    { folder: 'geth/chaindata', file: TABLE, any: true, corrupt: remove },
+    { folder: 'geth/chaindata', file: /^CURRENT$/, corrupt: remove },
 ];
 
 /** @type {Damage} */
-export const JOURNAL_DAMAGE = { folder: 'geth', file: /^transactions\.journal$/, blow: flip };
+export const JOURNAL_DAMAGE = { folder: 'geth', file: /^transactions\.journal$/, corrupt: flip };
 
 /** Returns a file's length without its trailing zeros, because some files are preallocated. @param {string} path */
 function usedBytes(path) {
@@ -102,12 +102,12 @@ function usedBytes(path) {
  * Damages a file below `root`, and returns a description of what it did.
  * @param {string} root
  * @param {Damage} damage
- * @param {Chance} chance
+ * @param {Random} random
  */
-export function damageFile(root, { folder, file, any = false, blow }, chance) {
+export function damageFile(root, { folder, file, any = false, corrupt }, random) {
     const found = readdirSync(join(root, folder)).filter((name) => file.test(name)).sort()
         .map((name) => ({ name, path: join(root, folder, name) })).filter(({ path }) => usedBytes(path) > 0);
     if (found.length === 0) return `nothing was damaged, because ${folder} has no nonempty file that matches ${file.source}`;
-    const { name, path } = any ? chance.pick(found) : found[found.length - 1];
-    return `${folder}/${name} ${blow(path, usedBytes(path), chance)}`;
+    const { name, path } = any ? random.pick(found) : found[found.length - 1];
+    return `${folder}/${name} ${corrupt(path, usedBytes(path), random)}`;
 }

@@ -10,26 +10,26 @@ const REPORT_MS = 15_000;
 /** @typedef {{ raftId: number, nodeId: string, role: string }} Member */
 
 export class Fleet {
-    #stage;
+    #context;
     /** The node ID that each Raft ID was first seen with. @type {Map<number, string>} */
     #owners = new Map();
 
-    /** @param {import('./stage.mjs').Stage} stage */
-    constructor(stage) { this.#stage = stage; }
+    /** @param {import('./context.mjs').ScenarioContext} context */
+    constructor(context) { this.#context = context; }
 
     /** The ID of a machine on which no member runs. */
     get free() {
-        const { ids, members } = this.#stage;
-        const place = ids.find((id) => !members.includes(id));
-        if (!place) throw new Error('the scenario has too few nodes');
-        return place;
+        const { ids, members } = this.#context;
+        const slot = ids.find((id) => !members.includes(id));
+        if (!slot) throw new Error('the scenario has too few nodes');
+        return slot;
     }
 
     /** Returns the leader's member list, and checks that no Raft ID was reused. @returns {Promise<Member[]>} */
     async members() {
-        const s = this.#stage;
+        const s = this.#context;
         /** @type {Member[]} */
-        const members = await s.ask(await s.leader(), 'raft_cluster');
+        const members = await s.call(await s.leader(), 'raft_cluster');
         for (const { raftId, nodeId } of members) {
             const owner = this.#owners.get(raftId) ?? nodeId;
             s.expect(owner === nodeId, `raft ID ${raftId} was used for a second node`);
@@ -39,40 +39,40 @@ export class Fleet {
     }
 
     /** Returns the Raft ID of a running node. @param {number} id @returns {Promise<number>} */
-    async raftId(id) { return (await this.#stage.ask(id, 'otento_status')).raftId; }
+    async raftId(id) { return (await this.#context.call(id, 'otento_status')).raftId; }
 
     /** Starts a new node with the common command line, and returns its ID. */
-    enter() {
-        const s = this.#stage;
+    addNode() {
+        const s = this.#context;
         const id = this.free;
         s.members = [...s.members, id];
-        s.cluster.name(s.members);
+        s.cluster.publishAddresses(s.members);
         s.start(id);
         return id;
     }
 
     /** Kills a node and discards its disk, without reporting the failure to the cluster. @param {number} id */
     async lose(id) {
-        const s = this.#stage;
+        const s = this.#context;
         s.members = s.others(id);
-        s.cluster.name(s.members);
+        s.cluster.publishAddresses(s.members);
         await this.clear(id);
     }
 
     /** Kills a node and gives it a new, initialized disk. @param {number} id */
     async clear(id) {
-        await this.#stage.wipe(id);
-        this.#stage.cluster.found(id);
+        await this.#context.wipe(id);
+        this.#context.cluster.initialize(id);
     }
 
     /** Stops a node gracefully, discards its disk, and reports it as permanently failed. @param {number} id */
     async retire(id) {
-        const s = this.#stage;
+        const s = this.#context;
         const raftId = await this.raftId(id);
         await s.end([id], 'SIGTERM');
         // With two voters, a removal needs both votes. So the disk is kept until the node has left the cluster.
-        while (s.members.length === 2 && !/left the cluster/.test(s.cluster.said(id))) {
-            s.say(`node${id} is still a member, and is restarted so that it can leave`);
+        while (s.members.length === 2 && !/left the cluster/.test(s.cluster.output(id))) {
+            s.log(`node${id} is still a member, and is restarted so that it can leave`);
             s.start(id);
             await s.ready(id);
             await s.end([id], 'SIGTERM');
@@ -83,19 +83,19 @@ export class Fleet {
 
     /** Reports a member as permanently failed. @param {number} raftId */
     async report(raftId) {
-        const s = this.#stage;
+        const s = this.#context;
         let why = '';
         const taken = await until(async () => {
-            const { rpc } = s.cluster.node(s.chance.pick(s.members));
-            return rpc.ask('otento_reportGone', [raftId], REPORT_MS).catch((error) => { why = error.message; });
-        }, s.patience);
-        if (!taken) s.giveUp(`no node accepts the report that member ${raftId} has failed permanently: ${why}`);
+            const { rpc } = s.cluster.node(s.random.pick(s.members));
+            return rpc.call('otento_reportGone', [raftId], REPORT_MS).catch((error) => { why = error.message; });
+        }, s.timeoutSeconds);
+        if (!taken) s.abort(`no node accepts the report that member ${raftId} has failed permanently: ${why}`);
     }
 
     /** Reports every member that is not a running node as permanently failed. */
-    async forget() {
-        const { cluster, members } = this.#stage;
-        const keys = members.map((id) => /node id ([0-9a-f]{128})/.exec(cluster.said(id))?.[1]);
+    async reportLostMembers() {
+        const { cluster, members } = this.#context;
+        const keys = members.map((id) => /node id ([0-9a-f]{128})/.exec(cluster.output(id))?.[1]);
         for (const { raftId, nodeId } of await this.members()) if (!keys.includes(nodeId)) await this.report(raftId);
     }
 
@@ -104,8 +104,8 @@ export class Fleet {
      * name.
      * @param {number} emptied  The node whose disk was lost.
      */
-    async begin(emptied) {
-        const s = this.#stage;
+    async waitForBootstrap(emptied) {
+        const s = this.#context;
         const advice = new RegExp(`waiting for member (\\d+) \\(${address(emptied)}:.*--members\\.gone`);
         const begun = await until(async () => {
             const says = await Promise.all(s.members.map((id) => s.readiness(id)));
@@ -114,47 +114,47 @@ export class Fleet {
             const gone = says[emptied - 1].text.includes('joining') && says.map(({ text }) => advice.exec(text)?.[1]).find(Boolean);
             if (gone) await this.#leaveOut(gone, s.others(emptied));
             return false;
-        }, s.patience);
-        if (!begun) s.giveUp(`the cluster does not bootstrap: ${await s.describe()}`);
+        }, s.timeoutSeconds);
+        if (!begun) s.abort(`the cluster does not bootstrap: ${await s.describe()}`);
     }
 
     /** @param {string} raftId @param {number[]} ids */
     async #leaveOut(raftId, ids) {
-        const s = this.#stage;
-        s.say(`nodes ${ids} start with --members.gone ${raftId}`);
+        const s = this.#context;
+        s.log(`nodes ${ids} start with --members.gone ${raftId}`);
         await s.end(ids);
         for (const id of ids) s.cluster.node(id).flags = ['--members.gone', raftId];
         s.start(...ids);
         for (const id of ids) s.cluster.node(id).flags = [];
     }
 
-    /** Restores an empty node's data directory from an archive. @param {number} id @param {string} place */
-    restore(id, place) { run([this.#stage.cluster.otento, 'restore', '--from', place, '--datadir', this.#stage.cluster.node(id).folder]); }
+    /** Restores an empty node's data directory from an archive. @param {number} id @param {string} slot */
+    restore(id, slot) { run([this.#context.cluster.otento, 'restore', '--from', slot, '--datadir', this.#context.cluster.node(id).folder]); }
 
     /** Runs `otento recover` on a stopped node, after the majority is lost. @param {number} id */
     recover(id) {
-        const { cluster, say } = this.#stage;
+        const { cluster, log } = this.#context;
         const said = run([...cluster.network.inside(id), cluster.otento, '--datadir', cluster.node(id).folder, 'recover', '--yes', CHAIN]);
-        say(`otento recover:\n${said.trim()}`);
+        log(`otento recover:\n${said.trim()}`);
     }
 
     /** Adds or retires nodes until the cluster has `size` members. @param {number} size */
     async resize(size) {
-        const s = this.#stage;
-        while (s.members.length < size) this.enter();
+        const s = this.#context;
+        while (s.members.length < size) this.addNode();
         await s.ready(...s.members);
-        await this.choose({ minVoters: Math.min(size, 3) });
+        await this.setAutopilot({ minVoters: Math.min(size, 3) });
         while (s.members.length > size) {
             const voters = s.members.length - 1;
-            await this.retire(s.chance.pick(s.members));
-            await this.agree(voters);
+            await this.retire(s.random.pick(s.members));
+            await this.waitForMembership(voters);
         }
-        await this.agree(size);
+        await this.waitForMembership(size);
     }
 
     /** Waits until the members are exactly the running nodes, and `voters` of them vote. @param {number} voters */
-    async agree(voters) {
-        const s = this.#stage;
+    async waitForMembership(voters) {
+        const s = this.#context;
         let seen = '';
         const agreed = await until(async () => {
             const members = await this.members();
@@ -162,24 +162,24 @@ export class Fleet {
             const ours = await Promise.all(s.members.map((id) => this.raftId(id)));
             return members.length === ours.length && members.every(({ raftId }) => ours.includes(raftId)) &&
                 members.filter(({ role }) => role !== 'learner').length === voters;
-        }, s.patience);
-        if (!agreed) s.giveUp(`expected nodes ${s.members} as members with ${voters} voters, found ${seen}; ${await this.#why()}`);
+        }, s.timeoutSeconds);
+        if (!agreed) s.abort(`expected nodes ${s.members} as members with ${voters} voters, found ${seen}; ${await this.#why()}`);
     }
 
     /** Returns the autopilot's next planned action, which explains why the membership is not changing. */
     async #why() {
-        const s = this.#stage;
-        const { next } = await s.ask(await s.leader(), 'otento_autopilot');
+        const s = this.#context;
+        const { next } = await s.call(await s.leader(), 'otento_autopilot');
         return `next: ${JSON.stringify(next)}`;
     }
 
     /** With --short, lets a new node vote after one second in sync instead of ten. */
-    async hurry() { if (this.#stage.short) await this.choose({ stableSeconds: 1 }); }
+    async shortenStabilization() { if (this.#context.short) await this.setAutopilot({ stableSeconds: 1 }); }
 
     /** @param {{ minVoters?: number, stableSeconds?: number }} settings  The autopilot settings to apply. */
-    async choose(settings) {
-        const s = this.#stage;
-        const chosen = await until(async () => s.cluster.node(await s.leader()).rpc.ask('otento_setAutopilot', [settings], REPORT_MS), s.patience);
-        if (!chosen) s.giveUp(`the cluster does not accept the autopilot settings ${JSON.stringify(settings)}`);
+    async setAutopilot(settings) {
+        const s = this.#context;
+        const chosen = await until(async () => s.cluster.node(await s.leader()).rpc.call('otento_setAutopilot', [settings], REPORT_MS), s.timeoutSeconds);
+        if (!chosen) s.abort(`the cluster does not accept the autopilot settings ${JSON.stringify(settings)}`);
     }
 }

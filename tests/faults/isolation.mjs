@@ -15,7 +15,7 @@ const children = new Set();
  * Returns why this machine cannot start a run, or an empty string if it can.
  * @param {string[]} [otherTools]  Further programs that the runs need.
  */
-export function obstacle(otherTools = []) {
+export function findMissingRequirement(otherTools = []) {
     const missing = [...TOOLS, ...otherTools].filter((tool) => spawnSync('sh', ['-c', `command -v ${tool}`]).status !== 0);
     if (missing.length > 0) return `${missing.join(', ')} not installed; run scripts/setup --tests`;
     const { status, stderr } = spawnSync(NAMESPACES[0], [...NAMESPACES.slice(1), 'ip', 'link', 'set', 'lo', 'up']);

@@ -4,18 +4,18 @@
 // strict: it trusts an error, abandons the transaction and signs a new one. If the abandoned one were mined anyway, the
 // client would have paid twice.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Refused } from './rpc.mjs';
+import { RpcError } from './rpc.mjs';
 import { sign } from './transfer.mjs';
 
-const PATIENCE_MS = 5000;
+const TIMEOUT_MS = 5000;
 const PAUSE_MS = 50;
-const PARTICULAR = 5;  // One in this many clients is strict.
+const STRICT_CLIENT_INTERVAL = 5;  // One in this many clients is strict.
 const HEAVY_BYTES = 120_000;
 const HEAVY_GAS = 5_000_000;
 
 /** @typedef {import('./cluster.mjs').Cluster} Cluster */
 /** @typedef {import('./cluster.mjs').Wallet} Wallet */
-/** @typedef {import('./chance.mjs').Chance} Chance */
+/** @typedef {import('./random.mjs').Random} Random */
 
 /**
  * @typedef {object} Sent
@@ -28,14 +28,14 @@ const HEAVY_GAS = 5_000_000;
  * @property {number} nonce
  * @property {number} acknowledged  When a node acknowledged it (performance.now()), or 0 if none has.
  * @property {string} error  The last error that a node returned for it.
- * @property {boolean} forgotten  Whether its client gave up, because every response was an error.
+ * @property {boolean} abandoned  Whether its client gave up, because every response was an error.
  */
 
 /** `absent`: the connection was refused. `silent`: no response came. `overtaken`: another transaction has the nonce. */
-/** @typedef {'taken' | 'refused' | 'absent' | 'silent' | 'overtaken'} Answer */
+/** @typedef {'taken' | 'refused' | 'absent' | 'silent' | 'overtaken'} Outcome */
 
 /** Returns false only if the connection was refused, so that the request cannot have arrived. @param {unknown} error */
-const wasHeard = (error) => /** @type {NodeJS.ErrnoException} */ (error).code !== 'ECONNREFUSED';
+const mayHaveArrived = (error) => /** @type {NodeJS.ErrnoException} */ (error).code !== 'ECONNREFUSED';
 
 export class Load {
     /** Every signed transaction, by hash. @type {Map<string, Sent>} */
@@ -46,18 +46,18 @@ export class Load {
     /** @type {Promise<void>[]} */
     #clients = [];
     #cluster;
-    #chance;
+    #random;
     #rate;
     #heavy;
 
     /**
      * @param {Cluster} cluster
-     * @param {Chance} chance
+     * @param {Random} random
      * @param {{ rate: number, heavy: number }} options  Transfers per second, and large transfers per second.
      */
-    constructor(cluster, chance, { rate, heavy }) {
+    constructor(cluster, random, { rate, heavy }) {
         this.#cluster = cluster;
-        this.#chance = chance;
+        this.#random = random;
         this.#rate = rate;
         this.#heavy = heavy;
     }
@@ -66,11 +66,11 @@ export class Load {
 
     /**
      * Starts the clients, each at its account's next nonce.
-     * @param {number} [asked]  The node to read the nonces from. Omit it if the chain has not started.
+     * @param {number} [queried]  The node to read the nonces from. Omit it if the chain has not started.
      */
-    async start(asked) {
+    async start(queried) {
         const { wallets } = this.#cluster;
-        const nonces = asked ? (await this.#cluster.node(asked).rpc.askAll(
+        const nonces = queried ? (await this.#cluster.node(queried).rpc.callAll(
             wallets.map((wallet) => ['eth_getTransactionCount', [wallet.address, 'pending']]))).map(Number) : wallets.map(() => 0);
         this.#running = true;
         this.#clients = wallets.slice(0, -1).map((wallet, i) => i === 0 && this.#heavy > 0
@@ -91,26 +91,26 @@ export class Load {
      * @param {number} payload  The size of each transaction's data, in bytes.
      */
     async #client(wallet, index, nonce, pause, payload) {
-        const particular = index % PARTICULAR === PARTICULAR - 1;
-        await sleep(this.#chance.between(0, pause));
+        const strict = index % STRICT_CLIENT_INTERVAL === STRICT_CLIENT_INTERVAL - 1;
+        await sleep(this.#random.between(0, pause));
         while (this.#running) {
             const began = performance.now();
             const tx = this.#sign(wallet, nonce, payload);
-            const answer = await this.#offer(tx, index, particular);
+            const answer = await this.#offer(tx, index, strict);
             tx.raw = '';
-            tx.forgotten = answer === 'refused';
-            if (!tx.forgotten) nonce++;
-            await sleep(Math.max(0, this.#chance.between(0.5, 1.5) * pause - (performance.now() - began)));
+            tx.abandoned = answer === 'refused';
+            if (!tx.abandoned) nonce++;
+            await sleep(Math.max(0, this.#random.between(0.5, 1.5) * pause - (performance.now() - began)));
         }
     }
 
     /** @param {Wallet} wallet @param {number} nonce @param {number} payload */
     #sign(wallet, nonce, payload) {
-        const transfer = { nonce, to: this.#chance.pick(this.#cluster.wallets).address, value: 1 + this.#chance.below(1_000_000),
+        const transfer = { nonce, to: this.#random.pick(this.#cluster.wallets).address, value: 1 + this.#random.below(1_000_000),
             gas: payload ? HEAVY_GAS : 21_000, data: Buffer.alloc(payload, 0xab) };
         /** @type {Sent} */
         const tx = { ...sign(wallet.secret, transfer), size: payload + 110, from: wallet.address, to: transfer.to, value: transfer.value,
-            nonce, acknowledged: 0, error: '', forgotten: false };
+            nonce, acknowledged: 0, error: '', abandoned: false };
         this.sent.set(tx.hash, tx);
         return tx;
     }
@@ -120,12 +120,12 @@ export class Load {
      * @param {number} id
      * @param {number} times
      */
-    async insist(id, times) {
+    async submitRepeatedly(id, times) {
         const wallet = this.#cluster.wallets[this.#cluster.wallets.length - 1];
         const tx = this.#sign(wallet, 0, HEAVY_BYTES);  // Too large for the rest of a disk page.
         const answers = [];
         for (let time = 0; time < times; time++) answers.push(await this.submit(tx, id));
-        tx.forgotten = answers.every((answer) => answer === 'refused');
+        tx.abandoned = answers.every((answer) => answer === 'refused');
         return answers;
     }
 
@@ -134,17 +134,17 @@ export class Load {
      * proves nothing, because that request may still succeed.
      * @param {Sent} tx
      * @param {number} first  The index of the first node to try.
-     * @param {boolean} particular
-     * @returns {Promise<Answer>}
+     * @param {boolean} strict
+     * @returns {Promise<Outcome>}
      */
-    async #offer(tx, first, particular) {
+    async #offer(tx, first, strict) {
         let clear = true;
         for (let attempt = 0; this.#running; attempt++) {
             const { nodes } = this.#cluster;
             const answer = await this.submit(tx, nodes[(first + attempt) % nodes.length].id);
             if (answer === 'taken' || answer === 'overtaken') return answer;
             clear &&= answer !== 'silent';
-            if (particular && clear && answer === 'refused') return answer;
+            if (strict && clear && answer === 'refused') return answer;
             await sleep(PAUSE_MS);
         }
         return 'silent';
@@ -154,18 +154,18 @@ export class Load {
      * Submits a transaction to one node.
      * @param {Sent} tx
      * @param {number} id
-     * @returns {Promise<Answer>}
+     * @returns {Promise<Outcome>}
      */
     async submit(tx, id) {
         const { rpc } = this.#cluster.node(id);
         try {
-            const hash = await rpc.ask('eth_sendRawTransaction', [tx.raw], PATIENCE_MS);
+            const hash = await rpc.call('eth_sendRawTransaction', [tx.raw], TIMEOUT_MS);
             if (hash !== tx.hash) throw new Error(`node${id} returned the hash ${hash} for ${tx.hash}`);
         } catch (error) {
-            if (!(error instanceof Refused)) return wasHeard(error) ? 'silent' : 'absent';
+            if (!(error instanceof RpcError)) return mayHaveArrived(error) ? 'silent' : 'absent';
             if (/nonce too low/.test(error.message)) {
                 // Either this transaction was mined and an earlier response was lost, or another one has its nonce.
-                if (!await rpc.ask('eth_getTransactionReceipt', [tx.hash]).catch(() => null)) return 'overtaken';
+                if (!await rpc.call('eth_getTransactionReceipt', [tx.hash]).catch(() => null)) return 'overtaken';
             } else if (!/already known/.test(error.message)) {
                 tx.error = error.message;
                 this.refusals.set(tx.error, (this.refusals.get(tx.error) ?? 0) + 1);

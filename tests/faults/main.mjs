@@ -3,11 +3,11 @@ import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { CANNOT_RUN, deleteData, endRuns, obstacle, runIsolated } from './isolation.mjs';
+import { CANNOT_RUN, deleteData, endRuns, findMissingRequirement, runIsolated } from './isolation.mjs';
 import { scenarios } from './scenarios.mjs';
 
-/** @typedef {import('./play.mjs').Run} Run */
-/** @typedef {import('./play.mjs').Result} Result */
+/** @typedef {import('./run-scenario.mjs').Run} Run */
+/** @typedef {import('./run-scenario.mjs').Result} Result */
 
 const HERE = dirname(fileURLToPath(import.meta.url));
 const ROOT = resolve(HERE, '../..');
@@ -26,9 +26,9 @@ Exit codes: 0 if all runs passed, 1 if one failed, 2 for a usage error, ${CANNOT
 
 class UsageError extends Error {}
 
-/** @param {string[]} words */
-function readArguments(words) {
-    const { values, positionals } = parseArgs({ args: words, allowPositionals: true, options: {
+/** @param {string[]} args */
+function readArguments(args) {
+    const { values, positionals } = parseArgs({ args, allowPositionals: true, options: {
         all: { type: 'boolean' }, seed: { type: 'string' }, seeds: { type: 'string' }, jobs: { type: 'string', default: '1' },
         short: { type: 'boolean', default: false }, otento: { type: 'string', default: join(ROOT, 'build/release/bin/otento') },
         runs: { type: 'string', default: join(ROOT, 'build/faults') }, help: { type: 'boolean', short: 'h' },
@@ -51,11 +51,11 @@ function readArguments(words) {
 
 /**
  * @param {Run} run
- * @param {boolean} aloud  If false, the run's output goes to a file in its folder.
+ * @param {boolean} toTerminal  If false, the run's output goes to a file in its folder.
  * @returns {Promise<Result>}
  */
-async function play(run, aloud) {
-    const reported = await runIsolated(join(HERE, 'play.mjs'), run, aloud);
+async function runScenario(run, toTerminal) {
+    const reported = await runIsolated(join(HERE, 'run-scenario.mjs'), run, toTerminal);
     /** @type {Result} */
     const result = reported ?? { scenario: run.scenario, seed: run.seed,
         broken: 'no result', findings: [`the run exited without a result; see ${run.folder}`], acknowledged: 0, blocks: 0,
@@ -75,13 +75,13 @@ const row = ({ scenario, seed, broken, acknowledged, blocks, longestGapMs, secon
     String(acknowledged), String(blocks), `${(longestGapMs / 1000).toFixed(1)} s`, `${Math.round(seconds)} s`];
 
 /** @param {Run[]} runs @param {number} jobs */
-async function playAll(runs, jobs) {
+async function runAll(runs, jobs) {
     /** @type {Result[]} */
     const results = [];
     const open = [...runs];
     const worker = async () => {
         for (let run = open.shift(); run; run = open.shift()) {
-            const result = await play(run, runs.length === 1);
+            const result = await runScenario(run, runs.length === 1);
             results.push(result);
             const { scenario, seed, broken } = result;
             if (runs.length > 1) console.log(`${results.length}/${runs.length}  ${scenario} ${seed}: ${broken || 'passed'}`);
@@ -106,12 +106,12 @@ async function main() {
         return 0;
     }
     if (!existsSync(runs[0].otento)) throw new UsageError(`the program ${runs[0].otento} does not exist; build it with scripts/build`);
-    const reason = obstacle();
+    const reason = findMissingRequirement();
     if (reason) {
         console.log(`skipped: this machine cannot run fault scenarios: ${reason}`);
         return CANNOT_RUN;
     }
-    return await playAll(runs, jobs) ? 0 : 1;
+    return await runAll(runs, jobs) ? 0 : 1;
 }
 
 try {

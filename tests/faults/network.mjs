@@ -9,7 +9,7 @@ import { run } from './shell.mjs';
 /** The ID of the machine on which the clients run. */
 export const CLIENT_HOST = 254;
 const CLIENTS = `10.77.0.${CLIENT_HOST}/24`;
-const CARRIER = join(dirname(fileURLToPath(import.meta.url)), 'slow.c');
+const DELAY_SOURCE = join(dirname(fileURLToPath(import.meta.url)), 'slow.c');
 
 /** @param {number} id */
 export const address = (id) => `10.77.0.${id}`;
@@ -23,7 +23,7 @@ export class Network {
      * The process that delays a node's packets, by node ID.
      * @type {Map<number, import('node:child_process').ChildProcess>}
      */
-    #carriers = new Map();
+    #delayProcesses = new Map();
     #program = '';
 
     /**
@@ -70,48 +70,48 @@ export class Network {
 
     /**
      * Drops the given percentage of the packets from `senders` to `receivers`.
-     * @param {number[]} listeners
-     * @param {number[]} speakers
+     * @param {number[]} receivers
+     * @param {number[]} senders
      * @param {number} [percent]
      */
-    lose(listeners, speakers, percent = 100) {
-        for (const listener of listeners) {
-            const losses = this.#losses.get(listener) ?? new Map();
-            for (const speaker of speakers) if (speaker !== listener) losses.set(speaker, percent);
-            this.#losses.set(listener, losses);
-            this.#apply(listener);
+    lose(receivers, senders, percent = 100) {
+        for (const receiver of receivers) {
+            const losses = this.#losses.get(receiver) ?? new Map();
+            for (const sender of senders) if (sender !== receiver) losses.set(sender, percent);
+            this.#losses.set(receiver, losses);
+            this.#apply(receiver);
         }
     }
 
     /**
      * Delays the packets that these nodes send to other nodes by `delay` ± `jitter` milliseconds.
-     * @param {number[]} speakers
+     * @param {number[]} senders
      * @param {number} delay
      * @param {number} jitter
      */
-    slow(speakers, delay, jitter) {
+    slow(senders, delay, jitter) {
         this.#program ||= this.#compile();
-        for (const id of speakers) {
-            this.#hurry(id);
+        for (const id of senders) {
+            this.#removeDelay(id);
             const routes = this.#ids.filter((other) => other !== id).map((other) =>
                 `route add ${address(other)} dev slow src ${address(id)}\n`);
             run([...this.inside(id), 'ip', '-batch', '-'], `tuntap add slow mode tun\nlink set slow up\n${routes.join('')}`);
-            const [program, ...words] = [...this.inside(id), this.#program, String(delay), String(jitter)];
-            this.#carriers.set(id, spawn(program, words, { stdio: 'ignore' }));
+            const [program, ...args] = [...this.inside(id), this.#program, String(delay), String(jitter)];
+            this.#delayProcesses.set(id, spawn(program, args, { stdio: 'ignore' }));
         }
     }
 
     #compile() {
         const program = join(this.#folder, 'slow');
-        run(['cc', '-O1', '-o', program, CARRIER]);
+        run(['cc', '-O1', '-o', program, DELAY_SOURCE]);
         return program;
     }
 
     /** @param {number} id */
-    #hurry(id) {
-        if (!this.#carriers.has(id)) return;
-        this.#carriers.get(id)?.kill();
-        this.#carriers.delete(id);
+    #removeDelay(id) {
+        if (!this.#delayProcesses.has(id)) return;
+        this.#delayProcesses.get(id)?.kill();
+        this.#delayProcesses.delete(id);
         run([...this.inside(id), 'ip', 'link', 'delete', 'slow']);
     }
 
@@ -119,16 +119,16 @@ export class Network {
         this.#losses.clear();
         for (const id of this.#ids) {
             this.#apply(id);
-            this.#hurry(id);
+            this.#removeDelay(id);
         }
     }
 
-    /** @param {number} listener */
-    #apply(listener) {
-        const rules = [...this.#losses.get(listener) ?? []].map(([speaker, percent]) =>
-            `ip saddr ${address(speaker)} ${percent === 100 ? '' : `numgen random mod 100 < ${percent} `}drop`);
+    /** @param {number} receiver */
+    #apply(receiver) {
+        const rules = [...this.#losses.get(receiver) ?? []].map(([sender, percent]) =>
+            `ip saddr ${address(sender)} ${percent === 100 ? '' : `numgen random mod 100 < ${percent} `}drop`);
         const chain = `chain heard {\ntype filter hook input priority 0\n${rules.join('\n')}\n}`;
-        run([...this.inside(listener), 'nft', '-f', '-'],
+        run([...this.inside(receiver), 'nft', '-f', '-'],
             `table inet faults\ndelete table inet faults\ntable inet faults {\n${chain}\n}\n`);
     }
 }

@@ -34,8 +34,8 @@ function syncLibrary(cluster) {
 /** @param {Cluster} cluster @param {number} id @param {number} seconds  The offset from the real time. */
 export const setClock = (cluster, id, seconds) => cluster.write(`node${id}.clock`, `${seconds < 0 ? '' : '+'}${seconds}\n`);
 
-/** @param {Cluster} cluster @param {number} id @param {number | 'fail'} wanted  The duration of a sync, in milliseconds. */
-export const setSync = (cluster, id, wanted) => cluster.write(`node${id}.sync`, String(wanted));
+/** @param {Cluster} cluster @param {number} id @param {number | 'fail'} desired  The duration of a sync, in milliseconds. */
+export const setSync = (cluster, id, desired) => cluster.write(`node${id}.sync`, String(desired));
 
 /** Preloads the library into every node from its next start on. @param {Cluster} cluster @param {Preload} what */
 export function preload(cluster, what) {

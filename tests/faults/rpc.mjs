@@ -6,7 +6,7 @@ const BATCH = 200;
 const agent = new Agent({ keepAlive: true, timeout: 4000 });
 
 /** The node returned a JSON-RPC error. Any other exception means that no response arrived. */
-export class Refused extends Error {}
+export class RpcError extends Error {}
 
 /** @typedef {[method: string, params?: unknown[]]} Call */
 /** @typedef {{ id: number, result?: any, error?: { message: string } }} Reply */
@@ -37,47 +37,47 @@ export class Rpc {
 
     /**
      * @param {string} path
-     * @param {number} [patience]
+     * @param {number} [timeoutMs]
      */
-    async get(path, patience = 3000) {
-        const { status, text } = await send(this.base + path, patience);
+    async get(path, timeoutMs = 3000) {
+        const { status, text } = await send(this.base + path, timeoutMs);
         return { status, text: text.trim() };
     }
 
     /**
      * @param {unknown} body
-     * @param {number} patience
+     * @param {number} timeoutMs
      * @returns {Promise<{ role: string | null, body: any }>}
      */
-    async #post(body, patience) {
-        const { headers, text } = await send(this.base, patience, JSON.stringify(body));
+    async #post(body, timeoutMs) {
+        const { headers, text } = await send(this.base, timeoutMs, JSON.stringify(body));
         return { role: headers['otento-role']?.toString() ?? null, body: JSON.parse(text) };
     }
 
     /**
      * @param {string} method
      * @param {unknown[]} [params]
-     * @param {number} [patience]
+     * @param {number} [timeoutMs]
      * @returns {Promise<any>}
      */
-    async ask(method, params = [], patience = 3000) {
-        const { body } = await this.#post({ jsonrpc: '2.0', id: 1, method, params }, patience);
-        if (body.error) throw new Refused(body.error.message);
+    async call(method, params = [], timeoutMs = 3000) {
+        const { body } = await this.#post({ jsonrpc: '2.0', id: 1, method, params }, timeoutMs);
+        if (body.error) throw new RpcError(body.error.message);
         return body.result;
     }
 
     /**
      * Sends the calls as one batch. Returns their results, and the role that the node reported in the response.
      * @param {Call[]} calls
-     * @param {number} [patience]
+     * @param {number} [timeoutMs]
      * @returns {Promise<{ role: string | null, results: any[] }>}
      */
-    async askTogether(calls, patience = 30_000) {
+    async callBatch(calls, timeoutMs = 30_000) {
         const { role, body } = await this.#post(
-            calls.map(([method, params = []], id) => ({ jsonrpc: '2.0', id, method, params })), patience);
-        if (!Array.isArray(body)) throw new Refused(body.error?.message ?? JSON.stringify(body));
+            calls.map(([method, params = []], id) => ({ jsonrpc: '2.0', id, method, params })), timeoutMs);
+        if (!Array.isArray(body)) throw new RpcError(body.error?.message ?? JSON.stringify(body));
         const results = /** @type {Reply[]} */ (body).sort((a, b) => a.id - b.id).map((reply) => {
-            if (reply.error) throw new Refused(`${calls[reply.id][0]}: ${reply.error.message}`);
+            if (reply.error) throw new RpcError(`${calls[reply.id][0]}: ${reply.error.message}`);
             return reply.result;
         });
         return { role, results };
@@ -88,10 +88,10 @@ export class Rpc {
      * @param {Call[]} calls
      * @returns {Promise<any[]>}
      */
-    async askAll(calls) {
+    async callAll(calls) {
         const out = [];
         for (let i = 0; i < calls.length; i += BATCH) {
-            out.push(...(await this.askTogether(calls.slice(i, i + BATCH))).results);
+            out.push(...(await this.callBatch(calls.slice(i, i + BATCH))).results);
         }
         return out;
     }

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { hex } from './rpc.mjs';
 
 const PAUSE_MS = 100;
-const PATIENCE_MS = 2000;
+const TIMEOUT_MS = 2000;
 /** The age at which a head is stale. It allows for a follower that lags behind on a busy machine. */
 const STALE_MS = 5000;
 
@@ -15,7 +15,7 @@ export class Watch {
     #seen = new Map();
     #running = true;
     #loops;
-    #chance;
+    #random;
     #findings;
     /** The highest block that any node has served. */
     head = 0;
@@ -24,11 +24,11 @@ export class Watch {
 
     /**
      * @param {import('./cluster.mjs').Cluster} cluster
-     * @param {import('./chance.mjs').Chance} chance
+     * @param {import('./random.mjs').Random} random
      * @param {import('./findings.mjs').Findings} findings
      */
-    constructor(cluster, chance, findings) {
-        this.#chance = chance;
+    constructor(cluster, random, findings) {
+        this.#random = random;
         this.#findings = findings;
         this.#loops = cluster.nodes.map((node) => this.#follow(node));
     }
@@ -66,16 +66,16 @@ export class Watch {
      * @param {boolean} wasReady  Whether it was ready at the previous poll, and so has not just caught up.
      * @returns {Promise<boolean>}  Whether it is ready.
      */
-    async #look(node, wasReady) {
-        const asked = performance.now();
-        const [readiness, answer] = await Promise.all([node.rpc.get('/readyz', PATIENCE_MS), node.rpc.askTogether([
+    async #poll(node, wasReady) {
+        const requestedAt = performance.now();
+        const [readiness, answer] = await Promise.all([node.rpc.get('/readyz', TIMEOUT_MS), node.rpc.callBatch([
             ['eth_getBlockByNumber', ['latest', false]],
-            ['eth_getBlockByNumber', [hex(this.#chance.below(this.head + 1)), false]],
-        ], PATIENCE_MS)]);
+            ['eth_getBlockByNumber', [hex(this.#random.below(this.head + 1)), false]],
+        ], TIMEOUT_MS)]);
         const ready = readiness.status === 200;
         for (const block of answer.results) this.note(node.id, block);
         const number = Number(answer.results[0].number);
-        const age = asked - (this.#seen.get(number + 1)?.at ?? asked);
+        const age = requestedAt - (this.#seen.get(number + 1)?.at ?? requestedAt);
         const claims = [answer.role === 'minter' && 'as leader', ready && wasReady && 'while ready'].filter(Boolean);
         if (age > STALE_MS && claims.length > 0) {
             this.#findings.add('stale', `${node.name} served block ${number} ${claims.join(' and ')}, ` +
@@ -92,7 +92,7 @@ export class Watch {
             if (node.process !== process) ready = false;
             process = node.process;
             // If the poll fails, the node's last known readiness still applies.
-            if (process) ready = await this.#look(node, ready).catch(() => ready);
+            if (process) ready = await this.#poll(node, ready).catch(() => ready);
             await sleep(PAUSE_MS);
         }
     }

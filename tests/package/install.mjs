@@ -66,8 +66,8 @@ class Server extends Machine {
     ready() { return within(5000, (signal) => fetch(`${this.rpc}/readyz`, { signal })).then((answer) => answer.status === 200, () => false); }
 
     /** Performs the systemctl commands that the package's scripts have issued. */
-    async obey() {
-        for (const line of this.asked()) {
+    async runSystemctlCalls() {
+        for (const line of this.takeSystemctlCalls()) {
             if (line.startsWith('try-restart otento.service')) {
                 if (!running.has(this)) continue;
                 await this.stop();
@@ -138,11 +138,11 @@ function registerPackageSteps(base, packages) {
         check(found.length === 2 && found[0].startsWith('otento-wallet_'), `there are two packages: ${found}`);
         file = join(packages, found[1]);
         first = new Machine(join(dir, 'installed'), [base]);
-        first.pretendSystemd();
+        first.installFakeSystemd();
         copyFileSync(file, first.path('/tmp/otento.deb'));
         copyFileSync(join(packages, found[0]), first.path('/tmp/wallet.deb'));
         first.run('apt-get update -qq && apt-get install -qq -y --no-install-recommends /tmp/otento.deb /tmp/wallet.deb');
-        check(first.asked().length === 0, 'an installation starts nothing');
+        check(first.takeSystemctlCalls().length === 0, 'an installation starts nothing');
         check(/^Commit: /m.test(first.run('otento version')), 'the program runs');
         check(first.run('stat -c "%U %a" /etc/otento /var/lib/otento') === 'root 750\notento 750\n', 'other users cannot read the configuration or the chain');
         check(first.run('stat -c "%U %a" /etc/otento-wallet /var/lib/otento-wallet') === 'root 750\notento-wallet 700\n', 'other users cannot read the wallet keys');
@@ -181,7 +181,7 @@ function registerPackageSteps(base, packages) {
             copyFileSync(later, server.path('/tmp/later.deb'));
             const pid = server.process.pid;
             server.run('dpkg -i /tmp/later.deb');
-            await server.obey();
+            await server.runSystemctlCalls();
             check(server.process.pid !== pid, 'the upgrade has restarted the node');
         }
         for (const client of clients) client.ended = true;
@@ -200,13 +200,13 @@ function registerPackageSteps(base, packages) {
         [gone, stopped] = servers;
         await stopped.stop();
         stopped.run('dpkg -i /tmp/later.deb');
-        await stopped.obey();
+        await stopped.runSystemctlCalls();
         check(!running.has(stopped), 'an upgrade starts no node that was stopped');
     });
 
     step('removing and purging the packages leaves only the chain and the keys', async () => {
         gone.run('apt-get remove -qq -y otento');
-        await gone.obey();
+        await gone.runSystemctlCalls();
         check(!running.has(gone), 'removing the package stops the node');
         check(gone.read(SETTINGS).includes(gone.host), 'the configuration is kept');
         gone.run('apt-get purge -qq -y otento otento-wallet');

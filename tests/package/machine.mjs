@@ -9,10 +9,10 @@ const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 export class Skip extends Error {}
 
-/** @type {(program: string, ...words: string[]) => string} */
-export function sh(program, ...words) {
+/** @type {(program: string, ...args: string[]) => string} */
+export function sh(program, ...args) {
     try {
-        return execFileSync(program, words, { encoding: 'utf8', maxBuffer: 1 << 26, stdio: ['ignore', 'pipe', 'pipe'] });
+        return execFileSync(program, args, { encoding: 'utf8', maxBuffer: 1 << 26, stdio: ['ignore', 'pipe', 'pipe'] });
     } catch (error) {
         // Commands in a machine write their errors to standard output, which the message would otherwise omit.
         const failure = /** @type {Error & { stdout?: string }} */ (error);
@@ -66,7 +66,7 @@ export class Machine {
     }
 
     /** Installs a fake systemctl that only records its calls. */
-    pretendSystemd() {
+    installFakeSystemd() {
         mkdirSync(this.path('/run/systemd/system'), { recursive: true });
         this.write('/usr/bin/systemctl', '#!/bin/sh\necho "$*" >>/run/asked\n');
         chmodSync(this.path('/usr/bin/systemctl'), 0o755);
@@ -74,7 +74,7 @@ export class Machine {
     }
 
     /** Returns and clears the recorded systemctl calls, except for daemon-reload. */
-    asked() {
+    takeSystemctlCalls() {
         const lines = this.read('/run/asked').split('\n').filter((line) => line && !line.includes('daemon-reload'));
         this.write('/run/asked', '');
         return lines;

@@ -23,8 +23,8 @@ async function unpack() {
     writeFileSync(join(dir, 'cluster.json'), readFileSync(join(dir, 'cluster.json'), 'utf8').replaceAll('FOLDER', dir));
     const cluster = readCluster(dir);
     const taken = new Set();
-    for (const [place, node] of cluster.nodes.entries()) {
-        Object.assign(node, await ports(place, taken, true), { pid: null });
+    for (const [index, node] of cluster.nodes.entries()) {
+        Object.assign(node, await ports(index, taken, true), { pid: null });
         node.enode = node.enode.replace(/:\d+\?.*/, `:${node.p2pPort}?discport=0&raftport=${node.raftPort}`);
     }
     const enodes = JSON.stringify(cluster.nodes.map((node) => node.enode));
@@ -62,7 +62,7 @@ async function compare(node, accounts) {
 }
 
 /** Sends a transfer through `node`, and waits until every node has mined it. */
-async function goOn(cluster, node, account) {
+async function sendTransfer(cluster, node, account) {
     const nonce = Number(await call(node.rpc, 'eth_getTransactionCount', [account.address, 'latest']));
     const { raw, hash } = sign(Buffer.from(account.privateKey.slice(2), 'hex'), { nonce, gas: 21_000, to: account.address, value: 1 });
     check(await call(node.rpc, 'eth_sendRawTransaction', [raw]) === hash, `${node.name} accepts a transfer`);
@@ -99,7 +99,7 @@ await suite('data directories of release 64d5634', async () => {
     });
 
     step('the cluster mines new blocks', async () => {
-        for (const [i, node] of cluster.nodes.entries()) await goOn(cluster, node, accounts[i]);
+        for (const [i, node] of cluster.nodes.entries()) await sendTransfer(cluster, node, accounts[i]);
         await cluster.compareChains();
     });
 

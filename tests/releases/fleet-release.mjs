@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { freePorts, run, takeAway } from '../e2e/lib.mjs';
+import { freePorts, run, removeFolder } from '../e2e/lib.mjs';
 import { logInAs } from '../e2e/wallet/wallet.mjs';
 
 /** Replaces the recorded ports with free ones. Each node's member list names them too, as docs/operations.md requires. */
@@ -40,9 +40,9 @@ export class FleetRelease {
     }
 
     /** Runs one of the three programs, requires exit code 0 and returns its standard output. */
-    async succeed(program, ...words) {
-        const { code, stdout, stderr } = await run(join(this.binaries, program), words, { timeout: 180_000 });
-        assert.equal(code, 0, `${program} ${words.join(' ')}: ${stderr}`);
+    async succeed(program, ...args) {
+        const { code, stdout, stderr } = await run(join(this.binaries, program), args, { timeout: 180_000 });
+        assert.equal(code, 0, `${program} ${args.join(' ')}: ${stderr}`);
         return stdout;
     }
 
@@ -59,6 +59,6 @@ export class FleetRelease {
 
     async stop() {
         await run(join(this.binaries, 'otento-fleet'), ['down', '--dir', join(this.dir, 'fleet')], { timeout: 120_000 });
-        takeAway(this.dir);
+        removeFolder(this.dir);
     }
 }

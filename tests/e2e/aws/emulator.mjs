@@ -26,10 +26,10 @@ export class Emulator {
     }
 
     /** Runs the AWS CLI with these arguments, and returns its output, parsed if it is JSON. */
-    async aws(...words) {
-        const { code, stdout, stderr } = await new Promise((done) => execFile(join(PROGRAMS, 'aws'), [...words, '--output', 'json'],
+    async aws(...args) {
+        const { code, stdout, stderr } = await new Promise((done) => execFile(join(PROGRAMS, 'aws'), [...args, '--output', 'json'],
             { env: this.env, maxBuffer: 1 << 24 }, (error, out, err) => done({ code: error ? error.code : 0, stdout: out, stderr: err })));
-        check(code === 0, `aws ${words.slice(0, 2).join(' ')}: ${stderr}`);
+        check(code === 0, `aws ${args.slice(0, 2).join(' ')}: ${stderr}`);
         return stdout.trim().startsWith('{') ? JSON.parse(stdout) : stdout;
     }
 

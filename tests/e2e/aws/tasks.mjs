@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { createServer } from 'node:http';
 import { mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
-import { takeAway, until } from '../lib.mjs';
+import { removeFolder, until } from '../lib.mjs';
 
 const CLUSTER = 'arn:aws:ecs:us-east-1:000000000000:cluster/ledger';
 const arn = (task) => `${CLUSTER.replace(':cluster/', ':task/')}/${task.id}`;
@@ -42,7 +42,7 @@ export class Tasks {
     kill(task) {
         try { process.kill(-task.process.pid, 'SIGKILL'); } catch { /* It has ended. */ }
         task.ended ??= Date.now();
-        takeAway(task.folder);
+        removeFolder(task.folder);
     }
 
     /** Stops a task as ECS does: sends SIGTERM, waits for the exit, and deletes the disk. */
@@ -52,7 +52,7 @@ export class Tasks {
         this.kill(task);
     }
 
-    living() { return this.all.filter((task) => !task.ended); }
+    running() { return this.all.filter((task) => !task.ended); }
 
     /** Returns the event that ECS sends when a task has stopped, in the form that the template's rule matches. */
     stopEvent(task, source, cluster) {
@@ -85,7 +85,7 @@ export class Tasks {
     }
 
     end() {
-        this.living().forEach((task) => this.kill(task));
+        this.running().forEach((task) => this.kill(task));
         this.server.close();
     }
 }

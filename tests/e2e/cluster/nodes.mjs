@@ -32,10 +32,10 @@ export const readCluster = (dir) => existsSync(clusterFile(dir)) ? JSON.parse(re
  * A JSON replacer that omits the fields that describe only the current start.
  * @type {(key: string, value: unknown) => unknown}
  */
-const lasting = (key, value) => key === 'startedAt' || key === 'readyMs' ? undefined : value;
+const omitTransient = (key, value) => key === 'startedAt' || key === 'readyMs' ? undefined : value;
 
 /** @type {(dir: string, cluster: Cluster) => void} */
-export const writeCluster = (dir, cluster) => writeFileSync(clusterFile(dir), JSON.stringify(cluster, lasting, 2) + '\n');
+export const writeCluster = (dir, cluster) => writeFileSync(clusterFile(dir), JSON.stringify(cluster, omitTransient, 2) + '\n');
 
 /**
  * Returns whether the node's PID still belongs to the process that was started for it.
@@ -66,7 +66,7 @@ export async function within(ms, ask) {
     /** @type {NodeJS.Timeout | undefined} */
     let timer;
     /** @type {Promise<never>} */
-    const silence = new Promise((_, fail) => {
+    const timeout = new Promise((_, fail) => {
         timer = setTimeout(() => {
             const error = new Error(`no response within ${ms} ms`);
             fail(error);
@@ -74,7 +74,7 @@ export async function within(ms, ask) {
         }, ms);
     });
     try {
-        return await Promise.race([ask(controller.signal), silence]);
+        return await Promise.race([ask(controller.signal), timeout]);
     } finally {
         clearTimeout(timer);
     }
@@ -88,7 +88,7 @@ export const sleep = (ms) => new Promise((done) => { setTimeout(done, ms); });
  * @param {string} dir
  * @param {string} organisation
  */
-function administer(dir, organisation) {
+function addOrganisation(dir, organisation) {
     /** @type {(path: string) => any} */
     const read = (path) => JSON.parse(readFileSync(join(dir, path), 'utf8'));
     const genesis = read('genesis.json');
@@ -121,7 +121,7 @@ export async function create(options) {
     execFileSync(options.otento, ['devnet', '--dir', options.dir,
         ...nodes.flatMap((n) => ['--node', `127.0.0.1:${n.p2pPort}:${n.raftPort}`])],
         { stdio: ['ignore', 'ignore', 'inherit'] });
-    if (options.permissioned) administer(options.dir, options.permissioned);
+    if (options.permissioned) addOrganisation(options.dir, options.permissioned);
     for (const node of nodes) {
         execFileSync(options.otento, ['--datadir', node.datadir, 'init', join(options.dir, 'genesis.json')],
             { stdio: ['ignore', 'ignore', 'inherit'] });
@@ -228,13 +228,13 @@ export const visible = ({ name, raftId, rpc, ws, pid, datadir, enode, readyMs })
 export async function prepare(otento, dir, cluster, name) {
     if (cluster.nodes.some((n) => n.name === name)) throw new UserError(`there is a node ${name} already`);
     const taken = new Set(cluster.nodes.flatMap((n) => [n.p2pPort, n.raftPort, n.rpcPort]));
-    const place = cluster.nodes.length;
+    const index = cluster.nodes.length;
     /** @type {ClusterNode} */
     const node = {
         name,
         raftId: null,
         datadir: join(dir, name),
-        ...await ports(place, taken, cluster.anyPorts),
+        ...await ports(index, taken, cluster.anyPorts),
         join: cluster.nodes.map((n) => `127.0.0.1:${n.p2pPort}`),
     };
     mkdirSync(join(node.datadir, 'geth'), { recursive: true });

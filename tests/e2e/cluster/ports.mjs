@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-const KEPT_MS = 15 * 60_000;  // No test takes longer.
+const RESERVATION_MS = 15 * 60_000;  // No test takes longer.
 // Each user has a separate folder, because another user's folder is not writable.
 const reservations = join(tmpdir(), `otento-test-ports-${process.getuid?.()}`);
 
@@ -20,7 +20,7 @@ const anyPort = () => 12_000 + Math.floor(Math.random() * 4_000);
  * @param {number} port
  */
 function reserve(port) {
-    const period = Math.floor(Date.now() / KEPT_MS);
+    const period = Math.floor(Date.now() / RESERVATION_MS);
     /** @param {number} offset */
     const folder = (offset) => join(reservations, String(period + offset));
     if (mkdirSync(folder(0), { recursive: true })) {
@@ -64,16 +64,16 @@ export async function freePorts(count) {
 
 /**
  * Returns the ports for the node with this index: the default ports if they are free, and otherwise random ones.
- * @param {number} place
+ * @param {number} index
  * @param {Set<number>} taken  The ports of the cluster's other nodes.
  * @param {boolean} [anyPorts]
  */
-export async function ports(place, taken, anyPorts) {
+export async function ports(index, taken, anyPorts) {
     /** @type {(wanted: number) => Promise<number>} */
     const choose = async (wanted) => {
         const [port] = anyPorts || taken.has(wanted) || !await isFree(wanted) ? await freePorts(1) : [wanted];
         taken.add(port);
         return port;
     };
-    return { p2pPort: await choose(30303 + place), raftPort: await choose(50401 + place), rpcPort: await choose(8545 + 2 * place) };
+    return { p2pPort: await choose(30303 + index), raftPort: await choose(50401 + index), rpcPort: await choose(8545 + 2 * index) };
 }

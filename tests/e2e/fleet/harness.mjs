@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { parseOptions, run, takeAway, until } from '../lib.mjs';
+import { parseOptions, run, removeFolder, until } from '../lib.mjs';
 
 export const { otento } = parseOptions({});
 export const fleetProgram = join(dirname(otento), 'otento-fleet');
@@ -14,32 +14,32 @@ export class TestFleet {
         this.dir = mkdtempSync(join(tmpdir(), 'otento-fleet-'));
         t.after(async () => {
             await this.run('down');
-            takeAway(this.dir);
+            removeFolder(this.dir);
         });
     }
 
     /** Runs a subcommand and returns {code, stdout, stderr}. */
-    run(command, ...words) {
-        return run(fleetProgram, [command, '--dir', this.dir, '--json', ...words], { timeout: 180_000 });
+    run(command, ...args) {
+        return run(fleetProgram, [command, '--dir', this.dir, '--json', ...args], { timeout: 180_000 });
     }
 
     /** Runs a subcommand that must succeed and returns its JSON output. */
-    async succeed(...words) {
-        const { code, stdout, stderr } = await this.run(...words);
-        assert.equal(code, 0, `${words.join(' ')}: ${stderr}`);
+    async succeed(...args) {
+        const { code, stdout, stderr } = await this.run(...args);
+        assert.equal(code, 0, `${args.join(' ')}: ${stderr}`);
         return JSON.parse(stdout);
     }
 
     /** Runs a subcommand that must fail and returns its error message. */
-    async fail(...words) {
-        const { code, stderr } = await this.run(...words);
-        assert.equal(code, 1, `${words.join(' ')}: ${stderr}`);
+    async fail(...args) {
+        const { code, stderr } = await this.run(...args);
+        assert.equal(code, 1, `${args.join(' ')}: ${stderr}`);
         return stderr.trim().split('\n').at(-1);
     }
 
     /** Starts a new fleet without balancer and page. Later words override these flags. */
-    up(...words) {
-        return this.succeed('up', '--any-ports', '--balancer', 'none', '--page', 'none', '--drain-seconds', '1', ...words);
+    up(...args) {
+        return this.succeed('up', '--any-ports', '--balancer', 'none', '--page', 'none', '--drain-seconds', '1', ...args);
     }
 
     status() {

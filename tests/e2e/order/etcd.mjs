@@ -11,19 +11,19 @@ export class Etcd {
         etcd.clients = ports.slice(0, count).map((port) => `127.0.0.1:${port}`);
         const peers = ports.slice(count).map((port) => `http://127.0.0.1:${port}`);
         const cluster = peers.map((url, i) => `e${i}=${url}`).join(',');
-        etcd.words = peers.map((url, i) => ['--name', `e${i}`, '--data-dir', join(dir, `etcd${i}`), '--listen-client-urls', `http://${etcd.clients[i]}`,
+        etcd.args = peers.map((url, i) => ['--name', `e${i}`, '--data-dir', join(dir, `etcd${i}`), '--listen-client-urls', `http://${etcd.clients[i]}`,
             '--advertise-client-urls', `http://${etcd.clients[i]}`, '--listen-peer-urls', url, '--initial-advertise-peer-urls', url, '--initial-cluster', cluster, ...more]);
         etcd.log = openSync(join(dir, 'etcd.log'), 'a');
-        etcd.servers = etcd.words.map(() => null);
-        etcd.words.forEach((_, i) => etcd.serve(i));
+        etcd.servers = etcd.args.map(() => null);
+        etcd.args.forEach((_, i) => etcd.serve(i));
         await until('etcd is running', async () => (await etcd.ask(0, '/v3/kv/range', { key: 'eA==' })).header);
         return etcd;
     }
 
-    serve(i) { this.servers[i] = spawn('etcd', this.words[i], { stdio: ['ignore', this.log, this.log] }); }
+    serve(i) { this.servers[i] = spawn('etcd', this.args[i], { stdio: ['ignore', this.log, this.log] }); }
     kill(i) { this.servers[i].kill('SIGKILL'); }
     pause() { for (const server of this.servers) server.kill('SIGSTOP'); }
-    goOn() { for (const server of this.servers) server.kill('SIGCONT'); }
+    resume() { for (const server of this.servers) server.kill('SIGCONT'); }
     end() { for (const server of this.servers) server.kill('SIGKILL'); }
 
     async ask(i, path, body) {
@@ -35,7 +35,7 @@ export class Etcd {
         return all.findIndex((one) => one && one.leader === one.header.member_id);
     }
     /** Enables authentication, with a user "ledger" that can read and write the keys below /ledger/. */
-    async protect(password) {
+    async enableAuth(password) {
         for (const name of ['root', 'ledger']) {
             await this.ask(0, '/v3/auth/user/add', { name, password });
             await this.ask(0, '/v3/auth/role/add', { name });
@@ -46,10 +46,10 @@ export class Etcd {
         await this.ask(0, '/v3/auth/enable', {});
     }
     /** Restarts the only server with TLS, and makes it require client certificates. */
-    async secure(path) {
+    async enableTls(path) {
         this.servers[0].kill('SIGTERM');
         await new Promise((done) => { this.servers[0].once('exit', done); });
-        this.words[0] = [...this.words[0].map((word) => word === `http://${this.clients[0]}` ? `https://${this.clients[0]}` : word),
+        this.args[0] = [...this.args[0].map((word) => word === `http://${this.clients[0]}` ? `https://${this.clients[0]}` : word),
             '--cert-file', path('server.pem'), '--key-file', path('server.key'), '--client-cert-auth', '--trusted-ca-file', path('ca.pem')];
         this.serve(0);
     }

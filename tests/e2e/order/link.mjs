@@ -21,12 +21,12 @@ export class Link {
         return link;
     }
     cut() { this.isCut = true; }
-    mend() {
+    reconnect() {
         this.isCut = false;
         for (const socket of this.sockets) socket.destroy();
     }
     end() {
         this.server.close();
-        this.mend();
+        this.reconnect();
     }
 }

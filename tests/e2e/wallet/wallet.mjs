@@ -4,7 +4,7 @@ import { createHmac } from 'node:crypto';
 import { chmodSync, mkdirSync, mkdtempSync, openSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { check, freePorts, run, takeAway, until } from '../lib.mjs';
+import { check, freePorts, run, removeFolder, until } from '../lib.mjs';
 import { Emulator } from '../aws/emulator.mjs';
 
 class Person {
@@ -25,15 +25,15 @@ class Person {
     at(url) { return Object.assign(new Person(url, this, this.cookie), { csrf: this.csrf }); }
 
     get(path) { return this.#ask(path); }
-    post(path, body, once, headers = {}) {
-        return this.#ask(path, { method: 'POST', body: JSON.stringify(body), headers: { 'content-type': 'application/json', ...(once ? { 'idempotency-key': once } : {}), ...headers } });
+    post(path, body, idempotencyKey, headers = {}) {
+        return this.#ask(path, { method: 'POST', body: JSON.stringify(body), headers: { 'content-type': 'application/json', ...(idempotencyKey ? { 'idempotency-key': idempotencyKey } : {}), ...headers } });
     }
-    pay(to, amount, once, more = {}) { return this.post('/api/payments', { to: to.id, amount, ...more }, once); }
+    pay(to, amount, idempotencyKey, more = {}) { return this.post('/api/payments', { to: to.id, amount, ...more }, idempotencyKey); }
 
     /** Pays as the web page does: repeats the request with the same idempotency key until its outcome is known. */
-    async settle(to, amount, once) {
+    async settle(to, amount, idempotencyKey) {
         for (;;) {
-            const payment = await this.pay(to, amount, once).catch((error) => {
+            const payment = await this.pay(to, amount, idempotencyKey).catch((error) => {
                 if (error.status && error.status !== 503) throw error;
                 return null;
             });
@@ -91,9 +91,9 @@ export class Wallet {
         const programs = dirname(otento);
         wallet.dir = mkdtempSync(join(tmpdir(), 'otento-wallet-'));
         wallet.program = join(programs, 'otento-wallet');
-        wallet.fleet = async (...words) => {
-            const { code, stdout, stderr } = await run(join(programs, 'otento-fleet'), [...words, '--dir', join(wallet.dir, 'ledger'), '--json'], { timeout: 120_000 });
-            check(code === 0, `otento-fleet ${words.join(' ')}: ${stderr}`);
+        wallet.fleet = async (...args) => {
+            const { code, stdout, stderr } = await run(join(programs, 'otento-fleet'), [...args, '--dir', join(wallet.dir, 'ledger'), '--json'], { timeout: 120_000 });
+            check(code === 0, `otento-fleet ${args.join(' ')}: ${stderr}`);
             return JSON.parse(stdout);
         };
         const { balancer, nodes } = await wallet.fleet('up', '--any-ports');
@@ -113,7 +113,7 @@ export class Wallet {
             wallet.env = { ...process.env, ...wallet.cloud.env };
         }
         if (!postgres) await wallet.useToken();
-        const made = await run(wallet.program, ['init', '--demo', ...wallet.words(), ...wallet.keys], { env: wallet.env });
+        const made = await run(wallet.program, ['init', '--demo', ...wallet.args(), ...wallet.keys], { env: wallet.env });
         check(made.code === 0, made.stderr);
         writeFileSync(join(wallet.dir, 'chat'), 'chat secret\n');
         await wallet.serve();
@@ -134,12 +134,12 @@ export class Wallet {
         this.keys = ['--office-key', name('office'), '--master-key', name('master')];
     }
 
-    words() { return ['--dir', join(this.dir, 'wallet'), '--nodes', this.balancer, ...(this.database ? ['--database', this.database.url] : [])]; }
+    args() { return ['--dir', join(this.dir, 'wallet'), '--nodes', this.balancer, ...(this.database ? ['--database', this.database.url] : [])]; }
 
     /** Starts the wallet. `logIn` holds the login flags; with --demo, a visitor can choose any user. */
     async serve(logIn = ['--demo']) {
         const log = openSync(join(this.dir, 'wallet.log'), 'a');
-        this.process = spawn(this.program, ['serve', ...logIn, '--chat-secret', join(this.dir, 'chat'), '--listen', this.url.slice(7), ...this.words()], { stdio: ['ignore', log, log], env: this.env });
+        this.process = spawn(this.program, ['serve', ...logIn, '--chat-secret', join(this.dir, 'chat'), '--listen', this.url.slice(7), ...this.args()], { stdio: ['ignore', log, log], env: this.env });
         await until('the wallet serves', async () => (await fetch(`${this.url}/api/start`)).ok);
     }
 
@@ -172,6 +172,6 @@ export class Wallet {
         this.database?.process.kill('SIGKILL');
         this.cloud?.stop();
         await this.fleet('down').catch(() => {});
-        takeAway(this.dir);
+        removeFolder(this.dir);
     }
 }

@@ -10,7 +10,7 @@ import { processActions } from './process-actions.mjs';
  * @property {number} weight  How often the action is drawn, relative to the others.
  * @property {boolean} [withPreviousRelease]  The action may run while nodes of the previous release remain. Before any other
  *     action, those nodes are upgraded, because they have the faults that the explorer looks for.
- * @property {(operator: import('./operator.mjs').Operator, chance: import('../chance.mjs').Chance) => Promise<void>} run
+ * @property {(operator: import('./operator.mjs').Operator, random: import('../random.mjs').Random) => Promise<void>} run
  */
 
 /** @type {Record<string, Action>} */

@@ -8,7 +8,7 @@ import { CHAIN_ID, INITIAL_SIZE, Violation } from './cluster.mjs';
 /** How long the machines of a replaced cluster run again. */
 const OLD_MACHINES_MS = 4000;
 
-/** @typedef {import('../chance.mjs').Chance} Chance */
+/** @typedef {import('../random.mjs').Random} Random */
 /** @typedef {import('./node.mjs').Node} Node */
 /** @typedef {import('./operator.mjs').Operator} Operator */
 
@@ -39,14 +39,14 @@ async function loseCluster({ cluster, traffic, observer }, kept) {
 /**
  * Waits for the new cluster, and checks in half of the cases that the old machines serve nothing when they start again.
  * @param {Operator} operator
- * @param {Chance} chance
+ * @param {Random} random
  * @param {Node[]} oldMachines
  */
-async function resume(operator, chance, oldMachines) {
+async function resume(operator, random, oldMachines) {
     const { cluster } = operator;
     await operator.converge();
     await operator.traffic.start(await operator.leader());
-    if (cluster.etcdKey || chance.below(2) === 0) return;
+    if (cluster.etcdKey || random.below(2) === 0) return;
     await runArchiver(operator, '--once');
     operator.log(`starting the old machines ${oldMachines.map((node) => node.name).join(', ')}`);
     for (const node of oldMachines) cluster.start(node);
@@ -62,8 +62,8 @@ async function resume(operator, chance, oldMachines) {
     await operator.converge();
 }
 
-/** Replaces all members by nodes that are restored from the archive. @param {Operator} operator @param {Chance} chance */
-async function restoreCluster(operator, chance) {
+/** Replaces all members by nodes that are restored from the archive. @param {Operator} operator @param {Random} random */
+async function restoreCluster(operator, random) {
     const { cluster } = operator;
     const oldMachines = cluster.members;
     cluster.members = Array.from({ length: INITIAL_SIZE }, () => cluster.createNode());
@@ -72,14 +72,14 @@ async function restoreCluster(operator, chance) {
     operator.log(`restoring ${cluster.members.map((node) => node.name).join(', ')}`);
     await Promise.all(cluster.members.map((node) => cluster.otento(['restore', '--from', cluster.archive, '--datadir', node.datadir])));
     for (const node of cluster.members) cluster.startWithCurrentContacts(node);
-    await resume(operator, chance, cluster.permissionsOnLedger ? [] : oldMachines);
+    await resume(operator, random, cluster.permissionsOnLedger ? [] : oldMachines);
 }
 
-/** Deletes a block file, checks that `restore` notices, and repairs the archive. @param {Operator} operator @param {Chance} chance */
-async function damageArchive(operator, chance) {
+/** Deletes a block file, checks that `restore` notices, and repairs the archive. @param {Operator} operator @param {Random} random */
+async function damageArchive(operator, random) {
     const { cluster } = operator;
     const folder = join(cluster.archive, 'blocks');
-    const name = chance.pick(readdirSync(folder).sort());
+    const name = random.pick(readdirSync(folder).sort());
     operator.log(`deleting ${name} from the archive`);
     rmSync(join(folder, name));
     const datadir = join(cluster.folder, 'trial');
@@ -94,10 +94,10 @@ export const dataActions = {
     wipe: {
         about: "deletes a node's data, with or without its key",
         weight: 3,
-        async run(operator, chance) {
+        async run(operator, random) {
             const { cluster } = operator;
-            const node = chance.pick(cluster.members);
-            const keepKey = chance.below(2) === 0;
+            const node = random.pick(cluster.members);
+            const keepKey = random.below(2) === 0;
             await operator.prepareDiskLoss(node);
             operator.log(`wiping ${node.name}, which ${keepKey ? 'keeps' : 'loses'} its key`);
             await node.stop('SIGKILL');
@@ -109,9 +109,9 @@ export const dataActions = {
     backup: {
         about: "copies a node's data directory, or puts an earlier copy back",
         weight: 3,
-        async run(operator, chance) {
+        async run(operator, random) {
             const { cluster } = operator;
-            const node = cluster.members.find((member) => member.backup) ?? chance.pick(cluster.members);
+            const node = cluster.members.find((member) => member.backup) ?? random.pick(cluster.members);
             if (node.backup) await operator.prepareDiskLoss(node);
             operator.log(node.backup ? `restoring the backup of ${node.name}` : `backing up ${node.name}`);
             await node.stop('SIGTERM');
@@ -125,36 +125,36 @@ export const dataActions = {
     archive: {
         about: 'archives the chain, and may damage and repair the archive',
         weight: 2,
-        async run(operator, chance) {
+        async run(operator, random) {
             await runArchiver(operator, '--once');
-            if (chance.below(2) === 0) await damageArchive(operator, chance);
+            if (random.below(2) === 0) await damageArchive(operator, random);
         },
     },
     restore: {
         about: 'loses all nodes and restores new ones from the archive',
         weight: 1,
-        async run(operator, chance) {
+        async run(operator, random) {
             if (operator.cluster.permissionsOnLedger) await operator.converge();
             await runArchiver(operator, '--once');
-            await sleep(chance.between(0, 1000));
+            await sleep(random.between(0, 1000));
             await loseCluster(operator, operator.archivedHead);
-            await restoreCluster(operator, chance);
+            await restoreCluster(operator, random);
         },
     },
     recover: {
         about: 'loses all nodes but one, which may be behind the archive, and recovers from it or restores',
         weight: 2,
-        async run(operator, chance) {
+        async run(operator, random) {
             const { cluster } = operator;
             if (cluster.etcdKey) return;
             await operator.converge();
-            const survivor = chance.pick(cluster.members);
-            const behind = chance.below(2) === 0;
+            const survivor = random.pick(cluster.members);
+            const behind = random.below(2) === 0;
             if (!behind) await runArchiver(operator, '--once');
             await sleep(500);
-            const head = Number(await survivor.rpc.ask('eth_blockNumber'));
+            const head = Number(await survivor.rpc.call('eth_blockNumber'));
             await survivor.stop('SIGKILL');
-            await sleep(chance.between(500, 1500));
+            await sleep(random.between(500, 1500));
             if (behind) await runArchiver(operator, '--once');
             await loseCluster(operator, Math.max(head, operator.archivedHead));
 
@@ -164,7 +164,7 @@ export const dataActions = {
             if (!succeeded && !/otento restore/.test(stderr)) throw new Violation(`otento recover failed: ${stderr.trim()}`);
             if (!succeeded) {
                 operator.observer.discardAbove(operator.archivedHead);
-                await restoreCluster(operator, chance);
+                await restoreCluster(operator, random);
                 return;
             }
             const oldMachines = cluster.members.filter((node) => node !== survivor);
@@ -172,7 +172,7 @@ export const dataActions = {
             while (cluster.members.length < INITIAL_SIZE) cluster.members.push(cluster.createNode());
             await Promise.all(cluster.members.slice(1).map((node) => cluster.initialize(node)));
             for (const node of cluster.members) cluster.startWithCurrentContacts(node);
-            await resume(operator, chance, oldMachines);
+            await resume(operator, random, oldMachines);
         },
     },
 };

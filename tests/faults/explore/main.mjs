@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { CANNOT_RUN, deleteData, endRuns, obstacle, runIsolated } from '../isolation.mjs';
+import { CANNOT_RUN, deleteData, endRuns, findMissingRequirement, runIsolated } from '../isolation.mjs';
 import { actions } from './actions.mjs';
 import { describeConfiguration, drawPlan, formatSteps, parseSteps, shorten } from './plan.mjs';
 
@@ -91,7 +91,7 @@ async function explore(seed, options) {
 
 /** Runs all seeds and returns the exit code. @param {Options} options */
 async function exploreAll(options) {
-    const reason = obstacle(['etcd']);
+    const reason = findMissingRequirement(['etcd']);
     if (reason) {
         console.log(`skipped: this machine cannot run fault scenarios: ${reason}`);
         return CANNOT_RUN;

@@ -10,12 +10,12 @@ const JOIN_SECONDS = 10;
 const INTRUSION_MS = 3000;
 const [DEACTIVATE, ACTIVATE] = [1, 2];
 
-/** @typedef {import('../chance.mjs').Chance} Chance */
+/** @typedef {import('../random.mjs').Random} Random */
 /** @typedef {import('./node.mjs').Node} Node */
 /** @typedef {import('./operator.mjs').Operator} Operator */
 
-/** Adds a node with an empty disk, and makes it the leader in half of the cases. @param {Operator} operator @param {Chance} chance */
-async function addNode(operator, chance) {
+/** Adds a node with an empty disk, and makes it the leader in half of the cases. @param {Operator} operator @param {Random} random */
+async function addNode(operator, random) {
     const { cluster } = operator;
     await operator.leader();
     const node = cluster.createNode();
@@ -33,7 +33,7 @@ async function addNode(operator, chance) {
     };
     const entry = await until(votes, JOIN_SECONDS);
     if (!entry) await operator.converge();
-    else if (chance.below(2) === 0 && !cluster.etcdKey) {
+    else if (random.below(2) === 0 && !cluster.etcdKey) {
         const transferred = await until(() => operator.change(node, 'otento_transferLeadership', entry.raftId).then(() => true), 1);
         if (transferred) operator.log(`${node.name} leads`);
     }
@@ -88,7 +88,7 @@ async function deactivate(operator, node) {
     await operator.converge();
     const other = cluster.members.find((member) => member !== node) ?? node;
     await operator.approve(other, node);
-    const listed = /** @type {{ url: string }[]} */ (await other.rpc.ask('quorumPermission_nodeList'));
+    const listed = /** @type {{ url: string }[]} */ (await other.rpc.call('quorumPermission_nodeList'));
     const url = listed.find((entry) => entry.url.includes(node.publicKey))?.url;
     operator.log(`deactivating ${node.name}`);
     await operator.administer(other, 'updateNodeStatus', url, DEACTIVATE);
@@ -104,41 +104,41 @@ export const memberActions = {
     add: {
         about: `adds a node, up to ${MEMBERS_MAX}, and may make it the leader`,
         weight: 3,
-        async run(operator, chance) {
-            if (operator.cluster.members.length < MEMBERS_MAX) await addNode(operator, chance);
+        async run(operator, random) {
+            if (operator.cluster.members.length < MEMBERS_MAX) await addNode(operator, random);
         },
     },
     remove: {
         about: `removes a node, down to ${INITIAL_SIZE}`,
         weight: 1,
-        async run(operator, chance) {
+        async run(operator, random) {
             const { members } = operator.cluster;
-            if (members.length > INITIAL_SIZE) await removeNode(operator, chance.pick(members));
+            if (members.length > INITIAL_SIZE) await removeNode(operator, random.pick(members));
         },
     },
     replace: {
         about: 'adds a node and removes an older one',
         weight: 3,
-        async run(operator, chance) {
-            const old = chance.pick(operator.cluster.members);
-            await addNode(operator, chance);
+        async run(operator, random) {
+            const old = random.pick(operator.cluster.members);
+            await addNode(operator, random);
             await removeNode(operator, old);
         },
     },
     permissions: {
         about: 'in a permissioned cluster, starts a node that is not permitted, or excludes a member for a while',
         weight: 3,
-        async run(operator, chance) {
+        async run(operator, random) {
             const { cluster } = operator;
-            const node = chance.pick(cluster.members);
+            const node = random.pick(cluster.members);
             if (cluster.permissionsInFile) {
                 operator.log(`taking ${node.name} out of permissioned-nodes.json until the next start of a node`);
                 cluster.writeNodeLists(cluster.members.filter((member) => member !== node));
             } else if (cluster.permissionsOnLedger) {
                 await addUnlistedLearner(operator);
-                if (chance.below(2) === 0) return;
+                if (random.below(2) === 0) return;
                 // A deactivated voter keeps its vote until the cluster can do without it.
-                if (cluster.members.length === INITIAL_SIZE) await addNode(operator, chance);
+                if (cluster.members.length === INITIAL_SIZE) await addNode(operator, random);
                 await deactivate(operator, node);
             }
         },

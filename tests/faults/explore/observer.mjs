@@ -70,7 +70,7 @@ export class Observer {
     async #poll(node) {
         const discards = this.#discards;
         if (!(await node.readiness()).ready) return false;
-        const { results } = await node.rpc.askTogether([['eth_getBlockByNumber', ['latest', false]],
+        const { results } = await node.rpc.callBatch([['eth_getBlockByNumber', ['latest', false]],
             ['eth_getBlockByNumber', [hex(Math.floor(Math.random() * this.head)), false]]], TIMEOUT_MS);
         if (discards !== this.#discards) return false;
         for (const block of results.filter(Boolean)) this.compare(node.name, block);

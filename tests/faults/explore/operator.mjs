@@ -39,7 +39,7 @@ export class Operator {
     /** Returns the ready leader, or null if there is none just now. */
     async currentLeader() {
         for (const node of this.cluster.members.filter((member) => member.responsive)) {
-            const role = await node.rpc.ask('raft_role').catch(() => '');
+            const role = await node.rpc.call('raft_role').catch(() => '');
             if (role === 'minter' && (await node.readiness()).ready) return node;
         }
         return null;
@@ -79,7 +79,7 @@ export class Operator {
      * @param {string} method
      * @param {unknown[]} params
      */
-    change(node, method, ...params) { return node.rpc.ask(method, params, CHANGE_TIMEOUT_MS); }
+    change(node, method, ...params) { return node.rpc.call(method, params, CHANGE_TIMEOUT_MS); }
 
     /**
      * Calls a `quorumPermission` method as the administrator, for the cluster's organisation.
@@ -88,10 +88,10 @@ export class Operator {
      * @param {unknown[]} params
      */
     async administer(node, method, ...params) {
-        if (!(await node.rpc.ask('personal_listAccounts')).includes(ADMINISTRATOR.address)) {
-            await node.rpc.ask('personal_importRawKey', [ADMINISTRATOR.secret.toString('hex'), 'password']);
+        if (!(await node.rpc.call('personal_listAccounts')).includes(ADMINISTRATOR.address)) {
+            await node.rpc.call('personal_importRawKey', [ADMINISTRATOR.secret.toString('hex'), 'password']);
         }
-        await node.rpc.ask('personal_unlockAccount', [ADMINISTRATOR.address, 'password', 0]);
+        await node.rpc.call('personal_unlockAccount', [ADMINISTRATOR.address, 'password', 0]);
         await this.change(node, `quorumPermission_${method}`, ORGANISATION, ...params, { from: ADMINISTRATOR.address });
     }
 
@@ -102,7 +102,7 @@ export class Operator {
      */
     async approve(leader, node) {
         if (!this.cluster.permissionsOnLedger) return;
-        const listed = /** @type {{ url: string }[]} */ (await leader.rpc.ask('quorumPermission_nodeList'));
+        const listed = /** @type {{ url: string }[]} */ (await leader.rpc.call('quorumPermission_nodeList'));
         if (!listed.some(({ url }) => url.includes(node.publicKey))) await this.administer(leader, 'addNode', node.enode);
     }
 
@@ -112,7 +112,7 @@ export class Operator {
      * @param {Node} node
      */
     async findEntry(leader, node) {
-        return /** @type {ClusterEntry[]} */ (await leader.rpc.ask('raft_cluster')).find(({ nodeId }) => nodeId === node.publicKey);
+        return /** @type {ClusterEntry[]} */ (await leader.rpc.call('raft_cluster')).find(({ nodeId }) => nodeId === node.publicKey);
     }
 
     /**
@@ -133,7 +133,7 @@ export class Operator {
     async prepareDiskLoss(node) {
         const leader = await this.currentLeader();
         const others = this.cluster.members.filter((member) => member !== node && member.responsive);
-        const statuses = await Promise.all(others.map((other) => other.rpc.ask('otento_status').catch(() => null)));
+        const statuses = await Promise.all(others.map((other) => other.rpc.call('otento_status').catch(() => null)));
         const covered = !this.#diskLost && statuses.some((status) => status?.missingBlocks === 0) && leader
             && await this.#describeMembership(leader).catch(() => 'unknown') === '';
         if (!covered) await this.converge();
@@ -192,7 +192,7 @@ export class Operator {
         if (!leader) return 'no node leads';
         if (!this.cluster.etcdKey) await this.reportLostMembers(leader);
         for (const node of this.cluster.members) {
-            const { missingBlocks } = await node.rpc.ask('otento_status');
+            const { missingBlocks } = await node.rpc.call('otento_status');
             if (missingBlocks > 0) return `${node.name} lacks ${missingBlocks} old blocks`;
         }
         return this.#describeMembership(leader);
@@ -200,9 +200,9 @@ export class Operator {
 
     /** Tells the autopilot which members will never return, as the manual says for a lost disk. @param {Node} leader */
     async reportLostMembers(leader) {
-        const { stableSeconds, members } = await leader.rpc.ask('otento_autopilot');
+        const { stableSeconds, members } = await leader.rpc.call('otento_autopilot');
         if (stableSeconds !== 1) await this.change(leader, 'otento_setAutopilot', { stableSeconds: 1 });
-        for (const { raftId, nodeId } of /** @type {ClusterEntry[]} */ (await leader.rpc.ask('raft_cluster'))) {
+        for (const { raftId, nodeId } of /** @type {ClusterEntry[]} */ (await leader.rpc.call('raft_cluster'))) {
             const reported = members.some((/** @type {any} */ member) => member.raftId === raftId && member.gone);
             if (!reported && !this.cluster.members.some((node) => node.publicKey === nodeId)) await this.change(leader, 'otento_reportGone', raftId);
         }
@@ -210,7 +210,7 @@ export class Operator {
 
     /** Returns how the leader's member list differs from the wanted one, or an empty string. @param {Node} leader */
     async #describeMembership(leader) {
-        const entries = /** @type {ClusterEntry[]} */ (await leader.rpc.ask('raft_cluster'));
+        const entries = /** @type {ClusterEntry[]} */ (await leader.rpc.call('raft_cluster'));
         const { members } = this.cluster;
         const unwanted = entries.find(({ nodeId }) => !members.some((node) => node.publicKey === nodeId));
         if (unwanted) return `Raft ID ${unwanted.raftId} is a member although the operator has removed or replaced it`;
@@ -223,7 +223,7 @@ export class Operator {
         for (const node of this.cluster.members) {
             let missing = [...this.traffic.acknowledged.keys()];
             const complete = await until(async () => {
-                const receipts = await node.rpc.askAll(missing.map((hash) => ['eth_getTransactionReceipt', [hash]]));
+                const receipts = await node.rpc.callAll(missing.map((hash) => ['eth_getTransactionReceipt', [hash]]));
                 missing = missing.filter((_, i) => !receipts[i]);
                 return missing.length === 0;
             }, CONVERGENCE_SECONDS);
@@ -232,7 +232,7 @@ export class Operator {
             }
             const numbers = Array.from({ length: this.observer.head + 1 }, (_, number) => `0x${number.toString(16)}`);
             const blocks = await until(async () => {
-                const found = await node.rpc.askAll(numbers.map((number) => ['eth_getBlockByNumber', [number, false]]));
+                const found = await node.rpc.callAll(numbers.map((number) => ['eth_getBlockByNumber', [number, false]]));
                 return found.every(Boolean) ? found : null;
             }, CONVERGENCE_SECONDS);
             if (!blocks) throw new Violation(`${node.name} does not have all blocks up to ${numbers.length - 1}`);

@@ -11,7 +11,7 @@ const BLOCKS_AFTER_BACKUP = 10;
 async function waitForNewBlocks({ cluster, observer }) {
     const wanted = observer.head + BLOCKS_AFTER_BACKUP;
     for (const node of cluster.members) {
-        if (!await until(async () => Number(await node.rpc.ask('eth_blockNumber')) >= wanted, CONVERGENCE_SECONDS)) {
+        if (!await until(async () => Number(await node.rpc.call('eth_blockNumber')) >= wanted, CONVERGENCE_SECONDS)) {
             throw new Violation(`${node.name} does not reach block ${wanted}: ${(await node.readiness()).reason}`);
         }
     }
@@ -22,17 +22,17 @@ export const orderingActions = {
     switch: {
         about: 'switches between Raft and etcd, possibly with a node that is behind or with a key that was used before',
         weight: 3,
-        async run(operator, chance) {
+        async run(operator, random) {
             const { cluster } = operator;
             await operator.converge();
             await waitForNewBlocks(operator);
-            if (chance.below(2) === 0) {
-                await chance.pick(cluster.members).stop('SIGKILL');
+            if (random.below(2) === 0) {
+                await random.pick(cluster.members).stop('SIGKILL');
                 await sleep(1000);
             }
-            await cluster.stopAll(chance.pick(['SIGTERM', 'SIGKILL']));
+            await cluster.stopAll(random.pick(['SIGTERM', 'SIGKILL']));
             if (cluster.etcdKey) cluster.etcdKey = '';
-            else if (cluster.usedKeys.length > 0 && chance.below(2) === 0) cluster.etcdKey = chance.pick(cluster.usedKeys);
+            else if (cluster.usedKeys.length > 0 && random.below(2) === 0) cluster.etcdKey = random.pick(cluster.usedKeys);
             else await cluster.useNewEtcdKey();
             operator.log(`starting all nodes with ${cluster.etcdKey ? `the etcd key ${cluster.etcdKey}` : 'Raft'}`);
             for (const node of cluster.members) cluster.startWithCurrentContacts(node);
@@ -42,10 +42,10 @@ export const orderingActions = {
     etcd: {
         about: 'restarts etcd, empties it or restores it from a backup, under running nodes',
         weight: 3,
-        async run(operator, chance) {
+        async run(operator, random) {
             const { etcd, etcdKey } = operator.cluster;
             if (!etcdKey) return;
-            const fault = chance.pick(['restart', 'empty', 'restore']);
+            const fault = random.pick(['restart', 'empty', 'restore']);
             operator.log(`etcd: ${fault}`);
             if (fault === 'restart') {
                 await etcd.kill();

@@ -1,5 +1,5 @@
 // Draws the configuration of a cluster and a sequence of operator actions from a seed.
-import { Chance } from '../chance.mjs';
+import { Random } from '../random.mjs';
 import { actions } from './actions.mjs';
 
 const STEP_COUNT = 8;
@@ -24,17 +24,17 @@ const STEP_COUNT = 8;
  * @returns {{ configuration: Configuration, steps: Step[] }}
  */
 export function drawPlan(seed) {
-    const chance = new Chance(seed);
+    const random = new Random(seed);
     const configuration = {
-        etcd: chance.below(3) === 0,
-        permissioned: chance.below(3) === 0,
-        imported: chance.below(3) === 0,
-        pruned: chance.below(2) === 0,
-        joinToken: chance.below(3) !== 0,
-        previousRelease: chance.below(4) === 0,
+        etcd: random.below(3) === 0,
+        permissioned: random.below(3) === 0,
+        imported: random.below(3) === 0,
+        pruned: random.below(2) === 0,
+        joinToken: random.below(3) !== 0,
+        previousRelease: random.below(4) === 0,
     };
     const weighted = Object.entries(actions).flatMap(([name, { weight }]) => Array(weight).fill(name));
-    const steps = Array.from({ length: STEP_COUNT }, () => ({ action: chance.pick(weighted), seed: chance.below(1000) }));
+    const steps = Array.from({ length: STEP_COUNT }, () => ({ action: random.pick(weighted), seed: random.below(1000) }));
     return { configuration, steps };
 }
 

@@ -19,10 +19,10 @@ export const processActions = {
         about: 'kills or stops a node, and usually leaves it down',
         weight: 4,
         withPreviousRelease: true,
-        async run({ cluster, log }, chance) {
-            const node = chance.pick(cluster.members);
-            const signal = chance.below(3) === 0 ? 'SIGTERM' : 'SIGKILL';
-            const restart = chance.below(4) === 0;
+        async run({ cluster, log }, random) {
+            const node = random.pick(cluster.members);
+            const signal = random.below(3) === 0 ? 'SIGTERM' : 'SIGKILL';
+            const restart = random.below(4) === 0;
             log(`${signal} to ${node.name}${restart ? ', which starts again' : ''}`);
             await node.stop(signal);
             if (restart) cluster.start(node);
@@ -32,8 +32,8 @@ export const processActions = {
         about: 'suspends a node',
         weight: 1,
         withPreviousRelease: true,
-        async run({ cluster, log }, chance) {
-            const node = chance.pick(cluster.members);
+        async run({ cluster, log }, random) {
+            const node = random.pick(cluster.members);
             log(`suspending ${node.name}`);
             node.setPaused(true);
         },
@@ -42,9 +42,9 @@ export const processActions = {
         about: 'cuts a node off from the other nodes, from etcd, or from both',
         weight: 2,
         withPreviousRelease: true,
-        async run({ cluster, log }, chance) {
-            const node = chance.pick(cluster.members);
-            const cut = cluster.etcdKey ? chance.pick(['nodes', 'etcd', 'nodes and etcd']) : 'nodes';
+        async run({ cluster, log }, random) {
+            const node = random.pick(cluster.members);
+            const cut = cluster.etcdKey ? random.pick(['nodes', 'etcd', 'nodes and etcd']) : 'nodes';
             log(`cutting ${node.name} off from ${cut}`);
             const others = cluster.members.map((member) => member.host);
             if (cut.includes('nodes')) {
@@ -64,9 +64,9 @@ export const processActions = {
         about: 'transfers leadership',
         weight: 1,
         withPreviousRelease: true,
-        async run(operator, chance) {
+        async run(operator, random) {
             const leader = await operator.leader();
-            const entry = await operator.findEntry(leader, chance.pick(operator.cluster.members)).catch(() => undefined);
+            const entry = await operator.findEntry(leader, random.pick(operator.cluster.members)).catch(() => undefined);
             // The target may be down, and etcd ordering has no transfers.
             const outcome = await operator.change(leader, 'otento_transferLeadership', entry?.raftId).then(() => 'done', (error) => error.message);
             operator.log(`transfer from ${leader.name} to Raft ID ${entry?.raftId}: ${outcome}`);
@@ -75,8 +75,8 @@ export const processActions = {
     move: {
         about: 'restarts one node or all nodes at new addresses',
         weight: 2,
-        async run({ cluster, log }, chance) {
-            const moved = chance.below(3) === 0 ? cluster.members : [chance.pick(cluster.members)];
+        async run({ cluster, log }, random) {
+            const moved = random.below(3) === 0 ? cluster.members : [random.pick(cluster.members)];
             log(`moving ${moved.map((node) => node.name).join(', ')}`);
             await Promise.all(moved.map((node) => node.stop('SIGKILL')));
             for (const node of moved) node.move();
@@ -87,10 +87,10 @@ export const processActions = {
         about: 'upgrades one node from the previous release, or restarts one if none is left',
         weight: 1,
         withPreviousRelease: true,
-        async run(operator, chance) {
+        async run(operator, random) {
             const { members, program } = operator.cluster;
             const old = members.filter((node) => node.program !== program);
-            await upgrade(operator, chance.pick(old.length > 0 ? old : members));
+            await upgrade(operator, random.pick(old.length > 0 ? old : members));
         },
     },
 };

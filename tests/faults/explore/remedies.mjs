@@ -66,7 +66,7 @@ const remedies = [
         async apply(operator, node, message) {
             const { cluster } = operator;
             const gone = /--members\.gone ([\d,]+)/.exec(message)?.[1] ?? '';
-            const statuses = await Promise.all(cluster.members.map((member) => member.rpc.ask('otento_status').catch(() => null)));
+            const statuses = await Promise.all(cluster.members.map((member) => member.rpc.call('otento_status').catch(() => null)));
             if (statuses.some((status) => !status || gone.split(',').includes(`${status.raftId}`))) return updateContacts(operator, node);
             for (const member of cluster.members) {
                 await member.stop('SIGTERM');

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Chance } from '../chance.mjs';
+import { Random } from '../random.mjs';
 import { until } from '../wait.mjs';
 import { actions } from './actions.mjs';
 import { Cluster, Violation } from './cluster.mjs';
@@ -78,11 +78,11 @@ try {
     await operator.converge();
     await traffic.start(await operator.leader());
     for (const { action, seed } of run.steps) {
-        const chance = new Chance(seed);
-        await sleep(chance.between(0, STEP_PAUSE_MAX_MS));
+        const random = new Random(seed);
+        await sleep(random.between(0, STEP_PAUSE_MAX_MS));
         log(`step ${++stepsRun}, ${action}:${seed}`);
         if (!actions[action].withPreviousRelease) await finishUpgrade();
-        await actions[action].run(operator, chance);
+        await actions[action].run(operator, random);
     }
     await verify();
     finish('');

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { secp256k1 } from '@noble/curves/secp256k1.js';
 import { keccak_256 } from '@noble/hashes/sha3.js';
-import { Refused } from '../rpc.mjs';
+import { RpcError } from '../rpc.mjs';
 import { sign } from '../transfer.mjs';
 
 const INTERVAL_MS = 200;
@@ -33,7 +33,7 @@ export class Traffic {
 
     /** Starts the clients at the nonces that a ready node reports. @param {import('./node.mjs').Node} node */
     async start(node) {
-        const nonces = await node.rpc.askAll(SENDERS.map(({ address }) => ['eth_getTransactionCount', [address, 'latest']]));
+        const nonces = await node.rpc.callAll(SENDERS.map(({ address }) => ['eth_getTransactionCount', [address, 'latest']]));
         this.#running = true;
         this.#clients = SENDERS.map((sender, i) => this.#send(sender, Number(nonces[i]), i));
     }
@@ -73,10 +73,10 @@ export class Traffic {
      */
     async #submit(node, raw) {
         try {
-            await node.rpc.ask('eth_sendRawTransaction', [raw], TIMEOUT_MS);
+            await node.rpc.call('eth_sendRawTransaction', [raw], TIMEOUT_MS);
             return true;
         } catch (error) {
-            return error instanceof Refused && /already known|nonce too low/.test(error.message);
+            return error instanceof RpcError && /already known|nonce too low/.test(error.message);
         }
     }
 }

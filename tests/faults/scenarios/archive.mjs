@@ -6,30 +6,30 @@ import { Fleet } from '../fleet.mjs';
 import { run } from '../shell.mjs';
 import { until } from '../wait.mjs';
 
-/** @typedef {import('../stage.mjs').Stage} Stage */
+/** @typedef {import('../context.mjs').ScenarioContext} ScenarioContext */
 
 /** An `otento archive` process that runs in the clients' network. */
 class Archiver {
     /** The newest archived block and the lag behind the head, as the archiver last reported them. */
-    said = { number: 0, lag: 0 };
-    #stage;
+    progress = { number: 0, lag: 0 };
+    #context;
     #process;
     #ended;
 
-    /** @param {Stage} stage @param {string} place */
-    constructor(stage, place) {
-        this.#stage = stage;
-        const { otento, nodes } = stage.cluster;
-        this.#process = spawn(otento, ['archive', '--from', nodes.map((node) => node.rpc.base).join(','), '--to', place, '--json'],
+    /** @param {ScenarioContext} context @param {string} destination */
+    constructor(context, destination) {
+        this.#context = context;
+        const { otento, nodes } = context.cluster;
+        this.#process = spawn(otento, ['archive', '--from', nodes.map((node) => node.rpc.base).join(','), '--to', destination, '--json'],
             { stdio: ['ignore', 'pipe', 'ignore'] });
         this.#ended = new Promise((done) => { this.#process.once('exit', done); });
-        createInterface(this.#process.stdout).on('line', (line) => { this.said = { ...this.said, ...JSON.parse(line) }; });
+        createInterface(this.#process.stdout).on('line', (line) => { this.progress = { ...this.progress, ...JSON.parse(line) }; });
     }
 
     /** @param {number} number */
     async reaches(number) {
-        const reached = await until(async () => this.said.number >= number, this.#stage.patience);
-        if (!reached) this.#stage.giveUp(`the archive does not reach block ${number}: ${JSON.stringify(this.said)}`);
+        const reached = await until(async () => this.progress.number >= number, this.#context.timeoutSeconds);
+        if (!reached) this.#context.abort(`the archive does not reach block ${number}: ${JSON.stringify(this.progress)}`);
     }
 
     /** @param {NodeJS.Signals} signal */
@@ -44,36 +44,36 @@ export const archive = {
     archive: {
         about: 'All nodes lose their disks at once. The archive restores every block that it reported as archived.',
         expect: 3,
-        async play(s) {
+        async run(s) {
             const nodes = new Fleet(s);
-            const place = join(s.cluster.folder, 'archive');
-            const killed = new Archiver(s, place);
+            const destination = join(s.cluster.folder, 'archive');
+            const killed = new Archiver(s, destination);
             await s.progress(100);
             await killed.reaches(1);
             await killed.end('SIGKILL');
-            const archiver = new Archiver(s, place);
+            const archiver = new Archiver(s, destination);
             await archiver.reaches(s.watch.head);
-            await s.pass(s.chance.between(2, 10));
+            await s.runFor(s.random.between(2, 10));
 
-            const { number, lag } = archiver.said;
+            const { number, lag } = archiver.progress;
             await Promise.all(s.ids.map((id) => s.wipe(id)));
             await s.load.stop();
             const had = s.watch.head;
-            await archiver.end(s.chance.pick(['SIGTERM', 'SIGKILL']));
-            for (const id of s.ids) nodes.restore(id, place);
-            s.start(...s.chance.shuffle(s.ids));
+            await archiver.end(s.random.pick(['SIGTERM', 'SIGKILL']));
+            for (const id of s.ids) nodes.restore(id, destination);
+            s.start(...s.random.shuffle(s.ids));
             await s.ready(...s.ids);
             const left = await s.inventory(1);
-            s.say(`restored ${left.head} of ${had} blocks; the archiver had reported block ${number} with a lag of ${lag}`);
+            s.log(`restored ${left.head} of ${had} blocks; the archiver had reported block ${number} with a lag of ${lag}`);
             s.expect(left.head >= number, `block ${number} was reported as archived, but only ${left.head} blocks were restored`);
-            s.forgive(left);
+            s.acceptLoss(left);
 
-            const next = new Archiver(s, place);
+            const next = new Archiver(s, destination);
             await s.load.start(1);
             await s.progress(50);
             await next.reaches(s.watch.head);
             await next.end('SIGTERM');
-            s.say(run([s.cluster.otento, 'archive', 'verify', place]).trim());
+            s.log(run([s.cluster.otento, 'archive', 'verify', destination]).trim());
         },
     },
 };

@@ -17,16 +17,16 @@ function jump(who) {
     return {
         about: `The clock of ${who} jumps by a minute and a day in both directions. Blocks keep the real time.`,
         preload: 'clock',
-        async play(s) {
+        async run(s) {
             for (const seconds of s.rounds([-MINUTE, MINUTE, -DAY, DAY])) {
                 const victim = who === 'the leader' ? await s.leader() : await s.follower();
-                s.say(`node${victim}'s clock is off by ${seconds} s`);
+                s.log(`node${victim}'s clock is off by ${seconds} s`);
                 setClock(s.cluster, victim, seconds);
-                await s.pass(5);
+                await s.runFor(5);
                 await s.progress();
                 await keepsTime(s);
                 setClock(s.cluster, victim, 0);
-                await s.pass(3);
+                await s.runFor(3);
                 await s.progress();
                 await keepsTime(s);
             }
@@ -34,10 +34,10 @@ function jump(who) {
     };
 }
 
-/** @param {import('../stage.mjs').Stage} s */
+/** @param {import('../context.mjs').ScenarioContext} s */
 async function keepsTime(s) {
     const { rpc } = s.cluster.node(await s.leader());
-    const { number, timestamp } = await rpc.ask('eth_getBlockByNumber', ['latest', false]);
+    const { number, timestamp } = await rpc.call('eth_getBlockByNumber', ['latest', false]);
     const off = Math.round(Number(timestamp) - Date.now() / 1000);
     s.expect(Math.abs(off) <= OFF_MAX, `the time of block ${Number(number)} differs from the real time by ${off} s`);
 }

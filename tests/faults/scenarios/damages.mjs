@@ -13,11 +13,11 @@ export const damages = {
 
     'damage-journal': {
         about: 'An isolated node is killed and its transaction journal is corrupted. No acknowledged transaction is lost.',
-        async play(s) {
+        async run(s) {
             for (const _ of s.rounds([1, 2])) {
                 const victim = await s.follower();
                 s.cut([victim], s.others(victim));
-                await s.pass(10);
+                await s.runFor(10);
                 await s.end([victim]);
                 s.damage(victim, JOURNAL_DAMAGE);
                 s.heal();
@@ -39,7 +39,7 @@ function damage(what, ways, flags) {
     return {
         about: `The ${what} of a stopped node is damaged in ${ways.length} ways${old}. It recovers or names the remedy.`,
         flags,
-        async play(s) {
+        async run(s) {
             if (flags.length) await s.progress(300);
             for (const [round, way] of s.rounds(ways).entries()) {
                 const victim = round % 3 === 2 ? await s.leader() : await s.follower();
@@ -48,12 +48,12 @@ function damage(what, ways, flags) {
                 s.start(victim);
                 await s.ready(victim);
                 await s.progress();
-                await s.end([victim], s.chance.pick(['SIGTERM', 'SIGKILL']));
+                await s.end([victim], s.random.pick(['SIGTERM', 'SIGKILL']));
                 s.damage(victim, way);
                 s.start(victim);
-                await s.recovers(victim);
+                await s.expectRecovery(victim);
                 await s.progress();
-                await s.recovers(victim);  // Some damage is found only when that data is read.
+                await s.expectRecovery(victim);  // Some damage is found only when that data is read.
             }
         },
     };

@@ -23,14 +23,14 @@ export const disks = {
         about: 'All nodes are killed and restarted while their disks are full. With free space they continue without loss.',
         disk: { size: SIZE },
         heavy: 20,
-        async play(s) {
+        async run(s) {
             s.fill(...s.ids);
-            await s.pass(10);
+            await s.runFor(10);
             await s.end(s.ids);
-            for (const id of s.ids) s.excuse(id, FULL);
+            for (const id of s.ids) s.allowExit(id, FULL);
             s.start(...s.ids);
-            await s.pass(5);
-            s.say(await s.describe());
+            await s.runFor(5);
+            s.log(await s.describe());
             s.free(...s.ids);
             await s.ready(...s.ids);
             await s.progress();
@@ -40,12 +40,12 @@ export const disks = {
     'full-known': {
         about: 'An isolated follower with a full disk gets one transaction three times. Its responses hold after a kill.',
         disk: { size: SIZE },
-        async play(s) {
+        async run(s) {
             const victim = await s.follower();
             s.cut([victim], s.others(victim));
             s.fill(victim);
-            await s.pass(3);
-            s.say(`outcomes: ${await s.load.insist(victim, 3)}`);
+            await s.runFor(3);
+            s.log(`outcomes: ${await s.load.submitRepeatedly(victim, 3)}`);
             await s.end([victim]);
             s.free(victim);
             s.heal();
@@ -57,14 +57,14 @@ export const disks = {
     slow: {
         about: 'Every disk sync takes up to 2 s, first on a follower and then on the leader. The cluster continues.',
         preload: 'sync',
-        async play(s) {
+        async run(s) {
             const times = s.rounds([50, 500, 2000]);
             for (const [round, ms] of [...times, ...times].entries()) {
                 const who = round < times.length ? 'a follower' : 'the leader';
                 const victim = who === 'the leader' ? await s.leader() : await s.follower();
-                s.say(`${who}, node${victim}, syncs in ${ms} ms`);
+                s.log(`${who}, node${victim}, syncs in ${ms} ms`);
                 setSync(s.cluster, victim, ms);
-                await s.pass(3);
+                await s.runFor(3);
                 await s.progress();
                 setSync(s.cluster, victim, 0);
                 await s.ready(...s.ids);
@@ -75,12 +75,12 @@ export const disks = {
     eio: {
         about: 'Disk syncs fail briefly, first on a follower and then on the leader. The node recovers by itself.',
         preload: 'sync',
-        async play(s) {
+        async run(s) {
             for (const who of ['a follower', 'the leader']) {
                 const victim = who === 'the leader' ? await s.leader() : await s.follower();
-                s.say(`${who}, node${victim}, cannot sync`);
+                s.log(`${who}, node${victim}, cannot sync`);
                 setSync(s.cluster, victim, 'fail');
-                await s.pass(1);
+                await s.runFor(1);
                 setSync(s.cluster, victim, 0);
                 await s.progress();
                 await s.ready(victim);
@@ -100,18 +100,18 @@ function full(who, under) {
         about: `The disk ${under ? `for ${under}/ ` : ''}is full on ${who === 'all' ? 'all nodes' : who}. ${after}`,
         disk: { size: SIZE, under },
         heavy: 20,
-        async play(s) {
+        async run(s) {
             for (const _ of s.rounds([1, 2])) {
                 const victims = who === 'all' ? s.ids : [who === 'the leader' ? await s.leader() : await s.follower()];
                 s.fill(...victims);
-                s.say(`the disk is full on node ${victims.join(', ')}`);
+                s.log(`the disk is full on node ${victims.join(', ')}`);
                 if (who === 'all') {
-                    await s.pass(25);
+                    await s.runFor(25);
                 } else {
                     await s.written(RESERVED_MB);
                     await s.progress();
                 }
-                s.say(await s.describe());
+                s.log(await s.describe());
                 s.free(...victims);
                 await s.ready(...s.ids);
                 await s.progress();

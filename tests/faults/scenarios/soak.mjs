@@ -17,13 +17,13 @@ function last(minutes, rate) {
     return {
         about: `${minutes} minutes of ${rate} transfers per second. Descriptors, threads, memory and the Raft log stay bounded.`,
         rate,
-        async play(s) {
+        async run(s) {
             /** @type {Usage[]} */
             let first = [];
             for (let minute = 1; minute <= minutes; minute++) {
-                await s.pass(60);
+                await s.runFor(60);
                 const now = s.cluster.nodes.map(usage);
-                s.say(`minute ${minute}: ${now.map((one) => JSON.stringify(one)).join(' ')}`);
+                s.log(`minute ${minute}: ${now.map((one) => JSON.stringify(one)).join(' ')}`);
                 if (minute === Math.ceil(minutes / 5)) first = now;
             }
             for (const [i, one] of s.cluster.nodes.map(usage).entries()) {

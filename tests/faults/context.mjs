@@ -7,9 +7,9 @@ import { damageFile, fillDisk, freeDisk } from './disks.mjs';
 import { address } from './network.mjs';
 import { until } from './wait.mjs';
 
-const PATIENCE_S = 120;
+const TIMEOUT_S = 120;
 /** The shorter timeout that applies once the run has a finding and so has already failed. */
-const PATIENCE_AFTER_FINDING_S = 15;
+const TIMEOUT_AFTER_FINDING_S = 15;
 const REFILL_MS = 300;
 /** The factor by which --short scales the pauses. */
 const SHORT = 0.2;
@@ -19,25 +19,25 @@ const KEPT = ['geth/nodekey', 'geth/genesis.json', 'static-nodes.json'];
 /** Matches the remedy that a node names when it cannot recover: a file to remove, or a call of raft_removePeer. */
 const ADVICE = /\bremove\b|raft_removePeer/;
 
-/** @typedef {import('./cluster.mjs').Accident} Accident */
+/** @typedef {import('./cluster.mjs').Crash} Crash */
 /**
  * A node's head block number and the acknowledged transactions that it has.
  * @typedef {{ head: number, mined: Set<string> }} Inventory
  */
 
 /** Thrown when a state that the rest of the scenario needs was not reached. */
-export class GivenUp extends Error {}
+export class ScenarioAborted extends Error {}
 
-export class Stage {
+export class ScenarioContext {
     #refills = new Map();
-    /** @type {{ id: number, words: RegExp }[]} */
-    #excuses = [];
+    /** @type {{ id: number, pattern: RegExp }[]} */
+    #allowedExits = [];
     #under;
     #short;
     /** The cluster's members, which must be ready at the end of the run. */
     members;
     /** Nodes that need not be ready at the end, but must serve the data that they have. @type {number[]} */
-    witnesses = [];
+    readOnlyNodes = [];
 
     /**
      * @param {object} run
@@ -45,26 +45,26 @@ export class Stage {
      * @param {import('./load.mjs').Load} run.load
      * @param {import('./watch.mjs').Watch} run.watch
      * @param {import('./findings.mjs').Findings} run.findings
-     * @param {import('./chance.mjs').Chance} run.chance
-     * @param {(text: string) => void} run.say
+     * @param {import('./random.mjs').Random} run.random
+     * @param {(text: string) => void} run.log
      * @param {boolean} run.short
      * @param {number[]} run.members  The initial members.
      * @param {string} run.under  The folder within a data directory that is on a separate disk.
      */
-    constructor({ cluster, load, watch, findings, chance, say, short, members, under }) {
+    constructor({ cluster, load, watch, findings, random, log, short, members, under }) {
         this.cluster = cluster;
         this.load = load;
         this.watch = watch;
         this.findings = findings;
-        this.chance = chance;
-        this.say = say;
+        this.random = random;
+        this.log = log;
         this.#short = short;
         this.#under = under;
         this.members = members;
     }
 
     /** The timeout of every wait, in seconds. */
-    get patience() { return this.findings.none ? PATIENCE_S : PATIENCE_AFTER_FINDING_S; }
+    get timeoutSeconds() { return this.findings.none ? TIMEOUT_S : TIMEOUT_AFTER_FINDING_S; }
 
     // Selecting nodes
 
@@ -77,15 +77,15 @@ export class Stage {
     async leader() {
         const found = await until(async () => {
             const claims = await Promise.all(this.cluster.running().map(async ({ id, rpc }) => {
-                const role = await rpc.ask('raft_role', [], 1000).catch(() => '');
+                const role = await rpc.call('raft_role', [], 1000).catch(() => '');
                 return { id, term: role === 'minter' ? await rpc.metric('otento_raft_term').catch(() => 0) : 0 };
             }));
             return claims.filter((claim) => claim.term > 0).sort((a, b) => b.term - a.term)[0];
-        }, this.patience);
-        return found?.id ?? this.giveUp('no node is the leader');
+        }, this.timeoutSeconds);
+        return found?.id ?? this.abort('no node is the leader');
     }
 
-    async follower() { return this.chance.pick(this.others(await this.leader())); }
+    async follower() { return this.random.pick(this.others(await this.leader())); }
 
     // Injecting faults
 
@@ -110,9 +110,9 @@ export class Stage {
     /**
      * Drops the packets from `senders` to `ids`, but not those in the other direction.
      * @param {number[]} ids
-     * @param {number[]} speakers
+     * @param {number[]} senders
      */
-    deafen(ids, speakers) { this.cluster.network.lose(ids, speakers); }
+    dropIncoming(ids, senders) { this.cluster.network.lose(ids, senders); }
 
     /** Drops a percentage of the packets between all nodes. @param {number} percent */
     lose(percent) { this.cluster.network.lose(this.ids, this.ids, percent); }
@@ -151,8 +151,8 @@ export class Stage {
 
     /** Damages a file of a stopped node. @param {number} id @param {import('./disks.mjs').Damage} damage */
     damage(id, damage) {
-        const what = damageFile(this.cluster.node(id).folder, damage, this.chance);
-        this.say(`node${id}: ${what}`);
+        const what = damageFile(this.cluster.node(id).folder, damage, this.random);
+        this.log(`node${id}: ${what}`);
     }
 
     /** @param {number} id */
@@ -199,22 +199,22 @@ export class Stage {
         await this.end([id]);
         const leader = this.cluster.node(await this.leader());
         const node = this.cluster.node(id);
-        this.say(`node${id} is replaced: raft_removePeer(${node.raftId}), then as a new node`);
-        await leader.rpc.ask('raft_removePeer', [node.raftId], 30_000);
+        this.log(`node${id} is replaced: raft_removePeer(${node.raftId}), then as a new node`);
+        await leader.rpc.call('raft_removePeer', [node.raftId], 30_000);
         await this.wipe(id);
-        this.cluster.found(id);
+        this.cluster.initialize(id);
         node.flags = this.others(id).flatMap((other) => ['--join', `${address(other)}:30303`]);
         this.start(id);
-        const enode = await until(async () => /raft_addPeer\("(enode:[^"]+)"\)/.exec(this.cluster.said(id))?.[1], this.patience);
-        if (!enode) this.giveUp(`node${id} does not log the raft_addPeer call that adds it`);
-        node.raftId = await leader.rpc.ask('raft_addPeer', [enode], 30_000);
+        const enode = await until(async () => /raft_addPeer\("(enode:[^"]+)"\)/.exec(this.cluster.output(id))?.[1], this.timeoutSeconds);
+        if (!enode) this.abort(`node${id} does not log the raft_addPeer call that adds it`);
+        node.raftId = await leader.rpc.call('raft_addPeer', [enode], 30_000);
         await this.ready(id);
     }
 
     // Timing
 
     /** Lets the load run for some seconds, or for a fraction of them with --short. @param {number} seconds */
-    async pass(seconds) { await sleep(1000 * seconds * (this.#short ? SHORT : 1)); }
+    async runFor(seconds) { await sleep(1000 * seconds * (this.#short ? SHORT : 1)); }
 
     get short() { return this.#short; }
 
@@ -224,9 +224,9 @@ export class Stage {
     // Expectations
 
     /** @param {string} text @returns {never} */
-    giveUp(text) {
+    abort(text) {
         this.findings.add('stuck', text);
-        throw new GivenUp(text);
+        throw new ScenarioAborted(text);
     }
 
     /** Records a finding unless a rule of this scenario holds. @param {unknown} holds @param {string} text */
@@ -238,9 +238,9 @@ export class Stage {
      * @param {string} method
      * @returns {Promise<any>}
      */
-    async ask(id, method) {
-        const answer = await until(async () => ({ value: await this.cluster.node(id).rpc.ask(method) }), this.patience);
-        return answer ? answer.value : this.giveUp(`node${id} does not respond to ${method}`);
+    async call(id, method) {
+        const answer = await until(async () => ({ value: await this.cluster.node(id).rpc.call(method) }), this.timeoutSeconds);
+        return answer ? answer.value : this.abort(`node${id} does not respond to ${method}`);
     }
 
     /** Returns the node's /readyz response, or status 0 and the connection error. @param {number} id */
@@ -253,17 +253,17 @@ export class Stage {
     async ready(...ids) {
         const began = performance.now();
         for (const id of ids) {
-            const ready = await until(async () => (await this.readiness(id)).status === 200, this.patience);
-            if (!ready) this.giveUp(`node${id} is not ready: ${(await this.readiness(id)).text}`);
+            const ready = await until(async () => (await this.readiness(id)).status === 200, this.timeoutSeconds);
+            if (!ready) this.abort(`node${id} is not ready: ${(await this.readiness(id)).text}`);
         }
-        this.say(`ready: ${ids.map((id) => `node${id}`).join(', ')}, after ${((performance.now() - began) / 1000).toFixed(1)} s`);
+        this.log(`ready: ${ids.map((id) => `node${id}`).join(', ')}, after ${((performance.now() - began) / 1000).toFixed(1)} s`);
     }
 
     /** Waits until the chain has grown by this number of blocks. @param {number} blocks */
     async progress(blocks = 20) {
         const goal = this.watch.head + blocks;
-        const came = await until(async () => this.watch.head >= goal, this.patience);
-        if (!came) this.giveUp(`the chain did not grow by ${blocks} blocks; ${await this.describe()}`);
+        const came = await until(async () => this.watch.head >= goal, this.timeoutSeconds);
+        if (!came) this.abort(`the chain did not grow by ${blocks} blocks; ${await this.describe()}`);
     }
 
     /** Waits until the nodes have acknowledged this many more megabytes of transactions. @param {number} megabytes */
@@ -273,8 +273,8 @@ export class Stage {
         // The timeout applies to each megabyte, because a busy machine slows the clients down.
         while (bytes() < goal) {
             const next = Math.min(goal, bytes() + 1e6);
-            const came = await until(async () => bytes() >= next, this.patience);
-            if (!came) this.giveUp(`the nodes did not accept ${megabytes} MB more; ${await this.describe()}`);
+            const came = await until(async () => bytes() >= next, this.timeoutSeconds);
+            if (!came) this.abort(`the nodes did not accept ${megabytes} MB more; ${await this.describe()}`);
         }
     }
 
@@ -284,31 +284,31 @@ export class Stage {
      * @returns {Promise<string>}  `ready`, or the node's message.
      */
     async outcome(id) {
-        const earlier = this.cluster.accidents.length;
-        this.excuse(id, ADVICE);
+        const earlier = this.cluster.crashes.length;
+        this.allowExit(id, ADVICE);
         const outcome = await until(async () => {
             const { status, text } = await this.readiness(id);
-            const ends = this.cluster.accidents.slice(earlier).filter((accident) => accident.node.id === id);
-            return status === 200 ? 'ready' : ends.length > 2 ? ends[0].said : ADVICE.test(text) ? text : null;
-        }, this.patience);
-        this.say(`node${id}: ${outcome}`);
-        return outcome ?? this.giveUp(`node${id} does not recover: ${(await this.readiness(id)).text}`);
+            const ends = this.cluster.crashes.slice(earlier).filter((crash) => crash.node.id === id);
+            return status === 200 ? 'ready' : ends.length > 2 ? ends[0].lastLine : ADVICE.test(text) ? text : null;
+        }, this.timeoutSeconds);
+        this.log(`node${id}: ${outcome}`);
+        return outcome ?? this.abort(`node${id} does not recover: ${(await this.readiness(id)).text}`);
     }
 
     /** Waits for `outcome`, and replaces the node if it did not become ready by itself. @param {number} id */
-    async recovers(id) {
+    async expectRecovery(id) {
         if (await this.outcome(id) !== 'ready') await this.replace(id);
     }
 
     /** Checks that the running nodes mine every transaction that has been acknowledged so far. */
-    async kept() {
+    async expectAcknowledgedMined() {
         const { rpc } = this.cluster.node(await this.leader());
         let open = this.load.acknowledged();
         await until(async () => {
-            const receipts = await rpc.askAll(open.map((tx) => ['eth_getTransactionReceipt', [tx.hash]]));
+            const receipts = await rpc.callAll(open.map((tx) => ['eth_getTransactionReceipt', [tx.hash]]));
             open = open.filter((_, i) => !receipts[i]);
             return open.length === 0;
-        }, this.patience);
+        }, this.timeoutSeconds);
         for (const tx of open) this.findings.add('missing', `${tx.hash} was acknowledged and is not mined while a node is down`);
     }
 
@@ -317,23 +317,23 @@ export class Stage {
      * @param {number} id
      * @param {number[]} missing  The members that the reason must name.
      */
-    async waitsFor(id, missing) {
+    async expectWaitingFor(id, missing) {
         let text = '';
         const says = await until(async () => {
             const answer = await this.readiness(id);
             text = answer.text;
             return answer.status === 503 && missing.every((other) => new RegExp(`\\b(${address(other)}|${other})\\b`).test(text));
-        }, this.patience);
+        }, this.timeoutSeconds);
         this.expect(says, `node${id} does not report waiting${missing.map((other) => ` for node${other}`).join('')}: ${text}`);
     }
 
     /** @param {number} id @returns {Promise<Inventory>} */
     async inventory(id) {
         const { rpc } = this.cluster.node(id);
-        const head = Number(await this.ask(id, 'eth_blockNumber'));
-        const promised = this.load.acknowledged();
-        const receipts = await rpc.askAll(promised.map((tx) => ['eth_getTransactionReceipt', [tx.hash]]));
-        const mined = promised.filter((_, i) => receipts[i] && Number(receipts[i].blockNumber) <= head);
+        const head = Number(await this.call(id, 'eth_blockNumber'));
+        const acknowledged = this.load.acknowledged();
+        const receipts = await rpc.callAll(acknowledged.map((tx) => ['eth_getTransactionReceipt', [tx.hash]]));
+        const mined = acknowledged.filter((_, i) => receipts[i] && Number(receipts[i].blockNumber) <= head);
         return { head, mined: new Set(mined.map((tx) => tx.hash)) };
     }
 
@@ -344,16 +344,16 @@ export class Stage {
      */
     async holdings(id) {
         const { rpc } = this.cluster.node(id);
-        const promised = this.load.acknowledged();
-        const known = await rpc.askAll(promised.map((tx) => ['eth_getTransactionByHash', [tx.hash]]));
-        return { head: Number(await this.ask(id, 'eth_blockNumber')), mined: new Set(promised.filter((_, i) => known[i]).map((tx) => tx.hash)) };
+        const acknowledged = this.load.acknowledged();
+        const known = await rpc.callAll(acknowledged.map((tx) => ['eth_getTransactionByHash', [tx.hash]]));
+        return { head: Number(await this.call(id, 'eth_blockNumber')), mined: new Set(acknowledged.filter((_, i) => known[i]).map((tx) => tx.hash)) };
     }
 
     /**
      * Stops requiring the blocks and transactions that are not in `left`, after a majority of disks is lost.
      * @param {Inventory} left
      */
-    forgive({ head, mined }) {
+    acceptLoss({ head, mined }) {
         this.watch.rewind(head);
         for (const tx of this.load.acknowledged()) if (!mined.has(tx.hash)) tx.acknowledged = 0;
     }
@@ -365,13 +365,13 @@ export class Stage {
     /**
      * Allows a node to exit by itself if its last error matches the pattern.
      * @param {number} id
-     * @param {RegExp} words
+     * @param {RegExp} pattern
      */
-    excuse(id, words) { this.#excuses.push({ id, words }); }
+    allowExit(id, pattern) { this.#allowedExits.push({ id, pattern }); }
 
-    /** @param {Accident} accident */
-    isExcused({ node, signal, code, said }) {
-        return signal === null && code !== null && this.#excuses.some(({ id, words }) => id === node.id && words.test(said));
+    /** @param {Crash} crash */
+    isAllowedExit({ node, signal, code, lastLine }) {
+        return signal === null && code !== null && this.#allowedExits.some(({ id, pattern }) => id === node.id && pattern.test(lastLine));
     }
 
     /** Stops the timers that keep the disks full. */

@@ -1,7 +1,7 @@
 // Seeded random choices, so that a run can be repeated.
 import { random } from '../../scripts/lib/random.mjs';
 
-export class Chance {
+export class Random {
     #next;
 
     /** @param {number} seed */
@@ -33,6 +33,6 @@ export class Chance {
      * @returns {T[]}
      */
     shuffle(list) {
-        return list.map((value) => ({ value, place: this.#next() })).sort((a, b) => a.place - b.place).map((x) => x.value);
+        return list.map((value) => ({ value, slot: this.#next() })).sort((a, b) => a.slot - b.slot).map((x) => x.value);
     }
 }

@@ -11,42 +11,42 @@ import { until } from './wait.mjs';
 
 /**
  * @param {{ cluster: Cluster, load: Load, watch: Watch, findings: Findings }} run
- * @param {{ members: number[], witnesses: number[] }} nodes  Members must be ready; the others must only serve reads.
- * @param {number} patience  The time limit for all checks together.
+ * @param {{ members: number[], readOnlyNodes: number[] }} nodes  Members must be ready; the others must only serve reads.
+ * @param {number} timeoutSeconds  The time limit for all checks together.
  */
-export async function judge({ cluster, load, watch, findings }, { members, witnesses }, patience) {
-    const end = performance.now() + 1000 * patience;
+export async function verify({ cluster, load, watch, findings }, { members, readOnlyNodes }, timeoutSeconds) {
+    const end = performance.now() + 1000 * timeoutSeconds;
     const left = () => Math.max(1, (end - performance.now()) / 1000);
     for (const id of members) {
         const why = await notReady(cluster, id, left());
-        if (why) findings.add('stuck', `node${id} is not ready after ${patience} s: ${why}`);
+        if (why) findings.add('stuck', `node${id} is not ready after ${timeoutSeconds} s: ${why}`);
     }
     /** @type {number[]} */
     const alive = [];
-    for (const id of [...members, ...witnesses]) {
-        if (await cluster.node(id).rpc.ask('eth_blockNumber').catch(() => null)) alive.push(id);
+    for (const id of [...members, ...readOnlyNodes]) {
+        if (await cluster.node(id).rpc.call('eth_blockNumber').catch(() => null)) alive.push(id);
         else findings.add('stuck', `node${id} does not respond`);
     }
     if (alive.length === 0) return;
-    await judgeReceipts({ cluster, load, findings }, alive, left);
-    const blocks = await answered(findings, left, () => judgeBlocks({ cluster, watch, findings }, alive));
+    await verifyReceipts({ cluster, load, findings }, alive, left);
+    const blocks = await retryUntilSuccess(findings, left, () => verifyBlocks({ cluster, watch, findings }, alive));
     if (!blocks) return;
-    judgeContent(load, findings, blocks);
-    await answered(findings, left, () => judgeMoney({ cluster, load, findings }, alive, blocks));
+    verifyContent(load, findings, blocks);
+    await retryUntilSuccess(findings, left, () => verifyBalances({ cluster, load, findings }, alive, blocks));
 }
 
 /**
- * Repeats `ask` until it succeeds. A node with a damaged database returns errors until it has replaced the database.
- * @template T @param {Findings} findings @param {() => number} left  Seconds. @param {() => Promise<T>} ask
+ * Repeats `request` until it succeeds. A node with a damaged database returns errors until it has replaced the database.
+ * @template T @param {Findings} findings @param {() => number} left  Seconds. @param {() => Promise<T>} request
  * @returns {Promise<T | null>}
  */
-async function answered(findings, left, ask) {
+async function retryUntilSuccess(findings, left, request) {
     let why = '';
     /** @type {T | null} */
     let answer = null;
     const done = await until(async () => {
         try {
-            answer = await ask();
+            answer = await request();
             return true;
         } catch (error) {
             why = /** @type {Error} */ (error).message;
@@ -74,14 +74,14 @@ async function notReady(cluster, id, seconds) {
 }
 
 /** @param {{ cluster: Cluster, load: Load, findings: Findings }} run @param {number[]} ids @param {() => number} left  Seconds. */
-async function judgeReceipts({ cluster, load, findings }, ids, left) {
-    const promised = load.acknowledged();
+async function verifyReceipts({ cluster, load, findings }, ids, left) {
+    const acknowledged = load.acknowledged();
     /** The nodes that lack each transaction, by hash. @type {Map<string, number[]>} */
     const missing = new Map();
     for (const id of ids) {
-        let open = promised;
+        let open = acknowledged;
         await until(async () => {
-            const receipts = await cluster.node(id).rpc.askAll(open.map((tx) => ['eth_getTransactionReceipt', [tx.hash]]));
+            const receipts = await cluster.node(id).rpc.callAll(open.map((tx) => ['eth_getTransactionReceipt', [tx.hash]]));
             open = open.filter((_, i) => receipts[i]?.status !== '0x1');
             return open.length === 0;
         }, left());
@@ -99,14 +99,14 @@ async function judgeReceipts({ cluster, load, findings }, ids, left) {
  * @param {number[]} ids
  * @returns {Promise<Block[]>}  The blocks up to the lowest head.
  */
-async function judgeBlocks({ cluster, watch, findings }, ids) {
-    const heads = await Promise.all(ids.map(async (id) => Number(await cluster.node(id).rpc.ask('eth_blockNumber'))));
+async function verifyBlocks({ cluster, watch, findings }, ids) {
+    const heads = await Promise.all(ids.map(async (id) => Number(await cluster.node(id).rpc.call('eth_blockNumber'))));
     const numbers = Array.from({ length: Math.min(...heads) + 1 }, (_, number) => number);
     /** @type {Block[]} */
     let blocks = [];
     for (const id of ids) {
         /** @type {(Block | null)[]} */
-        const own = await cluster.node(id).rpc.askAll(numbers.map((number) => ['eth_getBlockByNumber', [hex(number), false]]));
+        const own = await cluster.node(id).rpc.callAll(numbers.map((number) => ['eth_getBlockByNumber', [hex(number), false]]));
         for (const [number, block] of own.entries()) {
             if (block) watch.note(id, block);  // This compares it with the other nodes' blocks.
             else findings.add('missing', `node${id} has no block ${number}`);
@@ -117,7 +117,7 @@ async function judgeBlocks({ cluster, watch, findings }, ids) {
 }
 
 /** @param {Load} load @param {Findings} findings @param {Block[]} blocks */
-function judgeContent(load, findings, blocks) {
+function verifyContent(load, findings, blocks) {
     const mined = new Set();
     for (const [i, block] of blocks.entries()) {
         if (i > 0 && Number(block.timestamp) < Number(blocks[i - 1].timestamp)) {
@@ -127,7 +127,7 @@ function judgeContent(load, findings, blocks) {
             const tx = load.sent.get(hash);
             if (!tx) findings.add('diverged', `block ${i} has ${hash}, which no client sent`);
             if (mined.has(hash)) findings.add('diverged', `${hash} was mined twice`);
-            if (tx?.forgotten) findings.add('refused', `${hash} was mined in block ${i}, although it was rejected with: ${tx.error}`);
+            if (tx?.abandoned) findings.add('refused', `${hash} was mined in block ${i}, although it was rejected with: ${tx.error}`);
             mined.add(hash);
         }
     }
@@ -139,12 +139,12 @@ function judgeContent(load, findings, blocks) {
  * @param {number[]} ids
  * @param {Block[]} blocks
  */
-async function judgeMoney({ cluster, load, findings }, ids, blocks) {
+async function verifyBalances({ cluster, load, findings }, ids, blocks) {
     const accounts = cluster.wallets.map((wallet) => wallet.address);
     const head = blocks.length - 1;
     if (head < 0) return;
     /** @param {number} id @param {number} number @returns {Promise<bigint[]>} */
-    const balances = async (id, number) => (await cluster.node(id).rpc.askAll(
+    const balances = async (id, number) => (await cluster.node(id).rpc.callAll(
         accounts.map((account) => ['eth_getBalance', [account, hex(number)]]))).map(BigInt);
     const sum = (/** @type {Iterable<bigint>} */ values) => [...values].reduce((a, b) => a + b, 0n);
 

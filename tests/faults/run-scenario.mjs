@@ -2,15 +2,15 @@
 // script in new namespaces. It exits when its standard input closes.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Chance } from './chance.mjs';
+import { Random } from './random.mjs';
 import { Cluster } from './cluster.mjs';
 import { mountDisk } from './disks.mjs';
 import { Findings } from './findings.mjs';
-import { judge } from './judge.mjs';
+import { verify } from './verify.mjs';
 import { Load } from './load.mjs';
 import { preload } from './preload.mjs';
 import { scenarios } from './scenarios.mjs';
-import { GivenUp, Stage } from './stage.mjs';
+import { ScenarioAborted, ScenarioContext } from './context.mjs';
 import { Watch } from './watch.mjs';
 
 const RATE = 50;
@@ -31,45 +31,45 @@ const RATE = 50;
  */
 
 /** @param {Run} run @returns {Promise<Result>} */
-async function play({ scenario: name, seed, otento, folder, short }) {
+async function runScenario({ scenario: name, seed, otento, folder, short }) {
     const scenario = scenarios[name];
     const began = performance.now();
     const seconds = () => Math.round((performance.now() - began) / 100) / 10;
-    const say = (/** @type {string} */ text) => console.log(`${seconds().toFixed(1).padStart(6)} s  ${text}`);
+    const log = (/** @type {string} */ text) => console.log(`${seconds().toFixed(1).padStart(6)} s  ${text}`);
 
     const findings = new Findings();
-    const chance = new Chance(seed);
+    const random = new Random(seed);
     const cluster = new Cluster({ otento, folder, nodes: scenario.nodes ?? 3, flags: scenario.flags ?? [],
         expect: scenario.expect ?? 0,
         disk: (root) => scenario.disk && mountDisk(join(root, scenario.disk.under ?? ''), scenario.disk.size) });
     process.stdin.on('end', () => cluster.stop().finally(() => process.exit(1))).resume();
     if (scenario.preload) preload(cluster, scenario.preload);
     // A separate generator keeps the scenario's choices independent of the clients' speed.
-    const users = new Chance(~seed);
+    const users = new Random(~seed);
     const load = new Load(cluster, users, { rate: scenario.rate ?? RATE, heavy: scenario.heavy ?? 0 });
     const watch = new Watch(cluster, users, findings);
     const members = cluster.ids.slice(0, scenario.expect ?? cluster.ids.length);
-    const stage = new Stage({ cluster, load, watch, findings, chance, say, short, members, under: scenario.disk?.under ?? '' });
+    const context = new ScenarioContext({ cluster, load, watch, findings, random, log, short, members, under: scenario.disk?.under ?? '' });
     try {
-        await unlessGivenUp(async () => {
-            if (!scenario.unfounded) {
-                cluster.name(members);
-                stage.start(...members);
-                await stage.ready(...members);
+        await runUntilAborted(async () => {
+            if (!scenario.startsEmpty) {
+                cluster.publishAddresses(members);
+                context.start(...members);
+                await context.ready(...members);
                 await load.start(1);
-                await stage.progress();
+                await context.progress();
             }
-            await scenario.play(stage);
+            await scenario.run(context);
         });
-        stage.close();
+        context.close();
         await load.stop();
-        say('verifying');
-        await judge({ cluster, load, watch, findings }, stage, stage.patience);
-        for (const { node, signal, code, said } of cluster.accidents.filter((one) => !stage.isExcused(one))) {
-            findings.add('accident', `${node.name} exited unexpectedly, ${signal ?? `code ${code}`}: ${said}`);
+        log('verifying');
+        await verify({ cluster, load, watch, findings }, context, context.timeoutSeconds);
+        for (const { node, signal, code, lastLine } of cluster.crashes.filter((one) => !context.isAllowedExit(one))) {
+            findings.add('accident', `${node.name} exited unexpectedly, ${signal ?? `code ${code}`}: ${lastLine}`);
         }
     } finally {
-        stage.close();
+        context.close();
         await Promise.all([load.stop(), watch.stop()]);
         await cluster.stop();
     }
@@ -77,16 +77,16 @@ async function play({ scenario: name, seed, otento, folder, short }) {
         blocks: watch.head, longestGapMs: Math.round(watch.longestGap), seconds: seconds(), refusals: Object.fromEntries(load.refusals) };
 }
 
-/** @param {() => Promise<void>} scene */
-async function unlessGivenUp(scene) {
+/** @param {() => Promise<void>} body */
+async function runUntilAborted(body) {
     try {
-        await scene();
+        await body();
     } catch (error) {
-        if (!(error instanceof GivenUp)) throw error;
+        if (!(error instanceof ScenarioAborted)) throw error;
     }
 }
 
 const run = /** @type {Run} */ (JSON.parse(process.argv[2]));
-const result = await play(run);
+const result = await runScenario(run);
 writeFileSync(join(run.folder, 'result.json'), JSON.stringify(result, null, 2) + '\n');
 process.exit(0);
