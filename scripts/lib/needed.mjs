@@ -12,7 +12,8 @@ const [build, ...chosen] = process.argv.slice(2);
 const tests = (selection) => JSON.parse(execFileSync('ctest', ['--show-only=json-v1', ...selection],
     { cwd: build, encoding: 'utf8', maxBuffer: 1 << 28 })).tests;
 
-const targets = new Set(execFileSync('ninja', ['-C', build, '-t', 'targets', 'all'], { encoding: 'utf8', maxBuffer: 1 << 28 })
+const targets = new Set(execFileSync('ninja', ['-C', build, '-t', 'targets', 'all'],
+    { encoding: 'utf8', maxBuffer: 1 << 28 })
     .split('\n').map((line) => line.split(': ')[0]));
 
 /** @type {Set<string>} */
@@ -29,7 +30,9 @@ for (const argument of files) {
 if (needed.has('bin/otento')) for (const name of ['console', 'tools']) needed.add(`bin/otento-${name}`);
 
 // CTest knows a unit test's name only after its program is built. The name starts with the module: raft.ElectionTest.…
-for (const { name } of selected.filter((test) => test.name.endsWith('_NOT_BUILT'))) needed.add(name.replace('_NOT_BUILT', ''));
+for (const { name } of selected.filter((test) => test.name.endsWith('_NOT_BUILT'))) {
+    needed.add(name.replace('_NOT_BUILT', ''));
+}
 const module = chosen.join(' ').match(/(?:-R|--tests-regex)[ =]?\^?([a-z0-9]+)/)?.[1];
 if (module && targets.has(`${module}_test`)) needed.add(`${module}_test`);
 

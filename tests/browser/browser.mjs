@@ -10,7 +10,8 @@ const TIMEOUT_MS = 10_000;
 
 export const WIDTHS = { desktop: { width: 1280, height: 900 }, phone: { width: 390, height: 844 } };
 
-export const launch = () => chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: ['--no-sandbox'] });
+export const launch = () =>
+    chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: ['--no-sandbox'] });
 
 /** Returns the URL of a node's explorer. The node serves it, unless `servedBy` selects the development server. */
 export async function pageOf(node, servedBy) {
@@ -27,7 +28,9 @@ export async function open(browser, url, { size = 'desktop', scheme = 'light' } 
     const watched = { page, context, url, problems: [], nodeIsDown: false };
     const { host } = new URL(url);
     const checkHost = (address) => {
-        if (!address.startsWith('data:') && new URL(address).host !== host) watched.problems.push(`request to another host: ${address}`);
+        if (!address.startsWith('data:') && new URL(address).host !== host) {
+            watched.problems.push(`request to another host: ${address}`);
+        }
     };
     page.on('request', (request) => checkHost(request.url()));
     page.on('websocket', (socket) => checkHost(socket.url()));
@@ -48,7 +51,8 @@ export async function mockMembers({ page, url }, node, { absent = false } = {}) 
     if (absent) await page.route('**/members', (route) => route.fulfill({ status: 404, body: '' }));
     else if ((await fetch(`${url}members`)).status === 404) {
         await page.route('**/members', async (route) => {
-            const [members, number] = await Promise.all([call(node.rpc, 'raft_cluster'), call(node.rpc, 'eth_blockNumber').then(Number)]);
+            const [members, number] = await Promise.all([call(node.rpc, 'raft_cluster'),
+                call(node.rpc, 'eth_blockNumber').then(Number)]);
             await route.fulfill({ json: members.map((member) => ({ ...member, number })) });
         });
     }
@@ -61,7 +65,8 @@ export async function inspect({ page, problems }, view) {
     for (const colorScheme of ['light', 'dark']) {
         await page.emulateMedia({ colorScheme });
         const rules = colorScheme === 'light' ? {} : { runOnly: ['color-contrast', 'link-in-text-block'] };
-        const { violations } = await page.evaluate((only) => globalThis.axe.run({ resultTypes: ['violations'], ...only }), rules);
+        const { violations } = await page.evaluate((only) =>
+            globalThis.axe.run({ resultTypes: ['violations'], ...only }), rules);
         for (const { id, nodes } of violations) {
             problems.push(`${view}, ${colorScheme}: ${id} at ${nodes[0].target} (${nodes[0].failureSummary})`);
         }

@@ -23,7 +23,9 @@ await clusterSuite('the explorer in a browser', { otento: options.otento, nodes:
         coin = await deployCoin(node.rpc, cluster.accounts);
         ({ contract, wallets, settled, gas } = coin);
         await settled(contract.addTeam('Logistics', wallets[1].address, 500_000n, gas));
-        for (const [i, wallet] of wallets.entries()) await settled(contract.transfer(wallet.address, 300n * BigInt(i) + 150n, gas));
+        for (const [i, wallet] of wallets.entries()) {
+            await settled(contract.transfer(wallet.address, 300n * BigInt(i) + 150n, gas));
+        }
         facts = {
             paid: await settled(contract.pay(0, wallets[2].address, 12_050n, 'Crane rental, week 51', gas)),
             over: await settled(contract.pay(0, wallets[2].address, 900_000n, 'New crane', gas)),
@@ -37,12 +39,14 @@ await clusterSuite('the explorer in a browser', { otento: options.otento, nodes:
         const people = [['desktop', 0, 2, 5], ['phone', 1, 3, 6]];
         [desktop, phone] = await Promise.all(people.map(async ([size, payer, signer, waiting]) => {
             const window = await open(browser, served.url, { size });
-            const mine = { ...coin, contract: contract.connect(wallets[payer]), signer: wallets[signer], waiting: wallets[waiting] };
+            const mine = { ...coin, contract: contract.connect(wallets[payer]), signer: wallets[signer],
+                waiting: wallets[waiting] };
             await mockMembers(window, node, { absent: size === 'phone' });
             await journeys.members(window, size === 'phone' ? 0 : cluster.nodes.length);
             for (const name of ['live', 'searches', 'contract', 'wallet', 'pending', 'hostile', 'files']) {
                 await journeys[name](window, mine, facts).catch((error) => {
-                    throw new Error(`${size}, ${name}: ${error.message}\n${window.problems.join('\n')}`, { cause: error });
+                    throw new Error(`${size}, ${name}: ${error.message}\n${window.problems.join('\n')}`,
+                        { cause: error });
                 });
                 say(`${size}: ${name}`);
             }
@@ -59,6 +63,8 @@ await clusterSuite('the explorer in a browser', { otento: options.otento, nodes:
     });
 
     step('the page has no console errors, foreign requests or accessibility violations', () => {
-        for (const { problems } of [desktop, phone]) check(problems.length === 0, `the page has no problems:\n${problems.join('\n')}`);
+        for (const { problems } of [desktop, phone]) {
+            check(problems.length === 0, `the page has no problems:\n${problems.join('\n')}`);
+        }
     });
 });

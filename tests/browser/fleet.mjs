@@ -9,7 +9,8 @@ import { inspect, launch, open } from './browser.mjs';
 const options = parseOptions({ out: '' });
 const dir = mkdtempSync(join(tmpdir(), 'otento-fleet-page-'));
 const fleet = async (...words) => {
-    const { code, stdout, stderr } = await run(join(dirname(options.otento), 'otento-fleet'), [...words, '--dir', dir, '--json'], { timeout: 120_000 });
+    const { code, stdout, stderr } = await run(join(dirname(options.otento), 'otento-fleet'),
+        [...words, '--dir', dir, '--json'], { timeout: 120_000 });
     check(code === 0, `otento-fleet ${words.join(' ')}: ${stderr}`);
     return JSON.parse(stdout);
 };
@@ -22,7 +23,8 @@ await suite("the fleet's status page in a browser", async () => {
         rmSync(dir, { recursive: true, force: true });
     });
     const { page: url, nodes } = await fleet('up', '--any-ports', '--drain-seconds', '1');
-    const windows = await Promise.all([open(browser, `${url}/`, { size: 'desktop' }), open(browser, `${url}/`, { size: 'phone' })]);
+    const windows = await Promise.all([open(browser, `${url}/`, { size: 'desktop' }),
+        open(browser, `${url}/`, { size: 'phone' })]);
     const both = (look) => Promise.all(windows.map(look));
 
     step('the page shows three nodes in sync', async () => {
@@ -38,10 +40,13 @@ await suite("the fleet's status page in a browser", async () => {
             const { page } = window;
             await page.getByRole('row', { name: /^blue/ }).getByText('in sync').waitFor();
             await page.getByText('node1 has gone').waitFor();
-            check(await page.getByRole('row', { name: /^node1/ }).count() === 0, 'the drained node is no longer listed');
+            check(await page.getByRole('row', { name: /^node1/ }).count() === 0,
+                'the drained node is no longer listed');
             // The timeline still shows the earlier states.
-            check(/leaving/.test(await page.getByRole('img', { name: /^node1/ }).getAttribute('aria-label')), 'node1 was leaving');
-            check(/starting/.test(await page.getByRole('img', { name: /^node2/ }).getAttribute('aria-label')), 'node2 was restarting');
+            check(/leaving/.test(await page.getByRole('img', { name: /^node1/ }).getAttribute('aria-label')),
+                'node1 was leaving');
+            check(/starting/.test(await page.getByRole('img', { name: /^node2/ }).getAttribute('aria-label')),
+                'node2 was restarting');
             await page.getByRole('button', { name: '1 hour' }).click();
             await inspect(window, 'the fleet');
         });
@@ -59,6 +64,8 @@ await suite("the fleet's status page in a browser", async () => {
     });
 
     step('the page has no console errors, foreign requests or accessibility violations', () => {
-        for (const { problems } of windows) check(problems.length === 0, `the page has no problems:\n${problems.join('\n')}`);
+        for (const { problems } of windows) {
+            check(problems.length === 0, `the page has no problems:\n${problems.join('\n')}`);
+        }
     });
 });

@@ -36,7 +36,8 @@ export async function live(window, coin) {
     const hidden = await coin.settled(coin.contract.transfer(coin.wallets[1].address, 100n, coin.gas));
     await until('the page header shows the newest block', async () =>
         Number((await page.locator('.top .state').innerText()).replace(/\D/g, '')) >= Number(hidden.blockNumber), 10);
-    check(await page.locator(`a[href="#/tx/${hidden.transactionHash}"]`).count() === 0, 'a paused list does not change');
+    check(await page.locator(`a[href="#/tx/${hidden.transactionHash}"]`).count() === 0,
+        'a paused list does not change');
     await page.getByRole('button', { name: 'Go on' }).click();
     await page.locator(`a[href="#/tx/${hidden.transactionHash}"]`).waitFor();
     await inspect(window, 'home');
@@ -153,7 +154,8 @@ export async function hostile(window, coin, facts) {
     await goTo(window, 'abis');
     await seen(page, /kept/);
     const long = 'W'.repeat(3000);
-    const abi = [{ type: 'function', name: 'balanceOf', stateMutability: 'view', inputs: [{ name: long, type: 'address' }], outputs: [] },
+    const abi = [{ type: 'function', name: 'balanceOf', stateMutability: 'view',
+        inputs: [{ name: long, type: 'address' }], outputs: [] },
         { type: 'function', name: long, stateMutability: 'view', inputs: [], outputs: [{ name: '', type: 'string' }] },
         { type: 'function', name: HOSTILE, inputs: [], outputs: [] }, { type: 'nonsense' }];
     for (const [text, answer] of [
@@ -162,7 +164,8 @@ export async function hostile(window, coin, facts) {
         await page.getByRole('dialog').getByText(answer).waitFor();
         await page.getByRole('button', { name: 'Cancel' }).click();
     }
-    await drop(page, 'x.json', JSON.stringify({ contractName: HOSTILE + long, abi, networks: { 1337: { address: coin.address } } }));
+    await drop(page, 'x.json',
+        JSON.stringify({ contractName: HOSTILE + long, abi, networks: { 1337: { address: coin.address } } }));
     await seen(page, '2 entries left out');
     await page.getByRole('button', { name: 'Keep' }).click();
     await page.getByRole('listitem').getByText(SHOWN).waitFor();
@@ -172,7 +175,8 @@ export async function hostile(window, coin, facts) {
     // Lists show the contract's name.
     await page.getByRole('link', { name: SHOWN.slice(0, 10) }).first().waitFor();
     await inspect(window, 'contract with a hostile ABI');
-    check(await page.evaluate(() => globalThis.hurt === undefined && globalThis.document.images.length === 0), 'untrusted text is not interpreted as HTML');
+    check(await page.evaluate(() => globalThis.hurt === undefined && globalThis.document.images.length === 0),
+        'untrusted text is not interpreted as HTML');
 }
 
 /** Checks that a dropped file is read in every state of the dialog. */
@@ -186,7 +190,8 @@ export async function files(window) {
     await dialog.waitFor();
     await page.keyboard.press('Escape');
     await dialog.waitFor({ state: 'detached' });
-    check(await opener.evaluate((button) => button === globalThis.document.activeElement), 'the focus returns to the button');
+    check(await opener.evaluate((button) => button === globalThis.document.activeElement),
+        'the focus returns to the button');
 
     await opener.click();
     // This closes the file chooser, not the dialog.
@@ -211,7 +216,8 @@ export async function files(window) {
     await press('Keep');
     await seen(dialog, 'notes.txt: That is not JSON');
     await press('Skip');
-    check(await dialog.getByLabel('every contract that fits').isChecked(), 'a file does not inherit the address of the one before');
+    check(await dialog.getByLabel('every contract that fits').isChecked(),
+        'a file does not inherit the address of the one before');
     await press('Keep');
     for (const name of ['Deployed', 'Anywhere']) await page.getByRole('listitem').getByText(name).first().waitFor();
 }

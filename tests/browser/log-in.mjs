@@ -8,13 +8,15 @@ import { step, suite, teardown } from '../e2e/suite.mjs';
 import { Wallet } from '../e2e/wallet/wallet.mjs';
 import { launch, open } from './browser.mjs';
 
-const PEOPLE = { hanako: { name: '山田 花子', email: 'hanako@example.com', groups: ['office'] }, taro: { name: 'Taro', email: 'taro@example.com', groups: [] } };
+const PEOPLE = { hanako: { name: '山田 花子', email: 'hanako@example.com', groups: ['office'] },
+    taro: { name: 'Taro', email: 'taro@example.com', groups: [] } };
 const options = parseOptions({});
 const wallet = await Wallet.start(options);
 const [port] = await freePorts(1);
 const issuer = `http://127.0.0.1:${port}`;
 const provider = new Provider(issuer, {
-    clients: [{ client_id: 'wallet', client_secret: 'a secret of the wallet', redirect_uris: [`${wallet.url}/callback`], token_endpoint_auth_method: 'client_secret_post' }],
+    clients: [{ client_id: 'wallet', client_secret: 'a secret of the wallet', redirect_uris: [`${wallet.url}/callback`],
+        token_endpoint_auth_method: 'client_secret_post' }],
     findAccount: (_, id) => ({ accountId: id, claims: () => ({ sub: id, email_verified: true, ...PEOPLE[id] }) }),
     claims: { openid: ['sub'], profile: ['name', 'groups'], email: ['email', 'email_verified'] },
     cookies: { keys: ['only for this test'] },
@@ -56,19 +58,24 @@ await suite('logging in to the wallet with OpenID Connect', async () => {
         await office.getByRole('link', { name: 'Office' }).waitFor();  // Her group makes her an administrator.
         const taro = await logIn('taro');
         await taro.getByText('Taro').first().waitFor();
-        check(await taro.getByRole('link', { name: 'Office' }).count() === 0, 'a user without the group has no admin link');
+        check(await taro.getByRole('link', { name: 'Office' }).count() === 0,
+            'a user without the group has no admin link');
     });
 
     step('forged and denied login callbacks are rejected', async () => {
-        const stranger = async (path, cookie = '') => (await fetch(`${wallet.url}${path}`, { redirect: 'manual', headers: { cookie } })).text();
-        check(/not begun here/.test(await stranger('/callback?code=stolen&state=guessed')), 'an unknown state is rejected');
-        check(/The log-in failed/.test(await stranger('/callback?code=stolen&state=x', 'otento_login=x')), 'a code that the provider did not issue is rejected');
+        const stranger = async (path, cookie = '') =>
+            (await fetch(`${wallet.url}${path}`, { redirect: 'manual', headers: { cookie } })).text();
+        check(/not begun here/.test(await stranger('/callback?code=stolen&state=guessed')),
+            'an unknown state is rejected');
+        check(/The log-in failed/.test(await stranger('/callback?code=stolen&state=x', 'otento_login=x')),
+            'a code that the provider did not issue is rejected');
         check(/lets nobody in: access_denied/.test(await stranger('/callback?error=access_denied&state=x', 'otento_login=x')), 'a login that the provider denied is rejected');
     });
 
     step('auditors see the rejected logins', async () => {
         const refusals = await (await office.request.get(`${wallet.url}/api/audit/refusals`)).json();
         const told = refusals.map((one) => one.what).join();
-        check(/not begun here/.test(told) && /does not vouch for/.test(told), `the audit lists the rejected logins: ${told}`);
+        check(/not begun here/.test(told) && /does not vouch for/.test(told),
+            `the audit lists the rejected logins: ${told}`);
     });
 });

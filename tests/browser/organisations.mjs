@@ -7,7 +7,8 @@ import { inspect, launch, open, pageOf } from './browser.mjs';
 const options = parseOptions({ 'served-by': '' });
 const FLAGS = '--http.api eth,net,web3,raft,otento,personal,quorumPermission --allow-insecure-unlock --lightkdf';
 
-await clusterSuite("the explorer's organisations page", { otento: options.otento, nodes: 1, permissioned: 'ACME', flags: FLAGS }, async (cluster) => {
+await clusterSuite("the explorer's organisations page",
+    { otento: options.otento, nodes: 1, permissioned: 'ACME', flags: FLAGS }, async (cluster) => {
     const [node] = cluster.nodes;
     const [ada, ben, cleo] = cluster.accounts;
     for (const { address, privateKey } of [ada, ben]) {

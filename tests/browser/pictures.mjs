@@ -19,7 +19,9 @@ async function work({ contract, wallets, settled, gas }) {
         await settled(contract.transfer(wallet.address, 245_000n + 12_500n * BigInt(i), gas));
     }
     let last;
-    for (const [to, amount, purpose] of PAYMENTS) last = await settled(contract.pay(0, wallets[to].address, amount, purpose, gas));
+    for (const [to, amount, purpose] of PAYMENTS) {
+        last = await settled(contract.pay(0, wallets[to].address, amount, purpose, gas));
+    }
     return last;
 }
 
@@ -50,7 +52,9 @@ await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
             await team.getByRole('textbox').fill('0');
             await team.getByRole('button', { name: 'Ask' }).click();
             await team.getByText('Logistics').waitFor();
-            if (size === 'phone') await page.getByRole('heading', { name: 'Ask' }).evaluate((line) => line.scrollIntoView());
+            if (size === 'phone') {
+                await page.getByRole('heading', { name: 'Ask' }).evaluate((line) => line.scrollIntoView());
+            }
             await take('contract');
 
             await page.goto(`${served.url}#/tx/${paid.transactionHash}`);

@@ -74,7 +74,8 @@ await suite("the wallet's pages in a browser", async () => {
         await desk.page.getByRole('button', { name: 'Make a token' }).click();
         await desk.page.getByText(/^otento_/).waitFor();
         await inspect(desk, 'profile');
-        check(await desk.page.getByRole('link', { name: 'Office' }).count() === 0, 'only administrators have the admin link');
+        check(await desk.page.getByRole('link', { name: 'Office' }).count() === 0,
+            'only administrators have the admin link');
     });
 
     step('an administrator mints coins and reads the audit and status pages', async () => {
@@ -97,6 +98,8 @@ await suite("the wallet's pages in a browser", async () => {
     });
 
     step('the pages have no console errors, foreign requests or accessibility violations', () => {
-        for (const window of [desk, phone]) check(real(window).length === 0, `the pages have no problems:\n${real(window).join('\n')}`);
+        for (const window of [desk, phone]) {
+            check(real(window).length === 0, `the pages have no problems:\n${real(window).join('\n')}`);
+        }
     });
 });

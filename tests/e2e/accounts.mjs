@@ -29,34 +29,40 @@ await clusterSuite('accounts whose keys the node holds', options, async (cluster
 
     step('the node rejects an unknown account, and `account import` adds its key', async () => {
         await refused(/unknown account/, call(node.rpc, 'eth_sendTransaction', [{ from: rich.address, to: TO }]));
-        const imported = await otento('--datadir', node.datadir, 'account', 'import', keyFile, '--password', passwords, '--lightkdf');
+        const imported = await otento('--datadir', node.datadir, 'account', 'import', keyFile, '--password', passwords,
+            '--lightkdf');
         check(imported.code === 0, imported.text);
     });
 
     const restart = async (...flags) => {
         cluster.kill(node.name, 'SIGTERM');
-        await until('it has stopped', () => { try { process.kill(cluster.node(node.name).pid, 0); return false; } catch { return true; } });
+        await until('it has stopped',
+            () => { try { process.kill(cluster.node(node.name).pid, 0); return false; } catch { return true; } });
         await cluster.startOnly(node.name, flags);
         await until('it is ready', async () => (await fetch(`${node.rpc}/readyz`)).status === 200);
     };
 
     step('an unlocked account signs over HTTP for ethers and Hardhat', async () => {
-        await restart('--unlock', '0', '--password', passwords, '--allow-insecure-unlock', '--http.api', 'eth,net,web3,raft,personal');
+        await restart('--unlock', '0', '--password', passwords, '--allow-insecure-unlock',
+            '--http.api', 'eth,net,web3,raft,personal');
         const provider = new JsonRpcProvider(node.rpc, undefined, { pollingInterval: 20 });
         const signer = await provider.getSigner(0);
         check(signer.address.toLowerCase() === rich.address.toLowerCase(), `the account is ${signer.address}`);
         const before = await provider.getTransactionCount(rich.address);
-        const sent = await Promise.all(Array.from({ length: options.count }, () => signer.sendTransaction({ to: TO, value: 1n })));
+        const sent = await Promise.all(Array.from({ length: options.count },
+            () => signer.sendTransaction({ to: TO, value: 1n })));
         const receipts = await Promise.all(sent.map((tx) => tx.wait()));
         check(receipts.every((r) => r.status === 1), 'all are mined');
         const nonces = sent.map((tx) => tx.nonce).sort((a, b) => a - b);
         check(nonces.every((n, i) => n === before + i), `one nonce after the other: ${nonces}`);
         check(await provider.getBalance(TO) === BigInt(options.count), 'all have arrived');
         const signed = await signer._legacySignMessage('hello');
-        check(await call(node.rpc, 'personal_ecRecover', ['0x' + Buffer.from('hello').toString('hex'), signed]) === rich.address.toLowerCase(),
+        check(await call(node.rpc, 'personal_ecRecover',
+            ['0x' + Buffer.from('hello').toString('hex'), signed]) === rich.address.toLowerCase(),
             'a message recovers');
         const worked = await hardhat(node.rpc);
-        check(worked.status === 1 && worked.from === signer.address, `Hardhat sends by the node's account: ${JSON.stringify(worked)}`);
+        check(worked.status === 1 && worked.from === signer.address,
+            `Hardhat sends by the node's account: ${JSON.stringify(worked)}`);
         await refused(/nonce too low/, call(node.rpc, 'eth_sendTransaction', [{ from: rich.address, to: TO, nonce: '0x0' }]));
         await refused(/insufficient funds/, call(node.rpc, 'eth_sendTransaction', [{ from: rich.address, to: TO, value: '0x' + 'f'.repeat(40), gas: '0x5208' }]));
         provider.destroy();
@@ -74,7 +80,8 @@ await clusterSuite('accounts whose keys the node holds', options, async (cluster
         await until('it is mined', () => call(node.rpc, 'eth_getTransactionReceipt', [JSON.parse(hash)]));
         const made = JSON.parse(await exec(`personal.newAccount('mine')`));
         check((await call(node.rpc, 'eth_accounts')).includes(made), `${made} is there at once`);
-        check(/authentication needed: password or unlock/.test(await exec(`eth.sign('${made}', '0x00')`)), 'it is locked');
+        check(/authentication needed: password or unlock/.test(await exec(`eth.sign('${made}', '0x00')`)),
+            'it is locked');
         check(await exec(`personal.unlockAccount('${made}', 'mine', 60) && eth.sign('${made}', '0x00').length`) === '132', 'it signs once unlocked');
     });
 

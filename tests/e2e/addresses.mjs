@@ -9,7 +9,8 @@ import { Traffic } from './traffic.mjs';
 
 const options = parseOptions({ within: 10 });
 
-await clusterSuite('members that change their ports', { otento: options.otento, nodes: 3, flags: '--advertise 127.0.0.1' }, async (cluster) => {
+await clusterSuite('members that change their ports',
+    { otento: options.otento, nodes: 3, flags: '--advertise 127.0.0.1' }, async (cluster) => {
     await cluster.waitForLeader();
     const traffic = await Traffic.start(cluster, { rate: 50 });
     const places = () => readCluster(cluster.dir).nodes.map(({ p2pPort, raftPort }) => [p2pPort, raftPort]);
@@ -65,7 +66,8 @@ await clusterSuite('members that change their ports', { otento: options.otento, 
     step('members that swap their ports find each other', async () => {
         const [a, b, c] = places();
         await allAtOnce('all are found at each other\'s places', [b, c, a]);
-        check(readFileSync(join(cluster.node('node1').datadir, 'otento.log'), 'utf8').includes('this node has moved'), 'they said so');
+        check(readFileSync(join(cluster.node('node1').datadir, 'otento.log'), 'utf8').includes('this node has moved'),
+            'they said so');
     });
 
     step('no acknowledged transaction is lost, and all chains are equal', async () => {

@@ -69,7 +69,8 @@ async function facts(url, key) {
     const call = await (await contract.add(3, price)).wait();
     const failed = await rich.sendTransaction({ to: contract, data: encode('why'), gasLimit: 100_000, ...price });
     await failed.wait().catch(() => null);
-    const dynamic = await (await contract.add(4, { maxFeePerGas: 3_000_000_000n, maxPriorityFeePerGas: 1_000_000_000n })).wait();
+    const dynamic = await (await contract.add(4,
+        { maxFeePerGas: 3_000_000_000n, maxPriorityFeePerGas: 1_000_000_000n })).wait();
     const accessList = [{ address: await contract.getAddress(), storageKeys: [`0x${'00'.repeat(32)}`] }];
     const listed = await (await contract.add(4, { ...price, type: 1, accessList })).wait();
     const { chainId } = await provider.getNetwork();
@@ -79,10 +80,13 @@ async function facts(url, key) {
     const hex = (number) => `0x${number.toString(16)}`;
     const out = {
         rich: rich.address, poor, contract: await contract.getAddress(), unknown: `0x${'99'.repeat(32)}`,
-        create: contract.deploymentTransaction().hash, transfer: transfer.hash, call: call.hash, failed: failed.hash, dynamic: dynamic.hash,
-        listed: listed.hash, block: hex(transfer.blockNumber), blockHash: transfer.blockHash, logBlock: hex(call.blockNumber),
+        create: contract.deploymentTransaction().hash, transfer: transfer.hash, call: call.hash, failed: failed.hash,
+            dynamic: dynamic.hash,
+        listed: listed.hash, block: hex(transfer.blockNumber), blockHash: transfer.blockHash,
+            logBlock: hex(call.blockNumber),
         logBlockHash: call.blockHash, topic: contract.interface.getEvent('Added').topicHash,
-        value: encode('value'), add: encode('add', 1), why: encode('why'), custom: encode('custom'), panic: encode('panic', 0),
+        value: encode('value'), add: encode('add', 1), why: encode('why'), custom: encode('custom'),
+            panic: encode('panic', 0),
         good: await sign({}), sentBefore: await sign({ nonce: 0 }), otherChain: await sign({ chainId: 5n }),
         littleGas: await sign({ gasLimit: 20_000 }), muchGas: await sign({ gasLimit: 10n ** 12n }),
         withoutMoney: await sign({ value: 10n ** 18n, nonce: 0 }, new Wallet(`0x${'42'.repeat(32)}`)),
@@ -106,9 +110,11 @@ function shape(value, path = '') {
 function difference(ours, theirs) {
     if (ours.error && theirs.error && ours.error.code === theirs.error.code) return '';
     if (ours.result === undefined || theirs.result === undefined || Array.isArray(ours)) {
-        const brief = (answer) => answer.error ? `error ${answer.error.code} ${answer.error.message}` : JSON.stringify(answer.result ?? answer);
+        const brief = (answer) =>
+            answer.error ? `error ${answer.error.code} ${answer.error.message}` : JSON.stringify(answer.result ?? answer);
         const same = Array.isArray(ours) && Array.isArray(theirs) && ours.length === theirs.length;
-        return same || (ours.nothing && theirs.nothing) ? '' : `ours ${brief(ours).slice(0, 100)} anvil ${brief(theirs).slice(0, 100)}`;
+        return same || (ours.nothing
+            && theirs.nothing) ? '' : `ours ${brief(ours).slice(0, 100)} anvil ${brief(theirs).slice(0, 100)}`;
     }
     const [a, b] = [new Map(shape(ours.result)), new Map(shape(theirs.result))];
     const found = [...new Set([...a.keys(), ...b.keys()])].filter((path) =>
@@ -121,9 +127,11 @@ await clusterSuite('JSON-RPC responses compared with Anvil', options, async (clu
     const ours = cluster.nodes[0].rpc;
     const [port] = await freePorts(1);
     const theirs = `http://127.0.0.1:${port}`;
-    const anvil = spawn(ANVIL, ['--port', port, '--gas-price', '0', '--block-base-fee-per-gas', '0', '--silent'].map(String), { stdio: 'ignore' });
+    const anvil = spawn(ANVIL, ['--port', port, '--gas-price', '0', '--block-base-fee-per-gas', '0',
+        '--silent'].map(String), { stdio: 'ignore' });
     teardown(() => anvil.kill());
-    await until('Anvil is running', async () => (await post(theirs, '{"jsonrpc":"2.0","id":1,"method":"eth_chainId","params":[]}')).result);
+    await until('Anvil is running',
+        async () => (await post(theirs, '{"jsonrpc":"2.0","id":1,"method":"eth_chainId","params":[]}')).result);
     const key = JSON.parse(readFileSync(join(cluster.dir, 'accounts.json')))[0].privateKey;
 
     let here, there;
@@ -142,7 +150,9 @@ await clusterSuite('JSON-RPC responses compared with Anvil', options, async (clu
             const found = difference(await post(ours, asked), await post(theirs, askedThere));
             if (!found) continue;
             const reason = REASONS.find(([pattern]) => pattern.test(`${name} ${found}`))?.[1];
-            if (options.all || !reason) console.log(`${name.slice(0, 200)}\n    ${found}\n    ${reason ?? 'NO REASON'}`);
+            if (options.all || !reason) {
+                console.log(`${name.slice(0, 200)}\n    ${found}\n    ${reason ?? 'NO REASON'}`);
+            }
             if (reason) used.set(reason, (used.get(reason) ?? 0) + 1); else unexplained.push(name);
         }
         console.log(`${pairs.length} calls, ${[...used.values()].reduce((sum, count) => sum + count, 0)} differ for ${used.size} reasons`);

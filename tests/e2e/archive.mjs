@@ -3,7 +3,8 @@
 import { Wallet } from 'ethers';
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, statSync,
+    writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { JsonProcess, call, check, parseOptions, random, run, sleep, until } from './lib.mjs';
 import { objectStore } from './s3/server.mjs';
@@ -26,10 +27,12 @@ class Traffic {
     }
 
     async go() {
-        let nonce = Number(await call(this.cluster.nodes[0].rpc, 'eth_getTransactionCount', [this.wallet.address, 'latest']));
+        let nonce = Number(await call(this.cluster.nodes[0].rpc, 'eth_getTransactionCount',
+            [this.wallet.address, 'latest']));
         for (let turn = 0; !this.stopped; turn++) {
             const raw = await this.wallet.signTransaction({
-                chainId: 1337, type: 2, maxFeePerGas: 0, maxPriorityFeePerGas: 0, gasLimit: 21_000, value: 1, nonce, to: '0x' + 'e0'.repeat(20) });
+                chainId: 1337, type: 2, maxFeePerGas: 0, maxPriorityFeePerGas: 0, gasLimit: 21_000, value: 1, nonce,
+                    to: '0x' + 'e0'.repeat(20) });
             try {
                 await call(this.cluster.nodes[turn % this.cluster.nodes.length].rpc, 'eth_sendRawTransaction', [raw]);
                 nonce++;
@@ -46,7 +49,8 @@ class Traffic {
         this.stopped = true;
         const sent = await this.done;
         await until('all transfers are mined', async () => (await Promise.all(this.cluster.nodes.map((node) =>
-            call(node.rpc, 'eth_getTransactionCount', [this.wallet.address, 'latest'])))).every((count) => Number(count) === sent));
+            call(node.rpc, 'eth_getTransactionCount', [this.wallet.address, 'latest'])))).every((count) =>
+                Number(count) === sent));
     }
 }
 
@@ -98,7 +102,8 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
     });
 
     step('an archiver switches to another node when its source is killed', async () => {
-        const source = (await archivers[0].until('the archiver reports its source', (line) => line.number > heads[0])).source;
+        const source = (await archivers[0].until('the archiver reports its source',
+            (line) => line.number > heads[0])).source;
         const victim = cluster.nodes.find((node) => node.rpc === source);
         cluster.kill(victim.name);
         await archivers[0].until('the archiver uses another node', (line) => line.source !== source && line.lag === 0);
@@ -113,14 +118,16 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
         const first = archivers.splice(0);
         for (const one of first) one.child.kill('SIGKILL');
         const before = Number(await call(rpcs[0], 'eth_blockNumber'));
-        await Promise.all(rivals.map((one) => one.until('the second archiver continues', (line) => line.number > before)));
+        await Promise.all(rivals.map((one) =>
+            one.until('the second archiver continues', (line) => line.number > before)));
     });
 
     let height;
     step('archivers make no requests or writes while the chain is idle', async () => {
         await traffic.stop();
         height = await cluster.sameHeight();
-        await Promise.all(rivals.map((one) => one.until(`block ${height} is archived`, (line) => line.number === height)));
+        await Promise.all(rivals.map((one) =>
+            one.until(`block ${height} is archived`, (line) => line.number === height)));
         await until('files are merged', async () => {
             const quiet = requests;
             await sleep(1000);
@@ -128,16 +135,19 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
         });
         const quiet = { requests, changed: statSync(join(folder, 'blocks')).mtimeMs };
         await sleep(7000);
-        check(requests === quiet.requests && statSync(join(folder, 'blocks')).mtimeMs === quiet.changed, 'there are no new requests or writes');
+        check(requests === quiet.requests && statSync(join(folder, 'blocks')).mtimeMs === quiet.changed,
+            'there are no new requests or writes');
     });
 
     let head;
     step('archivers exit cleanly on SIGTERM and leave complete archives', async () => {
         for (const one of rivals) one.child.kill('SIGTERM');
-        check((await Promise.all(rivals.map((one) => one.ended))).every((code) => code === 0), 'the archivers exit with code 0');
+        check((await Promise.all(rivals.map((one) => one.ended))).every((code) => code === 0),
+            'the archivers exit with code 0');
         const found = await Promise.all(places.map(verify));
         head = await call(rpcs[0], 'eth_getBlockByNumber', ['latest', false]);
-        check(found.every((one) => one.head === head.hash && one.number === height), 'both archives have the newest block');
+        check(found.every((one) => one.head === head.hash && one.number === height),
+            'both archives have the newest block');
         console.log(`  ${height} blocks in ${found.map((one) => one.files).join(' and ')} files`);
     });
 
@@ -145,12 +155,15 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
     step('the archive files have the same bytes as `otento export`', async () => {
         manifest = JSON.parse(readFileSync(join(folder, 'manifest.json')));
         const files = manifest.files.map((file) => readFileSync(join(folder, file.name)));
-        check(files.every((file, i) => createHash('sha256').update(file).digest('hex') === manifest.files[i].sha256), 'the checksums in the manifest match the files');
-        check(manifest.head.hash === head.hash && manifest.members.length === options.nodes, 'the manifest is up to date');
+        check(files.every((file, i) => createHash('sha256').update(file).digest('hex') === manifest.files[i].sha256),
+            'the checksums in the manifest match the files');
+        check(manifest.head.hash === head.hash && manifest.members.length === options.nodes,
+            'the manifest is up to date');
         const stopped = cluster.nodes[2];
         cluster.kill(stopped.name, 'SIGTERM');
         await cluster.gone(stopped.name);
-        check((await otento('export', '--datadir', stopped.datadir, work('chain.rlp'))).code === 0, 'otento export succeeds');
+        check((await otento('export', '--datadir', stopped.datadir, work('chain.rlp'))).code === 0,
+            'otento export succeeds');
         check(Buffer.concat(files).equals(readFileSync(work('chain.rlp'))), 'the archive files equal the export');
         await cluster.bringBack(stopped.name);
     });
@@ -166,21 +179,25 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
                 await attempt.ended;
             }
             const restored = await succeed(...words);
-            check(restored.head === head.hash && restored.stateRoot === head.stateRoot, `${place} is restored completely`);
+            check(restored.head === head.hash && restored.stateRoot === head.stateRoot,
+                `${place} is restored completely`);
         }
     });
 
     step('a restore stops at a given block or time, and can continue from another archive', async () => {
         const middle = await call(rpcs[0], 'eth_getBlockByNumber', [hex(height >> 1), false]);
-        const at = await succeed('restore', '--from', folder, '--datadir', work('height'), '--to-block', String(height >> 1), '--json');
+        const at = await succeed('restore', '--from', folder, '--datadir', work('height'),
+            '--to-block', String(height >> 1), '--json');
         check(at.head === middle.hash && at.stateRoot === middle.stateRoot, '--to-block restores up to that block');
         const moment = new Date(Number(middle.timestamp) * 1000).toISOString();
-        const then = await succeed('restore', '--from', places[1], '--datadir', work('moment'), '--to-time', moment, '--json');
+        const then = await succeed('restore', '--from', places[1], '--datadir', work('moment'), '--to-time', moment,
+            '--json');
         const last = await call(rpcs[0], 'eth_getBlockByNumber', [hex(then.number), false]);
         const later = await call(rpcs[0], 'eth_getBlockByNumber', [hex(then.number + 1), false]);
         const ns = (block) => BigInt(block.timestampNanos ?? 0);
         const limit = BigInt(Date.parse(moment)) * 1_000_000n;
-        check(then.head === last.hash && ns(last) <= limit && ns(later) > limit, `--to-time ${moment} restores the last block before it; got block ${then.number}`);
+        check(then.head === last.hash && ns(last) <= limit && ns(later) > limit,
+            `--to-time ${moment} restores the last block before it; got block ${then.number}`);
         const more = await succeed('restore', '--from', folder, '--datadir', work('moment'), '--json');
         check(more.head === head.hash, 'the restore continues to the head from the other archive');
     });
@@ -189,8 +206,10 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
         const foreign = JSON.parse(readFileSync(work('genesis.json')));
         foreign.timestamp = '0x1';
         writeFileSync(work('foreign.json'), JSON.stringify(foreign));
-        check((await otento('init', '--datadir', work('foreign'), work('foreign.json'))).code === 0, 'a data directory of another chain is created');
-        const snapshot = () => spawnSync('find', [work('foreign'), '-printf', '%p %s %T@\n'], { encoding: 'utf8' }).stdout;
+        check((await otento('init', '--datadir', work('foreign'), work('foreign.json'))).code === 0,
+            'a data directory of another chain is created');
+        const snapshot = () => spawnSync('find', [work('foreign'), '-printf', '%p %s %T@\n'],
+            { encoding: 'utf8' }).stdout;
         const untouched = snapshot();
         await refuse(/holds another ledger/, 'restore', '--from', folder, '--datadir', work('foreign'));
         check(snapshot() === untouched, 'the data directory is unchanged');
@@ -215,7 +234,8 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
     });
 
     step('an archiver fills a gap in the archive', async () => {
-        check((await otento('archive', '--from', rpcs.join(','), '--to', work('other'), '--once')).code === 0, 'an archiver fills the gap');
+        check((await otento('archive', '--from', rpcs.join(','), '--to', work('other'), '--once')).code === 0,
+            'an archiver fills the gap');
         check((await verify(work('other'))).head === head.hash, 'the archive is complete again');
     });
 
@@ -227,7 +247,9 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
         for (const node of cluster.nodes) cluster.kill(node.name);
         for (const [i, node] of cluster.nodes.entries()) {
             await cluster.gone(node.name);
-            for (const entry of readdirSync(node.datadir)) rmSync(join(node.datadir, entry), { recursive: true, force: true });
+            for (const entry of readdirSync(node.datadir)) {
+                rmSync(join(node.datadir, entry), { recursive: true, force: true });
+            }
             await succeed('restore', '--from', places[i % 2], '--datadir', node.datadir, '--json');
             for (const [file, content] of identities[i]) if (content) writeFileSync(join(node.datadir, file), content);
         }
@@ -237,10 +259,12 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
         await left.until('the same archiver continues with the restored cluster', (line) => line.number > height + 20);
         await reborn.stop();
         const end = await cluster.compareChains();
-        check((await call(rpcs[0], 'eth_getBlockByNumber', [hex(height), false])).hash === head.hash, 'the restored cluster has the old blocks');
+        check((await call(rpcs[0], 'eth_getBlockByNumber', [hex(height), false])).hash === head.hash,
+            'the restored cluster has the old blocks');
         await left.until('the archiver reaches the head', (line) => line.number === end);
         left.child.kill('SIGTERM');
-        check(await left.ended === 0 && (await verify(folder)).number === end, 'the archive has the blocks from before and after the restore');
+        check(await left.ended === 0 && (await verify(folder)).number === end,
+            'the archive has the blocks from before and after the restore');
         await store.close();
     });
 });

@@ -57,17 +57,22 @@ await clusterSuite('the console and the IPC socket', options, async (cluster) =>
 
     for (const endpoint of [ipc, node.rpc]) {
         step(`--exec evaluates expressions over ${endpoint === ipc ? 'IPC' : 'HTTP'}`, async () => {
-            check(await exec(endpoint, 'eth.blockNumber') === String(Number(await call(node.rpc, 'eth_blockNumber'))), 'eth.blockNumber');
+            check(await exec(endpoint, 'eth.blockNumber') === String(Number(await call(node.rpc, 'eth_blockNumber'))),
+                'eth.blockNumber');
             const balance = BigInt(await call(node.rpc, 'eth_getBalance', [rich.address, 'latest']));
-            check(await exec(endpoint, `eth.getBalance('${rich.address}')`) === balance.toString(), `a balance of ${balance} is exact`);
+            check(await exec(endpoint, `eth.getBalance('${rich.address}')`) === balance.toString(),
+                `a balance of ${balance} is exact`);
             check(await exec(endpoint, `web3.fromWei(eth.getBalance('${rich.address}')).plus('1e-18').toString()`) ===
                 `"${balance / 10n ** 18n}.000000000000000001"`, 'to the last wei');
             const cluster3 = await exec(endpoint, 'raft.cluster');
             check(cluster3.startsWith('[{\n    hostname: "127.0.0.1",') && (cluster3.match(/raftId: /g) ?? []).length === 3, cluster3);
             check(await exec(endpoint, 'raft.cluster.filter(n => n.role === "minter").length') === '1', 'one minter');
             check(['"minter"', '"verifier"'].includes(await exec(endpoint, 'raft.role')), 'raft.role');
-            check(await exec(endpoint, 'eth.getBlock(0).hash') === JSON.stringify((await call(node.rpc, 'eth_getBlockByNumber', ['0x0', false])).hash), 'block 0');
-            check((await exec(endpoint, 'console.log("a", 1n, {b: [1]}); 7')) === 'a 1 {\n  b: [1]\n}\n7', 'console.log');
+            check(await exec(endpoint,
+                'eth.getBlock(0).hash') === JSON.stringify((await call(node.rpc, 'eth_getBlockByNumber',
+                ['0x0', false])).hash), 'block 0');
+            check((await exec(endpoint, 'console.log("a", 1n, {b: [1]}); 7')) === 'a 1 {\n  b: [1]\n}\n7',
+                'console.log');
         });
     }
 
@@ -86,7 +91,8 @@ await clusterSuite('the console and the IPC socket', options, async (cluster) =>
     });
 
     step("geth's forms of the command line work", async () => {
-        for (const args of [['--exec', '1+1', 'attach', `ipc:${ipc}`], ['--datadir', node.datadir, 'attach', '--exec', '1+1'],
+        for (const args of [['--exec', '1+1', 'attach', `ipc:${ipc}`],
+            ['--datadir', node.datadir, 'attach', '--exec', '1+1'],
             ['attach', `--exec=1+1`, `--datadir=${node.datadir}`], ['attach', node.rpc, '--exec', '1+1']]) {
             result = await otento(args);
             check(result.code === 0 && result.stdout === '2\n', `${args.join(' ')}: ${result.stdout}${result.stderr}`);
@@ -95,29 +101,39 @@ await clusterSuite('the console and the IPC socket', options, async (cluster) =>
 
     step('a piped script with multi-line statements sends a transaction', async () => {
         const signed = await new Wallet(rich.privateKey).signTransaction(
-            { chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, nonce: 0, to: other.address, value: 12345678901234567890n });
+            { chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, nonce: 0, to: other.address,
+                value: 12345678901234567890n });
         const before = BigInt(await call(node.rpc, 'eth_getBalance', [other.address, 'latest']));
         result = await otento(['attach', ipc], [
             `var tx = eth.sendRawTransaction("${signed}")`,
-            'function wait() {', '  while (eth.getTransactionReceipt(tx) === null) {', '    admin.sleep(0.02)', '  }', '  return true', '}',
-            'wait()', `eth.getBalance("${other.address}")`, 'eth.getTransaction(tx).value', 'eth.getTransactionReceipt(tx).status',
+            'function wait() {', '  while (eth.getTransactionReceipt(tx) === null) {', '    admin.sleep(0.02)', '  }',
+                '  return true', '}',
+            'wait()', `eth.getBalance("${other.address}")`, 'eth.getTransaction(tx).value',
+                'eth.getTransactionReceipt(tx).status',
             'throw new Error("on purpose")', '"after"', ''].join('\n'));
         check(result.code === 0, `the last line succeeded: ${result.stdout}${result.stderr}`);
-        check(result.stdout === ['undefined', 'undefined', 'true', String(before + 12345678901234567890n), '12345678901234567890',
+        check(result.stdout === ['undefined', 'undefined', 'true', String(before + 12345678901234567890n),
+            '12345678901234567890',
             '"0x1"', 'Error: on purpose', '"after"', ''].join('\n'), result.stdout);
     });
 
     step('loadScript, --preload and timers work', async () => {
         const folder = mkdtempSync(join(tmpdir(), 'otento-attach-'));
         try {
-            writeFileSync(join(folder, 'lib.js'), 'const height = () => eth.blockNumber;\nfunction fail() { throw new Error("deep") }\n');
-            writeFileSync(join(folder, 'main.js'), 'loadScript("lib.js");\nconsole.log("height", height());\nvar loaded = true;\n');
+            writeFileSync(join(folder, 'lib.js'),
+                'const height = () => eth.blockNumber;\nfunction fail() { throw new Error("deep") }\n');
+            writeFileSync(join(folder, 'main.js'),
+                'loadScript("lib.js");\nconsole.log("height", height());\nvar loaded = true;\n');
             const height = Number(await call(node.rpc, 'eth_blockNumber'));
-            check(await exec(ipc, 'loadScript("main.js")', '--jspath', folder) === `height ${height}\ntrue`, 'loadScript');
-            check(await exec(ipc, 'loaded', '--jspath', folder, '--preload', 'main.js') === `height ${height}\ntrue`, '--preload');
+            check(await exec(ipc, 'loadScript("main.js")', '--jspath', folder) === `height ${height}\ntrue`,
+                'loadScript');
+            check(await exec(ipc, 'loaded', '--jspath', folder, '--preload', 'main.js') === `height ${height}\ntrue`,
+                '--preload');
             result = await otento(['attach', ipc], `loadScript("${folder}/lib.js")\nfail()\n`);
-            check(result.code === 1 && result.stdout.includes(`Error: deep\n\tat fail (${folder}/lib.js:2:`), result.stdout);
-            check(await exec(ipc, 'var n = 0; setInterval(() => n++, 10); admin.sleep(0.3); n > 5') === 'true', 'timers run');
+            check(result.code === 1 && result.stdout.includes(`Error: deep\n\tat fail (${folder}/lib.js:2:`),
+                result.stdout);
+            check(await exec(ipc, 'var n = 0; setInterval(() => n++, 10); admin.sleep(0.3); n > 5') === 'true',
+                'timers run');
         } finally {
             rmSync(folder, { recursive: true });
         }
@@ -127,12 +143,14 @@ await clusterSuite('the console and the IPC socket', options, async (cluster) =>
         const quorum = await new QuorumSource(loadBlocks(join(TEST_DATA, 'quorum24-chain-a/chain.rlp.gz'))).listen();
         check(await exec(quorum.url, 'eth.blockNumber') === '341', 'its height');
         const stamp = BigInt((await call(quorum.url, 'eth_getBlockByNumber', ['0x39', false])).timestamp);
-        check(stamp > 2n ** 53n && await exec(quorum.url, 'eth.getBlock(57).timestamp') === String(stamp), 'its nanoseconds, every digit');
+        check(stamp > 2n ** 53n && await exec(quorum.url, 'eth.getBlock(57).timestamp') === String(stamp),
+            'its nanoseconds, every digit');
         check(await exec(quorum.url, 'eth.getBlock(57, true).transactions[0].gasPrice') === '0', 'its transactions');
         check(await exec(quorum.url, 'raft.cluster.map(n => n.raftId)') === '[1, 2, 3, 4]', 'its members');
         check((await exec(quorum.url, 'debug.getBlockRlp(1).slice(0, 2)')) === '"f9"', 'its blocks');
         result = await otento(['attach', '--exec', 'admin.peers', quorum.url]);
-        check(result.code === 1 && result.stdout === 'Error: The method admin_peers does not exist/is not available\n', result.stdout);
+        check(result.code === 1 && result.stdout === 'Error: The method admin_peers does not exist/is not available\n',
+            result.stdout);
         await quorum.down();
     });
 

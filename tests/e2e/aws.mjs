@@ -26,27 +26,35 @@ const ports = { OTENTO_HTTP_PORT: http, OTENTO_OPERATOR_PORT: operator, OTENTO_P
 async function deploy() {
     const made = await run(options.otento, ['devnet', '--dir', dir, '--node', '127.0.0.1:30303:50400']);
     check(made.code === 0, made.stderr);
-    const packed = await run(join(ROOT, 'deploy/aws/pack-function'), [program, join(dir, 'otento-fleet.zip')], { timeout: 60_000 });
+    const packed = await run(join(ROOT, 'deploy/aws/pack-function'), [program, join(dir, 'otento-fleet.zip')],
+        { timeout: 60_000 });
     check(packed.code === 0, packed.stderr);
     await cloud.ready();
     await cloud.aws('s3', 'mb', 's3://files');
-    for (const file of ['otento-fleet.zip', 'genesis.json']) await cloud.aws('s3', 'cp', join(dir, file), `s3://files/${file}`);
+    for (const file of ['otento-fleet.zip', 'genesis.json']) {
+        await cloud.aws('s3', 'cp', join(dir, file), `s3://files/${file}`);
+    }
     const { Vpc } = await cloud.aws('ec2', 'create-vpc', '--cidr-block', '10.0.0.0/16');
     const { Subnet } = await cloud.aws('ec2', 'create-subnet', '--vpc-id', Vpc.VpcId, '--cidr-block', '10.0.1.0/24');
     const names = await cloud.deploy(STACK, join(ROOT, 'deploy/aws/template.yaml'), {
-        Vpc: Vpc.VpcId, Subnets: Subnet.SubnetId, BalancerSubnets: Subnet.SubnetId, ClientRange: '10.0.0.0/8', Image: 'otento', Files: 'files',
+        Vpc: Vpc.VpcId, Subnets: Subnet.SubnetId, BalancerSubnets: Subnet.SubnetId, ClientRange: '10.0.0.0/8',
+            Image: 'otento', Files: 'files',
         JoinToken: TOKEN, StopEventSource: SOURCE });
     // Points the function at the fake ECS and at the node ports of this test.
     const { Environment } = await cloud.aws('lambda', 'get-function-configuration', '--function-name', names.Function);
-    const variables = { ...Environment.Variables, ...ports, AWS_ENDPOINT_URL: cloud.url, AWS_ENDPOINT_URL_ECS: tasks.url };
+    const variables = { ...Environment.Variables, ...ports, AWS_ENDPOINT_URL: cloud.url,
+        AWS_ENDPOINT_URL_ECS: tasks.url };
     await cloud.aws('lambda', 'update-function-configuration', '--function-name', names.Function, '--environment',
-        JSON.stringify({ Variables: Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, String(value)])) }));
+        JSON.stringify({ Variables: Object.fromEntries(Object.entries(variables).map(([name, value]) =>
+            [name, String(value)])) }));
     return names;
 }
 
 await suite('the AWS deployment on an emulator', async () => {
     onFailure(() => {
-        for (const task of tasks.all) console.error(`\n${task.id}:\n${readFileSync(join(dir, `${task.id}.log`), 'utf8').split('\n').slice(-15).join('\n')}`);
+        for (const task of tasks.all) {
+            console.error(`\n${task.id}:\n${readFileSync(join(dir, `${task.id}.log`), 'utf8').split('\n').slice(-15).join('\n')}`);
+        }
     });
     teardown((failed) => {
         tasks.end();
@@ -56,18 +64,24 @@ await suite('the AWS deployment on an emulator', async () => {
     });
 
     step('the node program contains no AWS code', () => {
-        check(!readFileSync(options.otento).includes('AWS4-HMAC-SHA256'), 'the node program does not contain the AWS signing algorithm');
+        check(!readFileSync(options.otento).includes('AWS4-HMAC-SHA256'),
+            'the node program does not contain the AWS signing algorithm');
     });
 
     let names, cluster;
     /** Returns the environment that the template gives to a container. */
-    const environment = (more = {}) => ({ ...cloud.env, ...ports, OTENTO_ENVIRONMENT: STACK, OTENTO_REGISTRY: names.Registry, OTENTO_NODES: '3',
-        OTENTO_GENESIS: 's3://files/genesis.json', OTENTO_ARCHIVE: `s3://${names.Archive}/ledger`, OTENTO_JOIN_TOKEN: TOKEN, ...more });
-    const registry = async () => (await cloud.aws('servicediscovery', 'list-instances', '--service-id', names.Registry)).Instances;
-    const targets = async () => (await cloud.aws('elbv2', 'describe-target-health', '--target-group-arn', names.Targets))
+    const environment = (more = {}) =>
+        ({ ...cloud.env, ...ports, OTENTO_ENVIRONMENT: STACK, OTENTO_REGISTRY: names.Registry, OTENTO_NODES: '3',
+        OTENTO_GENESIS: 's3://files/genesis.json', OTENTO_ARCHIVE: `s3://${names.Archive}/ledger`,
+            OTENTO_JOIN_TOKEN: TOKEN, ...more });
+    const registry = async () =>
+        (await cloud.aws('servicediscovery', 'list-instances', '--service-id', names.Registry)).Instances;
+    const targets = async () =>
+        (await cloud.aws('elbv2', 'describe-target-health', '--target-group-arn', names.Targets))
         .TargetHealthDescriptions.map(({ Target }) => Target.Id).sort();
     /** Waits until the registry and the target group list exactly these tasks, and all of them are voters. */
-    const inStep = (expected, seconds) => until(`${expected.map((task) => task.id)} are registered voters`, async () => {
+    const inStep = (expected, seconds) =>
+        until(`${expected.map((task) => task.id)} are registered voters`, async () => {
         const hosts = expected.map((task) => task.host).sort().join();
         const entries = await registry();
         return (await targets()).join() === hosts && entries.map((one) => one.Attributes.IP).sort().join() === hosts
@@ -87,7 +101,8 @@ await suite('the AWS deployment on an emulator', async () => {
         await until('the payment is mined', () => call(task.rpc, 'eth_getTransactionReceipt', [hash]));
     };
     const balance = async (task) => Number(await call(task.rpc, 'eth_getBalance', [to, 'latest']));
-    const stopped = (task) => cloud.aws('events', 'put-events', '--entries', JSON.stringify([tasks.stopEvent(task, SOURCE, names.Cluster ?? cluster)]));
+    const stopped = (task) => cloud.aws('events', 'put-events',
+        '--entries', JSON.stringify([tasks.stopEvent(task, SOURCE, names.Cluster ?? cluster)]));
     let first, second, third;
     step('three tasks bootstrap a cluster and appear in the registry and the target group', async () => {
         const accounts = JSON.parse(readFileSync(join(dir, 'accounts.json')));
@@ -126,8 +141,14 @@ await suite('the AWS deployment on an emulator', async () => {
     });
 
     step('the schedule alone refills an emptied registry and target group', async () => {
-        for (const { Id } of await registry()) await cloud.aws('servicediscovery', 'deregister-instance', '--service-id', names.Registry, '--instance-id', Id);
-        for (const host of await targets()) await cloud.aws('elbv2', 'deregister-targets', '--target-group-arn', names.Targets, '--targets', `Id=${host}`);
+        for (const { Id } of await registry()) {
+            await cloud.aws('servicediscovery', 'deregister-instance', '--service-id', names.Registry,
+                '--instance-id', Id);
+        }
+        for (const host of await targets()) {
+            await cloud.aws('elbv2', 'deregister-targets', '--target-group-arn', names.Targets,
+                '--targets', `Id=${host}`);
+        }
         await inStep([third, fourth, fifth], 130);
     });
 
@@ -136,7 +157,8 @@ await suite('the AWS deployment on an emulator', async () => {
         const place = `s3://${names.Archive}/ledger`;
         const head = Number(await call(fifth.rpc, 'eth_blockNumber'));
         const archived = async () => {
-            const { code, stdout } = await run(options.otento, ['archive', 'verify', place, '--json'], { env: cloud.env });
+            const { code, stdout } = await run(options.otento, ['archive', 'verify', place, '--json'],
+                { env: cloud.env });
             return code === 0 ? JSON.parse(stdout).number : 0;
         };
         await until('the archive has all blocks', async () => await archived() >= head);

@@ -11,7 +11,8 @@ const ofPeer = async (node, name, peer) => Number(new RegExp(`^${name}{peer="${p
 
 /** Returns the HTTP status of a request with the given Host header, which fetch() cannot set. */
 const statusAs = (host, url, method = 'GET') => new Promise((done, fail) => {
-    request(url, { method, headers: { host } }, (answer) => { answer.resume(); done(answer.statusCode); }).on('error', fail).end();
+    request(url, { method, headers: { host } }, (answer) => { answer.resume(); done(answer.statusCode); })
+        .on('error', fail).end();
 });
 
 await clusterSuite('what a load balancer sees of a cluster', { otento: options.otento, nodes: 3 }, async (cluster) => {
@@ -20,7 +21,8 @@ await clusterSuite('what a load balancer sees of a cluster', { otento: options.o
     step('probes and metrics accept any Host header, but JSON-RPC does not', async () => {
         for (const path of ['/livez', '/readyz', '/metrics']) {
             for (const method of ['GET', 'HEAD']) {
-                check(await statusAs('ledger.example', leader.rpc + path, method) === 200, `${method} ${path} accepts any host name`);
+                check(await statusAs('ledger.example', leader.rpc + path, method) === 200,
+                    `${method} ${path} accepts any host name`);
             }
         }
         check(await statusAs('ledger.example', leader.rpc) === 403, 'JSON-RPC rejects an unknown host name');
@@ -29,11 +31,13 @@ await clusterSuite('what a load balancer sees of a cluster', { otento: options.o
     let next, third;
     step("a former leader's peer metrics show that a peer has died", async () => {
         [next, third] = cluster.nodes.filter((n) => n.name !== leader.name);
-        await until('the leader reports the third node as active', async () => await ofPeer(leader, 'otento_raft_peer_active', third.raftId) === 1);
+        await until('the leader reports the third node as active',
+            async () => await ofPeer(leader, 'otento_raft_peer_active', third.raftId) === 1);
         await call(leader.rpc, 'otento_transferLeadership', [next.raftId], 20_000);
         cluster.kill(third.name);
         for (const node of [leader, next]) {
-            await until(`${node.name} reports ${third.name} as inactive`, async () => await ofPeer(node, 'otento_raft_peer_active', third.raftId) === 0);
+            await until(`${node.name} reports ${third.name} as inactive`,
+                async () => await ofPeer(node, 'otento_raft_peer_active', third.raftId) === 0);
         }
     });
 
@@ -46,6 +50,7 @@ await clusterSuite('what a load balancer sees of a cluster', { otento: options.o
         await call(third.rpc, 'eth_blockNumber');
         check(await statusAs('x', `${third.rpc}/livez`) === 200, 'the node still serves requests');
         cluster.kill(third.name, 'SIGTERM');
-        await until('the second signal stops the node', () => fetch(`${third.rpc}/livez`).then(() => false, () => true));
+        await until('the second signal stops the node',
+            () => fetch(`${third.rpc}/livez`).then(() => false, () => true));
     });
 });

@@ -59,7 +59,8 @@ await clusterSuite('BLOCKHASH on uncommitted parents', options, async (cluster) 
             for (const [number, block] of blocks.entries()) {
                 if (!block.transactions.some((t) => t.to === to)) continue;
                 for (let i = 1; i <= ANCESTORS && i <= number; i++) {
-                    const value = await call(node.rpc, 'eth_call', [{ to, data: iface.encodeFunctionData('recorded', [number, i]) }, 'latest']);
+                    const value = await call(node.rpc, 'eth_call',
+                        [{ to, data: iface.encodeFunctionData('recorded', [number, i]) }, 'latest']);
                     check(value === blocks[number - i].hash,
                         `BLOCKHASH(${number} - ${i}) on ${node.name} is ${blocks[number - i].hash}, got ${value}`);
                     checked++;

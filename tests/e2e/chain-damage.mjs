@@ -12,7 +12,8 @@ const options = parseOptions({ megabytes: 40 });
 const PAYLOAD = 100_000;
 
 const database = (node) => join(node.datadir, 'geth/chaindata');
-const firstEntry = (node) => Number('0x' + readdirSync(join(node.datadir, 'raft-wal')).filter((f) => f.endsWith('.log')).sort()[0].slice(0, 16));
+const firstEntry = (node) =>
+    Number('0x' + readdirSync(join(node.datadir, 'raft-wal')).filter((f) => f.endsWith('.log')).sort()[0].slice(0, 16));
 
 /** Flips a bit in the first table file that contains `bytes`, and returns a function that undoes the change. */
 function damage(node, bytes) {
@@ -31,7 +32,8 @@ function damage(node, bytes) {
     throw new Error(`no table file of ${node.name} has these bytes`);
 }
 
-await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 1, raftblocktime: 1, flags: '--raftlogkeep 20' }, async (cluster) => {
+await clusterSuite('a damaged chain database',
+    { otento: options.otento, nodes: 1, raftblocktime: 1, flags: '--raftlogkeep 20' }, async (cluster) => {
     const first = cluster.nodes[0];
     const wallet = new Wallet(cluster.accounts[0].privateKey);
     let nonce = 0;
@@ -44,7 +46,9 @@ await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 
         for (let i = 0; i < count; i++) {
             payloads.push(randomBytes(PAYLOAD));
             sent.push(await send({ to: wallet.address, data: '0x' + payloads.at(-1).toString('hex') }));
-            if (i % 4 === 3 || i === count - 1) await until('the transactions are mined', () => receipt(first, sent.at(-1)));
+            if (i % 4 === 3 || i === count - 1) {
+                await until('the transactions are mined', () => receipt(first, sent.at(-1)));
+            }
         }
     };
     // Deploys a contract whose code is STOP followed by random bytes. The init code is PUSH2 size DUP1 PUSH1 11 PUSH0
@@ -58,7 +62,8 @@ await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 
 
     const stop = async (node) => {
         cluster.kill(node.name, 'SIGTERM');
-        await until(`${node.name} has exited`, () => { try { process.kill(cluster.node(node.name).pid, 0); return false; } catch { return true; } });
+        await until(`${node.name} has exited`,
+            () => { try { process.kill(cluster.node(node.name).pid, 0); return false; } catch { return true; } });
     };
     let current;
     step('a single node whose database does not open names the remedy and changes nothing', async () => {
@@ -75,7 +80,8 @@ await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 
     let undo;
     step('a single node with a damaged table serves the rest and reports the damage', async () => {
         const readiness = async (node) => (await fetch(`${node.rpc}/readyz`)).json();
-        const fails = (promise) => promise.then((result) => ({ message: `unexpected result: ${JSON.stringify(result).slice(0, 100)}` }), (error) => error);
+        const fails = (promise) => promise.then((result) =>
+            ({ message: `unexpected result: ${JSON.stringify(result).slice(0, 100)}` }), (error) => error);
         undo = damage(first, code.subarray(5000, 5032));
         await cluster.bringBack(first.name);
         const partly = await fails(call(first.rpc, 'eth_getCode', [contract, 'latest']));
@@ -92,7 +98,8 @@ await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 
         undo();
         rmSync(join(database(first), '.damage'));
         await cluster.bringBack(first.name);
-        check(await call(first.rpc, 'eth_getCode', [contract, 'latest']) === '0x' + code.toString('hex'), "the restored database has the contract's code");
+        check(await call(first.rpc, 'eth_getCode', [contract, 'latest']) === '0x' + code.toString('hex'),
+            "the restored database has the contract's code");
     });
 
     step('two nodes join and fetch all blocks', async () => {
@@ -101,9 +108,11 @@ await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 
             const id = await call(first.rpc, 'raft_addPeer', [node.enode], 20_000);
             await cluster.join(name, id);
         }
-        await until('all members are voters', async () => (await call(first.rpc, 'raft_cluster')).every((m) => m.role !== 'learner'));
+        await until('all members are voters',
+            async () => (await call(first.rpc, 'raft_cluster')).every((m) => m.role !== 'learner'));
         await cluster.compareChains();
-        const hasAll = (node) => until(`${node.name} has the old blocks`, async () => (await call(node.rpc, 'otento_status')).missingBlocks === 0);
+        const hasAll = (node) => until(`${node.name} has the old blocks`,
+            async () => (await call(node.rpc, 'otento_status')).missingBlocks === 0);
         for (const node of cluster.nodes) await hasAll(node);
     });
 
@@ -115,7 +124,8 @@ await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 
         let asking = true;
         const asked = (async () => {
             while (asking) {
-                await receipt(first, sent[3]).then((r) => { nulls += r === null ? 1 : 0; }, (error) => { errors += error.code === 4444 ? 1 : 0; });
+                await receipt(first, sent[3]).then((r) => { nulls += r === null ? 1 : 0; },
+                    (error) => { errors += error.code === 4444 ? 1 : 0; });
                 await sleep(5);
             }
         })();
@@ -138,7 +148,8 @@ await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 
         const rightInTheEnd = (text, method, params, right) => until(`${text} is repaired`, async () => {
             const answer = await call(victim.rpc, method, params).catch((error) => error);
             if (!(answer instanceof Error)) {
-                check(answer !== null && right(answer), `the result is correct: ${JSON.stringify(answer).slice(0, 100)}`);
+                check(answer !== null && right(answer),
+                    `the result is correct: ${JSON.stringify(answer).slice(0, 100)}`);
                 return true;
             }
             // An error without a code is a connection error: the node is restarting within its process.
@@ -146,7 +157,8 @@ await clusterSuite('a damaged chain database', { otento: options.otento, nodes: 
             return false;
         }, 120);
         const block = await receipt(cluster.node('node3'), sent[6]).then((r) => r.blockNumber);
-        await rightInTheEnd('the block', 'eth_getBlockByNumber', [block, true], (b) => b.transactions.some((t) => t.hash === sent[6]));
+        await rightInTheEnd('the block', 'eth_getBlockByNumber', [block, true],
+            (b) => b.transactions.some((t) => t.hash === sent[6]));
         await rightInTheEnd('the code', 'eth_getCode', [contract, 'latest'], (c) => c === '0x' + code.toString('hex'));
         check(cluster.log('node2').includes('chaindata.damaged-1'), 'the damaged database is kept');
     });

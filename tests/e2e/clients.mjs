@@ -25,11 +25,14 @@ const { abi, bytecode } = compile(`
 
 async function sendEveryType(provider, wallet, accounts) {
     // ethers takes a base fee of 0 for a chain without EIP-1559, so the type is asked for.
-    const sent = await wallet.sendTransaction({ to: accounts[1].address, value: 5n, type: 2, maxFeePerGas: 0n, maxPriorityFeePerGas: 0n });
+    const sent = await wallet.sendTransaction({ to: accounts[1].address, value: 5n, type: 2, maxFeePerGas: 0n,
+        maxPriorityFeePerGas: 0n });
     const receipt = await sent.wait();
     check(receipt.status === 1 && receipt.gasUsed === 21000n && sent.type === 2, 'ethers: an EIP-1559 transfer');
-    check((await provider.getTransaction(sent.hash)).blockNumber === receipt.blockNumber, 'ethers: transaction by hash');
-    check((await provider.getBlock('latest', true)).prefetchedTransactions.length > 0, 'ethers: block with transactions');
+    check((await provider.getTransaction(sent.hash)).blockNumber === receipt.blockNumber,
+        'ethers: transaction by hash');
+    check((await provider.getBlock('latest', true)).prefetchedTransactions.length > 0,
+        'ethers: block with transactions');
 
     const legacy = await (await wallet.sendTransaction({ to: wallet.address, type: 0 })).wait();
     const listed = await (await wallet.sendTransaction({ to: wallet.address, type: 1, accessList: [] })).wait();
@@ -39,8 +42,10 @@ async function sendEveryType(provider, wallet, accounts) {
     const acting = new Wallet(accounts[3].privateKey, provider);
     const authorization = await acting.authorize({ address: '0x' + '11'.repeat(20), nonce: 0 });
     const delegated = await (await wallet.sendTransaction({
-        to: wallet.address, type: 4, authorizationList: [authorization], maxFeePerGas: 0n, maxPriorityFeePerGas: 0n })).wait();
-    check(delegated.type === 4 && await provider.getCode(acting.address) === '0xef0100' + '11'.repeat(20), 'ethers: EIP-7702');
+        to: wallet.address, type: 4, authorizationList: [authorization], maxFeePerGas: 0n,
+            maxPriorityFeePerGas: 0n })).wait();
+    check(delegated.type === 4 && await provider.getCode(acting.address) === '0xef0100' + '11'.repeat(20),
+        'ethers: EIP-7702');
 }
 
 /// One event by a subscription at another node, and by a filter.
@@ -59,7 +64,8 @@ async function hearEvent(cluster, provider, counter) {
 }
 
 async function withEthers(cluster) {
-    const provider = new JsonRpcProvider(cluster.nodes[0].rpc, Network.from(1337), { staticNetwork: true, pollingInterval: 50, cacheTimeout: -1 });
+    const provider = new JsonRpcProvider(cluster.nodes[0].rpc, Network.from(1337),
+        { staticNetwork: true, pollingInterval: 50, cacheTimeout: -1 });
     const wallet = new Wallet(cluster.accounts[0].privateKey, provider);
     check((await provider.getNetwork()).chainId === 1337n, 'ethers: chain id');
     check(await provider.getBalance(wallet.address) === (options.imported ? 0n : 10n ** 27n), 'ethers: balance');
@@ -67,9 +73,11 @@ async function withEthers(cluster) {
     check(fees.gasPrice === 0n, 'ethers: gas is free');
 
     if (options.imported) {
-        const { status, gasUsed, blockNumber } = await (await wallet.sendTransaction({ to: cluster.accounts[1].address })).wait();
+        const { status, gasUsed,
+            blockNumber } = await (await wallet.sendTransaction({ to: cluster.accounts[1].address })).wait();
         const { date } = await provider.getBlock(blockNumber);
-        check(status === 1 && gasUsed === 21000n && Math.abs(date - new Date()) < 600_000, `ethers: a transfer, at ${date}`);
+        check(status === 1 && gasUsed === 21000n && Math.abs(date - new Date()) < 600_000,
+            `ethers: a transfer, at ${date}`);
     } else {
         await sendEveryType(provider, wallet, cluster.accounts);
     }
@@ -87,19 +95,22 @@ async function withEthers(cluster) {
     const estimate = await counter.add.estimateGas(1).catch((e) => e);
     check(typeof estimate === 'bigint' && estimate > 21000n && estimate < 60000n, 'ethers: gas estimate');
     await hearEvent(cluster, provider, counter);
-    const old = await provider.send('eth_getStorageAt', [await counter.getAddress(), '0x0', '0x' + (done.blockNumber - 1).toString(16)]);
+    const old = await provider.send('eth_getStorageAt',
+        [await counter.getAddress(), '0x0', '0x' + (done.blockNumber - 1).toString(16)]);
     check(BigInt(old) === 0n, 'ethers: state at an older height');
     provider.destroy();
     return counter.getAddress();
 }
 
 async function withViem(cluster, address) {
-    const chain = defineChain({ id: 1337, name: 'Otento', nativeCurrency: { name: 'Ether', symbol: 'ETH', decimals: 18 }, rpcUrls: { default: { http: [cluster.nodes[1].rpc] } } });
+    const chain = defineChain({ id: 1337, name: 'Otento', nativeCurrency: { name: 'Ether', symbol: 'ETH',
+        decimals: 18 }, rpcUrls: { default: { http: [cluster.nodes[1].rpc] } } });
     const transport = http(cluster.nodes[1].rpc);
     const client = createPublicClient({ chain, transport, pollingInterval: 50, cacheTime: 0 });
     const account = privateKeyToAccount(cluster.accounts[2].privateKey);
     const wallet = createWalletClient({ account, chain, transport });
-    const typed = parseAbi(['function value() view returns (uint256)', 'function add(uint256 n)', 'event Counted(address indexed who, uint256 value)']);
+    const typed = parseAbi(['function value() view returns (uint256)', 'function add(uint256 n)',
+        'event Counted(address indexed who, uint256 value)']);
     check(await client.getChainId() === 1337, 'viem: chain id');
     const hash = await wallet.writeContract({ address, abi: typed, functionName: 'add', args: [3n] });
     const receipt = await client.waitForTransactionReceipt({ hash });
@@ -118,15 +129,19 @@ async function withViem(cluster, address) {
 
 async function withFetch(cluster, address) {
     const { rpc } = cluster.nodes[2];
-    const batch = await (await fetch(rpc, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify([
+    const batch = await (await fetch(rpc,
+        { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify([
         { jsonrpc: '2.0', id: 'a', method: 'eth_chainId' }, { jsonrpc: '2.0', id: 2, method: 'net_version' },
         { jsonrpc: '2.0', method: 'eth_blockNumber' }, { jsonrpc: '2.0', id: null, method: 'nope' }]) })).json();
-    check(batch.length === 3 && batch[0].id === 'a' && batch[0].result === '0x539' && batch[1].result === '1337', 'fetch: a batch');
+    check(batch.length === 3 && batch[0].id === 'a' && batch[0].result === '0x539' && batch[1].result === '1337',
+        'fetch: a batch');
     check(batch[2].error.code === -32601, 'fetch: an unknown method in a batch');
     check(/^Otento\//.test(await call(rpc, 'web3_clientVersion')), 'fetch: client version');
-    check(BigInt(await call(rpc, 'eth_getStorageAt', [address, '0x0', 'latest'])) === 10n, 'fetch: storage on the third node');
+    check(BigInt(await call(rpc, 'eth_getStorageAt', [address, '0x0', 'latest'])) === 10n,
+        'fetch: storage on the third node');
     const members = await call(rpc, 'raft_cluster');
-    check(members.length === 3 && members.filter((m) => m.role === 'minter').length === 1, 'fetch: raft_cluster has one minter');
+    check(members.length === 3 && members.filter((m) => m.role === 'minter').length === 1,
+        'fetch: raft_cluster has one minter');
     check(members.every((m) => /^[0-9a-f]{128}$/.test(m.nodeId) && m.nodeActive), 'fetch: members are connected');
     const leader = await call(rpc, 'raft_leader');
     check(members.find((m) => m.role === 'minter').nodeId === leader, 'fetch: raft_leader is the minter');
@@ -136,13 +151,16 @@ async function withFetch(cluster, address) {
         if (path === '/metrics') {
             const text = await answer.text();
             const shown = readFileSync(join(ROOT, 'docs/grafana.json'), 'utf8').match(/\botento_\w+/g);
-            for (const name of new Set(['otento_raft_term', 'otento_raft_commit_index', 'otento_raft_elections_total', ...shown])) {
+            for (const name of new Set(['otento_raft_term', 'otento_raft_commit_index', 'otento_raft_elections_total',
+                ...shown])) {
                 check(text.includes(`# TYPE ${name} `), `metrics have ${name}`);
             }
         }
     }
-    const answer = await fetch(rpc, { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{"jsonrpc":"2.0","id":1,"method":"eth_blockNumber"}' });
-    check(Number(answer.headers.get('otento-block-number')) > 0 && answer.headers.get('otento-role') !== null, 'fetch: height and role in the headers');
+    const answer = await fetch(rpc, { method: 'POST', headers: { 'content-type': 'application/json' },
+        body: '{"jsonrpc":"2.0","id":1,"method":"eth_blockNumber"}' });
+    check(Number(answer.headers.get('otento-block-number')) > 0 && answer.headers.get('otento-role') !== null,
+        'fetch: height and role in the headers');
 }
 
 await clusterSuite('client libraries', options, async (cluster) => {

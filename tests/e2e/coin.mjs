@@ -34,10 +34,13 @@ function opcodes(code) {
 }
 
 const genesis = JSON.parse((await run(options.otento, ['genesis'])).stdout);
-genesis.config = { chainId: genesis.config.chainId, homesteadBlock: 0, eip150Block: 0, eip155Block: 0, eip158Block: 0, byzantiumBlock: 0, isQuorum: true, txnSizeLimit: 64, maxCodeSizeConfig: [{ block: 0, size: 32 }] };
+genesis.config = { chainId: genesis.config.chainId, homesteadBlock: 0, eip150Block: 0, eip155Block: 0, eip158Block: 0,
+    byzantiumBlock: 0, isQuorum: true, txnSizeLimit: 64, maxCodeSizeConfig: [{ block: 0, size: 32 }] };
 writeFileSync(join(dir, 'genesis.json'), JSON.stringify(genesis));
-const node = new JsonProcess(options.otento, ['--datadir', join(dir, 'data'), '--genesis', join(dir, 'genesis.json'), '--bootstrap-expect', '1', '--http', '--http.port', String(http),
-    '--port', String(p2p), '--raftport', String(raft), '--listen.addr', '127.0.0.1', '--raftblocktime', '10', '--http.seconds']);
+const node = new JsonProcess(options.otento, ['--datadir', join(dir, 'data'), '--genesis', join(dir, 'genesis.json'),
+    '--bootstrap-expect', '1', '--http', '--http.port', String(http),
+    '--port', String(p2p), '--raftport', String(raft), '--listen.addr', '127.0.0.1', '--raftblocktime', '10',
+        '--http.seconds']);
 const url = `http://127.0.0.1:${http}`;
 await suite('the coin contract', async () => {
     onFailure(() => console.error(node.stderr.slice(-2000)));
@@ -47,7 +50,8 @@ await suite('the coin contract', async () => {
         rmSync(dir, { recursive: true, force: true });
     });
     await until('the node is ready', () => fetch(`${url}/readyz`).then((answer) => answer.ok));
-    const provider = new JsonRpcProvider(url, Network.from(Number(genesis.config.chainId)), { staticNetwork: true, pollingInterval: 20, cacheTimeout: -1 });
+    const provider = new JsonRpcProvider(url, Network.from(Number(genesis.config.chainId)),
+        { staticNetwork: true, pollingInterval: 20, cacheTimeout: -1 });
     const [office, emi, juri, stranger] = people.map((one) => one.connect(provider));
     const { abi, bytecode } = compileCoin();
     const coin = await new ContractFactory(abi, bytecode, office).deploy('Sun', 'SUN', 2, { gasPrice: 0 });
@@ -59,20 +63,26 @@ await suite('the coin contract', async () => {
         return receipt.logs.map((log) => coin.interface.parseLog(log).name).join();
     };
     const balances = () => Promise.all([office, emi, juri, stranger].map((one) => coin.balanceOf(one.address)));
-    const sum = async () => check((await balances()).reduce((a, b) => a + b) === await coin.totalSupply(), 'the balances add up to the total supply');
+    const sum = async () => check((await balances()).reduce((a, b) => a + b) === await coin.totalSupply(),
+        'the balances add up to the total supply');
 
     step('the coin has the given name and decimals, and never reads the block time', async () => {
-        check(await coin.name() === 'Sun' && await coin.decimals() === 2n, 'the name and decimals are those of the constructor');
-        check(!opcodes(await provider.getCode(await coin.getAddress())).has(TIMESTAMP), 'the code has no TIMESTAMP opcode, whose unit is nanoseconds on GoQuorum');
+        check(await coin.name() === 'Sun' && await coin.decimals() === 2n,
+            'the name and decimals are those of the constructor');
+        check(!opcodes(await provider.getCode(await coin.getAddress())).has(TIMESTAMP),
+            'the code has no TIMESTAMP opcode, whose unit is nanoseconds on GoQuorum');
     });
 
     step('a payment reference can be used once, and a rejected payment does not use it up', async () => {
-        check(await done(coin.mint, emi.address, 1000, named('wages')) === 'Reference,Transfer', 'minting emits Reference and Transfer');
+        check(await done(coin.mint, emi.address, 1000, named('wages')) === 'Reference,Transfer',
+            'minting emits Reference and Transfer');
         await refused('ReferenceUsed', coin.mint, emi.address, 1000, named('wages'));
-        check(await done(by(emi).transferWithRef, juri.address, 250, named('lunch')) === 'Reference,Transfer', 'a payment emits Reference and Transfer');
+        check(await done(by(emi).transferWithRef, juri.address, 250, named('lunch')) === 'Reference,Transfer',
+            'a payment emits Reference and Transfer');
         await refused('ReferenceUsed', by(emi).transferWithRef, juri.address, 250, named('lunch'));
         await refused('ERC20InsufficientBalance', by(emi).transferWithRef, juri.address, 751, named('too much'));
-        check(await coin.isUsed(named('lunch')) && !await coin.isUsed(named('too much')), 'only the successful payment used its reference');
+        check(await coin.isUsed(named('lunch')) && !await coin.isUsed(named('too much')),
+            'only the successful payment used its reference');
         await done(coin.burn, juri.address, 50, named('mistake'));
         check((await balances()).join() === '0,750,200,0', String(await balances()));
     });
@@ -82,17 +92,21 @@ await suite('the coin contract', async () => {
         await done(coin.grantAllowances, [emi.address, juri.address], [100, 30]);
         await refused('UnequalLists', coin.grantAllowances, [emi.address], [1, 2]);
         give = [named('help'), id('Stayed until the sun came up')];
-        check(await done(by(emi).giveBonus, juri.address, 60, ...give) === 'Transfer,Bonus', 'a bonus emits Transfer and Bonus');
-        check(await coin.balanceOf(emi.address) === 750n && await coin.bonusAllowance(emi.address) === 40n, 'the bonus reduces the allowance but not the balance');
+        check(await done(by(emi).giveBonus, juri.address, 60, ...give) === 'Transfer,Bonus',
+            'a bonus emits Transfer and Bonus');
+        check(await coin.balanceOf(emi.address) === 750n && await coin.bonusAllowance(emi.address) === 40n,
+            'the bonus reduces the allowance but not the balance');
         await refused('AllowanceExceeded', by(emi).giveBonus, juri.address, 41, ...give);
         await refused('BonusToOneself', by(emi).giveBonus, emi.address, 1, ...give);
         await refused('AllowanceExceeded', by(stranger).giveBonus, juri.address, 1, ...give);
         await done(coin.beginPeriod);
-        check(await coin.bonusAllowance(emi.address) === 0n && await coin.bonusAllowance(juri.address) === 0n, 'the remaining allowances have expired');
+        check(await coin.bonusAllowance(emi.address) === 0n && await coin.bonusAllowance(juri.address) === 0n,
+            'the remaining allowances have expired');
     });
 
     step('privileged functions need a role, which can be granted and revoked', async () => {
-        for (const [method, ...words] of [['mint', stranger.address, 1, named('x')], ['burn', emi.address, 1, named('x')], ['pause'], ['unpause'], ['beginPeriod'],
+        for (const [method, ...words] of [['mint', stranger.address, 1, named('x')],
+            ['burn', emi.address, 1, named('x')], ['pause'], ['unpause'], ['beginPeriod'],
             ['grantAllowances', [stranger.address], [1]], ['grantRole', await coin.MINTER_ROLE(), stranger.address]]) {
             await refused('AccessControlUnauthorizedAccount', by(stranger)[method], ...words);
         }
@@ -105,7 +119,8 @@ await suite('the coin contract', async () => {
     step('no coins move while the contract is paused', async () => {
         await done(coin.grantAllowances, [emi.address], [10]);
         await done(coin.pause);
-        for (const [person, method, ...words] of [[emi, 'transfer', juri.address, 1], [emi, 'transferWithRef', juri.address, 1, named('p')], [emi, 'giveBonus', juri.address, 1, ...give],
+        for (const [person, method, ...words] of [[emi, 'transfer', juri.address, 1],
+            [emi, 'transferWithRef', juri.address, 1, named('p')], [emi, 'giveBonus', juri.address, 1, ...give],
             [office, 'mint', emi.address, 1, named('p')], [office, 'burn', emi.address, 1, named('p')]]) {
             await refused('EnforcedPause', by(person)[method], ...words);
         }

@@ -15,7 +15,8 @@ async function refused(pattern, dir, ...words) {
     const began = Date.now();
     const { code, stderr } = await fleet(dir, ...words);
     const lines = stderr.trim().split('\n');
-    check(code !== 0 && lines.length === 1 && pattern.test(stderr), `otento-fleet ${words.join(' ')} fails with one line that matches ${pattern}: ${stderr}`);
+    check(code !== 0 && lines.length === 1 && pattern.test(stderr),
+        `otento-fleet ${words.join(' ')} fails with one line that matches ${pattern}: ${stderr}`);
     check(Date.now() - began < 10_000, 'the error is reported within 10 seconds');
 }
 
@@ -56,7 +57,8 @@ await suite('operator mistakes with otento-fleet', async () => {
     if (process.getuid() === 0) {
         independentStep('a missing HAProxy is reported with its installation command', async () => {
             // Hides HAProxy behind an empty file, for this process only.
-            const { stderr } = await run('unshare', ['--mount', 'sh', '-c', 'mount --bind "$1" /usr/sbin/haproxy && shift && exec "$@"', 'sh', join(base, 'file'),
+            const { stderr } = await run('unshare', ['--mount', 'sh', '-c',
+                'mount --bind "$1" /usr/sbin/haproxy && shift && exec "$@"', 'sh', join(base, 'file'),
                 program, 'up', '--any-ports', '--dir', join(base, 'g')]);
             check(/HAProxy is missing: 'apt install haproxy'/.test(stderr), stderr);
         });

@@ -29,7 +29,8 @@ const refused = async (pattern, ...words) => {
 const names = async () => (await fleet('status')).nodes.map((node) => node.name).join();
 const serve = (expected) => until(`${expected} serve`, async () => {
     const { nodes } = await fleet('status');
-    return nodes.map((node) => node.name).join() === expected && nodes.every((node) => node.state === 'in sync' && node.target === 'serving');
+    return nodes.map((node) => node.name).join() === expected
+        && nodes.every((node) => node.state === 'in sync' && node.target === 'serving');
 }, 60);
 
 /** Sends transfers through the balancer and reads each one back. A failed call is retried once. */
@@ -55,13 +56,18 @@ class Client {
     async #run() {
         const to = Wallet.createRandom().address;
         for (let nonce = 0; this.goes; nonce++) {
-            const raw = await this.wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1, nonce, to });
+            const raw = await this.wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000,
+                value: 1, nonce, to });
             const hash = await this.#ask('eth_sendRawTransaction', raw).catch((error) => {
                 if (!/already known|nonce too low/.test(error.message)) throw error;
                 return null;
             });
-            if (hash) await until('the transfer has a receipt', () => this.#ask('eth_getTransactionReceipt', hash), 20);
-            else await until('the transfer is in a block', async () => Number(await this.#ask('eth_getTransactionCount', this.wallet.address, 'latest')) > nonce, 20);
+            if (hash) {
+                await until('the transfer has a receipt', () => this.#ask('eth_getTransactionReceipt', hash), 20);
+            } else {
+                await until('the transfer is in a block', async () =>
+                    Number(await this.#ask('eth_getTransactionCount', this.wallet.address, 'latest')) > nonce, 20);
+            }
             const balance = Number(await this.#ask('eth_getBalance', to, 'latest'));
             check(balance === nonce + 1, `the balance after write ${nonce + 1} is up to date: ${balance}`);
             this.writes++;
@@ -91,7 +97,8 @@ class Listener {
         this.connections++;
         const told = new Set();
         this.socket = new WebSocket(this.url.replace('http', 'ws'));
-        this.socket.on('open', () => this.socket.send(JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'eth_subscribe', params: ['newHeads'] })));
+        this.socket.on('open', () =>
+            this.socket.send(JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'eth_subscribe', params: ['newHeads'] })));
         this.socket.on('message', (text) => {
             const head = JSON.parse(text).params?.result;
             if (!head) return;
@@ -114,14 +121,17 @@ class Listener {
             if (!this.heads[number]) missed++;
             else check(this.heads[number] === hash, `received head ${number} matches the chain`);
         }
-        check(this.heads.length - first > 100 && missed < this.connections * 20, `few heads are missed while reconnecting: ${missed} of ${this.heads.length - first}`);
+        check(this.heads.length - first > 100 && missed < this.connections * 20,
+            `few heads are missed while reconnecting: ${missed} of ${this.heads.length - first}`);
         say(`${this.heads.length - first} heads over ${this.connections} connections, ${missed} missed`);
     }
 }
 
 await suite('a local fleet under load', async () => {
     onFailure(() => {
-        if (existsSync(join(dir, 'fleet.log'))) console.error(readFileSync(join(dir, 'fleet.log'), 'utf8').split('\n').slice(-40).join('\n'));
+        if (existsSync(join(dir, 'fleet.log'))) {
+            console.error(readFileSync(join(dir, 'fleet.log'), 'utf8').split('\n').slice(-40).join('\n'));
+        }
     });
     teardown(async (failed) => {
         await run(program, ['down', '--dir', dir]);
@@ -169,7 +179,8 @@ await suite('a local fleet under load', async () => {
         const { pid } = JSON.parse(readFileSync(join(dir, 'fleet.json'), 'utf8')).host;
         process.kill(pid, 'SIGKILL');
         await fleet('up');
-        await until('all nodes run the new program', async () => (await fleet('status')).nodes.every((node) => node.binary === binary), 60);
+        await until('all nodes run the new program',
+            async () => (await fleet('status')).nodes.every((node) => node.binary === binary), 60);
         await serve('node4,node5,node6');
     });
 
@@ -180,7 +191,8 @@ await suite('a local fleet under load', async () => {
 
     step('clients read back every write, and subscribers received the right heads', async () => {
         const written = () => clients.reduce((sum, client) => sum + client.writes, 0);
-        await until(`${options.writes} writes`, () => written() >= options.writes || clients.some((client) => client.failed), 1200);
+        await until(`${options.writes} writes`,
+            () => written() >= options.writes || clients.some((client) => client.failed), 1200);
         for (const client of clients) await client.stop();
         say(`${written()} writes in total, no stale read`);
         await listener.stop();
@@ -196,7 +208,8 @@ await suite('a local fleet under load', async () => {
         const squatter = createServer().listen(Number(new URL(leaver.rpc).port), '127.0.0.1');
         await once(squatter, 'listening');
         const [mover] = (await fleet('up')).nodes;
-        check(mover.name === leaver.name && mover.rpc !== leaver.rpc && mover.state === 'in sync', `${mover.name} serves at ${mover.rpc}`);
+        check(mover.name === leaver.name && mover.rpc !== leaver.rpc && mover.state === 'in sync',
+            `${mover.name} serves at ${mover.rpc}`);
         squatter.close();
     });
 
@@ -206,8 +219,11 @@ await suite('a local fleet under load', async () => {
         await refused(/false --version' fails/, 'upgrade', '--binary', '/bin/false');
         await fleet('upgrade', '--binary', options.otento);
         const { code, stderr } = await run(program, ['up', '--binary', binary, '--dir', dir]);
-        check(code === 0 && /keeps its program; 'upgrade/.test(stderr), `up keeps the program and points to upgrade: ${stderr}`);
-        check((await fleet('status')).nodes.every((node) => node.binary === nodes[0].binary), 'the upgrade of the stopped fleet took effect');
-        check(await names() === 'node4,node6' && Number(await call(balancer, 'eth_blockNumber')) >= height, 'the fleet has the same nodes and blocks');
+        check(code === 0 && /keeps its program; 'upgrade/.test(stderr),
+            `up keeps the program and points to upgrade: ${stderr}`);
+        check((await fleet('status')).nodes.every((node) => node.binary === nodes[0].binary),
+            'the upgrade of the stopped fleet took effect');
+        check(await names() === 'node4,node6' && Number(await call(balancer, 'eth_blockNumber')) >= height,
+            'the fleet has the same nodes and blocks');
     });
 });

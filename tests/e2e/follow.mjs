@@ -29,7 +29,8 @@ class Run extends JsonProcess {
 }
 
 const follow = (from, datadir, ...extra) =>
-    new Run('follow', '--from', from.url, '--datadir', datadir, '--genesis', genesis, '--poll', '20', '--json', ...extra);
+    new Run('follow', '--from', from.url, '--datadir', datadir, '--genesis', genesis, '--poll', '20',
+        '--json', ...extra);
 
 async function cutover(from, datadir, ...extra) {
     const run = new Run('cutover', '--from', from.url, '--datadir', datadir, '--quiet', '200', '--json', ...extra);
@@ -115,7 +116,8 @@ await suite('following a GoQuorum network and cutting over', async () => {
 
     step('a GoQuorum chain is archived and restored', async () => {
         const archive = join(root, 'archive');
-        const archived = new Run('archive', '--from', closed.url, '--to', archive, '--genesis', genesis, '--once', '--json');
+        const archived = new Run('archive', '--from', closed.url, '--to', archive, '--genesis', genesis, '--once',
+            '--json');
         check(await archived.ended === 0 && archived.lines.at(-1).number === facts.height, archived.stderr);
         const restored = new Run('restore', '--from', archive, '--datadir', join(root, 'restored'), '--json');
         check(await restored.ended === 0 && restored.lines.at(-1).head === hashAt(facts.height), restored.stderr);
@@ -126,7 +128,8 @@ await suite('following a GoQuorum network and cutting over', async () => {
         chains = join(TEST_DATA, 'quorum24-small-chains');
         for (const debug of [true, false]) {
             const mixed = await source(loadBlocks(join(chains, 'public-and-private.rlp')), { debug });
-            const copy = new Run('follow', '--from', mixed.url, '--datadir', join(root, `private-${debug}`), '--genesis',
+            const copy = new Run('follow', '--from', mixed.url, '--datadir', join(root, `private-${debug}`),
+                '--genesis',
                 join(chains, 'public-and-private.genesis.json'), '--until', '17', '--json');
             check(await copy.ended === 0 && copy.lines.at(-1).number === 17, copy.stderr);
         }
@@ -151,13 +154,15 @@ await suite('following a GoQuorum network and cutting over', async () => {
         await followLiar(liar, 88);
         liar = await source(blocks);
         liar.head = 70;  // The newest block, so that none after it names its hash: its seal tells.
-        liar.lies.set(70, changed(70, ([header]) => { header[12] = header[12].slice(0, -20) + '00112233445566778800'; }));
+        liar.lies.set(70, changed(70,
+            ([header]) => { header[12] = header[12].slice(0, -20) + '00112233445566778800'; }));
         await followLiar(liar, 70);
         liar = await source(blocks);
         liar.lies.set(57, changed(57, ([header]) => { header[3] = '0x' + 'ab'.repeat(32); }));
         liar.liesLeft = 2;  // Name and bytes, once: a fault on the way.
         const forgiving = follow(liar, join(root, 'forgiving'), '--until', '70');
-        check(await forgiving.ended === 0 && forgiving.stderr.includes('block 57'), 'a fault that passes is told and forgiven');
+        check(await forgiving.ended === 0 && forgiving.stderr.includes('block 57'),
+            'a fault that passes is told and forgiven');
     });
 
     step('a source of another chain is rejected', async () => {
@@ -188,7 +193,8 @@ await suite('following a GoQuorum network and cutting over', async () => {
         cpSync(join(identity, 'nodekey-1'), join(datadir, 'geth/nodekey'));
         report = await cutover(live, datadir);
         check(report.code === 0 && report.passed, JSON.stringify(report));
-        check(report.number === facts.height && report.head === hashAt(facts.height) && report.stateRoot === facts.finalStateRoot,
+        check(report.number === facts.height && report.head === hashAt(facts.height)
+            && report.stateRoot === facts.finalStateRoot,
             'the end is the end of the fixture');
         const after = follow(live, datadir);
         check(await after.ended === 1 && /was cut over/.test(after.stderr), 'nobody follows after a cutover');
@@ -196,8 +202,10 @@ await suite('following a GoQuorum network and cutting over', async () => {
 
     step('a node continues the chain after the cutover', async () => {
         await live.down();
-        const node = spawn(options.otento, ['--datadir', datadir, '--networkid', String(facts.chainId), '--raft', '--listen.addr', '127.0.0.1',
-            '--port', String(p2pPort), '--raftport', String(raftPort), '--http', '--http.port', String(rpcPort), '--verbosity', '2'],
+        const node = spawn(options.otento,
+            ['--datadir', datadir, '--networkid', String(facts.chainId), '--raft', '--listen.addr', '127.0.0.1',
+            '--port', String(p2pPort), '--raftport', String(raftPort), '--http', '--http.port', String(rpcPort),
+                '--verbosity', '2'],
         { stdio: ['ignore', 'inherit', 'inherit'] });
         JsonProcess.running.add(node);
         const rpc = `http://127.0.0.1:${rpcPort}`;
@@ -207,9 +215,11 @@ await suite('following a GoQuorum network and cutting over', async () => {
             check(i < 300, 'the node is ready');
             await sleep(100);
         }
-        check((await call(rpc, 'eth_getBlockByNumber', [`0x${facts.height.toString(16)}`, false])).hash === hashAt(facts.height), 'with the last block');
+        check((await call(rpc, 'eth_getBlockByNumber',
+            [`0x${facts.height.toString(16)}`, false])).hash === hashAt(facts.height), 'with the last block');
         for (const [address, fact] of Object.entries(facts.accounts)) {
-            check(BigInt(await call(rpc, 'eth_getBalance', [address, 'latest'])) === BigInt(fact.balance), `balance of ${address}`);
+            check(BigInt(await call(rpc, 'eth_getBalance', [address, 'latest'])) === BigInt(fact.balance),
+                `balance of ${address}`);
         }
         const accounts = JSON.parse(readFileSync(join(identity, 'accounts.json')));
         const [first] = Array.isArray(accounts) ? accounts : Object.values(accounts);

@@ -55,7 +55,8 @@ await new SelfStarting(options.otento).suite('bootstrapping with one start comma
         const change = call(nodes[0].rpc, 'otento_members', [{ after: revision, waitMs: 20_000 }], 25_000);
         await last.stop();
         check((await change).revision !== revision, 'the long poll returns a new revision');
-        await until('the node is no longer a member', async () => (await call(nodes[0].rpc, 'raft_cluster')).every((member) => member.raftId !== 5), 20);
+        await until('the node is no longer a member',
+            async () => (await call(nodes[0].rpc, 'raft_cluster')).every((member) => member.raftId !== 5), 20);
         const ids = (await call(nodes[0].rpc, 'raft_cluster')).map((member) => member.raftId);
         check(ids.join() === '1,2,3,4', `the remaining members keep their IDs: ${ids}`);
     });

@@ -16,13 +16,16 @@ await clusterSuite('sender hints', parseOptions({ nodes: 3, raftblocktime: 1000 
     let nonce = 0;
 
     const sendBatches = async (nodes) => {
-        const batches = await Promise.all(wallets.map((wallet) => Promise.all(Array.from({ length: EACH }, async (_, id) => ({
+        const batches = await Promise.all(wallets.map((wallet) =>
+            Promise.all(Array.from({ length: EACH }, async (_, id) => ({
             jsonrpc: '2.0', id, method: 'eth_sendRawTransaction',
-            params: [await wallet.signTransaction({ chainId: 1337, type: id % 3, gasLimit: 21_000, nonce: nonce + id, to: wallet.address, value: 1 })],
+            params: [await wallet.signTransaction({ chainId: 1337, type: id % 3, gasLimit: 21_000, nonce: nonce + id,
+                to: wallet.address, value: 1 })],
         })))));
         nonce += EACH;
         await Promise.all(batches.map(async (batch, i) => {
-            const response = await fetch(nodes[i % nodes.length].rpc, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(batch) });
+            const response = await fetch(nodes[i % nodes.length].rpc,
+                { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(batch) });
             for (const { result, error } of await response.json()) {
                 if (error) throw new Error(error.message);
                 signers.set(result, wallets[i].address.toLowerCase());
@@ -30,7 +33,8 @@ await clusterSuite('sender hints', parseOptions({ nodes: 3, raftblocktime: 1000 
         }));
         for (const { rpc } of nodes) {
             for (const { address } of wallets) {
-                await until('the batches are committed', async () => Number(await call(rpc, 'eth_getTransactionCount', [address, 'latest'])) === nonce);
+                await until('the batches are committed',
+                    async () => Number(await call(rpc, 'eth_getTransactionCount', [address, 'latest'])) === nonce);
             }
         }
     };
@@ -65,7 +69,8 @@ await clusterSuite('sender hints', parseOptions({ nodes: 3, raftblocktime: 1000 
             for (let number = Number(await call(rpc, 'eth_blockNumber')); number > 0; number--) {
                 all.push(...(await call(rpc, 'eth_getBlockByNumber', [`0x${number.toString(16)}`, true])).transactions);
             }
-            check(all.length === signers.size && all.every(({ hash, from }) => signers.get(hash) === from), `the senders at ${rpc} are the signers`);
+            check(all.length === signers.size && all.every(({ hash, from }) => signers.get(hash) === from),
+                `the senders at ${rpc} are the signers`);
         }
     });
 });

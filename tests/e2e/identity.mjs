@@ -7,7 +7,8 @@ import { clusterSuite, step } from './suite.mjs';
 
 const options = parseOptions({});
 
-const idOf = async (node, asked = node) => (await call(asked.rpc, 'raft_cluster')).find((m) => m.nodeId === own(node))?.raftId;
+const idOf = async (node, asked = node) =>
+    (await call(asked.rpc, 'raft_cluster')).find((m) => m.nodeId === own(node))?.raftId;
 const readiness = async (node) => (await within(5000, (signal) => fetch(`${node.rpc}/readyz`, { signal }))).text();
 
 await clusterSuite('node identity', { otento: options.otento, nodes: 3 }, async (cluster) => {
@@ -17,7 +18,8 @@ await clusterSuite('node identity', { otento: options.otento, nodes: 3 }, async 
     const enodes = JSON.parse(readFileSync(list));
 
     step('a node keeps its Raft ID when static-nodes.json is reordered, edited, broken or missing', async () => {
-        for (const [text, content] of [['reordered', JSON.stringify([...enodes].reverse())], ['edited', JSON.stringify([enodes[0]])],
+        for (const [text, content] of [['reordered', JSON.stringify([...enodes].reverse())],
+            ['edited', JSON.stringify([enodes[0]])],
             ['broken', 'not JSON'], ['missing', null]]) {
             if (content === null) rmSync(list);
             else writeFileSync(list, content);
@@ -31,7 +33,8 @@ await clusterSuite('node identity', { otento: options.otento, nodes: 3 }, async 
         await cluster.gone('node2');
         check((await cluster.startFails(second, '--raftjoinexisting', '7')).includes('--raftjoinexisting 7 does not fit'), 'another id is refused');
         const key = readFileSync(join(second.datadir, 'geth/nodekey'), 'utf8');
-        check((await cluster.startFails(second, '--nodekeyhex', '11'.repeat(32))).includes('mixed up'), 'another key is refused');
+        check((await cluster.startFails(second, '--nodekeyhex', '11'.repeat(32))).includes('mixed up'),
+            'another key is refused');
         check(readFileSync(join(second.datadir, 'geth/nodekey'), 'utf8') === key, 'and nothing else happened');
         await cluster.up();
     });
@@ -45,7 +48,8 @@ await clusterSuite('node identity', { otento: options.otento, nodes: 3 }, async 
             await until(`it says "${words}"`, async () => cluster.prepared('stranger').log().includes(words));
             await cluster.killPrepared('stranger');
         }
-        check(/network id mismatch/.test(cluster.nodes.map((n) => cluster.log(n.name)).join()), 'the members say so, too');
+        check(/network id mismatch/.test(cluster.nodes.map((n) => cluster.log(n.name)).join()),
+            'the members say so, too');
         const clash = await cluster.startFails(stranger, '--join', first.enode, '--http', '--http.addr', '127.0.0.1',
             '--http.port', new URL(first.rpc).port);
         check(clash.includes('cannot serve JSON-RPC'), `a port in use is named: ${clash}`);
@@ -66,7 +70,8 @@ await clusterSuite('node identity', { otento: options.otento, nodes: 3 }, async 
         rmSync(join(third.datadir, 'raft-wal'), { recursive: true });
         await call(first.rpc, 'raft_addPeer', [third.enode], 20_000);
         await cluster.startOnly('node3', ['--join', first.enode]);
-        await until('it is back under a new ID', async () => await idOf(third) === 4 && await call(third.rpc, 'raft_role') === 'verifier');
+        await until('it is back under a new ID',
+            async () => await idOf(third) === 4 && await call(third.rpc, 'raft_role') === 'verifier');
     });
 
     step('a removed node returns under a new ID and keeps its chain', async () => {
@@ -81,7 +86,8 @@ await clusterSuite('node identity', { otento: options.otento, nodes: 3 }, async 
         }
         const height = Number(await call(second.rpc, 'eth_blockNumber'));
         const id = await call(first.rpc, 'raft_addPeer', [second.enode], 20_000);
-        await until('it takes up its new ID by itself', async () => await idOf(second) === id && await call(second.rpc, 'raft_role') === 'verifier');
+        await until('it takes up its new ID by itself',
+            async () => await idOf(second) === id && await call(second.rpc, 'raft_role') === 'verifier');
         check(Number(await call(second.rpc, 'eth_blockNumber')) >= height, 'its chain was kept');
         check(!cluster.log('node2').includes('fetching the state'), 'nothing was fetched');
     });
@@ -90,10 +96,12 @@ await clusterSuite('node identity', { otento: options.otento, nodes: 3 }, async 
         cluster.kill('node2', 'SIGTERM');
         await cluster.gone('node2');
         const moved = await freePorts(2);
-        await cluster.startOnly('node2', ['--port', String(moved[0]), '--raftport', String(moved[1]), '--advertise', 'localhost']);
+        await cluster.startOnly('node2',
+            ['--port', String(moved[0]), '--raftport', String(moved[1]), '--advertise', 'localhost']);
         await until('the others know the new address', async () => {
             const member = (await call(first.rpc, 'raft_cluster')).find((m) => m.nodeId === own(second));
-            return member.hostname === 'localhost' && member.p2pPort === moved[0] && member.raftPort === moved[1] && member.nodeActive;
+            return member.hostname === 'localhost' && member.p2pPort === moved[0] && member.raftPort === moved[1]
+                && member.nodeActive;
         });
     });
 
@@ -105,7 +113,8 @@ await clusterSuite('node identity', { otento: options.otento, nodes: 3 }, async 
         await cluster.killPrepared('node1');
         await cluster.startOnly('node1', ['--accept-join-token', 's3cret']);
         await cluster.launch('stranger', ['--join-token', 's3cret']);
-        await until('it is let in with the right one', async () => await call(stranger.rpc, 'raft_role') === 'verifier');
+        await until('it is let in with the right one',
+            async () => await call(stranger.rpc, 'raft_role') === 'verifier');
         await cluster.drop('stranger');
         await cluster.compareChains();
     });

@@ -29,5 +29,6 @@ export async function importChain(cluster, genesis, file) {
 export function quorumChain() {
     const folder = join(TEST_DATA, 'quorum24-chain-a');
     const read = (name) => JSON.parse(readFileSync(join(folder, name), 'utf8'));
-    return { genesis: join(folder, 'genesis.json'), file: join(folder, 'chain.rlp.gz'), account: read('identity/accounts.json')[0], facts: read('facts.json') };
+    return { genesis: join(folder, 'genesis.json'), file: join(folder, 'chain.rlp.gz'),
+        account: read('identity/accounts.json')[0], facts: read('facts.json') };
 }

@@ -10,7 +10,8 @@ import { ROOT, call, check, parseOptions, random, sleep, until } from './lib.mjs
 import { poll } from './poll.mjs';
 import { clusterSuite, step } from './suite.mjs';
 
-const options = parseOptions({ transactions: 200_000, accounts: 100_000, ready: 15, factor: 1.5, nodes: 3, kills: 3, joins: 4, probes: 4, seed: 1, load: join(ROOT, 'build/release/bin/otento-load') });
+const options = parseOptions({ transactions: 200_000, accounts: 100_000, ready: 15, factor: 1.5, nodes: 3, kills: 3,
+    joins: 4, probes: 4, seed: 1, load: join(ROOT, 'build/release/bin/otento-load') });
 const percentile = (list, p) => [...list].sort((a, b) => a - b)[Math.min(list.length - 1, Math.floor(list.length * p))];
 
 await clusterSuite('joining a large chain', { otento: options.otento, nodes: options.nodes }, async (cluster) => {
@@ -19,15 +20,18 @@ await clusterSuite('joining a large chain', { otento: options.otento, nodes: opt
     let leader;
     step('the cluster commits the initial load', async () => {
         const loaded = JSON.parse(await new Promise((done, fail) => execFile(options.load, ['--rpc', first.rpc,
-            '--accounts', join(cluster.dir, 'accounts.json'), '--senders', String(cluster.accounts.length - options.probes), '--count', String(options.transactions),
-            '--recipients', String(options.accounts), '--retry', '--connections', '4', '--batch', '50'], (error, stdout, stderr) => error ? fail(new Error(stderr)) : done(stdout))));
+            '--accounts', join(cluster.dir, 'accounts.json'),
+                '--senders', String(cluster.accounts.length - options.probes), '--count', String(options.transactions),
+            '--recipients', String(options.accounts), '--retry', '--connections', '4', '--batch', '50'],
+                (error, stdout, stderr) => error ? fail(new Error(stderr)) : done(stdout))));
         check(loaded.accepted === options.transactions, `${loaded.accepted} transactions were taken`);
         leader = await cluster.waitForLeader();
         let committed = 0;
         let counted = 0;
         await until('all are committed', async () => {
             for (const height = Number(await call(leader.rpc, 'eth_blockNumber')); counted < height; counted++) {
-                committed += (await call(leader.rpc, 'eth_getBlockByNumber', ['0x' + (counted + 1).toString(16), false])).transactions.length;
+                committed += (await call(leader.rpc, 'eth_getBlockByNumber',
+                    ['0x' + (counted + 1).toString(16), false])).transactions.length;
             }
             return committed === options.transactions;
         }, 600);
@@ -37,12 +41,14 @@ await clusterSuite('joining a large chain', { otento: options.otento, nodes: opt
     step('new nodes are ready in time and do not slow the leader down', async () => {
         // Light probes from accounts that sent nothing, as many before each join as during them.
         const wallets = cluster.accounts.slice(-options.probes).map((account) => new Wallet(account.privateKey));
-        const nonces = await Promise.all(wallets.map(async (wallet) => Number(await call(leader.rpc, 'eth_getTransactionCount', [wallet.address, 'latest']))));
+        const nonces = await Promise.all(wallets.map(async (wallet) =>
+            Number(await call(leader.rpc, 'eth_getTransactionCount', [wallet.address, 'latest']))));
         const probe = async (running) => {
             const times = [];
             await Promise.all(wallets.map(async (wallet, i) => {
                 while (running()) {
-                    const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1, nonce: nonces[i]++, to: wallet.address });
+                    const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000,
+                        value: 1, nonce: nonces[i]++, to: wallet.address });
                     const started = performance.now();
                     const hash = await call(leader.rpc, 'eth_sendRawTransaction', [raw]);
                     while (await call(leader.rpc, 'eth_getTransactionReceipt', [hash]) === null) await sleep(1);

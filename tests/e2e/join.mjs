@@ -14,7 +14,8 @@ const KEPT = 20;  // Log entries; so few that whoever is away for a moment has t
 const logBytes = (node) => readdirSync(join(node.datadir, 'raft-wal'))
     .reduce((sum, name) => sum + statSync(join(node.datadir, 'raft-wal', name)).size, 0);
 
-await clusterSuite('joining under load', { otento: options.otento, nodes: 3, raftblocktime: 5, flags: `--raftlogkeep ${KEPT} --statesync.mbps 1` }, async (cluster) => {
+await clusterSuite('joining under load', { otento: options.otento, nodes: 3, raftblocktime: 5,
+    flags: `--raftlogkeep ${KEPT} --statesync.mbps 1` }, async (cluster) => {
     await cluster.waitForLeader();
     const traffic = await Traffic.start(cluster, { rate: options.rate });
     const height = () => call(cluster.nodes[0].rpc, 'eth_blockNumber').then(Number);
@@ -29,7 +30,8 @@ await clusterSuite('joining under load', { otento: options.otento, nodes: 3, raf
         cluster.launch('node4');
         await until('it says what an operator has to do', async () =>
             (await (await fetch(`${joiner.rpc}/readyz`)).text()).includes('raft_addPeer'));
-        check(!(await call(cluster.nodes[0].rpc, 'raft_cluster')).some((m) => m.raftId === 4), 'nobody adds it by itself');
+        check(!(await call(cluster.nodes[0].rpc, 'raft_cluster')).some((m) => m.raftId === 4),
+            'nobody adds it by itself');
         id = await call(cluster.nodes[1].rpc, 'raft_addPeer', [joiner.enode], 20_000);
     });
 
@@ -48,7 +50,8 @@ await clusterSuite('joining under load', { otento: options.otento, nodes: 3, raf
         took = Date.now() - started;
         polled = await polling.stop();
         check(cluster.log('node4').includes('fetching the state'), 'it fetched the state');
-        await until('it votes', async () => await call(joiner.rpc, 'raft_role') === 'verifier' || await call(joiner.rpc, 'raft_role') === 'minter');
+        await until('it votes', async () => await call(joiner.rpc, 'raft_role') === 'verifier'
+            || await call(joiner.rpc, 'raft_role') === 'minter');
     });
 
     step('a member that fell behind the Raft log fetches the state and keeps its Raft ID', async () => {
@@ -60,7 +63,8 @@ await clusterSuite('joining under load', { otento: options.otento, nodes: 3, raf
         const begins = () => Number([...cluster.log(leader.name).matchAll(/log cut, it begins at entry (\d+)/g)].at(-1)?.[1] ?? 0);
         await until('the others have cut their logs', () => begins() > before + KEPT, 120);
         await cluster.restart(away.name);
-        check(cluster.log(away.name).includes('behind the log of the others'), 'it noticed that the log does not reach back');
+        check(cluster.log(away.name).includes('behind the log of the others'),
+            'it noticed that the log does not reach back');
         const self = (await call(away.rpc, 'raft_cluster')).find((m) => m.nodeId === /enode:..([0-9a-f]{128})/.exec(away.enode)[1]);
         check(self.raftId === away.raftId, 'it kept its raft ID');
     });

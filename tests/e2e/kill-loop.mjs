@@ -42,7 +42,8 @@ await clusterSuite('killing nodes under load', options, async (cluster) => {
     step('every node has every accepted transaction, and all chains are equal', async () => {
         for (const node of cluster.nodes) {
             const missing = await load.missing({ node, timeout: 60_000 });
-            check(missing.length === 0, `${node.name} has every accepted transaction; missing ${missing.length}: ${missing.slice(0, 3)}`);
+            check(missing.length === 0,
+                `${node.name} has every accepted transaction; missing ${missing.length}: ${missing.slice(0, 3)}`);
         }
         const height = await cluster.compareChains();
         times.sort((a, b) => a - b);

@@ -15,14 +15,18 @@ await suite('the log index', async () => {
     const address = await deployEmitter(rpc, privateKey, PER_CALL);
     const emitted = [];
     for (let i = 0; i < CALLS; i++) emitted.push(...(await transact(rpc, privateKey, { to: address })).logs);
-    const place = (log) => [log.blockHash, log.transactionHash, Number(log.index ?? log.logIndex), ...log.topics].join();
+    const place = (log) => [log.blockHash, log.transactionHash, Number(log.index ?? log.logIndex),
+        ...log.topics].join();
 
     const search = async (url) => {
-        await until('the logs are indexed', async () => await indexedBlocks(url) > Number(emitted[30_000].blockNumber), 120);
+        await until('the logs are indexed', async () => await indexedBlocks(url) > Number(emitted[30_000].blockNumber),
+            120);
         const provider = new JsonRpcProvider(url, Network.from(1337), { staticNetwork: true });
-        for (const [first, count] of [[0, 1], [17_999, 1], [18_000, 100], [39_900, 100], [30_000, 10_000], [40_000, 100]]) {
+        for (const [first, count] of [[0, 1], [17_999, 1], [18_000, 100], [39_900, 100], [30_000, 10_000],
+            [40_000, 100]]) {
             const found = await provider.getLogs({ fromBlock: 0, address, topics: topicsOf(first, count) });
-            check(found.map(place).join() === emitted.slice(first, first + count).map(place).join(), `the search finds ${count} logs from log ${first} at ${url}`);
+            check(found.map(place).join() === emitted.slice(first, first + count).map(place).join(),
+                `the search finds ${count} logs from log ${first} at ${url}`);
         }
         provider.destroy();
     };

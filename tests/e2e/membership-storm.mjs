@@ -126,7 +126,8 @@ await clusterSuite('concurrent membership changes', { otento: options.otento, no
         const comesUp = async (name, method) => {
             const node = cluster.prepared(name);
             await sleep(1000 * next());
-            const [one, two] = await Promise.all([insist(cluster, method, [node.enode]), insist(cluster, method, [node.enode])]);
+            const [one, two] = await Promise.all([insist(cluster, method, [node.enode]),
+                insist(cluster, method, [node.enode])]);
             check(one.ok && two.ok && one.value === two.value, `${name} has one ID: ${JSON.stringify([one, two])}`);
             cluster.launch(name);
             await cluster.wait(name, one.value);
@@ -161,7 +162,8 @@ await clusterSuite('concurrent membership changes', { otento: options.otento, no
     });
 
     step('removing a live voter twice succeeds both times', async () => {
-        const gone = await Promise.all([insist(cluster, 'raft_removePeer', [four.id]), insist(cluster, 'raft_removePeer', [four.id])]);
+        const gone = await Promise.all([insist(cluster, 'raft_removePeer', [four.id]),
+            insist(cluster, 'raft_removePeer', [four.id])]);
         check(gone.every((answer) => answer.ok), `removing a live voter twice: ${JSON.stringify(gone)}`);
         await until('it knows that it was removed', async () => await roleOf(four.node) === '');
         await cluster.drop('node4');
@@ -169,7 +171,9 @@ await clusterSuite('concurrent membership changes', { otento: options.otento, no
 
     let all;
     step('no Raft ID is assigned twice, and all nodes agree on the members', async () => {
-        for (const [enode, answers] of ids) check(new Set(answers).size === 1, `${enode.slice(0, 24)} has one ID, not ${answers}`);
+        for (const [enode, answers] of ids) {
+            check(new Set(answers).size === 1, `${enode.slice(0, 24)} has one ID, not ${answers}`);
+        }
         all = [...ids.values()].map((answers) => answers[0]).concat([four.id, five.id]);
         check(new Set(all).size === all.length, 'no ID was given out twice');
         check(promoted.length === 0, 'nobody that is not there was promoted');
@@ -180,10 +184,12 @@ await clusterSuite('concurrent membership changes', { otento: options.otento, no
             });
             for (const [enode, [id]] of ids) {
                 const found = members.find((m) => enode.includes(m.nodeId));
-                check(removed.has(id) ? found === undefined : found?.raftId === id, `${node.name} knows what became of ${id}`);
+                check(removed.has(id) ? found === undefined : found?.raftId === id,
+                    `${node.name} knows what became of ${id}`);
             }
             check(!members.some((m) => m.raftId === four.id), 'the one that was removed is gone');
-            check(members.filter(isVoter).map((m) => m.raftId).sort().join() === [1, 2, 3, five.id].sort().join(), 'the voters are who they should be');
+            check(members.filter(isVoter).map((m) => m.raftId).sort().join() === [1, 2, 3, five.id].sort().join(),
+                'the voters are who they should be');
         }
     });
 

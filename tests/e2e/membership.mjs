@@ -29,11 +29,13 @@ await clusterSuite('membership changes under load', { otento: options.otento, no
             const added = await cluster.prepare(name);
             const asked = cluster.nodes[ids.length];
             const id = await call(asked.rpc, 'raft_addPeer', [added.enode], 20_000);
-            check(await call(asked.rpc, 'raft_addPeer', [added.enode], 20_000) === id, 'adding again gives the same id');
+            check(await call(asked.rpc, 'raft_addPeer', [added.enode], 20_000) === id,
+                'adding again gives the same id');
             check((await members(cluster.nodes[2])).length >= 3, 'the cluster goes on while the new node is down');
             ids.push(id);
             await cluster.join(name, id);
-            await until(`${name} becomes a verifier by itself`, async () => await role(cluster.node(name)) === 'verifier');
+            await until(`${name} becomes a verifier by itself`,
+                async () => await role(cluster.node(name)) === 'verifier');
         }
         check(ids[0] === 4 && ids[1] === 5, `ids are 4 and 5, not ${ids}`);
         await until('all five see five', async () =>
@@ -102,7 +104,8 @@ await clusterSuite('membership changes under load', { otento: options.otento, no
     });
 
     step('leadership can be transferred', async () => {
-        check(await call(cluster.nodes[1].rpc, 'otento_transferLeadership', [], 20_000) === true, 'leadership was handed over');
+        check(await call(cluster.nodes[1].rpc, 'otento_transferLeadership', [], 20_000) === true,
+            'leadership was handed over');
         await until('another one leads', async () => (await cluster.leader())?.name !== last.name);
     });
 

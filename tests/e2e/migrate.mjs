@@ -33,7 +33,8 @@ async function succeed(...words) {
 async function refuse(pattern, ...words) {
     const result = await otento(...words);
     const last = result.stderr.trim().split('\n').at(-1);
-    check(result.code !== 0 && pattern.test(last), `otento ${words.join(' ')} is refused with ${pattern}; it said: ${last}`);
+    check(result.code !== 0 && pattern.test(last),
+        `otento ${words.join(' ')} is refused with ${pattern}; it said: ${last}`);
 }
 
 /// A data directory with a genesis and, if given, blocks.
@@ -62,7 +63,8 @@ async function importUnderFire(dir, genesis, file, expected) {
         height = audit.json.blocks;
     }
     const last = (await succeed('--datadir', dir, 'import', '--json', file)).json;
-    check(last.head === expected.head && last.stateRoot === expected.stateRoot, 'the import under fire ends at the same head');
+    check(last.head === expected.head && last.stateRoot === expected.stateRoot,
+        'the import under fire ends at the same head');
     console.log(`import killed ${killed} times, taken up again, whole after ${Date.now() - whole} ms`);
 }
 
@@ -111,7 +113,8 @@ await clusterSuite('migrating from GoQuorum', options, async (cluster) => {
     step("every member imports GoQuorum's chain and reaches its head", async () => {
         for (const got of await importChain(cluster, genesis, join(vectors, 'chain.rlp.gz'))) {
             const facts = JSON.parse(readFileSync(join(vectors, 'facts.json')));
-            check(got.number === facts.height && got.head === facts.blocks.at(-1).hash && got.stateRoot === facts.finalStateRoot,
+            check(got.number === facts.height && got.head === facts.blocks.at(-1).hash
+                && got.stateRoot === facts.finalStateRoot,
                 'each node has GoQuorum\'s head');
         }
     });
@@ -129,7 +132,8 @@ await clusterSuite('migrating from GoQuorum', options, async (cluster) => {
         await cluster.up();
         await cluster.waitForLeader();
         start = Number(await call(cluster.nodes[0].rpc, 'eth_blockNumber'));
-        const treasury = async () => BigInt(await call(cluster.nodes[0].rpc, 'eth_getBalance', ['0x' + '0'.repeat(40), 'latest']));
+        const treasury = async () =>
+            BigInt(await call(cluster.nodes[0].rpc, 'eth_getBalance', ['0x' + '0'.repeat(40), 'latest']));
         const before = await treasury();
         sender = new Sender(cluster, key);
         await sender.transfer(12);
@@ -143,7 +147,8 @@ await clusterSuite('migrating from GoQuorum', options, async (cluster) => {
             check(BigInt(b.timestamp) > KINDS.ns && /^0x0+$/.test(b.miner) && b.extraData.length === 2 + 2 * 102,
                 `block ${number} looks like GoQuorum's`);
         }
-        check(await treasury() - before === 2n * 10n ** 18n * BigInt(height - start), 'every block rewards the zero address');
+        check(await treasury() - before === 2n * 10n ** 18n * BigInt(height - start),
+            'every block rewards the zero address');
         const choked = (await hardhat(cluster.nodes[0].rpc, key)).choked;
         check(/overflow/.test(choked), `Hardhat and ethers choke on nanoseconds: ${choked}`);
         await refuse(/in use by another process: stop the node/, '--datadir', cluster.nodes[0].datadir, 'export', work('x.rlp'));
@@ -154,10 +159,12 @@ await clusterSuite('migrating from GoQuorum', options, async (cluster) => {
         await succeed('--datadir', cluster.nodes[1].datadir, 'export', work('longer.rlp.gz'));
         const again = await fresh(work('copy'), genesis, work('longer.rlp.gz'));
         check(again.number === height, 'what was minted here imports');
-        const lists = [join(cluster.nodes[0].datadir, 'static-nodes.json'), join(vectors, 'identity/static-nodes.json')];
+        const lists = [join(cluster.nodes[0].datadir, 'static-nodes.json'),
+            join(vectors, 'identity/static-nodes.json')];
         const audit = await succeed('audit', '--json', '--static-nodes', lists.join(','), work('longer.rlp.gz'));
         const ours = audit.stdout.trim().split('\n').slice(start, -1).map((line) => JSON.parse(line));
-        check(ours.length === height - start && ours.every((b) => b.verdict === 'verified'), 'our seals verify as GoQuorum\'s do');
+        check(ours.length === height - start && ours.every((b) => b.verdict === 'verified'),
+            'our seals verify as GoQuorum\'s do');
     });
 
     let switchBlock, switched, over;
@@ -179,15 +186,18 @@ await clusterSuite('migrating from GoQuorum', options, async (cluster) => {
         check(BigInt(last.timestamp) > KINDS.ns, 'nanoseconds before the switch');
         check(BigInt(first.timestamp) < KINDS.seconds && Number(first.timestamp) > 1.7e9, 'seconds from the switch on');
         switched = await cluster.sameHeight();
-        check(first.parentHash === last.hash && first.difficulty === '0x0' && first.baseFeePerGas === '0x0', 'otento rules from the switch on');
+        check(first.parentHash === last.hash && first.difficulty === '0x0' && first.baseFeePerGas === '0x0',
+            'otento rules from the switch on');
         await cluster.up('--down');
         await succeed('--datadir', cluster.nodes[2].datadir, 'export', work('switched.rlp'));
         over = await fresh(work('copy'), genesis, work('switched.rlp'));
         check(over.number === switched, 'a chain with a switch imports');
         await refuse(/mismatching switch block in database/, '--datadir', work('copy'), 'init',
-            (document.config.otento.switchBlock += 1, writeFileSync(work('late.json'), JSON.stringify(document)), work('late.json')));
+            (document.config.otento.switchBlock += 1, writeFileSync(work('late.json'), JSON.stringify(document)),
+                work('late.json')));
         const after = await succeed('--datadir', cluster.nodes[2].datadir, 'audit', '--json');
-        check(after.json.blocks === switched && after.json.forged === 0, 'all seals of both rule sets are accounted for');
+        check(after.json.blocks === switched && after.json.forged === 0,
+            'all seals of both rule sets are accounted for');
     });
 
     step('import and export mistakes are reported with their causes', async () => {

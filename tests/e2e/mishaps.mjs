@@ -28,8 +28,10 @@ const canListen = (host) => new Promise((done) => {
 /// Programs with a sanitizer do not start under it, or hang.
 const hasFaketime = () => {
     try {
-        execFileSync(options.faketime, ['-f', '+1h', options.otento, 'version'], { stdio: 'ignore', timeout: 10_000, killSignal: 'SIGKILL' });
-        return execFileSync(options.faketime, ['-f', '+1h', 'date', '+%s'], { stdio: ['ignore', 'pipe', 'ignore'] }) - Date.now() / 1000 > 3000;
+        execFileSync(options.faketime, ['-f', '+1h', options.otento, 'version'],
+            { stdio: 'ignore', timeout: 10_000, killSignal: 'SIGKILL' });
+        return execFileSync(options.faketime, ['-f', '+1h', 'date', '+%s'],
+            { stdio: ['ignore', 'pipe', 'ignore'] }) - Date.now() / 1000 > 3000;
     } catch {
         return false;
     }
@@ -43,15 +45,18 @@ function listener(cluster, name) {
 
 // Long timeouts: whether there is an election must not depend on how busy the machine is. Who minted is counted, so no empty blocks.
 const flags = '--raftelectionmin 2000 --raftelectionmax 4000 --raftheartbeat 200 --confirmations 0';
-await clusterSuite('operator mistakes and machine faults', { otento: options.otento, nodes: 3, flags }, async (cluster) => {
+await clusterSuite('operator mistakes and machine faults', { otento: options.otento, nodes: 3, flags },
+    async (cluster) => {
     await cluster.waitForLeader(60_000);
     const wallet = new Wallet(cluster.accounts[0].privateKey);
     let nonce = 0;
     const send = async (node) => {
-        const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1, nonce: nonce++, to: '0x' + '77'.repeat(20) });
+        const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1,
+            nonce: nonce++, to: '0x' + '77'.repeat(20) });
         return call(node.rpc, 'eth_sendRawTransaction', [raw]);
     };
-    const committed = (node, hash) => until('it is committed', () => call(node.rpc, 'eth_getTransactionReceipt', [hash]), 20);
+    const committed = (node, hash) =>
+        until('it is committed', () => call(node.rpc, 'eth_getTransactionReceipt', [hash]), 20);
     /// Nobody may have been elected meanwhile.
     const undisturbed = async (text, body) => {
         const leader = await cluster.waitForLeader(60_000);
@@ -80,8 +85,10 @@ await clusterSuite('operator mistakes and machine faults', { otento: options.ote
         await committed(next, late);
         await until('it follows', async () => await call(old.rpc, 'raft_leader') === own(next));
         await sleep(1500);
-        check(await term(next) === ruled && await call(next.rpc, 'raft_role') === 'minter', 'its return causes no election');
-        check(await metric(old, 'otento_blocks_minted_total') <= minted + 1, 'it sealed no more than what it was given before it heard');
+        check(await term(next) === ruled && await call(next.rpc, 'raft_role') === 'minter',
+            'its return causes no election');
+        check(await metric(old, 'otento_blocks_minted_total') <= minted + 1,
+            'it sealed no more than what it was given before it heard');
         await cluster.compareChains();
     });
 
@@ -119,7 +126,8 @@ await clusterSuite('operator mistakes and machine faults', { otento: options.ote
             writeFileSync(join(cluster.dir, 'other.json'), JSON.stringify(genesis));
             rmSync(join(stranger.datadir, 'geth/chaindata'), { recursive: true, force: true });
             rmSync(join(stranger.datadir, 'geth/genesis.json'), { force: true });
-            execFileSync(options.otento, ['--datadir', stranger.datadir, 'init', join(cluster.dir, 'other.json')], { stdio: 'ignore' });
+            execFileSync(options.otento, ['--datadir', stranger.datadir, 'init', join(cluster.dir, 'other.json')],
+                { stdio: 'ignore' });
             const log = listener(cluster, 'node1');
             cluster.launch('stranger');
             await until('it says that the genesis is another one', () => cluster.prepared('stranger').log().includes('genesis block mismatch'));
@@ -131,15 +139,18 @@ await clusterSuite('operator mistakes and machine faults', { otento: options.ote
     step('a port that is in use is reported', async () => {
         cluster.kill('node3');
         const taken = readCluster(cluster.dir).nodes.find((n) => n.name === 'node1');
-        for (const ports of [['--port', String(taken.p2pPort), '--raftport', '0'], ['--port', '0', '--raftport', String(taken.raftPort)]]) {
+        for (const ports of [['--port', String(taken.p2pPort), '--raftport', '0'],
+            ['--port', '0', '--raftport', String(taken.raftPort)]]) {
             const said = await cluster.startFails(third, ...ports);
-            check(/cannot listen on .*address already in use/.test(said), `a port in use is named: ${said.split('\n').at(-2)}`);
+            check(/cannot listen on .*address already in use/.test(said),
+                `a port in use is named: ${said.split('\n').at(-2)}`);
         }
     });
 
     step('a clock that is an hour ahead is reported on both sides', async (t) => {
         if (hasFaketime()) {
-            writeFileSync(join(cluster.dir, 'ahead'), `#!/bin/sh\nexec ${options.faketime} -f +1h ${options.otento} "$@"\n`, { mode: 0o755 });
+            writeFileSync(join(cluster.dir, 'ahead'),
+                `#!/bin/sh\nexec ${options.faketime} -f +1h ${options.otento} "$@"\n`, { mode: 0o755 });
             const log = listener(cluster, 'node1');
             const otento = cluster.otento;
             cluster.otento = join(cluster.dir, 'ahead');
@@ -161,8 +172,10 @@ await clusterSuite('operator mistakes and machine faults', { otento: options.ote
         enodes = cluster.nodes.map((n) => n.enode);
         writeFileSync(list, JSON.stringify(enodes));
         await cluster.startOnly('node1', ['--permissioned']);
-        const active = async (node, key) => (await call(node.rpc, 'raft_cluster')).find((m) => m.nodeId === key).nodeActive;
-        await until('whoever is listed is connected', async () => await active(first, own(second)) && await active(first, own(third)));
+        const active = async (node, key) =>
+            (await call(node.rpc, 'raft_cluster')).find((m) => m.nodeId === key).nodeActive;
+        await until('whoever is listed is connected',
+            async () => await active(first, own(second)) && await active(first, own(third)));
         const denied = listener(cluster, 'node3');
         writeFileSync(list, JSON.stringify(enodes.slice(0, 2)));
         await until('whoever is not is cut off', async () => !await active(first, own(third)));

@@ -51,7 +51,8 @@ async function checkMistake([what, words, cause, remedy], wrap = []) {
     const { code, stderr } = await run(program, [...first, ...words], { cwd: dir, timeout: 20_000 });
     const said = stderr.split('\n').filter((line) => line && !/^\d{4}-\d\d-\d\dT\S+ (info|warning|error) /.test(line));
     check(code === 1 || code === 2, `${what}: the program exits with an error; code ${code}: ${stderr}`);
-    check(said.length === 1 && said[0].startsWith('error: '), `${what}: the error is one line: ${JSON.stringify(said)}`);
+    check(said.length === 1 && said[0].startsWith('error: '),
+        `${what}: the error is one line: ${JSON.stringify(said)}`);
     check(cause.test(said[0]) && remedy.test(said[0]), `${what}: ${said[0]} matches ${cause} and ${remedy}`);
 }
 
@@ -73,7 +74,8 @@ await suite('command-line mistakes', async () => {
     for (const folder of ['chain', 'fresh', 'running', 'theirs']) {
         check((await otento('--datadir', folder, 'init', 'genesis.json')).code === 0, `init ${folder}`);
     }
-    node = spawn(options.otento, start('running', '--http', '--http.port', String(port)), { cwd: dir, stdio: 'ignore' });
+    node = spawn(options.otento, start('running', '--http', '--http.port', String(port)),
+        { cwd: dir, stdio: 'ignore' });
     await until('a node runs', () => fetch(`http://127.0.0.1:${port}/readyz`).then((answer) => answer.status === 200));
 
     for (const mistake of MISTAKES) independentStep(`the error explains ${mistake[0]}`, () => checkMistake(mistake));
@@ -87,6 +89,7 @@ await suite('command-line mistakes', async () => {
     step('`enode` prints the URL of a running node', async () => {
         const { stdout } = await otento('enode', '--datadir', 'running', '--advertise', 'node-1', '--port', '30303');
         const [, id] = /^enode:\/\/([0-9a-f]{128})@node-1:30303\?discport=0&raftport=50400\n$/.exec(stdout) ?? [];
-        check(id && readFileSync(join(dir, 'running/static-nodes.json'), 'utf8').includes(id), `the running node's enode: ${stdout}`);
+        check(id && readFileSync(join(dir, 'running/static-nodes.json'), 'utf8').includes(id),
+            `the running node's enode: ${stdout}`);
     });
 });

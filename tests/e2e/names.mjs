@@ -9,12 +9,14 @@ import { step, teardown } from './suite.mjs';
 
 const SKIPPED = 77;
 if (process.env.OTENTO_NAMESPACE !== 'own') {
-    const able = spawnSync('unshare', ['--net', '--mount', 'true']).status === 0 && spawnSync('dnsmasq', ['--version']).status === 0;
+    const able = spawnSync('unshare', ['--net', '--mount', 'true']).status === 0
+        && spawnSync('dnsmasq', ['--version']).status === 0;
     if (!able) {
         console.log('skipped: needs namespaces (root) and dnsmasq');
         process.exit(SKIPPED);
     }
-    const inside = spawnSync('unshare', ['--net', '--mount', process.execPath, ...process.execArgv, ...process.argv.slice(1)],
+    const inside = spawnSync('unshare',
+        ['--net', '--mount', process.execPath, ...process.execArgv, ...process.argv.slice(1)],
         { stdio: 'inherit', env: { ...process.env, OTENTO_NAMESPACE: 'own' } });
     process.exit(inside.status ?? 1);
 }
@@ -26,8 +28,10 @@ await new SelfStarting(options.otento).suite('discovery through DNS', async (clu
     writeFileSync(file, 'nameserver 127.0.0.1\n');
     execFileSync('mount', ['--bind', file, '/etc/resolv.conf']);
     const nodes = await cluster.make(4, '');
-    const records = nodes.slice(0, 3).map((node) => `--srv-host=_otento._tcp.ledger.test,${node.name}.ledger.test,${node.p2p}`);
-    const server = spawn('dnsmasq', ['--keep-in-foreground', '--no-resolv', '--no-hosts', '--listen-address=127.0.0.1', '--bind-interfaces',
+    const records = nodes.slice(0,
+        3).map((node) => `--srv-host=_otento._tcp.ledger.test,${node.name}.ledger.test,${node.p2p}`);
+    const server = spawn('dnsmasq',
+        ['--keep-in-foreground', '--no-resolv', '--no-hosts', '--listen-address=127.0.0.1', '--bind-interfaces',
         '--user=root', '--pid-file=', '--address=/ledger.test/127.0.0.1', ...records], { stdio: 'ignore' });
     teardown(() => server.kill());
 

@@ -7,13 +7,15 @@ import { clusterSuite, step } from './suite.mjs';
 const options = parseOptions({ blocks: 900, bytes: 5000 });
 const failed = (promise) => promise.then(() => check(false, 'it is refused'), (error) => error);
 
-await clusterSuite('fetching old blocks after a join', { otento: options.otento, nodes: 1, raftblocktime: 1, flags: '--statesync.mbps 1 --statesync.blocks 0' }, async (cluster) => {
+await clusterSuite('fetching old blocks after a join', { otento: options.otento, nodes: 1, raftblocktime: 1,
+    flags: '--statesync.mbps 1 --statesync.blocks 0' }, async (cluster) => {
     const [first] = cluster.nodes;
     const wallet = new Wallet(cluster.accounts[0].privateKey);
     const data = '0x' + '01'.repeat(options.bytes);
     const sent = [];
     while (Number(await call(first.rpc, 'eth_blockNumber')) < options.blocks) {
-        const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 1_000_000, nonce: sent.length, to: wallet.address, data });
+        const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 1_000_000,
+            nonce: sent.length, to: wallet.address, data });
         sent.push(await call(first.rpc, 'eth_sendRawTransaction', [raw]));
     }
     const receipt = (node, hash) => call(node.rpc, 'eth_getTransactionReceipt', [hash]);
@@ -35,7 +37,8 @@ await clusterSuite('fetching old blocks after a join', { otento: options.otento,
         check((await failed(receipt(second, sent[0]))).code === 4444, 'its receipt neither');
         check(await receipt(second, '0x' + '11'.repeat(32)) === null, 'what nobody has sent is not found, as ever');
         check((await receipt(second, sent.at(-1))).status === '0x1', 'new ones are here');
-        check(await call(second.rpc, 'eth_getTransactionCount', [wallet.address, '0x1']) === '0x1', 'old states are here');
+        check(await call(second.rpc, 'eth_getTransactionCount', [wallet.address, '0x1']) === '0x1',
+            'old states are here');
     });
 
     step('the only member with all blocks cannot be removed', async () => {
@@ -57,7 +60,8 @@ await clusterSuite('fetching old blocks after a join', { otento: options.otento,
         await call(first.rpc, 'raft_removePeer', [first.raftId], 20_000);
         cluster.kill(first.name);
         for (const [i, hash] of sent.entries()) {
-            check(JSON.stringify(await receipt(second, hash)) === JSON.stringify(receipts[i]), `receipt ${i} is what it was`);
+            check(JSON.stringify(await receipt(second, hash)) === JSON.stringify(receipts[i]),
+                `receipt ${i} is what it was`);
         }
         console.log(`ready with ${atFirst} of ${options.blocks} blocks missing, ${afterKill} after a kill, none later; ${sent.length} receipts equal`);
     });

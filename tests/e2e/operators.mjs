@@ -40,7 +40,8 @@ class IdentityProvider {
 /** Sends a call with an optional bearer token, and returns {status, body}. */
 async function ask(url, method, token) {
     const answer = await fetch(url, {
-        method: 'POST', headers: { 'content-type': 'application/json', ...token && { authorization: `Bearer ${token}` } },
+        method: 'POST', headers: { 'content-type': 'application/json',
+            ...token && { authorization: `Bearer ${token}` } },
         body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params: [] }),
     });
     return { status: answer.status, body: await answer.text() };
@@ -71,12 +72,14 @@ async function makeCertificates(folder) {
         check(code === 0, `openssl ${words[0]}: ${stderr}`);
     };
     const file = (name) => join(folder, name);
-    await openssl('req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-days', '2', '-subj', '/CN=authority',
+    await openssl('req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-days', '2',
+        '-subj', '/CN=authority',
         '-keyout', file('ca.key'), '-out', file('ca.pem'));
     for (const name of ['localhost', 'operator']) {
         await openssl('req', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', `/CN=${name}`,
             '-addext', `subjectAltName=DNS:${name}`, '-keyout', file(`${name}.key`), '-out', file(`${name}.csr`));
-        await openssl('x509', '-req', '-in', file(`${name}.csr`), '-CA', file('ca.pem'), '-CAkey', file('ca.key'), '-CAcreateserial',
+        await openssl('x509', '-req', '-in', file(`${name}.csr`), '-CA', file('ca.pem'), '-CAkey', file('ca.key'),
+            '-CAcreateserial',
             '-copy_extensions', 'copy', '-days', '2', '-out', file(`${name}.pem`));
     }
 }
@@ -88,7 +91,8 @@ await clusterSuite('the authenticated operator port', options, async (cluster) =
     const restart = async (...flags) => {
         cluster.kill(node.name);
         await cluster.gone(node.name);
-        await cluster.startOnly(node.name, ['--http.api', 'eth,net,web3', '--authrpc', '--authrpc.port', String(port), ...flags]);
+        await cluster.startOnly(node.name,
+            ['--http.api', 'eth,net,web3', '--authrpc', '--authrpc.port', String(port), ...flags]);
         await until('the operator port is open', () => new Promise((done, fail) =>
             connect(port, '127.0.0.1', function () { this.destroy(); done(true); }).once('error', fail)));
     };
@@ -97,11 +101,13 @@ await clusterSuite('the authenticated operator port', options, async (cluster) =
     step('missing, wrong, stale and malformed tokens are rejected, but probes need none', async () => {
         await restart();
         secret = readFileSync(join(node.datadir, 'geth/jwtsecret'), 'utf8').trim();
-        check(/does not exist/.test((await ask(node.rpc, 'admin_nodeInfo')).body), 'the public port has no admin methods');
+        check(/does not exist/.test((await ask(node.rpc, 'admin_nodeInfo')).body),
+            'the public port has no admin methods');
         for (const [token, why] of [[undefined, /missing token/], [secretToken('00'.repeat(32)), /signature/],
             [secretToken(secret, { iat: now() - 3600 }), /stale/], ['x', /malformed/]]) {
             const refused = await ask(url, 'admin_nodeInfo', token);
-            check(refused.status === 401 && why.test(refused.body), `the token is rejected with ${why}: ${refused.status} ${refused.body}`);
+            check(refused.status === 401 && why.test(refused.body),
+                `the token is rejected with ${why}: ${refused.status} ${refused.body}`);
         }
         await until('probes need no token', async () => (await fetch(`${url}/readyz`)).status === 200);
     });
@@ -113,14 +119,17 @@ await clusterSuite('the authenticated operator port', options, async (cluster) =
             return each;
         };
         const provider = new JsonRpcProvider(connection, 1337, { staticNetwork: true });
-        check((await provider.send('admin_nodeInfo', [])).enode.startsWith('enode://'), 'ethers can call admin_nodeInfo');
+        check((await provider.send('admin_nodeInfo', [])).enode.startsWith('enode://'),
+            'ethers can call admin_nodeInfo');
         const account = await provider.send('personal_newAccount', ['correct horse']);
-        check(await provider.send('personal_unlockAccount', [account, 'correct horse', 60]) === true, 'accounts can be unlocked on this port');
+        check(await provider.send('personal_unlockAccount', [account, 'correct horse', 60]) === true,
+            'accounts can be unlocked on this port');
         provider.destroy();
     });
 
     step('a WebSocket needs a token too', async () => {
-        const socket = new WebSocket(`ws://127.0.0.1:${port}`, { headers: { authorization: `Bearer ${secretToken(secret)}` } });
+        const socket = new WebSocket(`ws://127.0.0.1:${port}`,
+            { headers: { authorization: `Bearer ${secretToken(secret)}` } });
         await new Promise((done, fail) => socket.once('open', done).once('error', fail));
         socket.terminate();
         const stranger = new WebSocket(`ws://127.0.0.1:${port}`);
@@ -130,17 +139,22 @@ await clusterSuite('the authenticated operator port', options, async (cluster) =
 
     step('with an identity provider, only its tokens for this audience are accepted', async () => {
         const login = new IdentityProvider();
-        await restart('--authrpc.jwks', await login.listen(), '--authrpc.audience', 'ledger', '--authrpc.issuer', 'https://login.example');
-        check((await ask(url, 'admin_nodeInfo', login.token({ aud: 'ledger' }))).status === 200, "the provider's token is accepted");
-        check(/audience/.test((await ask(url, 'admin_nodeInfo', login.token({ aud: 'wallet' }))).body), 'a token for another audience is rejected');
-        check((await ask(url, 'admin_nodeInfo', secretToken(secret))).status === 401, "the node's secret is no longer accepted");
+        await restart('--authrpc.jwks', await login.listen(), '--authrpc.audience', 'ledger',
+            '--authrpc.issuer', 'https://login.example');
+        check((await ask(url, 'admin_nodeInfo', login.token({ aud: 'ledger' }))).status === 200,
+            "the provider's token is accepted");
+        check(/audience/.test((await ask(url, 'admin_nodeInfo', login.token({ aud: 'wallet' }))).body),
+            'a token for another audience is rejected');
+        check((await ask(url, 'admin_nodeInfo', secretToken(secret))).status === 401,
+            "the node's secret is no longer accepted");
         login.server.close();
     });
 
     step('with a client CA, a client certificate is required and sufficient', async () => {
         await makeCertificates(cluster.dir);
         const file = (name) => join(cluster.dir, name);
-        await restart('--authrpc.tlscert', file('localhost.pem'), '--authrpc.tlskey', file('localhost.key'), '--authrpc.clientca', file('ca.pem'));
+        await restart('--authrpc.tlscert', file('localhost.pem'), '--authrpc.tlskey', file('localhost.key'),
+            '--authrpc.clientca', file('ca.pem'));
         const known = await until('the operator can connect', () => askSecurely(port, cluster.dir, 'operator'));
         check(known.status === 200 && /enode/.test(known.body), 'the client certificate is accepted');
         const unknown = await askSecurely(port, cluster.dir).then((answer) => answer.status, (error) => error.code);

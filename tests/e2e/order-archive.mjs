@@ -16,7 +16,8 @@ const people = Array.from({ length: 4 }, () => Wallet.createRandom());
 const nodes = [];
 for (let i = 1; i <= 3; i++) nodes.push(await Node.make(options.otento, dir, `node${i}`));
 const payers = people.map((wallet) => new Payer(wallet, nodes));
-const copy = () => new JsonProcess(options.otento, ['archive', '--from', nodes.map((node) => node.rpc).join(), '--to', archive, '--json']);
+const copy = () => new JsonProcess(options.otento,
+    ['archive', '--from', nodes.map((node) => node.rpc).join(), '--to', archive, '--json']);
 const cuts = () => nodes.reduce((sum, node) => sum + node.process.stderr.split('log cut').length - 1, 0);
 const archived = async () => Number((await run(options.otento, ['archive', 'head', archive])).stdout);
 const height = async () => Number(await call(nodes[0].rpc, 'eth_blockNumber'));
@@ -40,7 +41,9 @@ let etcd = null;
 let archiver = null;
 await suite('restoring an etcd-ordered cluster from its archive', async () => {
     onFailure(() => {
-        for (const node of nodes) console.error(`\n${node.name}:\n${(node.previousLog + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
+        for (const node of nodes) {
+            console.error(`\n${node.name}:\n${(node.previousLog + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
+        }
     });
     teardown(() => {
         for (const payer of payers) payer.ended = true;
@@ -49,11 +52,13 @@ await suite('restoring an etcd-ordered cluster from its archive', async () => {
         etcd?.end();
         removeFolder(dir);
     });
-    writeFileSync(join(dir, 'genesis.json'), (await run(options.otento, ['genesis', '--fund', people.map((one) => one.address).join(',')])).stdout);
+    writeFileSync(join(dir, 'genesis.json'),
+        (await run(options.otento, ['genesis', '--fund', people.map((one) => one.address).join(',')])).stdout);
     etcd = await Etcd.start(dir);
     const how = ['--order', etcd.order('ledger'), '--raftlogkeep', '20', '--archive', archive];
     for (const node of nodes) node.start(...how);
-    await until('all nodes are ready', async () => (await Promise.all(nodes.map((node) => node.ready()))).every(Boolean));
+    await until('all nodes are ready',
+        async () => (await Promise.all(nodes.map((node) => node.ready()))).every(Boolean));
 
     step('the log is not compacted before its blocks are archived', async () => {
         await payFor(() => sleep(12_000));
@@ -82,12 +87,16 @@ await suite('restoring an etcd-ordered cluster from its archive', async () => {
     });
 
     step('one restored node and two empty ones recover every acknowledged transaction', async () => {
-        const { code, stderr } = await run(options.otento, ['restore', '--from', archive, '--datadir', nodes[0].datadir]);
+        const { code, stderr } = await run(options.otento,
+            ['restore', '--from', archive, '--datadir', nodes[0].datadir]);
         check(code === 0, stderr);
         for (const node of nodes) node.start(...how);  // The other two are empty.
 
         const sent = await allMined();
-        for (const node of nodes) check((await call(node.rpc, 'eth_getBlockByNumber', [last.number, false])).hash === last.hash, `${node.name} has the same blocks`);
+        for (const node of nodes) {
+            check((await call(node.rpc, 'eth_getBlockByNumber', [last.number, false])).hash === last.hash,
+                `${node.name} has the same blocks`);
+        }
         await payFor(() => sleep(500));
         console.log(`${sent} transactions were acknowledged, and none was lost`);
     });

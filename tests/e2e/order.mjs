@@ -19,7 +19,8 @@ let unpaid = 0;
 
 const nodes = [];
 for (let i = 1; i <= 3; i++) nodes.push(await Node.make(options.otento, dir, `node${i}`));
-const allReady = (seconds) => until('all nodes are ready', async () => (await Promise.all(nodes.map((node) => node.ready()))).every(Boolean), seconds);
+const allReady = (seconds) => until('all nodes are ready',
+    async () => (await Promise.all(nodes.map((node) => node.ready()))).every(Boolean), seconds);
 const leader = () => until('a node is the leader', async () => {
     for (const node of nodes) if (await node.role() === 'minter') return node;
     return null;
@@ -33,14 +34,20 @@ async function settle() {
     await Promise.all(paying);
     await allReady();
     const sent = payers.reduce((sum, payer) => sum + payer.nonce, -unpaid);
-    await until('every node has mined all payments', async () => (await Promise.all(nodes.map((node) => node.balance(RECIPIENT)))).every((balance) => balance === sent));
-    for (const hash of payers.flatMap((payer) => payer.hashes.slice(-20))) check((await call(nodes[0].rpc, 'eth_getTransactionReceipt', [hash])).status === '0x1', `${hash} has a receipt`);
+    await until('every node has mined all payments', async () =>
+        (await Promise.all(nodes.map((node) => node.balance(RECIPIENT)))).every((balance) => balance === sent));
+    for (const hash of payers.flatMap((payer) => payer.hashes.slice(-20))) {
+        check((await call(nodes[0].rpc, 'eth_getTransactionReceipt', [hash])).status === '0x1',
+            `${hash} has a receipt`);
+    }
     const height = Math.min(...await Promise.all(nodes.map((node) => call(node.rpc, 'eth_blockNumber').then(Number))));
-    const blocks = await Promise.all(nodes.map((node) => call(node.rpc, 'eth_getBlockByNumber', [`0x${height.toString(16)}`, false])));
+    const blocks = await Promise.all(nodes.map((node) =>
+        call(node.rpc, 'eth_getBlockByNumber', [`0x${height.toString(16)}`, false])));
     check(new Set(blocks.map((block) => block.hash)).size === 1, 'all nodes have the same block');
     for (const node of nodes) {
         const ids = (await call(node.rpc, 'raft_cluster')).map((one) => one.raftId);
-        check(ids.join() === [...new Set(ids)].sort((a, b) => a - b).join(), `the member IDs are unique and sorted: ${ids}`);
+        check(ids.join() === [...new Set(ids)].sort((a, b) => a - b).join(),
+            `the member IDs are unique and sorted: ${ids}`);
     }
     return `${payers.reduce((sum, payer) => sum + payer.hashes.length, 0)} acknowledged, none lost, block ${height}`;
 }
@@ -49,7 +56,9 @@ let etcd = null;
 let link = null;
 await suite('ordering blocks through etcd', async () => {
     onFailure(() => {
-        for (const node of nodes) console.error(`\n${node.name}:\n${(node.previousLog + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
+        for (const node of nodes) {
+            console.error(`\n${node.name}:\n${(node.previousLog + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
+        }
     });
     teardown(() => {
         for (const payer of payers) payer.ended = true;
@@ -58,7 +67,8 @@ await suite('ordering blocks through etcd', async () => {
         link?.end();
         removeFolder(dir);
     });
-    writeFileSync(join(dir, 'genesis.json'), (await run(options.otento, ['genesis', '--fund', people.map((one) => one.address).join(',')])).stdout);
+    writeFileSync(join(dir, 'genesis.json'),
+        (await run(options.otento, ['genesis', '--fund', people.map((one) => one.address).join(',')])).stdout);
     etcd = await Etcd.start(dir, options.servers);
     const ordered = ['--order', etcd.order('ledger'), '--raftlogkeep', '30'];
     link = await Link.open(etcd.clients[0]);
@@ -113,7 +123,8 @@ await suite('ordering blocks through etcd', async () => {
         etcd.resume();
         await sleep(300);
         if (options.servers > 1) {
-            const leads = await until('etcd has a leader', async () => { const i = await etcd.leader(); return i >= 0 ? { i } : null; });
+            const leads = await until('etcd has a leader',
+                async () => { const i = await etcd.leader(); return i >= 0 ? { i } : null; });
             etcd.kill(leads.i);
             await sleep(2000);
             etcd.serve(leads.i);
@@ -124,7 +135,8 @@ await suite('ordering blocks through etcd', async () => {
     step('a node that fell behind the compacted log fetches the state', async () => {
         const late = nodes[1];
         await late.kill();
-        const cuts = () => nodes.reduce((sum, node) => sum + (node === late ? 0 : node.process.stderr.split('log cut').length), 0);
+        const cuts = () => nodes.reduce((sum, node) =>
+            sum + (node === late ? 0 : node.process.stderr.split('log cut').length), 0);
         const before = cuts();
         pay();
         // The first compaction may keep the node's last entry.
@@ -138,7 +150,8 @@ await suite('ordering blocks through etcd', async () => {
     step('one node alone mines, and two nodes recover after losing their disks', async () => {
         for (const node of nodes.slice(1)) await node.kill();
         await until('the remaining node is the leader', async () => await nodes[0].role() === 'minter');
-        const alone = await people[0].signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 0, nonce: payers[0].nonce, to: RECIPIENT });
+        const alone = await people[0].signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 0,
+            nonce: payers[0].nonce, to: RECIPIENT });
         payers[0].nonce++;
         check(await call(nodes[0].rpc, 'eth_sendRawTransactionSync', [alone]), 'a single node mines a transaction');
         unpaid++;

@@ -9,10 +9,12 @@ const QUEUE = 40;
 // before the test sends to it.
 const flags = `--raftelectionmin 2000 --txpool.globalslots 10 --txpool.globalqueue ${QUEUE} --txpool.accountqueue ${QUEUE}`;
 
-await clusterSuite('transactions that arrive in reverse nonce order', parseOptions({ nodes: 3, flags }), async (cluster) => {
+await clusterSuite('transactions that arrive in reverse nonce order', parseOptions({ nodes: 3, flags }),
+    async (cluster) => {
     const wallet = new Wallet(cluster.accounts[0].privateKey);
     const send = async ({ rpc }, nonce) => call(rpc, 'eth_sendRawTransaction',
-        [await wallet.signTransaction({ chainId: 1337, type: 0, gasLimit: 21_000, nonce, to: wallet.address, value: 1 })]);
+        [await wallet.signTransaction({ chainId: 1337, type: 0, gasLimit: 21_000, nonce, to: wallet.address,
+            value: 1 })]);
     const leader = await cluster.waitForLeader();
     const nodes = [leader, ...cluster.nodes.filter((node) => node !== leader)];
     const last = QUEUE * nodes.length;
@@ -21,7 +23,8 @@ await clusterSuite('transactions that arrive in reverse nonce order', parseOptio
         for (const [place, node] of nodes.entries()) {
             for (let nonce = last - place; nonce > 0; nonce -= nodes.length) await send(node, nonce);
         }
-        await until('the leader has queued every acknowledged transaction', async () => Number((await call(leader.rpc, 'txpool_status')).queued) === last);
+        await until('the leader has queued every acknowledged transaction',
+            async () => Number((await call(leader.rpc, 'txpool_status')).queued) === last);
     });
 
     step('the queue limits still apply to clients', async () => {
@@ -34,7 +37,8 @@ await clusterSuite('transactions that arrive in reverse nonce order', parseOptio
     step('the first nonce releases all queued transactions', async () => {
         await send(nodes[1], 0);
         for (const { rpc } of nodes) {
-            await until('all transactions are committed', async () => Number(await call(rpc, 'eth_getTransactionCount', [wallet.address, 'latest'])) === last + 1);
+            await until('all transactions are committed', async () =>
+                Number(await call(rpc, 'eth_getTransactionCount', [wallet.address, 'latest'])) === last + 1);
         }
     });
 });

@@ -23,8 +23,10 @@ const otento = async (...words) => {
 let node = null;
 const start = async (...flags) => {
     const log = openSync(join(dir, 'otento.log'), 'a');
-    node = spawn(options.otento, ['--datadir', join(dir, 'node'), '--bootstrap-expect', '1', '--listen.addr', '127.0.0.1', '--port', p2p, '--raftport', raft,
-        '--http', '--http.port', http, '--http.api', 'eth,personal,quorumPermission', '--allow-insecure-unlock', '--lightkdf', ...flags].map(String), { stdio: ['ignore', log, log] });
+    node = spawn(options.otento, ['--datadir', join(dir, 'node'), '--bootstrap-expect', '1',
+        '--listen.addr', '127.0.0.1', '--port', p2p, '--raftport', raft,
+        '--http', '--http.port', http, '--http.api', 'eth,personal,quorumPermission', '--allow-insecure-unlock',
+            '--lightkdf', ...flags].map(String), { stdio: ['ignore', log, log] });
     await until('the node is ready', async () => (await fetch(`${rpc}/readyz`)).ok);
 };
 const stop = () => new Promise((done) => { node.on('exit', done); node.kill('SIGTERM'); });
@@ -32,7 +34,8 @@ const ACTS = { transfer: { to: admin.address }, deploy: { data: '0x00' }, call: 
 const FIRST_MODEL = [[], ['transfer', 'call'], ['transfer', 'deploy', 'call'], ['transfer', 'deploy', 'call']];
 const send = async (wallet, act = 'transfer') => {
     const nonce = Number(await call(rpc, 'eth_getTransactionCount', [wallet.address, 'pending']));
-    const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 100_000, nonce, ...ACTS[act] });
+    const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 100_000, nonce,
+        ...ACTS[act] });
     return Number((await call(rpc, 'eth_sendRawTransactionSync', [raw])).blockNumber);
 };
 const refused = async (wallet = stranger, act = 'transfer') => {
@@ -51,15 +54,18 @@ await suite('permission-config.json on a chain from GoQuorum', async () => {
     writeFileSync(made, await otento('genesis', '--organisation', 'ACME', '--fund', admin.address));
     await otento('--datadir', join(dir, 'made'), 'init', made);
     const { config, ...rest } = JSON.parse(readFileSync(join(dir, 'made/geth/genesis.json'), 'utf8'));
-    const forks = Object.fromEntries(['homestead', 'eip150', 'eip155', 'eip158', 'byzantium'].map((fork) => [`${fork}Block`, 0]));
+    const forks = Object.fromEntries(['homestead', 'eip150', 'eip155', 'eip158',
+        'byzantium'].map((fork) => [`${fork}Block`, 0]));
     const genesis = join(dir, 'genesis.json');
-    writeFileSync(genesis, JSON.stringify({ ...rest, config: { chainId: 1337, ...forks, isQuorum: true, qip714Block: FIRST_WITH_PERMISSIONS } }));
+    writeFileSync(genesis, JSON.stringify({ ...rest,
+        config: { chainId: 1337, ...forks, isQuorum: true, qip714Block: FIRST_WITH_PERMISSIONS } }));
     await otento('--datadir', join(dir, 'node'), 'init', genesis);
     const file = join(dir, 'node/permission-config.json');
 
     step('a configuration without accounts stops the node', async () => {
         writeFileSync(file, JSON.stringify({ permissionModel: 'v2', ...config.otento.permissions, accounts: [] }));
-        const { code, stderr, stdout } = await run(options.otento, ['--datadir', join(dir, 'node'), '--permissioned', '--listen.addr', '127.0.0.1', '--port', '0', '--raftport', '0']);
+        const { code, stderr, stdout } = await run(options.otento, ['--datadir', join(dir, 'node'), '--permissioned',
+            '--listen.addr', '127.0.0.1', '--port', '0', '--raftport', '0']);
         check(code === 1 && /no accounts given in permission-config\.json\. Network cannot boot up/.test(stderr + stdout), `the node names the missing field: ${stderr}${stdout}`);
         writeFileSync(file, JSON.stringify({ permissionModel: 'v2', ...config.otento.permissions }));
     });
@@ -67,7 +73,9 @@ await suite('permission-config.json on a chain from GoQuorum', async () => {
     step('permissions apply from qip714Block on', async () => {
         await start('--permissioned');
         check((await call(rpc, 'quorumPermission_orgList'))[0].orgId === 'ACME', 'the node reads the contracts');
-        for (let number = 1; number < FIRST_WITH_PERMISSIONS; number++) check(await send(stranger) === number, 'any account may send before qip714Block');
+        for (let number = 1; number < FIRST_WITH_PERMISSIONS; number++) {
+            check(await send(stranger) === number, 'any account may send before qip714Block');
+        }
         await refused();
         await stop();
     });

@@ -10,10 +10,12 @@ const options = parseOptions({});
 const wallet = new Wallet(`0x${'5e'.repeat(32)}`);
 const flags = ['--confirmations', 0];
 
-await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } }, flags }).suite('restarting a cluster that lost all disks but has an archive', async (cluster) => {
+await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } },
+    flags }).suite('restarting a cluster that lost all disks but has an archive', async (cluster) => {
     let nonce = 0;
     const pay = async (node) => {
-        const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1, nonce: nonce++, to: `0x${'77'.repeat(20)}` });
+        const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1,
+            nonce: nonce++, to: `0x${'77'.repeat(20)}` });
         const hash = await call(node.rpc, 'eth_sendRawTransaction', [raw]);
         return until('the payment is committed', () => call(node.rpc, 'eth_getTransactionReceipt', [hash]), 20);
     };
@@ -36,7 +38,9 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
         await Promise.all(nodes.map((node) => node.stop('SIGKILL')));
         for (const node of nodes) await node.init();
         for (const node of nodes) node.start();
-        for (const node of nodes) await until('the node reports the existing archive', () => node.log().includes(`it exists, ${archive} has its blocks up to ${Number(last.number)}`), 30);
+        for (const node of nodes) {
+            await until('the node reports the existing archive', () => node.log().includes(`it exists, ${archive} has its blocks up to ${Number(last.number)}`), 30);
+        }
         check(!(await Promise.all(nodes.map((node) => node.ready()))).some(Boolean), 'no node is ready');
     });
 
@@ -54,7 +58,9 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
         await restore(nodes[0]);
         nodes[0].start();
         await allReady(nodes);
-        check((await call(nodes[0].rpc, 'eth_getBlockByNumber', [last.number, false])).hash === last.hash, 'the restored chain has the last block');
-        check(Number((await pay(nodes[1])).blockNumber) === Number(last.number) + 1, 'the next payment is in the next block');
+        check((await call(nodes[0].rpc, 'eth_getBlockByNumber', [last.number, false])).hash === last.hash,
+            'the restored chain has the last block');
+        check(Number((await pay(nodes[1])).blockNumber) === Number(last.number) + 1,
+            'the next payment is in the next block');
     });
 });

@@ -29,14 +29,18 @@ await clusterSuite('removing a node', { otento: options.otento, nodes: 3, flags 
     const [first, second, third] = cluster.nodes;
     const wallet = new Wallet(cluster.accounts[0].privateKey);
     let nonce = 0;
-    const sign = (at) => wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1, nonce: at, to: '0x' + '77'.repeat(20) });
+    const sign = (at) => wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1,
+        nonce: at, to: '0x' + '77'.repeat(20) });
     const send = async (node, count) => {
         const hashes = [];
-        for (let i = 0; i < count; i++) hashes.push(await call(node.rpc, 'eth_sendRawTransaction', [await sign(nonce++)]));
+        for (let i = 0; i < count; i++) {
+            hashes.push(await call(node.rpc, 'eth_sendRawTransaction', [await sign(nonce++)]));
+        }
         return hashes;
     };
     const committed = async (hashes) =>
-        (await Promise.all(hashes.map((hash) => call(first.rpc, 'eth_getTransactionReceipt', [hash])))).every((r) => r !== null);
+        (await Promise.all(hashes.map((hash) => call(first.rpc, 'eth_getTransactionReceipt', [hash])))).every((r) =>
+            r !== null);
 
     let alone, before;
     step('transactions that only a removed node accepted are committed when it returns', async () => {
@@ -57,11 +61,14 @@ await clusterSuite('removing a node', { otento: options.otento, nodes: 3, flags 
 
     step('the removed node rejects writes, marks its reads as stale, and causes no election', async () => {
         await until('it says that it does not belong to the cluster', async () => OUTSIDE.test(await readiness(third)));
-        check(OUTSIDE.test(await refusal(third, 'eth_sendRawTransaction', [await sign(nonce)])), 'and takes nothing new');
+        check(OUTSIDE.test(await refusal(third, 'eth_sendRawTransaction', [await sign(nonce)])),
+            'and takes nothing new');
         const told = await run(options.otento, ['status', third.rpc]);
-        check(told.code === 1 && /no member/.test(told.stdout) && OUTSIDE.test(told.stdout), `otento status says so: ${told.stdout}${told.stderr}`);
+        check(told.code === 1 && /no member/.test(told.stdout) && OUTSIDE.test(told.stdout),
+            `otento status says so: ${told.stdout}${told.stderr}`);
         const fresh = await run(options.otento, ['--datadir', first.datadir, 'status']);
-        check(fresh.code === 0 && /ready: in sync/.test(fresh.stdout), `and that a member is ready: ${fresh.stdout}${fresh.stderr}`);
+        check(fresh.code === 0 && /ready: in sync/.test(fresh.stdout),
+            `and that a member is ready: ${fresh.stdout}${fresh.stderr}`);
         const stale = async (node) => (await fetch(`${node.rpc}/livez`)).headers.get('otento-stale');
         check(await stale(third) === 'true' && await stale(first) === null, 'its answers are marked as stale');
         await sleep(2000);
@@ -101,7 +108,8 @@ await clusterSuite('removing a node', { otento: options.otento, nodes: 3, flags 
         const last = await send(other, 20);
         await call(second.rpc, 'raft_removePeer', [id], 20_000);
         await until('it refuses reads', async () => {
-            const answer = await fetch(other.rpc, { method: 'POST', body: '{"jsonrpc":"2.0","id":1,"method":"eth_chainId"}' });
+            const answer = await fetch(other.rpc,
+                { method: 'POST', body: '{"jsonrpc":"2.0","id":1,"method":"eth_chainId"}' });
             return answer.status === 503 && (await answer.text()).includes('was removed');
         });
         check((await fetch(`${other.rpc}/livez`)).status === 200, 'and lives');

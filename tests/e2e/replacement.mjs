@@ -22,7 +22,8 @@ class Payer {
 
     async #run(cluster) {
         for (let nonce = 0; this.goes; nonce++) {
-            const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1, nonce, to: `0x${'77'.repeat(20)}` });
+            const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1,
+                nonce, to: `0x${'77'.repeat(20)}` });
             const hash = await until('a node accepts the transaction', async () => {
                 for (const node of cluster.nodes.filter((one) => one.isRunning())) {
                     const taken = await call(node.rpc, 'eth_sendRawTransaction', [raw], 3_000)
@@ -45,9 +46,12 @@ class Payer {
 
 const members = (node) => call(node.rpc, 'raft_cluster');
 const idOf = async (asked, node) => (await members(asked)).find((member) => member.p2pPort === node.p2p)?.raftId;
-const voters = async (node) => (await members(node)).filter((member) => member.role !== 'learner').map((member) => member.raftId);
+const voters = async (node) =>
+    (await members(node)).filter((member) => member.role !== 'learner').map((member) => member.raftId);
 
-await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } } }).suite('automatic replacement of nodes', async (cluster) => {
+await new SelfStarting(options.otento,
+    { alloc: { [wallet.address]: { balance: '0xffffffffff' } } }).suite('automatic replacement of nodes',
+    async (cluster) => {
     let nodes = await cluster.bootstrap(3);
     await call(nodes[0].rpc, 'otento_setAutopilot', [{ stableSeconds: 1 }]);
     const payer = new Payer(cluster);
@@ -113,7 +117,8 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
             // A slow run sends more transactions than a node accepts connections, so the requests go in batches.
             for (let from = 0; from < sent.length; from += 100) {
                 await until(`${node.name} has every accepted transaction`, async () => (await Promise.all(
-                    sent.slice(from, from + 100).map((hash) => call(node.rpc, 'eth_getTransactionReceipt', [hash])))).every(Boolean), 20);
+                    sent.slice(from, from + 100).map((hash) =>
+                        call(node.rpc, 'eth_getTransactionReceipt', [hash])))).every(Boolean), 20);
             }
         }
         say(`all ${sent.length} transactions are mined`);

@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { ROOT, call, check, parseOptions, sleep } from './lib.mjs';
 import { clusterSuite, step } from './suite.mjs';
 
-const options = parseOptions({ seconds: 8, connections: 256, nodes: 3, flags: '--txpool.globalslots 4000 --txpool.globalqueue 1000', load: join(ROOT, 'build/release/bin/otento-load') });
+const options = parseOptions({ seconds: 8, connections: 256, nodes: 3,
+    flags: '--txpool.globalslots 4000 --txpool.globalqueue 1000', load: join(ROOT, 'build/release/bin/otento-load') });
 
 await clusterSuite('load far above capacity', options, async (cluster) => {
     const leader = await cluster.waitForLeader();
@@ -26,9 +27,11 @@ await clusterSuite('load far above capacity', options, async (cluster) => {
         const address = cluster.accounts[0].address;
         const polls = [
             ['web3_clientVersion', []], ['net_version', []], ['eth_chainId', []], ['eth_blockNumber', []],
-            ['eth_getBlockByNumber', ['latest', true]], ['eth_getBalance', [address, 'latest']], ['eth_getCode', [address, 'latest']],
+            ['eth_getBlockByNumber', ['latest', true]], ['eth_getBalance', [address, 'latest']],
+                ['eth_getCode', [address, 'latest']],
             ['eth_getStorageAt', [address, '0x0', 'latest']], ['eth_getTransactionCount', [address, 'pending']],
-            ['eth_call', [{ to: address }, 'latest']], ['eth_estimateGas', [{ from: address, to: address }]], ['eth_gasPrice', []],
+            ['eth_call', [{ to: address }, 'latest']], ['eth_estimateGas', [{ from: address, to: address }]],
+                ['eth_gasPrice', []],
             ['eth_maxPriorityFeePerGas', []], ['eth_feeHistory', ['0x4', 'latest', [50]]], ['eth_getLogs', [{}]],
             ['raft_role', []], ['raft_leader', []], ['raft_cluster', []],
         ];
@@ -56,11 +59,13 @@ await clusterSuite('load far above capacity', options, async (cluster) => {
         while (committed < result.accepted && Date.now() < deadline) {
             const height = Number(await call(leader.rpc, 'eth_blockNumber'));
             for (; counted < height; counted++) {
-                committed += (await call(leader.rpc, 'eth_getBlockByNumber', ['0x' + (counted + 1).toString(16), false])).transactions.length;
+                committed += (await call(leader.rpc, 'eth_getBlockByNumber',
+                    ['0x' + (counted + 1).toString(16), false])).transactions.length;
             }
             await sleep(50);
         }
-        check(committed === result.accepted, `all ${result.accepted} accepted transactions are committed, found ${committed}`);
+        check(committed === result.accepted,
+            `all ${result.accepted} accepted transactions are committed, found ${committed}`);
     });
 
     step('leadership did not move, and all chains are equal', async () => {

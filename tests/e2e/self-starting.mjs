@@ -8,21 +8,26 @@ import { onFailure, suite, teardown } from './suite.mjs';
 
 class Node {
     constructor(cluster, name, [p2p, raft, http], names) {
-        Object.assign(this, { cluster, name, p2p, raft, http, names, datadir: join(cluster.dir, name), rpc: `http://127.0.0.1:${http}` });
+        Object.assign(this, { cluster, name, p2p, raft, http, names, datadir: join(cluster.dir, name),
+            rpc: `http://127.0.0.1:${http}` });
     }
 
     /** Replaces the data directory with a newly initialized one. */
     async init() {
         rmSync(this.datadir, { recursive: true, force: true });
-        const { code, stderr } = await run(this.cluster.otento, ['--datadir', this.datadir, 'init', this.cluster.genesis]);
+        const { code, stderr } = await run(this.cluster.otento,
+            ['--datadir', this.datadir, 'init', this.cluster.genesis]);
         check(code === 0, `init: ${stderr}`);
     }
 
     start(expect = 3, names = `file:${this.names}`) {
         const log = openSync(join(this.cluster.dir, `${this.name}.log`), 'a');
-        this.process = spawn(this.cluster.otento, ['--datadir', this.datadir, '--bootstrap-expect', expect, ...(names ? ['--join', names] : []),
-            '--listen.addr', '127.0.0.1', '--port', this.p2p, '--raftport', this.raft, '--http', '--http.port', this.http,
-            '--http.api', 'eth,raft,otento', '--join-token', 'let-me-in', '--accept-join-token', 'let-me-in', '--leave-on-terminate',
+        this.process = spawn(this.cluster.otento,
+            ['--datadir', this.datadir, '--bootstrap-expect', expect, ...(names ? ['--join', names] : []),
+            '--listen.addr', '127.0.0.1', '--port', this.p2p, '--raftport', this.raft, '--http',
+                '--http.port', this.http,
+            '--http.api', 'eth,raft,otento', '--join-token', 'let-me-in', '--accept-join-token', 'let-me-in',
+                '--leave-on-terminate',
             ...this.cluster.flags].map(String), { stdio: ['ignore', log, log] });
         this.ended = new Promise((done) => this.process.once('exit', done));
     }
@@ -65,7 +70,8 @@ export class SelfStarting {
 
     /** Writes the addresses of the running nodes to the file `names`, which stands in for DNS. */
     publishAddresses(names) {
-        writeFileSync(names, this.nodes.filter((node) => node.isRunning()).map((node) => `127.0.0.1:${node.p2p}`).join('\n'));
+        writeFileSync(names, this.nodes.filter((node) => node.isRunning()).map((node) =>
+            `127.0.0.1:${node.p2p}`).join('\n'));
     }
 
     /** Starts a new cluster of `count` nodes, and returns them when all are ready. */

@@ -58,18 +58,24 @@ await clusterSuite('a thousand subscribers', { otento: options.otento, nodes: 5 
     let head;
     step('subscribers receive every block and log once and in order while leaders are killed', async () => {
         const problems = [];
-        subscribers = await Promise.all(Array.from({ length: options.subscribers }, (_, i) => subscribe(watched[i % 2].ws, problems)));
+        subscribers = await Promise.all(Array.from({ length: options.subscribers },
+            (_, i) => subscribe(watched[i % 2].ws, problems)));
         idle = await connect(watched[1].ws, () => {});
         ended = new Promise((done) => idle.on('close', done));
-        for (let id = 1; id <= 1000; ++id) idle.send(JSON.stringify({ jsonrpc: '2.0', id, method: 'eth_subscribe', params: ['newHeads'] }));
+        for (let id = 1; id <= 1000; ++id) {
+            idle.send(JSON.stringify({ jsonrpc: '2.0', id, method: 'eth_subscribe', params: ['newHeads'] }));
+        }
         await sleep(500);
         idle.pause();
         for (let kill = 0; kill <= options.kills; ++kill) {
-            for (let i = 0; i < 10; ++i, ++logs) check((await send({ to: loud })).logs.length === 1, 'the call emits one log');
+            for (let i = 0; i < 10; ++i, ++logs) {
+                check((await send({ to: loud })).logs.length === 1, 'the call emits one log');
+            }
             if (kill === options.kills) break;
             let leader = await until('there is a leader', () => cluster.leader());
             while (watched.some((node) => node.name === leader.name)) {
-                await call(leader.rpc, 'otento_transferLeadership', [cluster.nodes[2 + kill % 3].raftId]).catch(() => {});
+                await call(leader.rpc, 'otento_transferLeadership',
+                    [cluster.nodes[2 + kill % 3].raftId]).catch(() => {});
                 leader = await until('there is a leader', () => cluster.leader());
             }
             cluster.kill(leader.name);
@@ -78,7 +84,8 @@ await clusterSuite('a thousand subscribers', { otento: options.otento, nodes: 5 
             await cluster.bringBack(leader.name);
         }
         head = Number(await call(watched[0].rpc, 'eth_blockNumber'));
-        await until('every subscriber has received all blocks and logs', () => subscribers.every(({ told }) => told.logs >= logs && told.head >= head));
+        await until('every subscriber has received all blocks and logs',
+            () => subscribers.every(({ told }) => told.logs >= logs && told.head >= head));
         check(problems.length === 0, `${problems.length} problems: ${problems.slice(0, 5)}`);
         check(subscribers.every(({ told }) => told.logs === logs), 'every subscriber received each log once');
     });

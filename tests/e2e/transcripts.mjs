@@ -63,7 +63,8 @@ async function schemas(archive) {
     if (!archive) return () => '';
     const folder = await unpacked(archive);
     const file = readdirSync(folder, { recursive: true }).find((name) => /openrpc\.json$/.test(String(name)));
-    const methods = new Map(JSON.parse(readFileSync(join(folder, String(file)), 'utf8')).methods.map((method) => [method.name, method]));
+    const methods = new Map(JSON.parse(readFileSync(join(folder, String(file)), 'utf8')).methods.map((method) =>
+        [method.name, method]));
     const ajv = new Ajv({ strict: false, logger: false });
     return (method, result) => {
         const known = methods.get(method);
@@ -79,7 +80,8 @@ async function replay(url, text, faults) {
     for (const line of text.split('\n')) {
         if (line.startsWith('>> ')) request = line.slice(3);
         if (!line.startsWith('<< ')) continue;
-        const answer = await fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body: request });
+        const answer = await fetch(url,
+            { method: 'POST', headers: { 'content-type': 'application/json' }, body: request });
         const ours = await answer.json();
         const found = example && ours.result !== undefined ? faults(JSON.parse(request).method, ours.result)
             : difference(ours, JSON.parse(line.slice(3)));
@@ -96,12 +98,15 @@ async function runSet(path, faults) {
         const { code, stderr } = await run(options.otento, ['--datadir', datadir, ...words]);
         return code === 0 ? '' : stderr.trim().split('\n').at(-1);
     };
-    check(/a genesis of Ethereum's public clients/.test(await otento('init', join(tests, 'genesis.json'))), 'init rejects a public genesis without --public-rules');
-    check(await otento('init', '--public-rules', join(tests, 'genesis.json')) === '', 'init accepts the genesis with --public-rules');
+    check(/a genesis of Ethereum's public clients/.test(await otento('init', join(tests, 'genesis.json'))),
+        'init rejects a public genesis without --public-rules');
+    check(await otento('init', '--public-rules', join(tests, 'genesis.json')) === '',
+        'init accepts the genesis with --public-rules');
     const refused = await otento('import', join(tests, 'chain.rlp'));
     check(refused === '', `the chain is imported: ${refused}`);
     const [http, p2p, raft] = await freePorts(3);
-    const node = spawn(options.otento, ['--datadir', datadir, '--listen.addr', '127.0.0.1', '--port', p2p, '--raftport', raft,
+    const node = spawn(options.otento,
+        ['--datadir', datadir, '--listen.addr', '127.0.0.1', '--port', p2p, '--raftport', raft,
         '--http', '--http.port', http, '--http.api', 'eth,net,web3,debug,txpool'].map(String), { stdio: 'ignore' });
     const ended = new Promise((done) => node.once('exit', done));
     try {

@@ -35,8 +35,10 @@ await suite('the first run of scripts/up', async () => {
         const after = await up();
         check(allRun('release'), 'the next start gives every node the optimized program');
         for (const node of after.nodes) {
-            check(readlinkSync(`/proc/${node.pid}/exe`).includes('/release/'), `the output has the new process ID of ${node.name}`);
-            check((await call(node.rpc, 'eth_getBlockByNumber', [head.number, false])).hash === head.hash, `${node.name} has kept the chain`);
+            check(readlinkSync(`/proc/${node.pid}/exe`).includes('/release/'),
+                `the output has the new process ID of ${node.name}`);
+            check((await call(node.rpc, 'eth_getBlockByNumber', [head.number, false])).hash === head.hash,
+                `${node.name} has kept the chain`);
         }
     });
 });

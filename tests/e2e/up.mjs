@@ -9,7 +9,8 @@ import { onFailure, step, suite, teardown } from './suite.mjs';
 const options = parseOptions({});
 const dir = mkdtempSync(join(tmpdir(), 'otento-up-'));
 const up = async (...words) => {
-    const { code, stdout, stderr } = await run(join(ROOT, 'scripts/up'), ['--dir', dir, ...words], { timeout: 600_000 });
+    const { code, stdout, stderr } = await run(join(ROOT, 'scripts/up'), ['--dir', dir, ...words],
+        { timeout: 600_000 });
     return { code, stdout, stderr, nodes: words.includes('--json') && code === 0 ? JSON.parse(stdout).nodes : null };
 };
 const succeed = async (...words) => {
@@ -28,7 +29,9 @@ async function pay(url, nonce) {
 
 await suite('scripts/up', async () => {
     onFailure(() => {
-        if (existsSync(join(dir, 'fleet.log'))) console.error(readFileSync(join(dir, 'fleet.log'), 'utf8').split('\n').slice(-40).join('\n'));
+        if (existsSync(join(dir, 'fleet.log'))) {
+            console.error(readFileSync(join(dir, 'fleet.log'), 'utf8').split('\n').slice(-40).join('\n'));
+        }
     });
     teardown(async (failed) => {
         await up('--down');
@@ -41,21 +44,26 @@ await suite('scripts/up', async () => {
         ({ balancer, wallet } = JSON.parse(stdout));
         check((await (await fetch(`${wallet}/openapi.json`)).json()).openapi, 'the wallet serves');
         check(names(nodes) === 'node1,node2,node3' && nodes.every((node) => node.raftId > 0 && node.pid > 0 && node.datadir.startsWith(dir)
-            && node.ws.startsWith('ws://') && /^enode:\/\/[0-9a-f]{128}@127/.test(node.enode) && node.readyMs > 0), stdout);
+            && node.ws.startsWith('ws://') && /^enode:\/\/[0-9a-f]{128}@127/.test(node.enode) && node.readyMs > 0),
+                stdout);
         await pay(balancer, 0);
     });
 
     step('--restart, --add and --remove change a running cluster', async () => {
         const { nodes: restarted } = await succeed('--restart', 'node2', '--json');
-        check(restarted[1].pid !== nodes[1].pid && restarted[0].pid === nodes[0].pid, 'only the restarted node has a new process');
+        check(restarted[1].pid !== nodes[1].pid && restarted[0].pid === nodes[0].pid,
+            'only the restarted node has a new process');
         process.kill(restarted[0].pid, 'SIGKILL');
-        check(names((await succeed('--add', 'blue', '--json')).nodes) === 'node1,node2,node3,blue', 'a node is added under its name');
+        check(names((await succeed('--add', 'blue', '--json')).nodes) === 'node1,node2,node3,blue',
+            'a node is added under its name');
         check(names((await succeed('--remove', 'node3', '--json')).nodes) === 'node1,node2,blue', 'a node is removed');
     });
 
     step('mistaken options are explained', async () => {
-        check(/there is no node nobody/.test((await up('--remove', 'nobody')).stderr), 'an unknown node cannot be removed');
-        check(/has 3 nodes and keeps them; 'add'/.test((await succeed('--nodes', '5')).stderr), 'a cluster keeps its nodes');
+        check(/there is no node nobody/.test((await up('--remove', 'nobody')).stderr),
+            'an unknown node cannot be removed');
+        check(/has 3 nodes and keeps them; 'add'/.test((await succeed('--nodes', '5')).stderr),
+            'a cluster keeps its nodes');
         check(/unknown option --node/.test((await up('--node', '5')).stderr), 'a misspelled option is reported');
         await pay(balancer, 1);
     });
@@ -64,9 +72,11 @@ await suite('scripts/up', async () => {
         writeFileSync(join(dir, 'notes.txt'), 'mine');
         await succeed('--down', '--json');
         const again = JSON.parse((await succeed('--json')).stdout);
-        check(Number(await call(again.balancer, 'eth_getBalance', [`0x${'77'.repeat(20)}`, 'latest'])) === 2, 'the restarted cluster has both payments');
+        check(Number(await call(again.balancer, 'eth_getBalance', [`0x${'77'.repeat(20)}`, 'latest'])) === 2,
+            'the restarted cluster has both payments');
         const fresh = JSON.parse((await succeed('--json', '--fresh', '--any-ports')).stdout);
-        check(Number(await call(fresh.balancer, 'eth_blockNumber')) === 0 && existsSync(join(dir, 'notes.txt')), '--fresh resets the chain and keeps other files');
+        check(Number(await call(fresh.balancer, 'eth_blockNumber')) === 0 && existsSync(join(dir, 'notes.txt')),
+            '--fresh resets the chain and keeps other files');
         await succeed('--down');
         rmSync(dir, { recursive: true });
     });
@@ -76,7 +86,8 @@ await suite('scripts/up', async () => {
         const [before] = await former.up('--any-ports', '--nodes', '3');
         await pay(before.rpc, 0);
         const adopted = JSON.parse((await succeed('--json', '--any-ports')).stdout);
-        check(adopted.nodes[0].rpc === before.rpc && adopted.nodes[0].enode.startsWith(before.enode.slice(0, 136)), 'the nodes keep their keys and ports');
+        check(adopted.nodes[0].rpc === before.rpc && adopted.nodes[0].enode.startsWith(before.enode.slice(0, 136)),
+            'the nodes keep their keys and ports');
         await pay(adopted.balancer, 1);
     });
 });

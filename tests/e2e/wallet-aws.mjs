@@ -20,7 +20,8 @@ const wallets = [];
 let database = null;
 
 const fleet = async (...words) => {
-    const { code, stdout, stderr } = await run(join(programs, 'otento-fleet'), [...words, '--dir', join(dir, 'ledger'), '--json'], { timeout: 120_000 });
+    const { code, stdout, stderr } = await run(join(programs, 'otento-fleet'),
+        [...words, '--dir', join(dir, 'ledger'), '--json'], { timeout: 120_000 });
     check(code === 0, `otento-fleet ${words.join(' ')}: ${stderr}`);
     return JSON.parse(stdout);
 };
@@ -31,8 +32,10 @@ async function deploy() {
     await cloud.ready();
     const { Vpc } = await cloud.aws('ec2', 'create-vpc', '--cidr-block', '10.0.0.0/16');
     const { Subnet } = await cloud.aws('ec2', 'create-subnet', '--vpc-id', Vpc.VpcId, '--cidr-block', '10.0.1.0/24');
-    return cloud.deploy('coin', template, { Vpc: Vpc.VpcId, Subnets: Subnet.SubnetId, BalancerSubnets: Subnet.SubnetId, Image: 'otento-wallet',
-        Ledger: 'http://ledger.example:8545', Domain: 'coin.example', Certificate: 'arn:aws:acm:us-east-1:1:certificate/x', LogInPrefix: 'company-coin' });
+    return cloud.deploy('coin', template,
+        { Vpc: Vpc.VpcId, Subnets: Subnet.SubnetId, BalancerSubnets: Subnet.SubnetId, Image: 'otento-wallet',
+        Ledger: 'http://ledger.example:8545', Domain: 'coin.example',
+            Certificate: 'arn:aws:acm:us-east-1:1:certificate/x', LogInPrefix: 'company-coin' });
 }
 
 await suite("the wallet's AWS deployment on an emulator", async () => {
@@ -64,33 +67,47 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         const start = (port) => {
             const here = { '--database': database.url, '--nodes': balancer, '--listen': `127.0.0.1:${port}` };
             const words = command.map((word, i) => here[command[i - 1]] ?? word);
-            check(Object.keys(here).every((flag) => command.includes(flag)), `the container's command has the address flags: ${command.join(' ')}`);
+            check(Object.keys(here).every((flag) => command.includes(flag)),
+                `the container's command has the address flags: ${command.join(' ')}`);
             const disk = join(dir, `disk${port}`);
             mkdirSync(disk);
             const log = openSync(join(dir, `wallet${port}.log`), 'a');
-            wallets.push(spawn(join(programs, 'otento-wallet'), ['--dir', disk, ...words, '--discovery', `${cloud.url}/${names.People}/.well-known/openid-configuration`],
+            wallets.push(spawn(join(programs, 'otento-wallet'), ['--dir', disk, ...words,
+                '--discovery', `${cloud.url}/${names.People}/.well-known/openid-configuration`],
                 { stdio: ['ignore', log, log], env: cloud.env }));
         };
         ports.forEach(start);
-        const coins = await Promise.all(ports.map((port) => until(`the wallet at ${port} serves`, () => fetch(`http://127.0.0.1:${port}/api/start`).then((answer) => answer.json()))));
-        check(coins[0].coin.contract === coins[1].coin.contract && coins[0].coin.name === 'Sun', `both wallets have the same coin: ${JSON.stringify(coins)}`);
+        const coins = await Promise.all(ports.map((port) => until(`the wallet at ${port} serves`,
+            () => fetch(`http://127.0.0.1:${port}/api/start`).then((answer) => answer.json()))));
+        check(coins[0].coin.contract === coins[1].coin.contract && coins[0].coin.name === 'Sun',
+            `both wallets have the same coin: ${JSON.stringify(coins)}`);
     });
 
-    const logIn = async (email, client) => (await cloud.aws('cognito-idp', 'admin-initiate-auth', '--user-pool-id', names.People, '--client-id', client,
-        '--auth-flow', 'ADMIN_USER_PASSWORD_AUTH', '--auth-parameters', `USERNAME=${email},PASSWORD=${PASSWORD}`)).AuthenticationResult;
+    const logIn = async (email, client) =>
+        (await cloud.aws('cognito-idp', 'admin-initiate-auth', '--user-pool-id', names.People, '--client-id', client,
+        '--auth-flow', 'ADMIN_USER_PASSWORD_AUTH',
+            '--auth-parameters', `USERNAME=${email},PASSWORD=${PASSWORD}`)).AuthenticationResult;
     let office, chidori, daichi, me;
     step('Cognito users log in and read their profiles through AppSync', async () => {
-        await cloud.aws('cognito-idp', 'update-user-pool-client', '--user-pool-id', names.People, '--client-id', names.Client, '--explicit-auth-flows', 'ALLOW_ADMIN_USER_PASSWORD_AUTH');
-        await cloud.aws('appsync', 'update-data-source', '--api-id', names.Api, '--name', 'wallet', '--type', 'HTTP', '--http-config', `endpoint=http://127.0.0.1:${ports[1]}`);
+        await cloud.aws('cognito-idp', 'update-user-pool-client', '--user-pool-id', names.People,
+            '--client-id', names.Client, '--explicit-auth-flows', 'ALLOW_ADMIN_USER_PASSWORD_AUTH');
+        await cloud.aws('appsync', 'update-data-source', '--api-id', names.Api, '--name', 'wallet', '--type', 'HTTP',
+            '--http-config', `endpoint=http://127.0.0.1:${ports[1]}`);
         /** Creates a Cognito user, logs in, and returns functions that send GraphQL requests with the user's tokens. */
         const person = async (email, ...groups) => {
             const user = ['--user-pool-id', names.People, '--username', email];
-            await cloud.aws('cognito-idp', 'admin-create-user', ...user, '--user-attributes', `Name=email,Value=${email}`, 'Name=email_verified,Value=true', `Name=name,Value=${email.split('@')[0]}`);
+            await cloud.aws('cognito-idp', 'admin-create-user', ...user,
+                '--user-attributes', `Name=email,Value=${email}`, 'Name=email_verified,Value=true',
+                `Name=name,Value=${email.split('@')[0]}`);
             await cloud.aws('cognito-idp', 'admin-set-user-password', ...user, '--password', PASSWORD, '--permanent');
-            for (const group of groups) await cloud.aws('cognito-idp', 'admin-add-user-to-group', ...user, '--group-name', group);
+            for (const group of groups) {
+                await cloud.aws('cognito-idp', 'admin-add-user-to-group', ...user, '--group-name', group);
+            }
             const tokens = await logIn(email, names.Client);
             const ask = async (token, query, variables = {}) => {
-                const answer = await fetch(`${cloud.url}/v1/apis/${names.Api}/graphql`, { method: 'POST', headers: { authorization: token, 'content-type': 'application/json' }, body: JSON.stringify({ query, variables }) });
+                const answer = await fetch(`${cloud.url}/v1/apis/${names.Api}/graphql`,
+                    { method: 'POST', headers: { authorization: token, 'content-type': 'application/json' },
+                    body: JSON.stringify({ query, variables }) });
                 const { data, errors } = await answer.json();
                 if (errors) throw new Error(errors[0].message);
                 return data;
@@ -98,14 +115,16 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
             // After a few seconds the wallet responds with the state "sending". An app then repeats the request.
             const settle = (mutation, variables) => until('the payment has ended', async () =>
                 Object.values(await ask(tokens.IdToken, mutation, variables)).find(({ state }) => state !== 'sending'));
-            return { settle, ask: (query, variables) => ask(tokens.IdToken, query, variables), access: (query) => ask(tokens.AccessToken, query) };
+            return { settle, ask: (query, variables) => ask(tokens.IdToken, query, variables),
+                access: (query) => ask(tokens.AccessToken, query) };
         };
         office = await person('aoi@example.com', 'coin-office');
         chidori = await person('chidori@example.com');
         daichi = await person('daichi@example.com');
         ({ me } = await chidori.ask('{ me { balance person { id name role } } }'));
         check(me.balance === '0.00' && me.person.name === 'chidori' && me.person.role === 'user', JSON.stringify(me));
-        check((await chidori.access('{ me { person { name } } }')).me.person.name === 'chidori', 'a token without a name does not erase the stored name');
+        check((await chidori.access('{ me { person { name } } }')).me.person.name === 'chidori',
+            'a token without a name does not erase the stored name');
     });
 
     let to;
@@ -114,9 +133,12 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         to = (await daichi.ask('{ me { person { id } } }')).me.person.id;
         const minted = await office.settle('mutation($to: String!) { mint(once: "m", person: $to, amount: "10") { state } }', { to: me.person.id });
         check(minted.state === 'done', 'the administrator mints coins');
-        for (let i = 0; i < 2; i++) check((await chidori.settle(pay, { to })).amount === '2.50', 'the payment has the requested amount');
+        for (let i = 0; i < 2; i++) {
+            check((await chidori.settle(pay, { to })).amount === '2.50', 'the payment has the requested amount');
+        }
         const after = await daichi.ask('{ me { balance } history { from message amount } }');
-        check(after.me.balance === '2.50' && after.history.length === 1 && after.history[0].message === '昼ごはん', JSON.stringify(after));
+        check(after.me.balance === '2.50' && after.history.length === 1 && after.history[0].message === '昼ごはん',
+            JSON.stringify(after));
     });
 
     step('a missing role and insufficient funds are rejected', async () => {
@@ -127,17 +149,21 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
     });
 
     step('an employee import adds only new users', async () => {
-        await office.ask('mutation($table: String!) { importPeople(table: $table) { people } }', { table: 'name,email\nDaichi,daichi@example.com\nEmi,emi@example.com' });
+        await office.ask('mutation($table: String!) { importPeople(table: $table) { people } }',
+            { table: 'name,email\nDaichi,daichi@example.com\nEmi,emi@example.com' });
         const colleagues = (await chidori.ask('{ people { name } }')).people.map(({ name }) => name).sort().join(' ');
         check(colleagues === 'Emi aoi daichi', `the import adds only new users: ${colleagues}`);
     });
 
     step('tokens for another application are rejected and audited', async () => {
-        const { UserPoolClient: other } = await cloud.aws('cognito-idp', 'create-user-pool-client', '--user-pool-id', names.People, '--client-name', 'other', '--explicit-auth-flows', 'ALLOW_ADMIN_USER_PASSWORD_AUTH');
+        const { UserPoolClient: other } = await cloud.aws('cognito-idp', 'create-user-pool-client', '--user-pool-id',
+            names.People, '--client-name', 'other', '--explicit-auth-flows', 'ALLOW_ADMIN_USER_PASSWORD_AUTH');
         const foreign = await logIn('chidori@example.com', other.ClientId);
         for (const token of [foreign.IdToken, foreign.AccessToken]) {
-            const answer = await fetch(`http://127.0.0.1:${ports[0]}/api/me`, { headers: { authorization: `Bearer ${token}` } });
-            check(answer.status === 403, `a token for another application is rejected: ${answer.status} ${await answer.text()}`);
+            const answer = await fetch(`http://127.0.0.1:${ports[0]}/api/me`,
+                { headers: { authorization: `Bearer ${token}` } });
+            check(answer.status === 403,
+                `a token for another application is rejected: ${answer.status} ${await answer.text()}`);
         }
         const { refusals } = await office.ask('{ refusals { what by } }');
         check(refusals.some((one) => /token of the provider/.test(one.what)) && refusals.some((one) => one.by === 'chidori' && /role/.test(one.what)), JSON.stringify(refusals));
@@ -149,14 +175,18 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         // directly.
         code = readFileSync(join(ROOT, 'deploy/aws/wallet/resolver.js'), 'utf8').replace(/^import .*$/m, '');
         const { request } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
-        const asked = request({ info: { fieldName: 'people' }, args: { find: 'Emi' }, request: { headers: { authorization: 'Bearer x' } } });
-        check(asked.resourcePath === '/api/people' && asked.params.query.find === 'Emi' && asked.params.headers.Authorization === 'Bearer x', JSON.stringify(asked));
+        const asked = request({ info: { fieldName: 'people' }, args: { find: 'Emi' },
+            request: { headers: { authorization: 'Bearer x' } } });
+        check(asked.resourcePath === '/api/people' && asked.params.query.find === 'Emi'
+            && asked.params.headers.Authorization === 'Bearer x', JSON.stringify(asked));
     });
 
     step('GraphQL covers every API call except those for browsers and chat', async () => {
         const { paths } = await (await fetch(`http://127.0.0.1:${ports[0]}/openapi.json`)).json();
-        const calls = Object.entries(paths).flatMap(([path, methods]) => Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`));
+        const calls = Object.entries(paths).flatMap(([path, methods]) =>
+            Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`));
         const missing = calls.filter((one) => !code.includes(`'${one}'`));
-        check(missing.every((one) => /login|logout|live|history\.csv|tokens|POST \/api\/chat$/.test(one)), `GraphQL has every call: ${missing}`);
+        check(missing.every((one) => /login|logout|live|history\.csv|tokens|POST \/api\/chat$/.test(one)),
+            `GraphQL has every call: ${missing}`);
     });
 });

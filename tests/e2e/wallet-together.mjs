@@ -21,19 +21,24 @@ async function together(table, ...requests) {
     const holder = spawn('psql', ['-Xq', wallet.database.url], { stdio: ['pipe', 'ignore', 'inherit'] });
     children.push(holder);
     holder.stdin.write(`BEGIN; LOCK TABLE ${table} IN EXCLUSIVE MODE;\n`);
-    await until(`${table} is locked`, () => sql(`SELECT 1 FROM pg_locks WHERE relation = '${table}'::regclass AND mode = 'ExclusiveLock' AND granted`));
+    await until(`${table} is locked`, () =>
+        sql(`SELECT 1 FROM pg_locks WHERE relation = '${table}'::regclass AND mode = 'ExclusiveLock' AND granted`));
     const ends = Promise.allSettled(requests.map((request) => request()));
-    await until('all requests are blocked', async () => Number(await sql('SELECT count(*) FROM pg_locks WHERE NOT granted')) >= requests.length);
+    await until('all requests are blocked',
+        async () => Number(await sql('SELECT count(*) FROM pg_locks WHERE NOT granted')) >= requests.length);
     holder.stdin.end();
     return ends;
 }
 
 /** Runs the requests like `together`, and checks that all of them succeed. */
 async function bothServed(table, ...requests) {
-    for (const { status, reason } of await together(table, ...requests)) check(status === 'fulfilled', `both requests succeed: ${reason?.message}`);
+    for (const { status, reason } of await together(table, ...requests)) {
+        check(status === 'fulfilled', `both requests succeed: ${reason?.message}`);
+    }
 }
 
-const allSent = () => until('all payments are sent', async () => await sql("SELECT count(*) FROM payments WHERE state = 'sending'") === '0');
+const allSent = () => until('all payments are sent',
+    async () => await sql("SELECT count(*) FROM payments WHERE state = 'sending'") === '0');
 
 async function firstStart() {
     await sql('CREATE DATABASE empty');
@@ -46,10 +51,12 @@ async function firstStart() {
         CREATE INDEX ON people(slowly(id));
         ALTER TABLE people DROP CONSTRAINT people_pkey, DROP CONSTRAINT people_issuer_subject_key, ADD PRIMARY KEY(id), ADD UNIQUE(issuer, subject)`, url);
     const coins = await Promise.all((await freePorts(2)).map(async (port) => {
-        const child = spawn(wallet.program, [...serve(`disk${port}`), '--init', '--master-key', wallet.keys.at(-1), '--listen', `127.0.0.1:${port}`],
+        const child = spawn(wallet.program,
+            [...serve(`disk${port}`), '--init', '--master-key', wallet.keys.at(-1), '--listen', `127.0.0.1:${port}`],
             { stdio: ['ignore', 'ignore', 'inherit'], env: wallet.env });
         children.push(child);
-        const { coin } = await until('the wallet serves or exits', async () => child.exitCode === null ? (await fetch(`http://127.0.0.1:${port}/api/start`)).json() : {});
+        const { coin } = await until('the wallet serves or exits',
+            async () => child.exitCode === null ? (await fetch(`http://127.0.0.1:${port}/api/start`)).json() : {});
         check(coin, 'a wallet that starts at the same time as another one serves');
         return coin.contract;
     }));
@@ -60,14 +67,17 @@ async function payroll({ aoi, genki }) {
     await aoi.post('/api/admin/import', { table: 'name,email\nJo,jo@example.com\nKim,kim@example.com' });
     const wages = (amount) => ({ table: `email,amount\njo@example.com,${amount}\nkim@example.com,${amount}` });
     const paid = () => sql("SELECT sum(amount::bigint) FROM payments JOIN people ON people.id = receiver WHERE email <> ''");
-    await bothServed('payments', ...[aoi, genki].map((admin) => () => admin.post('/api/admin/payroll', wages(10), 'november')));
+    await bothServed('payments',
+        ...[aoi, genki].map((admin) => () => admin.post('/api/admin/payroll', wages(10), 'november')));
     check(await paid() === '2000', `a payroll that two administrators send at once is paid once: ${await paid()}`);
     const first = await aoi.post('/api/admin/payroll', wages(10), 'december');
     const second = await genki.post('/api/admin/payroll', wages(10), 'december');
-    check(!first.again && second.again && await paid() === '4000', `a payroll that a colleague has paid is not paid again: ${await paid()}`);
+    check(!first.again && second.again && await paid() === '4000',
+        `a payroll that a colleague has paid is not paid again: ${await paid()}`);
     await aoi.post('/api/admin/payroll', wages(1), 'overtime');
     const other = await genki.post('/api/admin/payroll', wages(2), 'overtime');
-    check(!other.again && await paid() === '4600', `a different payroll is paid, even with a colleague's idempotency key: ${await paid()}`);
+    check(!other.again && await paid() === '4600',
+        `a different payroll is paid, even with a colleague's idempotency key: ${await paid()}`);
 }
 
 async function proposal({ aoi, genki, hikari, emi }) {
@@ -76,7 +86,8 @@ async function proposal({ aoi, genki, hikari, emi }) {
     const { id } = await propose('much');
     await bothServed('payments', ...[aoi, genki].map((admin) => () => admin.post('/api/admin/agree', { id })));
     await allSent();
-    check(await emi.balance() === 1500, `a proposal that two administrators approve at once is executed once: ${await emi.balance()}`);
+    check(await emi.balance() === 1500,
+        `a proposal that two administrators approve at once is executed once: ${await emi.balance()}`);
     const again = await propose('much');
     check(again.state === 'done', `a repeated request returns the result: ${JSON.stringify(again)}`);
     // Once the wallet has served another request, any background work of the repeated one has finished.
@@ -84,7 +95,8 @@ async function proposal({ aoi, genki, hikari, emi }) {
     const mints = await sql("SELECT count(*) FROM payments WHERE amount = '50000'");
     check(mints === '1', `the repeated request mints nothing more: ${mints}`);
     const [one, same] = [await propose('more'), await propose('more')];
-    check(one.id === same.id && (await aoi.get('/api/admin/proposals')).length === 1, 'a repeated request creates one proposal');
+    check(one.id === same.id && (await aoi.get('/api/admin/proposals')).length === 1,
+        'a repeated request creates one proposal');
 }
 
 async function person({ aoi, genki, emi }) {
@@ -96,8 +108,10 @@ async function person({ aoi, genki, emi }) {
 
 async function lastAdministrator({ aoi, genki, hikari }) {
     await aoi.post('/api/admin/person', { person: hikari.id, role: 'user' });
-    const ends = await together('people', ...[[aoi, genki], [genki, aoi]].map(([admin, other]) => () => admin.post('/api/admin/person', { person: other.id, role: 'user' })));
-    check(ends.filter(({ reason }) => reason?.status === 409).length === 1 && await sql("SELECT count(*) FROM people WHERE role = 'admin'") === '1',
+    const ends = await together('people', ...[[aoi, genki], [genki, aoi]].map(([admin, other]) => () =>
+        admin.post('/api/admin/person', { person: other.id, role: 'user' })));
+    check(ends.filter(({ reason }) => reason?.status === 409).length === 1
+        && await sql("SELECT count(*) FROM people WHERE role = 'admin'") === '1',
         'one administrator remains when two demote each other');
 }
 
@@ -116,9 +130,11 @@ await suite('two wallets on one PostgreSQL database', async () => {
         await wallet.end(failed);
     });
     const second = await wallet.second();
-    const [aoi, genki, hikari, emi] = await Promise.all(['Aoi', 'Genki', 'Hikari', 'Emi'].map((name) => wallet.person(name)));
+    const [aoi, genki, hikari,
+        emi] = await Promise.all(['Aoi', 'Genki', 'Hikari', 'Emi'].map((name) => wallet.person(name)));
     for (const { id } of [genki, hikari]) await aoi.post('/api/admin/person', { person: id, role: 'admin' });
-    const cases = [firstStart, payroll, proposal, person, lastAdministrator].filter(({ name }) => !options.only || name === options.only);
+    const cases = [firstStart, payroll, proposal, person,
+        lastAdministrator].filter(({ name }) => !options.only || name === options.only);
     check(cases.length > 0, `there is a case ${options.only}`);
     for (const one of cases) {
         step(BEHAVIOURS[one.name], () => one({ aoi, genki: genki.at(second.url), hikari, emi }));

@@ -1,7 +1,8 @@
 // Runs the nodes of one run, each in its own network namespace. A node that exits unexpectedly is recorded and
 // restarted, as a service manager would do.
 import { spawn } from 'node:child_process';
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, readdirSync, renameSync, rmSync,
+    writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { address, Network } from './network.mjs';
 import { Rpc } from './rpc.mjs';
@@ -57,12 +58,14 @@ export class Cluster {
         this.ids = Array.from({ length: nodes }, (_, i) => i + 1);
         this.network = new Network(this.ids, folder);
         this.nodes = this.ids.map((id) => ({ id, name: `node${id}`, raftId: id, rpc: new Rpc(address(id)),
-            folder: join(folder, `node${id}`), flags: [], environment: {}, process: null, desired: false, logOffset: 0 }));
+            folder: join(folder, `node${id}`), flags: [], environment: {}, process: null, desired: false,
+                logOffset: 0 }));
         for (const node of this.nodes) {
             mkdirSync(node.folder);
             disk(node.folder);
         }
-        run([otento, 'devnet', '--dir', folder, ...this.ids.flatMap((id) => ['--node', `${address(id)}:${P2P}:${RAFT}`])]);
+        run([otento, 'devnet', '--dir', folder,
+            ...this.ids.flatMap((id) => ['--node', `${address(id)}:${P2P}:${RAFT}`])]);
         if (expect > 0) {
             this.flags = [...flags, '--bootstrap-expect', String(expect), '--join', `file:${this.#names}`,
                 '--join-token', TOKEN, '--accept-join-token', TOKEN, '--leave-on-terminate'];
@@ -89,7 +92,8 @@ export class Cluster {
     get #names() { return join(this.folder, 'names'); }
 
     /** Writes the addresses of these nodes to the discovery file, which stands in for DNS. @param {number[]} ids */
-    publishAddresses(ids) { renameSync(this.write('names.new', ids.map((id) => `${address(id)}:${P2P}\n`).join('')), this.#names); }
+    publishAddresses(ids) { renameSync(this.write('names.new', ids.map((id) => `${address(id)}:${P2P}\n`).join('')),
+        this.#names); }
 
     /** @param {number} id */
     node(id) { return this.nodes[id - 1]; }
@@ -98,8 +102,10 @@ export class Cluster {
 
     /** @param {Node} node */
     #command(node) {
-        return [...this.network.inside(node.id), this.otento, '--datadir', node.folder, '--networkid', '1337', '--nodiscover', '--raft',
-            '--port', String(P2P), '--raftport', String(RAFT), '--raftblocktime', '50', '--http', '--http.addr', '0.0.0.0',
+        return [...this.network.inside(node.id), this.otento, '--datadir', node.folder, '--networkid', '1337',
+            '--nodiscover', '--raft',
+            '--port', String(P2P), '--raftport', String(RAFT), '--raftblocktime', '50', '--http',
+                '--http.addr', '0.0.0.0',
             '--http.vhosts', '*', '--http.api', 'eth,net,web3,raft,otento,txpool,admin', ...this.flags, ...node.flags];
     }
 
@@ -121,7 +127,8 @@ export class Cluster {
         node.logOffset = existsSync(path) ? readFileSync(path).length : 0;
         const log = openSync(path, 'a');
         const [program, ...args] = this.#command(node);
-        const child = spawn(program, args, { stdio: ['ignore', log, log], env: { ...process.env, ...node.environment } });
+        const child = spawn(program, args,
+            { stdio: ['ignore', log, log], env: { ...process.env, ...node.environment } });
         closeSync(log);
         node.process = child;
         child.on('exit', (code, signal) => {
@@ -151,7 +158,8 @@ export class Cluster {
         const gone = new Promise((done) => { child.once('exit', done); });
         child.kill(signal);
         const timer = setTimeout(() => {
-            this.crashes.push({ node, code: null, signal: null, lastLine: `the node did not exit within ${STOP_MS / 1000} s of ${signal}` });
+            this.crashes.push({ node, code: null, signal: null,
+                lastLine: `the node did not exit within ${STOP_MS / 1000} s of ${signal}` });
             child.kill('SIGKILL');
         }, STOP_MS);
         await gone;

@@ -161,7 +161,8 @@ export class ScenarioContext {
     /** Copies the data directory of a stopped node. @param {number} id */
     copy(id) {
         rmSync(this.#backup(id), { recursive: true, force: true });
-        cpSync(this.cluster.node(id).folder, this.#backup(id), { recursive: true, filter: (path) => !path.endsWith('.ipc') });
+        cpSync(this.cluster.node(id).folder, this.#backup(id),
+            { recursive: true, filter: (path) => !path.endsWith('.ipc') });
     }
 
     /** Stops the node, copies its data directory, and starts it again. @param {number} id */
@@ -239,7 +240,8 @@ export class ScenarioContext {
      * @returns {Promise<any>}
      */
     async call(id, method) {
-        const answer = await until(async () => ({ value: await this.cluster.node(id).rpc.call(method) }), this.timeoutSeconds);
+        const answer = await until(async () => ({ value: await this.cluster.node(id).rpc.call(method) }),
+            this.timeoutSeconds);
         return answer ? answer.value : this.abort(`node${id} does not respond to ${method}`);
     }
 
@@ -309,7 +311,9 @@ export class ScenarioContext {
             open = open.filter((_, i) => !receipts[i]);
             return open.length === 0;
         }, this.timeoutSeconds);
-        for (const tx of open) this.findings.add('missing', `${tx.hash} was acknowledged and is not mined while a node is down`);
+        for (const tx of open) {
+            this.findings.add('missing', `${tx.hash} was acknowledged and is not mined while a node is down`);
+        }
     }
 
     /**
@@ -346,7 +350,8 @@ export class ScenarioContext {
         const { rpc } = this.cluster.node(id);
         const acknowledged = this.load.acknowledged();
         const known = await rpc.callAll(acknowledged.map((tx) => ['eth_getTransactionByHash', [tx.hash]]));
-        return { head: Number(await this.call(id, 'eth_blockNumber')), mined: new Set(acknowledged.filter((_, i) => known[i]).map((tx) => tx.hash)) };
+        return { head: Number(await this.call(id, 'eth_blockNumber')),
+            mined: new Set(acknowledged.filter((_, i) => known[i]).map((tx) => tx.hash)) };
     }
 
     /**
@@ -359,7 +364,8 @@ export class ScenarioContext {
     }
 
     async describe() {
-        return (await Promise.all(this.ids.map(async (id) => `node${id}: ${(await this.readiness(id)).text}`))).join('; ');
+        return (await Promise.all(this.ids.map(async (id) =>
+            `node${id}: ${(await this.readiness(id)).text}`))).join('; ');
     }
 
     /**
@@ -371,7 +377,8 @@ export class ScenarioContext {
 
     /** @param {Crash} crash */
     isAllowedExit({ node, signal, code, lastLine }) {
-        return signal === null && code !== null && this.#allowedExits.some(({ id, pattern }) => id === node.id && pattern.test(lastLine));
+        return signal === null && code !== null
+            && this.#allowedExits.some(({ id, pattern }) => id === node.id && pattern.test(lastLine));
     }
 
     /** Stops the timers that keep the disks full. */

@@ -107,7 +107,9 @@ function usedBytes(path) {
 export function damageFile(root, { folder, file, any = false, corrupt }, random) {
     const found = readdirSync(join(root, folder)).filter((name) => file.test(name)).sort()
         .map((name) => ({ name, path: join(root, folder, name) })).filter(({ path }) => usedBytes(path) > 0);
-    if (found.length === 0) return `nothing was damaged, because ${folder} has no nonempty file that matches ${file.source}`;
+    if (found.length === 0) {
+        return `nothing was damaged, because ${folder} has no nonempty file that matches ${file.source}`;
+    }
     const { name, path } = any ? random.pick(found) : found[found.length - 1];
     return `${folder}/${name} ${corrupt(path, usedBytes(path), random)}`;
 }

@@ -129,12 +129,14 @@ export class Fleet {
     }
 
     /** Restores an empty node's data directory from an archive. @param {number} id @param {string} slot */
-    restore(id, slot) { run([this.#context.cluster.otento, 'restore', '--from', slot, '--datadir', this.#context.cluster.node(id).folder]); }
+    restore(id, slot) { run([this.#context.cluster.otento, 'restore', '--from', slot,
+        '--datadir', this.#context.cluster.node(id).folder]); }
 
     /** Runs `otento recover` on a stopped node, after the majority is lost. @param {number} id */
     recover(id) {
         const { cluster, log } = this.#context;
-        const said = run([...cluster.network.inside(id), cluster.otento, '--datadir', cluster.node(id).folder, 'recover', '--yes', CHAIN]);
+        const said = run([...cluster.network.inside(id), cluster.otento, '--datadir', cluster.node(id).folder,
+            'recover', '--yes', CHAIN]);
         log(`otento recover:\n${said.trim()}`);
     }
 
@@ -163,7 +165,9 @@ export class Fleet {
             return members.length === ours.length && members.every(({ raftId }) => ours.includes(raftId)) &&
                 members.filter(({ role }) => role !== 'learner').length === voters;
         }, s.timeoutSeconds);
-        if (!agreed) s.abort(`expected nodes ${s.members} as members with ${voters} voters, found ${seen}; ${await this.#why()}`);
+        if (!agreed) {
+            s.abort(`expected nodes ${s.members} as members with ${voters} voters, found ${seen}; ${await this.#why()}`);
+        }
     }
 
     /** Returns the autopilot's next planned action, which explains why the membership is not changing. */
@@ -179,7 +183,8 @@ export class Fleet {
     /** @param {{ minVoters?: number, stableSeconds?: number }} settings  The autopilot settings to apply. */
     async setAutopilot(settings) {
         const s = this.#context;
-        const chosen = await until(async () => s.cluster.node(await s.leader()).rpc.call('otento_setAutopilot', [settings], REPORT_MS), s.timeoutSeconds);
+        const chosen = await until(async () =>
+            s.cluster.node(await s.leader()).rpc.call('otento_setAutopilot', [settings], REPORT_MS), s.timeoutSeconds);
         if (!chosen) s.abort(`the cluster does not accept the autopilot settings ${JSON.stringify(settings)}`);
     }
 }

@@ -6,7 +6,8 @@ import { join } from 'node:path';
 /** The exit code that ctest counts as skipped. */
 export const CANNOT_RUN = 77;
 
-const NAMESPACES = ['unshare', '--net', '--mount', '--propagation', 'private', '--pid', '--fork', '--kill-child', '--mount-proc'];
+const NAMESPACES = ['unshare', '--net', '--mount', '--propagation', 'private', '--pid', '--fork', '--kill-child',
+    '--mount-proc'];
 const TOOLS = ['unshare', 'nsenter', 'ip', 'nft', 'mount', 'cc', 'faketime'];
 
 const children = new Set();
@@ -16,7 +17,8 @@ const children = new Set();
  * @param {string[]} [otherTools]  Further programs that the runs need.
  */
 export function findMissingRequirement(otherTools = []) {
-    const missing = [...TOOLS, ...otherTools].filter((tool) => spawnSync('sh', ['-c', `command -v ${tool}`]).status !== 0);
+    const missing = [...TOOLS,
+        ...otherTools].filter((tool) => spawnSync('sh', ['-c', `command -v ${tool}`]).status !== 0);
     if (missing.length > 0) return `${missing.join(', ')} not installed; run scripts/setup --tests`;
     const { status, stderr } = spawnSync(NAMESPACES[0], [...NAMESPACES.slice(1), 'ip', 'link', 'set', 'lo', 'up']);
     return status === 0 ? '' : `creating a network namespace failed; run as root, outside a container (${String(stderr).trim()})`;

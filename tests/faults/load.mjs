@@ -71,7 +71,8 @@ export class Load {
     async start(queried) {
         const { wallets } = this.#cluster;
         const nonces = queried ? (await this.#cluster.node(queried).rpc.callAll(
-            wallets.map((wallet) => ['eth_getTransactionCount', [wallet.address, 'pending']]))).map(Number) : wallets.map(() => 0);
+            wallets.map((wallet) =>
+                ['eth_getTransactionCount', [wallet.address, 'pending']]))).map(Number) : wallets.map(() => 0);
         this.#running = true;
         this.#clients = wallets.slice(0, -1).map((wallet, i) => i === 0 && this.#heavy > 0
             ? this.#client(wallet, i, nonces[i], 1000 / this.#heavy, HEAVY_BYTES)
@@ -106,10 +107,12 @@ export class Load {
 
     /** @param {Wallet} wallet @param {number} nonce @param {number} payload */
     #sign(wallet, nonce, payload) {
-        const transfer = { nonce, to: this.#random.pick(this.#cluster.wallets).address, value: 1 + this.#random.below(1_000_000),
+        const transfer = { nonce, to: this.#random.pick(this.#cluster.wallets).address,
+            value: 1 + this.#random.below(1_000_000),
             gas: payload ? HEAVY_GAS : 21_000, data: Buffer.alloc(payload, 0xab) };
         /** @type {Sent} */
-        const tx = { ...sign(wallet.secret, transfer), size: payload + 110, from: wallet.address, to: transfer.to, value: transfer.value,
+        const tx = { ...sign(wallet.secret, transfer), size: payload + 110, from: wallet.address, to: transfer.to,
+            value: transfer.value,
             nonce, acknowledged: 0, error: '', abandoned: false };
         this.sent.set(tx.hash, tx);
         return tx;

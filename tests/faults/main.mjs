@@ -29,15 +29,21 @@ class UsageError extends Error {}
 /** @param {string[]} args */
 function readArguments(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: {
-        all: { type: 'boolean' }, seed: { type: 'string' }, seeds: { type: 'string' }, jobs: { type: 'string', default: '1' },
-        short: { type: 'boolean', default: false }, otento: { type: 'string', default: join(ROOT, 'build/release/bin/otento') },
+        all: { type: 'boolean' }, seed: { type: 'string' }, seeds: { type: 'string' },
+            jobs: { type: 'string', default: '1' },
+        short: { type: 'boolean', default: false },
+            otento: { type: 'string', default: join(ROOT, 'build/release/bin/otento') },
         runs: { type: 'string', default: join(ROOT, 'build/faults') }, help: { type: 'boolean', short: 'h' },
     } });
     const range = /^(\d+)(?:-(\d+))?$/.exec(values.seeds ?? values.seed ?? '1');
     const jobs = Number(values.jobs);
     const unknown = positionals.find((name) => !(name in scenarios));
-    if (!range) throw new UsageError(`--seeds takes a number or a range such as 1-5, not '${values.seeds ?? values.seed}'`);
-    if (!(Number.isInteger(jobs) && jobs > 0)) throw new UsageError(`--jobs takes a positive integer, not '${values.jobs}'`);
+    if (!range) {
+        throw new UsageError(`--seeds takes a number or a range such as 1-5, not '${values.seeds ?? values.seed}'`);
+    }
+    if (!(Number.isInteger(jobs) && jobs > 0)) {
+        throw new UsageError(`--jobs takes a positive integer, not '${values.jobs}'`);
+    }
     if (unknown) throw new UsageError(`unknown scenario '${unknown}'; run scripts/faults to list them`);
 
     const names = values.all ? Object.keys(scenarios).filter((name) => !name.startsWith('soak')) : positionals;
@@ -58,7 +64,8 @@ async function runScenario(run, toTerminal) {
     const reported = await runIsolated(join(HERE, 'run-scenario.mjs'), run, toTerminal);
     /** @type {Result} */
     const result = reported ?? { scenario: run.scenario, seed: run.seed,
-        broken: 'no result', findings: [`the run exited without a result; see ${run.folder}`], acknowledged: 0, blocks: 0,
+        broken: 'no result', findings: [`the run exited without a result; see ${run.folder}`], acknowledged: 0,
+            blocks: 0,
         longestGapMs: 0, seconds: 0, refusals: {} };
     if (!result.broken) deleteData(run.folder);
     return result;
@@ -71,7 +78,8 @@ function table(rows) {
 }
 
 /** @param {Result} result */
-const row = ({ scenario, seed, broken, acknowledged, blocks, longestGapMs, seconds }) => [scenario, String(seed), broken || 'passed',
+const row = ({ scenario, seed, broken, acknowledged, blocks, longestGapMs, seconds }) =>
+    [scenario, String(seed), broken || 'passed',
     String(acknowledged), String(blocks), `${(longestGapMs / 1000).toFixed(1)} s`, `${Math.round(seconds)} s`];
 
 /** @param {Run[]} runs @param {number} jobs */
@@ -84,7 +92,9 @@ async function runAll(runs, jobs) {
             const result = await runScenario(run, runs.length === 1);
             results.push(result);
             const { scenario, seed, broken } = result;
-            if (runs.length > 1) console.log(`${results.length}/${runs.length}  ${scenario} ${seed}: ${broken || 'passed'}`);
+            if (runs.length > 1) {
+                console.log(`${results.length}/${runs.length}  ${scenario} ${seed}: ${broken || 'passed'}`);
+            }
             for (const finding of result.findings) console.log(`  ${finding}`);
         }
     };
@@ -95,7 +105,8 @@ async function runAll(runs, jobs) {
         });
     }
     await Promise.all(Array.from({ length: jobs }, worker));
-    console.log('\n' + table([['scenario', 'seed', 'result', 'acknowledged', 'blocks', 'longest gap', 'took'], ...results.map(row)]));
+    console.log('\n' + table([['scenario', 'seed', 'result', 'acknowledged', 'blocks', 'longest gap', 'took'],
+        ...results.map(row)]));
     return results.length === runs.length && results.every((result) => !result.broken);
 }
 
@@ -105,7 +116,9 @@ async function main() {
         console.log(`${USAGE}\n\n${table(Object.entries(scenarios).map(([name, { about }]) => [`  ${name}`, about]))}`);
         return 0;
     }
-    if (!existsSync(runs[0].otento)) throw new UsageError(`the program ${runs[0].otento} does not exist; build it with scripts/build`);
+    if (!existsSync(runs[0].otento)) {
+        throw new UsageError(`the program ${runs[0].otento} does not exist; build it with scripts/build`);
+    }
     const reason = findMissingRequirement();
     if (reason) {
         console.log(`skipped: this machine cannot run fault scenarios: ${reason}`);

@@ -95,7 +95,8 @@ export class Network {
             this.#removeDelay(id);
             const routes = this.#ids.filter((other) => other !== id).map((other) =>
                 `route add ${address(other)} dev slow src ${address(id)}\n`);
-            run([...this.inside(id), 'ip', '-batch', '-'], `tuntap add slow mode tun\nlink set slow up\n${routes.join('')}`);
+            run([...this.inside(id), 'ip', '-batch', '-'],
+                `tuntap add slow mode tun\nlink set slow up\n${routes.join('')}`);
             const [program, ...args] = [...this.inside(id), this.#program, String(delay), String(jitter)];
             this.#delayProcesses.set(id, spawn(program, args, { stdio: 'ignore' }));
         }

@@ -32,7 +32,8 @@ function syncLibrary(cluster) {
 }
 
 /** @param {Cluster} cluster @param {number} id @param {number} seconds  The offset from the real time. */
-export const setClock = (cluster, id, seconds) => cluster.write(`node${id}.clock`, `${seconds < 0 ? '' : '+'}${seconds}\n`);
+export const setClock = (cluster, id, seconds) =>
+    cluster.write(`node${id}.clock`, `${seconds < 0 ? '' : '+'}${seconds}\n`);
 
 /** @param {Cluster} cluster @param {number} id @param {number | 'fail'} desired  The duration of a sync, in milliseconds. */
 export const setSync = (cluster, id, desired) => cluster.write(`node${id}.sync`, String(desired));
@@ -43,7 +44,8 @@ export function preload(cluster, what) {
     for (const node of cluster.nodes) {
         const file = what === 'clock' ? setClock(cluster, node.id, 0) : setSync(cluster, node.id, 0);
         node.environment = what === 'clock'
-            ? { LD_PRELOAD: library, FAKETIME_TIMESTAMP_FILE: file, FAKETIME_CACHE_DURATION: '1', FAKETIME_DONT_FAKE_MONOTONIC: '1' }
+            ? { LD_PRELOAD: library, FAKETIME_TIMESTAMP_FILE: file, FAKETIME_CACHE_DURATION: '1',
+                FAKETIME_DONT_FAKE_MONOTONIC: '1' }
             : { LD_PRELOAD: library, SYNC_FILE: file };
     }
 }

@@ -20,13 +20,15 @@ export class RpcError extends Error {}
  */
 function send(url, timeoutMs, body) {
     return new Promise((done, fail) => {
-        const options = body === undefined ? { agent } : { agent, method: 'POST', headers: { 'content-type': 'application/json' } };
+        const options = body === undefined ? { agent } : { agent, method: 'POST',
+            headers: { 'content-type': 'application/json' } };
         const sent = request(url, options, (response) => {
             let text = '';
             response.setEncoding('utf8').on('data', (chunk) => { text += chunk; }).on('error', fail)
                 .on('end', () => done({ status: response.statusCode ?? 0, headers: response.headers, text }));
         });
-        const timer = setTimeout(() => sent.destroy(new Error(`no response from ${url} within ${timeoutMs} ms`)), timeoutMs);
+        const timer = setTimeout(() => sent.destroy(new Error(`no response from ${url} within ${timeoutMs} ms`)),
+            timeoutMs);
         sent.on('error', fail).on('close', () => clearTimeout(timer)).end(body);
     });
 }

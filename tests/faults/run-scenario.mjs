@@ -49,7 +49,8 @@ async function runScenario({ scenario: name, seed, otento, folder, short }) {
     const load = new Load(cluster, users, { rate: scenario.rate ?? RATE, heavy: scenario.heavy ?? 0 });
     const watch = new Watch(cluster, users, findings);
     const members = cluster.ids.slice(0, scenario.expect ?? cluster.ids.length);
-    const context = new ScenarioContext({ cluster, load, watch, findings, random, log, short, members, under: scenario.disk?.under ?? '' });
+    const context = new ScenarioContext({ cluster, load, watch, findings, random, log, short, members,
+        under: scenario.disk?.under ?? '' });
     try {
         await runUntilAborted(async () => {
             if (!scenario.startsEmpty) {
@@ -73,8 +74,10 @@ async function runScenario({ scenario: name, seed, otento, folder, short }) {
         await Promise.all([load.stop(), watch.stop()]);
         await cluster.stop();
     }
-    return { scenario: name, seed, broken: findings.summary(), findings: findings.lines(), acknowledged: load.acknowledged().length,
-        blocks: watch.head, longestGapMs: Math.round(watch.longestGap), seconds: seconds(), refusals: Object.fromEntries(load.refusals) };
+    return { scenario: name, seed, broken: findings.summary(), findings: findings.lines(),
+        acknowledged: load.acknowledged().length,
+        blocks: watch.head, longestGapMs: Math.round(watch.longestGap), seconds: seconds(),
+            refusals: Object.fromEntries(load.refusals) };
 }
 
 /** @param {() => Promise<void>} body */

@@ -81,7 +81,8 @@ async function verifyReceipts({ cluster, load, findings }, ids, left) {
     for (const id of ids) {
         let open = acknowledged;
         await until(async () => {
-            const receipts = await cluster.node(id).rpc.callAll(open.map((tx) => ['eth_getTransactionReceipt', [tx.hash]]));
+            const receipts = await cluster.node(id).rpc.callAll(open.map((tx) =>
+                ['eth_getTransactionReceipt', [tx.hash]]));
             open = open.filter((_, i) => receipts[i]?.status !== '0x1');
             return open.length === 0;
         }, left());
@@ -106,7 +107,8 @@ async function verifyBlocks({ cluster, watch, findings }, ids) {
     let blocks = [];
     for (const id of ids) {
         /** @type {(Block | null)[]} */
-        const own = await cluster.node(id).rpc.callAll(numbers.map((number) => ['eth_getBlockByNumber', [hex(number), false]]));
+        const own = await cluster.node(id).rpc.callAll(numbers.map((number) =>
+            ['eth_getBlockByNumber', [hex(number), false]]));
         for (const [number, block] of own.entries()) {
             if (block) watch.note(id, block);  // This compares it with the other nodes' blocks.
             else findings.add('missing', `node${id} has no block ${number}`);
@@ -127,7 +129,9 @@ function verifyContent(load, findings, blocks) {
             const tx = load.sent.get(hash);
             if (!tx) findings.add('diverged', `block ${i} has ${hash}, which no client sent`);
             if (mined.has(hash)) findings.add('diverged', `${hash} was mined twice`);
-            if (tx?.abandoned) findings.add('refused', `${hash} was mined in block ${i}, although it was rejected with: ${tx.error}`);
+            if (tx?.abandoned) {
+                findings.add('refused', `${hash} was mined in block ${i}, although it was rejected with: ${tx.error}`);
+            }
             mined.add(hash);
         }
     }

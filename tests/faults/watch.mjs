@@ -44,7 +44,8 @@ export class Watch {
         const now = performance.now();
         if (!known) this.#seen.set(number, { hash: block.hash, root: block.stateRoot, by: id, at: now });
         else if (known.hash !== block.hash || known.root !== block.stateRoot) {
-            this.#findings.add('diverged', `block ${number} is ${block.hash} on node${id} and was ${known.hash} on node${known.by}`);
+            this.#findings.add('diverged',
+                `block ${number} is ${block.hash} on node${id} and was ${known.hash} on node${known.by}`);
         }
         if (number <= this.head) return;
         this.longestGap = Math.max(this.longestGap, now - this.#headAt);

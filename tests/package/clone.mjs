@@ -32,9 +32,12 @@ await suite('building and installing from a fresh clone', async () => {
     step('scripts/up builds the programs and starts a cluster', async () => {
         const shown = await succeed(up, '--any-ports');
         console.log(shown);
-        check(shown.match(/in sync/g)?.length === 3 && shown.includes('Try next'), 'the output shows three nodes in sync');
-        const { nodes } = JSON.parse(await succeed(join(checkout, 'build/release/bin/otento-fleet'), 'status', '--json', '--dir', join(checkout, 'build/up')));
-        check(nodes.length === 3 && nodes.every((node) => node.binary.endsWith('/release/bin/otento')), 'the nodes run the optimized program');
+        check(shown.match(/in sync/g)?.length === 3 && shown.includes('Try next'),
+            'the output shows three nodes in sync');
+        const { nodes } = JSON.parse(await succeed(join(checkout, 'build/release/bin/otento-fleet'), 'status', '--json',
+            '--dir', join(checkout, 'build/up')));
+        check(nodes.length === 3 && nodes.every((node) => node.binary.endsWith('/release/bin/otento')),
+            'the nodes run the optimized program');
         await succeed(up, '--down');
     });
 
@@ -42,9 +45,11 @@ await suite('building and installing from a fresh clone', async () => {
         await succeed('cmake', '--install', join(checkout, 'build/release'), '--prefix', prefix);
         renameSync(checkout, join(dir, 'moved'));
         const otento = join(prefix, 'bin/otento');
-        await succeed(process.execPath, join(ROOT, 'examples/first-light/first-light.mjs'), '--fresh', '--transfers', '100', '--otento', otento);
+        await succeed(process.execPath, join(ROOT, 'examples/first-light/first-light.mjs'), '--fresh',
+            '--transfers', '100', '--otento', otento);
         for (const command of ['attach', 'export']) {
-            check((await succeed(otento, command, '--help')).startsWith('usage: otento'), `otento ${command} is installed`);
+            check((await succeed(otento, command, '--help')).startsWith('usage: otento'),
+                `otento ${command} is installed`);
         }
     });
 });

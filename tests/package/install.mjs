@@ -23,7 +23,8 @@ if (process.getuid() !== 0) {
 // Runs the test in its own mount namespace, so that its mounts and their contents vanish when it exits.
 if (!process.env.OTENTO_FOLDER) {
     const folder = mkdtempSync(join(tmpdir(), 'otento-package-'));
-    const { status } = spawnSync('unshare', ['--mount', '--propagation', 'private', process.execPath, ...process.execArgv, ...process.argv.slice(1)],
+    const { status } = spawnSync('unshare',
+        ['--mount', '--propagation', 'private', process.execPath, ...process.execArgv, ...process.argv.slice(1)],
         { stdio: 'inherit', env: { ...process.env, OTENTO_FOLDER: folder } });
     rmdirSync(folder);
     process.exit(status ?? 1);
@@ -63,7 +64,8 @@ class Server extends Machine {
         check(await this.ended === 0, 'the node exits with code 0');
     }
 
-    ready() { return within(5000, (signal) => fetch(`${this.rpc}/readyz`, { signal })).then((answer) => answer.status === 200, () => false); }
+    ready() { return within(5000,
+        (signal) => fetch(`${this.rpc}/readyz`, { signal })).then((answer) => answer.status === 200, () => false); }
 
     /** Performs the systemctl commands that the package's scripts have issued. */
     async runSystemctlCalls() {
@@ -90,10 +92,12 @@ class Client {
 
     async run() {
         for (let nonce = 0; !this.ended; nonce++) {
-            const raw = await this.wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1, nonce, to: `0x${'77'.repeat(20)}` });
+            const raw = await this.wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000,
+                value: 1, nonce, to: `0x${'77'.repeat(20)}` });
             for (let turn = nonce; ; turn++) {
                 try {
-                    this.hashes.push(await call(this.servers[turn % this.servers.length].rpc, 'eth_sendRawTransaction', [raw]));
+                    this.hashes.push(await call(this.servers[turn % this.servers.length].rpc, 'eth_sendRawTransaction',
+                        [raw]));
                     break;
                 } catch (error) {
                     if (/already known|nonce too low/.test(error.message)) break;
@@ -113,17 +117,20 @@ function laterPackage(file) {
     return join(dir, 'later.deb');
 }
 
-const otentoFiles = (machine) => machine.run('find / -xdev -name "*otento*" -not -path "/proc/*" -not -path "/tmp/*"').split('\n').filter(Boolean).sort();
+const otentoFiles = (machine) =>
+    machine.run('find / -xdev -name "*otento*" -not -path "/proc/*" -not -path "/tmp/*"').split('\n').filter(Boolean).sort();
 
 /** Runs the wallet next to a node, with the configuration and the unit from its package. */
 async function serveCoin(server) {
     const settings = '/etc/otento-wallet/wallet.toml';
-    server.write(settings, edit(server.read(settings), ['http://127.0.0.1:8545', server.rpc], ['127.0.0.1:8600', `${server.host}:8600`]));
+    server.write(settings, edit(server.read(settings), ['http://127.0.0.1:8545', server.rpc],
+        ['127.0.0.1:8600', `${server.host}:8600`]));
     server.run(`runuser -u otento-wallet -- otento-wallet init --config ${settings}`);
     const wallet = { process: server.startUnit('/lib/systemd/system/otento-wallet.service', join(dir, 'wallet.log')) };
     wallet.ended = new Promise((done) => wallet.process.once('exit', done));
     running.add(wallet);
-    const { coin } = await until('the wallet serves', () => fetch(`http://${server.host}:8600/api/start`).then((answer) => answer.json()));
+    const { coin } = await until('the wallet serves',
+        () => fetch(`http://${server.host}:8600/api/start`).then((answer) => answer.json()));
     check(coin.name === 'Sun' && coin.places === 2, `the coin matches the configuration: ${JSON.stringify(coin)}`);
     wallet.process.kill('SIGTERM');
     check(await wallet.ended === 0, 'the wallet exits with code 0');
@@ -144,7 +151,8 @@ function registerPackageSteps(base, packages) {
         first.run('apt-get update -qq && apt-get install -qq -y --no-install-recommends /tmp/otento.deb /tmp/wallet.deb');
         check(first.takeSystemctlCalls().length === 0, 'an installation starts nothing');
         check(/^Commit: /m.test(first.run('otento version')), 'the program runs');
-        check(first.run('stat -c "%U %a" /etc/otento /var/lib/otento') === 'root 750\notento 750\n', 'other users cannot read the configuration or the chain');
+        check(first.run('stat -c "%U %a" /etc/otento /var/lib/otento') === 'root 750\notento 750\n',
+            'other users cannot read the configuration or the chain');
         check(first.run('stat -c "%U %a" /etc/otento-wallet /var/lib/otento-wallet') === 'root 750\notento-wallet 700\n', 'other users cannot read the wallet keys');
     });
 
@@ -157,14 +165,19 @@ function registerPackageSteps(base, packages) {
         for (const server of servers) {
             server.write('/etc/otento/genesis.json', genesis);
             server.write(SETTINGS, edit(server.read(SETTINGS), ['bootstrap-expect = 1', 'bootstrap-expect = 3'],
-                ['#join = ["node-1.example:30303", "node-2.example:30303", "node-3.example:30303"]', `join = [${names}]`],
+                ['#join = ["node-1.example:30303", "node-2.example:30303", "node-3.example:30303"]',
+                    `join = [${names}]`],
                 ['#advertise = "node-1.example"', `advertise = "${server.host}"`],
-                ['port = 30303', `port = 30303\nlisten.addr = "${server.host}"`], ['addr = "127.0.0.1"', `addr = "${server.host}"`]));
+                ['port = 30303', `port = 30303\nlisten.addr = "${server.host}"`],
+                    ['addr = "127.0.0.1"', `addr = "${server.host}"`]));
             server.start();
         }
-        await until('all three nodes are ready', async () => (await Promise.all(servers.map((server) => server.ready()))).every(Boolean));
-        check(/^ready: in sync$/m.test(servers[0].run('otento status /var/lib/otento')), 'otento status reports that the node is ready');
-        check(servers[0].run('otento attach --exec raft.cluster.length /var/lib/otento').trim() === '3', 'the console finds three members');
+        await until('all three nodes are ready',
+            async () => (await Promise.all(servers.map((server) => server.ready()))).every(Boolean));
+        check(/^ready: in sync$/m.test(servers[0].run('otento status /var/lib/otento')),
+            'otento status reports that the node is ready');
+        check(servers[0].run('otento attach --exec raft.cluster.length /var/lib/otento').trim() === '3',
+            'the console finds three members');
     });
 
     step('the wallet runs from its own package', async () => {
@@ -188,7 +201,8 @@ function registerPackageSteps(base, packages) {
         await Promise.all(sending);
         for (const server of servers) {
             await Promise.all(acknowledged().map(async (hash) => {
-                const receipt = await until(`${hash} is mined`, () => call(server.rpc, 'eth_getTransactionReceipt', [hash]));
+                const receipt = await until(`${hash} is mined`,
+                    () => call(server.rpc, 'eth_getTransactionReceipt', [hash]));
                 check(receipt.status === '0x1', `${hash} has succeeded`);
             }));
         }
@@ -210,7 +224,8 @@ function registerPackageSteps(base, packages) {
         check(!running.has(gone), 'removing the package stops the node');
         check(gone.read(SETTINGS).includes(gone.host), 'the configuration is kept');
         gone.run('apt-get purge -qq -y otento otento-wallet');
-        check(otentoFiles(gone).join() === '/var/lib/otento,/var/lib/otento-wallet', `only the chain and the keys remain: ${otentoFiles(gone)}`);
+        check(otentoFiles(gone).join() === '/var/lib/otento,/var/lib/otento-wallet',
+            `only the chain and the keys remain: ${otentoFiles(gone)}`);
         check(gone.run('ls /var/lib/otento/geth').includes('chaindata'), 'the chain database is kept');
         await servers[2].stop();
     });
@@ -224,7 +239,8 @@ async function unpackAnywhere(base, packages) {
     sh('tar', '-C', machine.path(folder), '-xzf', join(packages, file));
     const bin = `'${folder}/${file.replace('.tar.gz', '')}/bin`;
     check(/^Commit: /m.test(machine.run(`${bin}/otento' version`)), 'the node runs where it was unpacked');
-    check(machine.run(`${bin}/otento' attach --help`).startsWith('usage: otento attach'), 'the node finds its console program');
+    check(machine.run(`${bin}/otento' attach --help`).startsWith('usage: otento attach'),
+        'the node finds its console program');
 }
 
 /**
@@ -246,7 +262,8 @@ async function buildImage(base, packages, name) {
         } else if (instruction === 'USER') {
             image.USER = rest;
         } else {
-            check(['FROM', 'VOLUME', 'EXPOSE'].includes(instruction), `this test supports the instruction ${instruction}`);
+            check(['FROM', 'VOLUME', 'EXPOSE'].includes(instruction),
+                `this test supports the instruction ${instruction}`);
         }
     }
     return { machine, image };
@@ -260,13 +277,15 @@ async function serveImages(base, packages) {
         `--http.addr ${host} --listen.addr ${host}`, join(dir, 'image.log')) };
     running.add(node);
     const ended = new Promise((done) => node.process.once('exit', done));
-    await until('the node of the image is ready', () => fetch(`http://${host}:8545/readyz`).then((answer) => answer.status === 200));
+    await until('the node of the image is ready',
+        () => fetch(`http://${host}:8545/readyz`).then((answer) => answer.status === 200));
     node.process.kill('SIGTERM');
     check(await ended === 0, 'the node exits with code 0 on SIGTERM');
     running.delete(node);
     const wallet = await buildImage(base, packages, 'Containerfile.wallet');
     const [program] = wallet.image.ENTRYPOINT;
-    check(wallet.machine.run(`runuser -u ${wallet.image.USER} -- ${program} --version`).startsWith('Otento'), 'the wallet image runs the wallet program');
+    check(wallet.machine.run(`runuser -u ${wallet.image.USER} -- ${program} --version`).startsWith('Otento'),
+        'the wallet image runs the wallet program');
 }
 
 const base = join(dir, 'debian');

@@ -25,10 +25,12 @@ export function sh(program, ...args) {
  * @param {string} folder
  */
 export async function installDebian(folder) {
-    const mirror = () => sh('apt-get', 'indextargets', '--format', '$(REPO_URI)', 'Created-By: Packages', 'Label: Debian', 'Component: main').split('\n')[0];
+    const mirror = () => sh('apt-get', 'indextargets', '--format', '$(REPO_URI)', 'Created-By: Packages',
+        'Label: Debian', 'Component: main').split('\n')[0];
     try {
         if (!mirror()) sh('apt-get', 'update', '-qq');
-        await promisify(execFile)('debootstrap', ['--variant=minbase', 'bookworm', folder, mirror()], { maxBuffer: 1 << 26 });
+        await promisify(execFile)('debootstrap', ['--variant=minbase', 'bookworm', folder, mirror()],
+            { maxBuffer: 1 << 26 });
     } catch (error) {
         throw new Skip(`cannot create a Debian system to install into: ${/** @type {Error} */ (error).message.split('\n')[0]}`);
     }
@@ -43,7 +45,8 @@ export class Machine {
         this.layer = join(folder, 'layer');
         this.root = join(folder, 'root');
         for (const name of ['layer', 'root', 'work']) mkdirSync(join(folder, name), { recursive: true });
-        sh('mount', '-t', 'overlay', 'overlay', '-o', `lowerdir=${below.join(':')},upperdir=${this.layer},workdir=${join(folder, 'work')}`, this.root);
+        sh('mount', '-t', 'overlay', 'overlay', '-o',
+            `lowerdir=${below.join(':')},upperdir=${this.layer},workdir=${join(folder, 'work')}`, this.root);
         sh('mount', '-t', 'proc', 'proc', this.path('/proc'));
     }
 
@@ -62,7 +65,8 @@ export class Machine {
      * @param {string} line
      */
     run(line) {
-        return sh('chroot', this.root, 'env', '-i', `PATH=${PATH}`, 'DEBIAN_FRONTEND=noninteractive', 'sh', '-c', `exec 2>&1; ${line}`);
+        return sh('chroot', this.root, 'env', '-i', `PATH=${PATH}`, 'DEBIAN_FRONTEND=noninteractive', 'sh', '-c',
+            `exec 2>&1; ${line}`);
     }
 
     /** Installs a fake systemctl that only records its calls. */
@@ -95,7 +99,8 @@ export class Machine {
             return found;
         };
         // Containers may not raise every limit.
-        const limits = ['NOFILE', 'RTPRIO'].filter((name) => unit.has(`Limit${name}`)).map((name) => `prlimit --pid $$ --${name.toLowerCase()}=${value(`Limit${name}`)} 2>/dev/null;`);
+        const limits = ['NOFILE', 'RTPRIO'].filter((name) => unit.has(`Limit${name}`)).map((name) =>
+            `prlimit --pid $$ --${name.toLowerCase()}=${value(`Limit${name}`)} 2>/dev/null;`);
         return this.spawn(`umask ${value('UMask')}; ${limits.join(' ')} exec setpriv --reuid=${value('User')} --regid=${value('Group')} ` +
             `--init-groups --no-new-privs --inh-caps=-all --bounding-set=-all ${value('ExecStart')}`, log);
     }
@@ -106,6 +111,7 @@ export class Machine {
      */
     spawn(line, log) {
         const output = openSync(log, 'a');
-        return spawn('chroot', [this.root, 'env', '-i', `PATH=${PATH}`, 'sh', '-c', line], { stdio: ['ignore', output, output] });
+        return spawn('chroot', [this.root, 'env', '-i', `PATH=${PATH}`, 'sh', '-c', line],
+            { stdio: ['ignore', output, output] });
     }
 }

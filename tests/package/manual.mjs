@@ -14,7 +14,9 @@ function entries(...command) {
     for (const line of sh(options.otento, 'help', ...command).split('\n')) {
         const [, head, text] = /^ {2}(\S.*?)(?: {2,}(.*))?$/.exec(line) ?? [];
         if (head) found.push({ head, text: text ?? '' });
-        else if (line.startsWith(' '.repeat(32)) && found.length) found.at(-1).text = `${found.at(-1).text} ${line.trim()}`.trim();
+        else if (line.startsWith(' '.repeat(32)) && found.length) {
+            found.at(-1).text = `${found.at(-1).text} ${line.trim()}`.trim();
+        }
     }
     return found;
 }
@@ -27,10 +29,12 @@ function offered(...words) {
     return sh('bash', '-c', script, join(manual, 'otento.bash'), ...words).split('\n').filter(Boolean);
 }
 
-const same = (a, b, text) => check([...new Set(a)].sort().join(' ') === [...new Set(b)].sort().join(' '), `${text}: ${a} and ${b}`);
+const same = (a, b, text) => check([...new Set(a)].sort().join(' ') === [...new Set(b)].sort().join(' '),
+    `${text}: ${a} and ${b}`);
 
 const page = readFileSync(join(manual, 'otento.1'), 'utf8').replace(/\\-/g, '-').replace(/\\e/g, '\\').replace(/\\&/g, '');
-const inPage = ({ head, text }) => check(page.includes(`\n.TP\n\\fB${head}\\fR\n${text}\n`), `the page has ${head}: ${text}`);
+const inPage = ({ head, text }) => check(page.includes(`\n.TP\n\\fB${head}\\fR\n${text}\n`),
+    `the page has ${head}: ${text}`);
 
 await suite('the man page and the bash completion', () => {
     const all = entries();
@@ -52,7 +56,8 @@ await suite('the man page and the bash completion', () => {
             const own = entries(...words);
             own.forEach(inPage);
             const takesAll = sh(options.otento, 'help', ...words).includes("The flags of 'otento' are understood");
-            same(offered(...words, '--'), [...flagsOf(own), ...takesAll ? flagsOf(all) : []], `flags of ${words.join(' ')}`);
+            same(offered(...words, '--'), [...flagsOf(own), ...takesAll ? flagsOf(all) : []],
+                `flags of ${words.join(' ')}`);
         }
     });
 

@@ -19,7 +19,8 @@ const facts = JSON.parse(readFileSync(join(release, 'facts.json')));
 /** Unpacks the stopped cluster, gives its nodes free ports, and returns its folder. */
 async function unpack() {
     const dir = mkdtempSync(join(tmpdir(), 'otento-release-'));
-    execFileSync('tar', ['--zstd', '--no-same-owner', '--strip-components=1', '-xf', join(release, 'cluster.tar.zst'), '-C', dir]);
+    execFileSync('tar', ['--zstd', '--no-same-owner', '--strip-components=1', '-xf', join(release, 'cluster.tar.zst'),
+        '-C', dir]);
     writeFileSync(join(dir, 'cluster.json'), readFileSync(join(dir, 'cluster.json'), 'utf8').replaceAll('FOLDER', dir));
     const cluster = readCluster(dir);
     const taken = new Set();
@@ -42,7 +43,8 @@ async function compare(node, accounts) {
         const block = await ask('eth_getBlockByNumber', '0x' + fact.number.toString(16), true);
         const { hash, stateRoot, receiptsRoot } = block;
         const found = { number: fact.number, hash, stateRoot, receiptsRoot, transactions: block.transactions.length };
-        check(isDeepStrictEqual(found, fact), `${node.name}: block ${fact.number} is unchanged: ${JSON.stringify(found)}`);
+        check(isDeepStrictEqual(found, fact),
+            `${node.name}: block ${fact.number} is unchanged: ${JSON.stringify(found)}`);
         let gas = 0;
         for (const tx of block.transactions) {
             const receipt = await ask('eth_getTransactionReceipt', tx.hash);
@@ -54,17 +56,20 @@ async function compare(node, accounts) {
     }
     for (const { address } of accounts) {
         const nonce = Number(await ask('eth_getTransactionCount', address, 'latest'));
-        check(nonce === (sent.get(address) ?? 0), `${node.name}: ${address} has the nonce that follows from the blocks: ${nonce}`);
+        check(nonce === (sent.get(address) ?? 0),
+            `${node.name}: ${address} has the nonce that follows from the blocks: ${nonce}`);
         check(BigInt(await ask('eth_getBalance', address, 'latest')) > 0n, `${node.name}: ${address} has a balance`);
     }
     const identity = (members) => members.map(({ raftId, nodeId }) => `${raftId} ${nodeId}`).sort();
-    check(isDeepStrictEqual(identity(await ask('raft_cluster')), identity(facts.cluster)), `${node.name} knows the members`);
+    check(isDeepStrictEqual(identity(await ask('raft_cluster')), identity(facts.cluster)),
+        `${node.name} knows the members`);
 }
 
 /** Sends a transfer through `node`, and waits until every node has mined it. */
 async function sendTransfer(cluster, node, account) {
     const nonce = Number(await call(node.rpc, 'eth_getTransactionCount', [account.address, 'latest']));
-    const { raw, hash } = sign(Buffer.from(account.privateKey.slice(2), 'hex'), { nonce, gas: 21_000, to: account.address, value: 1 });
+    const { raw, hash } = sign(Buffer.from(account.privateKey.slice(2), 'hex'),
+        { nonce, gas: 21_000, to: account.address, value: 1 });
     check(await call(node.rpc, 'eth_sendRawTransaction', [raw]) === hash, `${node.name} accepts a transfer`);
     for (const other of cluster.nodes) {
         await until(`${other.name} has a new block`, () => call(other.rpc, 'eth_getTransactionReceipt', [hash]));

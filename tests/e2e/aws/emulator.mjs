@@ -13,22 +13,28 @@ export class Emulator {
         this.url = `http://127.0.0.1:${port}`;
         // Every endpoint points at the emulator and the keys are fake, so that no request can reach AWS.
         this.env = {
-            PATH: `${PROGRAMS}:${process.env.PATH}`, HOME: dir, AWS_ENDPOINT_URL: this.url, AWS_ENDPOINT_URL_ECS: ecs ?? this.url, AWS_ACCESS_KEY_ID: 'test',
-            AWS_SECRET_ACCESS_KEY: 'test', AWS_DEFAULT_REGION: 'us-east-1', AWS_DISABLE_HOST_PREFIX_INJECTION: 'true', AWS_EC2_METADATA_DISABLED: 'true',
+            PATH: `${PROGRAMS}:${process.env.PATH}`, HOME: dir, AWS_ENDPOINT_URL: this.url,
+                AWS_ENDPOINT_URL_ECS: ecs ?? this.url, AWS_ACCESS_KEY_ID: 'test',
+            AWS_SECRET_ACCESS_KEY: 'test', AWS_DEFAULT_REGION: 'us-east-1', AWS_DISABLE_HOST_PREFIX_INJECTION: 'true',
+                AWS_EC2_METADATA_DISABLED: 'true',
         };
         const log = openSync(join(dir, 'emulator.log'), 'a');
         this.process = spawn(join(PROGRAMS, 'ministack'), [], { stdio: ['ignore', log, log], detached: true, env: {
-            ...this.env, BIND_HOST: '127.0.0.1', GATEWAY_PORT: String(port), IOT_MTLS_ENABLED: '0', SFTP_ENABLED: '0', LAMBDA_EXECUTOR: 'local' } });
+            ...this.env, BIND_HOST: '127.0.0.1', GATEWAY_PORT: String(port), IOT_MTLS_ENABLED: '0', SFTP_ENABLED: '0',
+                LAMBDA_EXECUTOR: 'local' } });
     }
 
     async ready() {
-        await until('the emulator is running', () => fetch(`${this.url}/_ministack/health`).then((answer) => answer.ok));
+        await until('the emulator is running',
+            () => fetch(`${this.url}/_ministack/health`).then((answer) => answer.ok));
     }
 
     /** Runs the AWS CLI with these arguments, and returns its output, parsed if it is JSON. */
     async aws(...args) {
-        const { code, stdout, stderr } = await new Promise((done) => execFile(join(PROGRAMS, 'aws'), [...args, '--output', 'json'],
-            { env: this.env, maxBuffer: 1 << 24 }, (error, out, err) => done({ code: error ? error.code : 0, stdout: out, stderr: err })));
+        const { code, stdout, stderr } = await new Promise((done) =>
+            execFile(join(PROGRAMS, 'aws'), [...args, '--output', 'json'],
+            { env: this.env, maxBuffer: 1 << 24 },
+                (error, out, err) => done({ code: error ? error.code : 0, stdout: out, stderr: err })));
         check(code === 0, `aws ${args.slice(0, 2).join(' ')}: ${stderr}`);
         return stdout.trim().startsWith('{') ? JSON.parse(stdout) : stdout;
     }
@@ -39,10 +45,13 @@ export class Emulator {
         const text = readFileSync(template, 'utf8').replace(/DesiredCount: !Ref \w+/, `DesiredCount: ${parameters.Nodes ?? 3}`);
         const file = join(this.dir, 'template.yaml');
         writeFileSync(file, text);
-        await this.aws('cloudformation', 'deploy', '--stack-name', stack, '--template-file', file, '--capabilities', 'CAPABILITY_NAMED_IAM',
-            '--parameter-overrides', ...Object.entries(parameters).map(([name, value]) => `${name}=${value}`)).catch(async (error) => {
+        await this.aws('cloudformation', 'deploy', '--stack-name', stack, '--template-file', file,
+            '--capabilities', 'CAPABILITY_NAMED_IAM',
+            '--parameter-overrides',
+                ...Object.entries(parameters).map(([name, value]) => `${name}=${value}`)).catch(async (error) => {
             const { StackEvents } = await this.aws('cloudformation', 'describe-stack-events', '--stack-name', stack);
-            const reasons = StackEvents.filter((one) => one.ResourceStatus.endsWith('FAILED')).map((one) => `${one.LogicalResourceId}: ${one.ResourceStatusReason}`);
+            const reasons = StackEvents.filter((one) => one.ResourceStatus.endsWith('FAILED')).map((one) =>
+                `${one.LogicalResourceId}: ${one.ResourceStatusReason}`);
             throw new Error([error.message, ...reasons].join('\n'));
         });
         const { StackResources } = await this.aws('cloudformation', 'describe-stack-resources', '--stack-name', stack);

@@ -30,9 +30,12 @@ export class Tasks {
         const folder = join(this.dir, id);
         mkdirSync(folder);
         const log = openSync(join(this.dir, `${id}.log`), 'a');
-        const process = spawn(this.program, ['task', '--', '--listen.addr', host, '--http.addr', host, '--authrpc.addr', host, '--shutdown.delay', '0'], {
-            stdio: ['ignore', log, log], detached: true, env: { ...env, OTENTO_FOLDER: folder, ECS_CONTAINER_METADATA_URI_V4: `${this.url}/${id}` } });
-        const task = { id, host, folder, process, created: Date.now() / 1000, ended: null, rpc: `http://${host}:${this.ports.http}` };
+        const process = spawn(this.program, ['task', '--', '--listen.addr', host, '--http.addr', host,
+            '--authrpc.addr', host, '--shutdown.delay', '0'], {
+            stdio: ['ignore', log, log], detached: true,
+                env: { ...env, OTENTO_FOLDER: folder, ECS_CONTAINER_METADATA_URI_V4: `${this.url}/${id}` } });
+        const task = { id, host, folder, process, created: Date.now() / 1000, ended: null,
+            rpc: `http://${host}:${this.ports.http}` };
         process.once('exit', () => { task.ended ??= Date.now(); });
         this.all.push(task);
         return task;
@@ -57,7 +60,8 @@ export class Tasks {
     /** Returns the event that ECS sends when a task has stopped, in the form that the template's rule matches. */
     stopEvent(task, source, cluster) {
         return { Source: source, DetailType: 'ECS Task State Change', Resources: [arn(task)],
-            Detail: JSON.stringify({ clusterArn: cluster, taskArn: arn(task), lastStatus: 'STOPPED', desiredStatus: 'STOPPED' }) };
+            Detail: JSON.stringify({ clusterArn: cluster, taskArn: arn(task), lastStatus: 'STOPPED',
+                desiredStatus: 'STOPPED' }) };
     }
 
     async #answer(request, response) {
@@ -72,16 +76,19 @@ export class Tasks {
     }
 
     #metadata(task) {
-        return task && { TaskARN: arn(task), Containers: [{ Networks: [{ NetworkMode: 'awsvpc', IPv4Addresses: [task.host] }] }] };
+        return task && { TaskARN: arn(task),
+            Containers: [{ Networks: [{ NetworkMode: 'awsvpc', IPv4Addresses: [task.host] }] }] };
     }
 
     #operation(name, { desiredStatus, tasks }) {
         if (name === 'ListTasks') {
-            return { taskArns: this.all.filter((task) => Boolean(task.ended) === (desiredStatus === 'STOPPED')).map(arn) };
+            return { taskArns: this.all.filter((task) =>
+                Boolean(task.ended) === (desiredStatus === 'STOPPED')).map(arn) };
         }
         return name === 'DescribeTasks' ? { failures: [], tasks: this.all.filter((task) => tasks.includes(arn(task))).map((task) => ({
             taskArn: arn(task), lastStatus: task.ended ? 'STOPPED' : 'RUNNING', createdAt: task.created,
-            attachments: [{ type: 'ElasticNetworkInterface', details: [{ name: 'privateIPv4Address', value: task.host }] }] })) } : null;
+            attachments: [{ type: 'ElasticNetworkInterface',
+                details: [{ name: 'privateIPv4Address', value: task.host }] }] })) } : null;
     }
 
     end() {

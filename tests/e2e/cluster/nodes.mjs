@@ -26,7 +26,8 @@ const clusterFile = (dir) => join(dir, 'cluster.json');
  * @param {string} dir
  * @returns {Cluster | null}
  */
-export const readCluster = (dir) => existsSync(clusterFile(dir)) ? JSON.parse(readFileSync(clusterFile(dir), 'utf8')) : null;
+export const readCluster = (dir) =>
+    existsSync(clusterFile(dir)) ? JSON.parse(readFileSync(clusterFile(dir), 'utf8')) : null;
 
 /**
  * A JSON replacer that omits the fields that describe only the current start.
@@ -35,7 +36,8 @@ export const readCluster = (dir) => existsSync(clusterFile(dir)) ? JSON.parse(re
 const omitTransient = (key, value) => key === 'startedAt' || key === 'readyMs' ? undefined : value;
 
 /** @type {(dir: string, cluster: Cluster) => void} */
-export const writeCluster = (dir, cluster) => writeFileSync(clusterFile(dir), JSON.stringify(cluster, omitTransient, 2) + '\n');
+export const writeCluster = (dir, cluster) =>
+    writeFileSync(clusterFile(dir), JSON.stringify(cluster, omitTransient, 2) + '\n');
 
 /**
  * Returns whether the node's PID still belongs to the process that was started for it.
@@ -128,7 +130,8 @@ export async function create(options) {
     }
     const enodes = JSON.parse(readFileSync(join(nodes[0].datadir, 'static-nodes.json'), 'utf8'));
     nodes.forEach((node, i) => { node.enode = enodes[i]; });
-    return { raftblocktime: options.raftblocktime, flags: options.flags ?? [], anyPorts: options.anyPorts ?? false, nodes };
+    return { raftblocktime: options.raftblocktime, flags: options.flags ?? [], anyPorts: options.anyPorts ?? false,
+        nodes };
 }
 
 /**
@@ -187,7 +190,8 @@ export async function ready(node) {
  * @returns {Promise<any>}
  */
 export async function call(node, method, params = [], timeout = 5000) {
-    const body = /** @type {{ result?: unknown, error?: { message: string } }} */ (await within(timeout, async (signal) => (await fetch(node.rpc ?? '', {
+    const body = /** @type {{ result?: unknown, error?: { message: string } }} */ (await within(timeout,
+        async (signal) => (await fetch(node.rpc ?? '', {
         method: 'POST',
         headers: { 'content-type': 'application/json' },
         body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }),
@@ -241,7 +245,8 @@ export async function prepare(otento, dir, cluster, name) {
     const key = createECDH('secp256k1');
     key.setPrivateKey(randomBytes(32));
     writeFileSync(join(node.datadir, 'geth', 'nodekey'), key.getPrivateKey('hex').padStart(64, '0'), { mode: 0o600 });
-    execFileSync(otento, ['--datadir', node.datadir, 'init', join(dir, 'genesis.json')], { stdio: ['ignore', 'ignore', 'inherit'] });
+    execFileSync(otento, ['--datadir', node.datadir, 'init', join(dir, 'genesis.json')],
+        { stdio: ['ignore', 'ignore', 'inherit'] });
     node.enode = `enode://${key.getPublicKey('hex').slice(2)}@127.0.0.1:${node.p2pPort}?discport=0&raftport=${node.raftPort}`;
     node.rpc = `http://127.0.0.1:${node.rpcPort}`;
     node.ws = `ws://127.0.0.1:${node.rpcPort}`;

@@ -75,5 +75,6 @@ export async function ports(index, taken, anyPorts) {
         taken.add(port);
         return port;
     };
-    return { p2pPort: await choose(30303 + index), raftPort: await choose(50401 + index), rpcPort: await choose(8545 + 2 * index) };
+    return { p2pPort: await choose(30303 + index), raftPort: await choose(50401 + index),
+        rpcPort: await choose(8545 + 2 * index) };
 }

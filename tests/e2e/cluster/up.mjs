@@ -3,7 +3,8 @@
 import { rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { add, alive, call, create, readCluster, ready, remove, start, stop, UserError, visible, writeCluster } from './nodes.mjs';
+import { add, alive, call, create, readCluster, ready, remove, start, stop, UserError, visible,
+    writeCluster } from './nodes.mjs';
 
 const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '../../..');
 

@@ -11,8 +11,10 @@ export class Etcd {
         etcd.clients = ports.slice(0, count).map((port) => `127.0.0.1:${port}`);
         const peers = ports.slice(count).map((port) => `http://127.0.0.1:${port}`);
         const cluster = peers.map((url, i) => `e${i}=${url}`).join(',');
-        etcd.args = peers.map((url, i) => ['--name', `e${i}`, '--data-dir', join(dir, `etcd${i}`), '--listen-client-urls', `http://${etcd.clients[i]}`,
-            '--advertise-client-urls', `http://${etcd.clients[i]}`, '--listen-peer-urls', url, '--initial-advertise-peer-urls', url, '--initial-cluster', cluster, ...more]);
+        etcd.args = peers.map((url, i) => ['--name', `e${i}`, '--data-dir', join(dir, `etcd${i}`),
+            '--listen-client-urls', `http://${etcd.clients[i]}`,
+            '--advertise-client-urls', `http://${etcd.clients[i]}`, '--listen-peer-urls', url,
+                '--initial-advertise-peer-urls', url, '--initial-cluster', cluster, ...more]);
         etcd.log = openSync(join(dir, 'etcd.log'), 'a');
         etcd.servers = etcd.args.map(() => null);
         etcd.args.forEach((_, i) => etcd.serve(i));
@@ -27,11 +29,13 @@ export class Etcd {
     end() { for (const server of this.servers) server.kill('SIGKILL'); }
 
     async ask(i, path, body) {
-        return (await fetch(`http://${this.clients[i]}${path}`, { method: 'POST', body: JSON.stringify(body), signal: AbortSignal.timeout(3000) })).json();
+        return (await fetch(`http://${this.clients[i]}${path}`,
+            { method: 'POST', body: JSON.stringify(body), signal: AbortSignal.timeout(3000) })).json();
     }
     /** Returns the index of the leading server, or -1 if there is none. */
     async leader() {
-        const all = await Promise.all(this.clients.map((_, i) => this.ask(i, '/v3/maintenance/status', {}).catch(() => null)));
+        const all = await Promise.all(this.clients.map((_, i) =>
+            this.ask(i, '/v3/maintenance/status', {}).catch(() => null)));
         return all.findIndex((one) => one && one.leader === one.header.member_id);
     }
     /** Enables authentication, with a user "ledger" that can read and write the keys below /ledger/. */
@@ -42,15 +46,18 @@ export class Etcd {
             await this.ask(0, '/v3/auth/user/grant', { user: name, role: name });
         }
         const key = Buffer.from('/ledger/').toString('base64');
-        await this.ask(0, '/v3/auth/role/grant', { name: 'ledger', perm: { permType: 'READWRITE', key, range_end: Buffer.from('/ledger0').toString('base64') } });
+        await this.ask(0, '/v3/auth/role/grant', { name: 'ledger',
+            perm: { permType: 'READWRITE', key, range_end: Buffer.from('/ledger0').toString('base64') } });
         await this.ask(0, '/v3/auth/enable', {});
     }
     /** Restarts the only server with TLS, and makes it require client certificates. */
     async enableTls(path) {
         this.servers[0].kill('SIGTERM');
         await new Promise((done) => { this.servers[0].once('exit', done); });
-        this.args[0] = [...this.args[0].map((word) => word === `http://${this.clients[0]}` ? `https://${this.clients[0]}` : word),
-            '--cert-file', path('server.pem'), '--key-file', path('server.key'), '--client-cert-auth', '--trusted-ca-file', path('ca.pem')];
+        this.args[0] = [...this.args[0].map((word) =>
+            word === `http://${this.clients[0]}` ? `https://${this.clients[0]}` : word),
+            '--cert-file', path('server.pem'), '--key-file', path('server.key'), '--client-cert-auth',
+                '--trusted-ca-file', path('ca.pem')];
         this.serve(0);
     }
     order(name) { return `etcd://${this.clients.join(',')}/${name}`; }

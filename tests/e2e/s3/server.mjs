@@ -20,7 +20,9 @@ function checkUpload(headers, content, objectLock) {
         throw new S3Error('InvalidRequest',
             'Content-MD5 OR x-amz-checksum- HTTP header is required for Put Object requests with Object Lock parameters');
     }
-    if (!/^[A-Za-z0-9+/]{22}==$/.test(given)) throw new S3Error('InvalidDigest', 'The Content-MD5 you specified is not valid.');
+    if (!/^[A-Za-z0-9+/]{22}==$/.test(given)) {
+        throw new S3Error('InvalidDigest', 'The Content-MD5 you specified is not valid.');
+    }
     if (given !== createHash('md5').update(content).digest('base64')) {
         throw new S3Error('BadDigest', 'The Content-MD5 you specified did not match what we received.');
     }

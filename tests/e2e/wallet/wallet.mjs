@@ -11,7 +11,9 @@ class Person {
     constructor(url, { id, name }, cookie) { Object.assign(this, { url, id, name, cookie }); }
 
     async #ask(path, init = {}) {
-        const answer = await fetch(`${this.url}${path}`, { ...init, headers: { ...(this.token ? { authorization: `Bearer ${this.token}` } : { cookie: this.cookie }), 'otento-csrf': this.csrf ?? '', ...init.headers }, signal: AbortSignal.timeout(15_000) });
+        const answer = await fetch(`${this.url}${path}`,
+            { ...init, headers: { ...(this.token ? { authorization: `Bearer ${this.token}` } : { cookie: this.cookie }),
+            'otento-csrf': this.csrf ?? '', ...init.headers }, signal: AbortSignal.timeout(15_000) });
         const text = await answer.text();
         const body = answer.headers.get('content-type').startsWith('application/json') ? JSON.parse(text) : text;
         if (!answer.ok) throw Object.assign(new Error(body.error), { status: answer.status });
@@ -26,9 +28,12 @@ class Person {
 
     get(path) { return this.#ask(path); }
     post(path, body, idempotencyKey, headers = {}) {
-        return this.#ask(path, { method: 'POST', body: JSON.stringify(body), headers: { 'content-type': 'application/json', ...(idempotencyKey ? { 'idempotency-key': idempotencyKey } : {}), ...headers } });
+        return this.#ask(path, { method: 'POST', body: JSON.stringify(body),
+            headers: { 'content-type': 'application/json',
+            ...(idempotencyKey ? { 'idempotency-key': idempotencyKey } : {}), ...headers } });
     }
-    pay(to, amount, idempotencyKey, more = {}) { return this.post('/api/payments', { to: to.id, amount, ...more }, idempotencyKey); }
+    pay(to, amount, idempotencyKey,
+        more = {}) { return this.post('/api/payments', { to: to.id, amount, ...more }, idempotencyKey); }
 
     /** Pays as the web page does: repeats the request with the same idempotency key until its outcome is known. */
     async settle(to, amount, idempotencyKey) {
@@ -56,7 +61,8 @@ class Person {
 
 /// Logs in to a demo wallet as `user` and returns the session.
 export async function logInAs(url, user) {
-    const response = await fetch(`${url}/api/login`, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ person: user.id }) });
+    const response = await fetch(`${url}/api/login`,
+        { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ person: user.id }) });
     const person = new Person(url, user, response.headers.get('set-cookie').split(';')[0]);
     person.csrf = (await person.get('/api/me')).csrf;
     return person;
@@ -66,18 +72,22 @@ export async function logInAs(url, user) {
 export class Postgres {
     static async start(folder, port) {
         const programs = join('/usr/lib/postgresql', readdirSync('/usr/lib/postgresql').sort().at(-1), 'bin');
-        const as = process.getuid() === 0 ? ['setpriv', '--reuid', 'postgres', '--regid', 'postgres', '--clear-groups'] : ['env'];
+        const as = process.getuid() === 0 ? ['setpriv', '--reuid', 'postgres', '--regid', 'postgres',
+            '--clear-groups'] : ['env'];
         mkdirSync(folder);
         if (process.getuid() === 0) {
             chmodSync(dirname(folder), 0o755);
             check((await run('chown', ['postgres:', folder])).code === 0, 'the user postgres owns the folder');
         }
-        const made = await run(as[0], [...as.slice(1), join(programs, 'initdb'), '-D', join(folder, 'data'), '-A', 'trust', '-U', 'wallet']);
+        const made = await run(as[0],
+            [...as.slice(1), join(programs, 'initdb'), '-D', join(folder, 'data'), '-A', 'trust', '-U', 'wallet']);
         check(made.code === 0, made.stderr);
         const server = new Postgres();
         server.url = `postgres://wallet@127.0.0.1:${port}/postgres`;
-        server.process = spawn(as[0], [...as.slice(1), join(programs, 'postgres'), '-D', join(folder, 'data'), '-p', String(port), '-h', '127.0.0.1', '-k', ''], { stdio: 'ignore' });
-        await until('PostgreSQL is ready', async () => (await run(join(programs, 'pg_isready'), ['-h', '127.0.0.1', '-p', String(port)])).code === 0);
+        server.process = spawn(as[0], [...as.slice(1), join(programs, 'postgres'), '-D', join(folder, 'data'), '-p',
+            String(port), '-h', '127.0.0.1', '-k', ''], { stdio: 'ignore' });
+        await until('PostgreSQL is ready',
+            async () => (await run(join(programs, 'pg_isready'), ['-h', '127.0.0.1', '-p', String(port)])).code === 0);
         return server;
     }
 }
@@ -92,7 +102,8 @@ export class Wallet {
         wallet.dir = mkdtempSync(join(tmpdir(), 'otento-wallet-'));
         wallet.program = join(programs, 'otento-wallet');
         wallet.fleet = async (...args) => {
-            const { code, stdout, stderr } = await run(join(programs, 'otento-fleet'), [...args, '--dir', join(wallet.dir, 'ledger'), '--json'], { timeout: 120_000 });
+            const { code, stdout, stderr } = await run(join(programs, 'otento-fleet'),
+                [...args, '--dir', join(wallet.dir, 'ledger'), '--json'], { timeout: 120_000 });
             check(code === 0, `otento-fleet ${args.join(' ')}: ${stderr}`);
             return JSON.parse(stdout);
         };
@@ -107,13 +118,16 @@ export class Wallet {
             const [kmsPort] = await freePorts(1);
             wallet.cloud = new Emulator({ port: kmsPort, dir: wallet.dir });
             await wallet.cloud.ready();
-            const { KeyMetadata } = await wallet.cloud.aws('kms', 'create-key', '--key-spec', 'ECC_SECG_P256K1', '--key-usage', 'SIGN_VERIFY');
+            const { KeyMetadata } = await wallet.cloud.aws('kms', 'create-key', '--key-spec', 'ECC_SECG_P256K1',
+                '--key-usage', 'SIGN_VERIFY');
             const sealing = await wallet.cloud.aws('kms', 'create-key');
-            wallet.keys = ['--office-key', `kms:${KeyMetadata.KeyId}`, '--master-key', `kms:${sealing.KeyMetadata.KeyId}`];
+            wallet.keys = ['--office-key', `kms:${KeyMetadata.KeyId}`,
+                '--master-key', `kms:${sealing.KeyMetadata.KeyId}`];
             wallet.env = { ...process.env, ...wallet.cloud.env };
         }
         if (!postgres) await wallet.useToken();
-        const made = await run(wallet.program, ['init', '--demo', ...wallet.args(), ...wallet.keys], { env: wallet.env });
+        const made = await run(wallet.program, ['init', '--demo', ...wallet.args(), ...wallet.keys],
+            { env: wallet.env });
         check(made.code === 0, made.stderr);
         writeFileSync(join(wallet.dir, 'chat'), 'chat secret\n');
         await wallet.serve();
@@ -128,18 +142,21 @@ export class Wallet {
         writeFileSync(pin, '4711\n');
         writeFileSync(join(this.dir, 'softhsm.conf'), `directories.tokendir = ${join(this.dir, 'tokens')}\n`);
         this.env = { ...process.env, SOFTHSM2_CONF: join(this.dir, 'softhsm.conf') };
-        const made = await run('softhsm2-util', ['--init-token', '--free', '--label', 'company', '--pin', '4711', '--so-pin', '4711'], { env: this.env });
+        const made = await run('softhsm2-util',
+            ['--init-token', '--free', '--label', 'company', '--pin', '4711', '--so-pin', '4711'], { env: this.env });
         check(made.code === 0, made.stderr);
         const name = (object) => `pkcs11:token=company;object=${object}?pin-source=${pin}`;
         this.keys = ['--office-key', name('office'), '--master-key', name('master')];
     }
 
-    args() { return ['--dir', join(this.dir, 'wallet'), '--nodes', this.balancer, ...(this.database ? ['--database', this.database.url] : [])]; }
+    args() { return ['--dir', join(this.dir, 'wallet'), '--nodes', this.balancer,
+        ...(this.database ? ['--database', this.database.url] : [])]; }
 
     /** Starts the wallet. `logIn` holds the login flags; with --demo, a visitor can choose any user. */
     async serve(logIn = ['--demo']) {
         const log = openSync(join(this.dir, 'wallet.log'), 'a');
-        this.process = spawn(this.program, ['serve', ...logIn, '--chat-secret', join(this.dir, 'chat'), '--listen', this.url.slice(7), ...this.args()], { stdio: ['ignore', log, log], env: this.env });
+        this.process = spawn(this.program, ['serve', ...logIn, '--chat-secret', join(this.dir, 'chat'),
+            '--listen', this.url.slice(7), ...this.args()], { stdio: ['ignore', log, log], env: this.env });
         await until('the wallet serves', async () => (await fetch(`${this.url}/api/start`)).ok);
     }
 
@@ -158,7 +175,8 @@ export class Wallet {
         const time = Math.floor(Date.now() / 1000);
         const signature = `v0=${createHmac('sha256', secret).update(`v0:${time}:${body}`).digest('hex')}`;
         return (await fetch(`${this.url}/api/chat`, { method: 'POST', body, headers: {
-            'content-type': 'application/x-www-form-urlencoded', 'x-slack-request-timestamp': String(time), 'x-slack-signature': signature } })).json();
+            'content-type': 'application/x-www-form-urlencoded', 'x-slack-request-timestamp': String(time),
+                'x-slack-signature': signature } })).json();
     }
 
     /** Logs in as the demo user whose name starts with `name`. */
@@ -168,7 +186,9 @@ export class Wallet {
 
     async end(failed) {
         for (const process of [this.process, ...(this.others ?? [])]) process?.kill('SIGKILL');
-        if (failed) console.error(`\n${readFileSync(join(this.dir, 'wallet.log'), 'utf8').split('\n').slice(-15).join('\n')}`);
+        if (failed) {
+            console.error(`\n${readFileSync(join(this.dir, 'wallet.log'), 'utf8').split('\n').slice(-15).join('\n')}`);
+        }
         this.database?.process.kill('SIGKILL');
         this.cloud?.stop();
         await this.fleet('down').catch(() => {});

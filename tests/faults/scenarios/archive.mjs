@@ -20,16 +20,20 @@ class Archiver {
     constructor(context, destination) {
         this.#context = context;
         const { otento, nodes } = context.cluster;
-        this.#process = spawn(otento, ['archive', '--from', nodes.map((node) => node.rpc.base).join(','), '--to', destination, '--json'],
+        this.#process = spawn(otento,
+            ['archive', '--from', nodes.map((node) => node.rpc.base).join(','), '--to', destination, '--json'],
             { stdio: ['ignore', 'pipe', 'ignore'] });
         this.#ended = new Promise((done) => { this.#process.once('exit', done); });
-        createInterface(this.#process.stdout).on('line', (line) => { this.progress = { ...this.progress, ...JSON.parse(line) }; });
+        createInterface(this.#process.stdout).on('line',
+            (line) => { this.progress = { ...this.progress, ...JSON.parse(line) }; });
     }
 
     /** @param {number} number */
     async reaches(number) {
         const reached = await until(async () => this.progress.number >= number, this.#context.timeoutSeconds);
-        if (!reached) this.#context.abort(`the archive does not reach block ${number}: ${JSON.stringify(this.progress)}`);
+        if (!reached) {
+            this.#context.abort(`the archive does not reach block ${number}: ${JSON.stringify(this.progress)}`);
+        }
     }
 
     /** @param {NodeJS.Signals} signal */
@@ -65,7 +69,8 @@ export const archive = {
             await s.ready(...s.ids);
             const left = await s.inventory(1);
             s.log(`restored ${left.head} of ${had} blocks; the archiver had reported block ${number} with a lag of ${lag}`);
-            s.expect(left.head >= number, `block ${number} was reported as archived, but only ${left.head} blocks were restored`);
+            s.expect(left.head >= number,
+                `block ${number} was reported as archived, but only ${left.head} blocks were restored`);
             s.acceptLoss(left);
 
             const next = new Archiver(s, destination);

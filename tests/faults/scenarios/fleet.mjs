@@ -149,7 +149,8 @@ export const fleet = {
 /** @param {ScenarioContext} s @param {number} id @param {Fault} fault */
 async function disturb(s, id, fault) {
     const other = s.random.pick(s.others(id));
-    s.log({ disk: `node${id} loses its disk`, restart: `node${id} is killed`, deaf: `node${id} receives nothing from node${other}`,
+    s.log({ disk: `node${id} loses its disk`, restart: `node${id} is killed`,
+        deaf: `node${id} receives nothing from node${other}`,
         none: 'no fault' }[fault]);
     if (fault === 'deaf') s.dropIncoming([id], [other]);
     if (fault !== 'disk' && fault !== 'restart') return;
