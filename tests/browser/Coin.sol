@@ -3,7 +3,7 @@ pragma solidity ^0.8.20;
 
 import "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 
-/// A company's own money, with teams that have budgets. For the tests and pictures of a node's page.
+/// A sample company token with team budgets, for the explorer's tests and screenshots.
 contract Coin is ERC20 {
     struct Team {
         string name;

@@ -1,4 +1,4 @@
-# What a package has besides the programs, and the package as an operator meets it, on machines of its own.
+# Tests the man page and completion, the packages on minimal Debian systems, and a build from a fresh clone.
 otento_timeout(timeout 600)
 set(names manual)
 if(NOT OTENTO_SANITIZE)
@@ -10,6 +10,6 @@ foreach(name ${names})
 endforeach()
 if(NOT OTENTO_SANITIZE)
   set_tests_properties(package.install PROPERTIES COST 100)
-  # After e2e.up-draft, whose objects it finds in the cache.
+  # Runs after e2e.up-draft, so that it finds that test's objects in the compiler cache.
   set_tests_properties(package.clone PROPERTIES COST 190 RESOURCE_LOCK build TIMEOUT 2400)
 endif()

@@ -1,4 +1,4 @@
-// What a script of a Hardhat 3 project does first.
+// A minimal Hardhat 3 script: sends one transaction and prints its status and fee.
 import { network } from 'hardhat';
 
 const { ethers } = await network.create('otento');

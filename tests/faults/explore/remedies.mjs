@@ -1,4 +1,4 @@
-// The commands that /readyz and start errors name, carried out as an operator would who reads them.
+// Applies the remedies that /readyz and start errors name, as an operator would.
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,4 +1,4 @@
-// Two contracts, the second of which needs the first; made here from their bytes, so that nothing has to be compiled.
+// Deploys two contracts, of which the second depends on the first. They are given as bytecode, to need no compiler.
 import { buildModule } from '@nomicfoundation/hardhat-ignition/modules';
 
 /** Returns a constant: the argument only makes the second deployment wait for the first. */
