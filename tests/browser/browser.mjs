@@ -51,8 +51,8 @@ export async function mockMembers({ page, url }, node, { absent = false } = {}) 
     if (absent) await page.route('**/members', (route) => route.fulfill({ status: 404, body: '' }));
     else if ((await fetch(`${url}members`)).status === 404) {
         await page.route('**/members', async (route) => {
-            const [members, number] = await Promise.all([call(node.rpc, 'raft_cluster'),
-                call(node.rpc, 'eth_blockNumber').then(Number)]);
+            const [members, number] =
+                await Promise.all([call(node.rpc, 'raft_cluster'), call(node.rpc, 'eth_blockNumber').then(Number)]);
             await route.fulfill({ json: members.map((member) => ({ ...member, number })) });
         });
     }

@@ -5,8 +5,8 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { compile } from '../../examples/first-light/compile.mjs';
 
-const { ContractFactory, JsonRpcProvider, Network,
-    Wallet } = createRequire(new URL('../e2e/lib.mjs', import.meta.url))('ethers');
+const { ContractFactory, JsonRpcProvider, Network, Wallet } =
+    createRequire(new URL('../e2e/lib.mjs', import.meta.url))('ethers');
 const HERE = dirname(fileURLToPath(import.meta.url));
 const GAS = 3_000_000;  // A fixed limit skips estimation, so that failing calls are mined too.
 
@@ -16,8 +16,8 @@ export async function deployCoin(rpc, accounts, { name = 'Harbour Credit', symbo
         { staticNetwork: true, pollingInterval: 30, cacheTimeout: -1 });
     const wallets = accounts.slice(0, 8).map((account) => new Wallet(account.privateKey, provider));
     const { abi, bytecode } = compile(readFileSync(join(HERE, 'Coin.sol'), 'utf8'), 'Coin');
-    const contract = await new ContractFactory(abi, bytecode, wallets[0]).deploy(name, symbol, 250_000_000n,
-        { gasLimit: GAS });
+    const contract = await new ContractFactory(abi, bytecode, wallets[0])
+        .deploy(name, symbol, 250_000_000n, { gasLimit: GAS });
     await contract.waitForDeployment();
     const settled = async (sending) => {
         const { hash } = await sending;

@@ -29,8 +29,9 @@ const accounts = (c) => [
     [c.rich, { blockHash: c.unknown }], [c.rich, { blockNumber: c.block }], [c.rich, 'latest', 1],
         [c.rich, c.blockHash], [c.rich, null],
 ];
-const transactions = (c) => [c.create, c.transfer, c.call, c.failed, c.dynamic, c.listed,
-    c.unknown].map((hash) => [hash]).concat([['0x12'], []]);
+const transactions = (c) =>
+    [c.create, c.transfer, c.call, c.failed, c.dynamic, c.listed, c.unknown].map((hash) => [hash])
+    .concat([['0x12'], []]);
 
 /** Returns the parameter lists to try, by method name. */
 const methods = (c) => ({
@@ -45,8 +46,8 @@ const methods = (c) => ({
     eth_getBlockByNumber: [...TAGS.map((tag) => [tag, false]), [c.block, true], ['0xfffff', false], ['latest'],
         ['x', false], [5, false],
         ['latest', 'yes'], []],
-    eth_getBlockByHash: [[c.blockHash, true], [c.blockHash, false], [c.unknown, false], ['0x12', false], [c.blockHash],
-        []],
+    eth_getBlockByHash: [[c.blockHash, true], [c.blockHash, false], [c.unknown, false], ['0x12', false],
+        [c.blockHash], []],
     eth_getBlockTransactionCountByNumber: [[c.block], ['0xfffff'], ['latest'], []],
     eth_getBlockTransactionCountByHash: [[c.blockHash], [c.unknown], ['0x']],
     eth_getBlockReceipts: [[c.block], ['0xfffff'], ['earliest'], [c.blockHash], [c.unknown]],
@@ -83,8 +84,8 @@ const methods = (c) => ({
     debug_traceTransaction: [[c.call], [c.call, { tracer: 'callTracer' }],
         [c.call, { tracer: 'callTracer', tracerConfig: { withLog: true } }],
         [c.failed, { tracer: 'callTracer' }], [c.call, { tracer: 'prestateTracer' }],
-        [c.call, { tracer: 'prestateTracer', tracerConfig: { diffMode: true } }], [c.call, { tracer: '4byteTracer' }],
-            [c.unknown],
+        [c.call, { tracer: 'prestateTracer', tracerConfig: { diffMode: true } }],
+            [c.call, { tracer: '4byteTracer' }], [c.unknown],
         [c.call, { tracer: 'nope' }], []],
     debug_traceCall: [[{ to: c.contract, data: c.value }, 'latest'],
         [{ to: c.contract, data: c.why }, 'latest', { tracer: 'callTracer' }]],

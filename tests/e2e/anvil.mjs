@@ -127,8 +127,9 @@ await clusterSuite('JSON-RPC responses compared with Anvil', options, async (clu
     const ours = cluster.nodes[0].rpc;
     const [port] = await freePorts(1);
     const theirs = `http://127.0.0.1:${port}`;
-    const anvil = spawn(ANVIL, ['--port', port, '--gas-price', '0', '--block-base-fee-per-gas', '0',
-        '--silent'].map(String), { stdio: 'ignore' });
+    const anvil = spawn(ANVIL,
+        ['--port', port, '--gas-price', '0', '--block-base-fee-per-gas', '0', '--silent'].map(String),
+        { stdio: 'ignore' });
     teardown(() => anvil.kill());
     await until('Anvil is running',
         async () => (await post(theirs, '{"jsonrpc":"2.0","id":1,"method":"eth_chainId","params":[]}')).result);

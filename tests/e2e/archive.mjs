@@ -49,8 +49,8 @@ class Traffic {
         this.stopped = true;
         const sent = await this.done;
         await until('all transfers are mined', async () => (await Promise.all(this.cluster.nodes.map((node) =>
-            call(node.rpc, 'eth_getTransactionCount', [this.wallet.address, 'latest'])))).every((count) =>
-                Number(count) === sent));
+            call(node.rpc, 'eth_getTransactionCount', [this.wallet.address, 'latest']))))
+                .every((count) => Number(count) === sent));
     }
 }
 
@@ -190,8 +190,8 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
             '--to-block', String(height >> 1), '--json');
         check(at.head === middle.hash && at.stateRoot === middle.stateRoot, '--to-block restores up to that block');
         const moment = new Date(Number(middle.timestamp) * 1000).toISOString();
-        const then = await succeed('restore', '--from', places[1], '--datadir', work('moment'), '--to-time', moment,
-            '--json');
+        const then = await succeed('restore', '--from', places[1], '--datadir', work('moment'),
+            '--to-time', moment, '--json');
         const last = await call(rpcs[0], 'eth_getBlockByNumber', [hex(then.number), false]);
         const later = await call(rpcs[0], 'eth_getBlockByNumber', [hex(then.number + 1), false]);
         const ns = (block) => BigInt(block.timestampNanos ?? 0);

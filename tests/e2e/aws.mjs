@@ -45,8 +45,8 @@ async function deploy() {
     const variables = { ...Environment.Variables, ...ports, AWS_ENDPOINT_URL: cloud.url,
         AWS_ENDPOINT_URL_ECS: tasks.url };
     await cloud.aws('lambda', 'update-function-configuration', '--function-name', names.Function, '--environment',
-        JSON.stringify({ Variables: Object.fromEntries(Object.entries(variables).map(([name, value]) =>
-            [name, String(value)])) }));
+        JSON.stringify({ Variables: Object.fromEntries(Object.entries(variables)
+            .map(([name, value]) => [name, String(value)])) }));
     return names;
 }
 

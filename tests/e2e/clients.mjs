@@ -42,8 +42,8 @@ async function sendEveryType(provider, wallet, accounts) {
     const acting = new Wallet(accounts[3].privateKey, provider);
     const authorization = await acting.authorize({ address: '0x' + '11'.repeat(20), nonce: 0 });
     const delegated = await (await wallet.sendTransaction({
-        to: wallet.address, type: 4, authorizationList: [authorization], maxFeePerGas: 0n,
-            maxPriorityFeePerGas: 0n })).wait();
+        to: wallet.address, type: 4, authorizationList: [authorization], maxFeePerGas: 0n, maxPriorityFeePerGas: 0n }))
+            .wait();
     check(delegated.type === 4 && await provider.getCode(acting.address) === '0xef0100' + '11'.repeat(20),
         'ethers: EIP-7702');
 }
@@ -73,8 +73,8 @@ async function withEthers(cluster) {
     check(fees.gasPrice === 0n, 'ethers: gas is free');
 
     if (options.imported) {
-        const { status, gasUsed,
-            blockNumber } = await (await wallet.sendTransaction({ to: cluster.accounts[1].address })).wait();
+        const { status, gasUsed, blockNumber } =
+            await (await wallet.sendTransaction({ to: cluster.accounts[1].address })).wait();
         const { date } = await provider.getBlock(blockNumber);
         check(status === 1 && gasUsed === 21000n && Math.abs(date - new Date()) < 600_000,
             `ethers: a transfer, at ${date}`);
@@ -151,8 +151,8 @@ async function withFetch(cluster, address) {
         if (path === '/metrics') {
             const text = await answer.text();
             const shown = readFileSync(join(ROOT, 'docs/grafana.json'), 'utf8').match(/\botento_\w+/g);
-            for (const name of new Set(['otento_raft_term', 'otento_raft_commit_index', 'otento_raft_elections_total',
-                ...shown])) {
+            for (const name of new Set(['otento_raft_term', 'otento_raft_commit_index',
+                'otento_raft_elections_total', ...shown])) {
                 check(text.includes(`# TYPE ${name} `), `metrics have ${name}`);
             }
         }

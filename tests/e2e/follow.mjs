@@ -116,8 +116,8 @@ await suite('following a GoQuorum network and cutting over', async () => {
 
     step('a GoQuorum chain is archived and restored', async () => {
         const archive = join(root, 'archive');
-        const archived = new Run('archive', '--from', closed.url, '--to', archive, '--genesis', genesis, '--once',
-            '--json');
+        const archived = new Run('archive', '--from', closed.url, '--to', archive, '--genesis', genesis,
+            '--once', '--json');
         check(await archived.ended === 0 && archived.lines.at(-1).number === facts.height, archived.stderr);
         const restored = new Run('restore', '--from', archive, '--datadir', join(root, 'restored'), '--json');
         check(await restored.ended === 0 && restored.lines.at(-1).head === hashAt(facts.height), restored.stderr);
@@ -128,8 +128,8 @@ await suite('following a GoQuorum network and cutting over', async () => {
         chains = join(TEST_DATA, 'quorum24-small-chains');
         for (const debug of [true, false]) {
             const mixed = await source(loadBlocks(join(chains, 'public-and-private.rlp')), { debug });
-            const copy = new Run('follow', '--from', mixed.url, '--datadir', join(root, `private-${debug}`),
-                '--genesis',
+            const copy = new Run('follow', '--from', mixed.url,
+                '--datadir', join(root, `private-${debug}`), '--genesis',
                 join(chains, 'public-and-private.genesis.json'), '--until', '17', '--json');
             check(await copy.ended === 0 && copy.lines.at(-1).number === 17, copy.stderr);
         }

@@ -14,8 +14,9 @@ const KEPT = 20;  // Log entries; so few that whoever is away for a moment has t
 const logBytes = (node) => readdirSync(join(node.datadir, 'raft-wal'))
     .reduce((sum, name) => sum + statSync(join(node.datadir, 'raft-wal', name)).size, 0);
 
-await clusterSuite('joining under load', { otento: options.otento, nodes: 3, raftblocktime: 5,
-    flags: `--raftlogkeep ${KEPT} --statesync.mbps 1` }, async (cluster) => {
+await clusterSuite('joining under load',
+    { otento: options.otento, nodes: 3, raftblocktime: 5, flags: `--raftlogkeep ${KEPT} --statesync.mbps 1` },
+    async (cluster) => {
     await cluster.waitForLeader();
     const traffic = await Traffic.start(cluster, { rate: options.rate });
     const height = () => call(cluster.nodes[0].rpc, 'eth_blockNumber').then(Number);

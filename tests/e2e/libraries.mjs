@@ -78,8 +78,8 @@ async function web3(rpc, name) {
     check(BigInt(await contract.methods.value().call()) === 5n, `${name}: a call returns the new value`);
     const events = await contract.getPastEvents('Counted', { fromBlock: 0 });
     check(events.length === 1, `${name}: past events`);
-    const refused = await contract.methods.fail().call().then(() => '',
-        (error) => JSON.stringify(error, Object.getOwnPropertyNames(error)));
+    const refused = await contract.methods.fail().call()
+        .then(() => '', (error) => JSON.stringify(error, Object.getOwnPropertyNames(error)));
     check(refused.includes('not today'), `${name}: the error has the revert reason: ${refused}`);
     check(BigInt(await client.eth.getBalance(account.address)) === 0n, `${name}: nothing is charged`);
 }

@@ -19,8 +19,8 @@ await suite('the log index', async () => {
         ...log.topics].join();
 
     const search = async (url) => {
-        await until('the logs are indexed', async () => await indexedBlocks(url) > Number(emitted[30_000].blockNumber),
-            120);
+        await until('the logs are indexed',
+            async () => await indexedBlocks(url) > Number(emitted[30_000].blockNumber), 120);
         const provider = new JsonRpcProvider(url, Network.from(1337), { staticNetwork: true });
         for (const [first, count] of [[0, 1], [17_999, 1], [18_000, 100], [39_900, 100], [30_000, 10_000],
             [40_000, 100]]) {

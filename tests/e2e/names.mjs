@@ -28,8 +28,8 @@ await new SelfStarting(options.otento).suite('discovery through DNS', async (clu
     writeFileSync(file, 'nameserver 127.0.0.1\n');
     execFileSync('mount', ['--bind', file, '/etc/resolv.conf']);
     const nodes = await cluster.make(4, '');
-    const records = nodes.slice(0,
-        3).map((node) => `--srv-host=_otento._tcp.ledger.test,${node.name}.ledger.test,${node.p2p}`);
+    const records = nodes.slice(0, 3)
+        .map((node) => `--srv-host=_otento._tcp.ledger.test,${node.name}.ledger.test,${node.p2p}`);
     const server = spawn('dnsmasq',
         ['--keep-in-foreground', '--no-resolv', '--no-hosts', '--listen-address=127.0.0.1', '--bind-interfaces',
         '--user=root', '--pid-file=', '--address=/ledger.test/127.0.0.1', ...records], { stdio: 'ignore' });

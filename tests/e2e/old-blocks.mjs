@@ -7,8 +7,9 @@ import { clusterSuite, step } from './suite.mjs';
 const options = parseOptions({ blocks: 900, bytes: 5000 });
 const failed = (promise) => promise.then(() => check(false, 'it is refused'), (error) => error);
 
-await clusterSuite('fetching old blocks after a join', { otento: options.otento, nodes: 1, raftblocktime: 1,
-    flags: '--statesync.mbps 1 --statesync.blocks 0' }, async (cluster) => {
+await clusterSuite('fetching old blocks after a join',
+    { otento: options.otento, nodes: 1, raftblocktime: 1, flags: '--statesync.mbps 1 --statesync.blocks 0' },
+    async (cluster) => {
     const [first] = cluster.nodes;
     const wallet = new Wallet(cluster.accounts[0].privateKey);
     const data = '0x' + '01'.repeat(options.bytes);

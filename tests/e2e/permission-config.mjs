@@ -54,8 +54,8 @@ await suite('permission-config.json on a chain from GoQuorum', async () => {
     writeFileSync(made, await otento('genesis', '--organisation', 'ACME', '--fund', admin.address));
     await otento('--datadir', join(dir, 'made'), 'init', made);
     const { config, ...rest } = JSON.parse(readFileSync(join(dir, 'made/geth/genesis.json'), 'utf8'));
-    const forks = Object.fromEntries(['homestead', 'eip150', 'eip155', 'eip158',
-        'byzantium'].map((fork) => [`${fork}Block`, 0]));
+    const forks = Object.fromEntries(['homestead', 'eip150', 'eip155', 'eip158', 'byzantium'].map((fork) =>
+        [`${fork}Block`, 0]));
     const genesis = join(dir, 'genesis.json');
     writeFileSync(genesis, JSON.stringify({ ...rest,
         config: { chainId: 1337, ...forks, isQuorum: true, qip714Block: FIRST_WITH_PERMISSIONS } }));

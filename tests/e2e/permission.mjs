@@ -30,8 +30,8 @@ await clusterSuite('on-chain permissions', { otento: options.otento, nodes: 3, p
         await call(first.rpc, 'personal_unlockAccount', [address, 'x', 0], 30_000);
     };
     const refused = async (pattern, work) => {
-        const error = await work().then((result) => ({ message: `unexpected success: ${JSON.stringify(result)}` }),
-            (e) => e);
+        const error = await work()
+            .then((result) => ({ message: `unexpected success: ${JSON.stringify(result)}` }), (e) => e);
         check(pattern.test(error.message), `the call is rejected with ${pattern}: ${error.message}`);
     };
     /** Calls a permission method with an explicit sender, which the library cannot do. */
@@ -49,8 +49,8 @@ await clusterSuite('on-chain permissions', { otento: options.otento, nodes: 3, p
     /** Sends a transaction through the given node, and waits until it is mined. */
     const send = async (one, act, rpc = first.rpc) => {
         const nonce = Number(await call(rpc, 'eth_getTransactionCount', [one.address, 'pending']));
-        const raw = await new Wallet(one.privateKey).signTransaction({ chainId: 1337, type: 0, gasPrice: 0,
-            gasLimit: 100_000, nonce,
+        const raw = await new Wallet(one.privateKey)
+            .signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 100_000, nonce,
             ...(act === 'deploy' ? {} : { to: accounts[0].address }), ...ACTS[act] });
         const receipt = await call(rpc, 'eth_sendRawTransactionSync', [raw]);
         check(Number(receipt.status) === 1, `${act} succeeds`);

@@ -10,8 +10,8 @@ const options = parseOptions({});
 const wallet = new Wallet(`0x${'5e'.repeat(32)}`);
 const flags = ['--confirmations', 0];
 
-await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } },
-    flags }).suite('restarting a cluster that lost all disks but has an archive', async (cluster) => {
+await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } }, flags })
+    .suite('restarting a cluster that lost all disks but has an archive', async (cluster) => {
     let nonce = 0;
     const pay = async (node) => {
         const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1,

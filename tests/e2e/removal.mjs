@@ -39,8 +39,8 @@ await clusterSuite('removing a node', { otento: options.otento, nodes: 3, flags 
         return hashes;
     };
     const committed = async (hashes) =>
-        (await Promise.all(hashes.map((hash) => call(first.rpc, 'eth_getTransactionReceipt', [hash])))).every((r) =>
-            r !== null);
+        (await Promise.all(hashes.map((hash) => call(first.rpc, 'eth_getTransactionReceipt', [hash]))))
+            .every((r) => r !== null);
 
     let alone, before;
     step('transactions that only a removed node accepted are committed when it returns', async () => {

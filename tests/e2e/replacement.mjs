@@ -49,9 +49,8 @@ const idOf = async (asked, node) => (await members(asked)).find((member) => memb
 const voters = async (node) =>
     (await members(node)).filter((member) => member.role !== 'learner').map((member) => member.raftId);
 
-await new SelfStarting(options.otento,
-    { alloc: { [wallet.address]: { balance: '0xffffffffff' } } }).suite('automatic replacement of nodes',
-    async (cluster) => {
+await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '0xffffffffff' } } })
+    .suite('automatic replacement of nodes', async (cluster) => {
     let nodes = await cluster.bootstrap(3);
     await call(nodes[0].rpc, 'otento_setAutopilot', [{ stableSeconds: 1 }]);
     const payer = new Payer(cluster);
@@ -117,8 +116,8 @@ await new SelfStarting(options.otento,
             // A slow run sends more transactions than a node accepts connections, so the requests go in batches.
             for (let from = 0; from < sent.length; from += 100) {
                 await until(`${node.name} has every accepted transaction`, async () => (await Promise.all(
-                    sent.slice(from, from + 100).map((hash) =>
-                        call(node.rpc, 'eth_getTransactionReceipt', [hash])))).every(Boolean), 20);
+                    sent.slice(from, from + 100).map((hash) => call(node.rpc, 'eth_getTransactionReceipt', [hash]))))
+                        .every(Boolean), 20);
             }
         }
         say(`all ${sent.length} transactions are mined`);

@@ -39,8 +39,8 @@ await clusterSuite('a rolling restart under load', { otento: options.otento, nod
     const clients = Array.from({ length: options.clients }, async (_, i) => {
         const wallet = new Wallet(cluster.accounts[i].privateKey);
         for (let nonce = 0; running; nonce++) {
-            const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1,
-                nonce,
+            const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000,
+                value: 1, nonce,
                 to: '0x' + (0x20000 + i).toString(16).padStart(40, '0') });
             await once(nonce + i, 'eth_sendRawTransaction', [raw]);
             await once(nonce + i + 1, 'eth_blockNumber', []);

@@ -70,8 +70,8 @@ export class SelfStarting {
 
     /** Writes the addresses of the running nodes to the file `names`, which stands in for DNS. */
     publishAddresses(names) {
-        writeFileSync(names, this.nodes.filter((node) => node.isRunning()).map((node) =>
-            `127.0.0.1:${node.p2p}`).join('\n'));
+        writeFileSync(names, this.nodes.filter((node) => node.isRunning())
+            .map((node) => `127.0.0.1:${node.p2p}`).join('\n'));
     }
 
     /** Starts a new cluster of `count` nodes, and returns them when all are ready. */

@@ -74,8 +74,8 @@ await clusterSuite('a thousand subscribers', { otento: options.otento, nodes: 5 
             if (kill === options.kills) break;
             let leader = await until('there is a leader', () => cluster.leader());
             while (watched.some((node) => node.name === leader.name)) {
-                await call(leader.rpc, 'otento_transferLeadership',
-                    [cluster.nodes[2 + kill % 3].raftId]).catch(() => {});
+                await call(leader.rpc, 'otento_transferLeadership', [cluster.nodes[2 + kill % 3].raftId])
+                    .catch(() => {});
                 leader = await until('there is a leader', () => cluster.leader());
             }
             cluster.kill(leader.name);

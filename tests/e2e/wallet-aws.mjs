@@ -183,8 +183,8 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
 
     step('GraphQL covers every API call except those for browsers and chat', async () => {
         const { paths } = await (await fetch(`http://127.0.0.1:${ports[0]}/openapi.json`)).json();
-        const calls = Object.entries(paths).flatMap(([path, methods]) =>
-            Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`));
+        const calls = Object.entries(paths)
+            .flatMap(([path, methods]) => Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`));
         const missing = calls.filter((one) => !code.includes(`'${one}'`));
         check(missing.every((one) => /login|logout|live|history\.csv|tokens|POST \/api\/chat$/.test(one)),
             `GraphQL has every call: ${missing}`);

@@ -130,11 +130,11 @@ await suite('two wallets on one PostgreSQL database', async () => {
         await wallet.end(failed);
     });
     const second = await wallet.second();
-    const [aoi, genki, hikari,
-        emi] = await Promise.all(['Aoi', 'Genki', 'Hikari', 'Emi'].map((name) => wallet.person(name)));
+    const [aoi, genki, hikari, emi] =
+        await Promise.all(['Aoi', 'Genki', 'Hikari', 'Emi'].map((name) => wallet.person(name)));
     for (const { id } of [genki, hikari]) await aoi.post('/api/admin/person', { person: id, role: 'admin' });
-    const cases = [firstStart, payroll, proposal, person,
-        lastAdministrator].filter(({ name }) => !options.only || name === options.only);
+    const cases = [firstStart, payroll, proposal, person, lastAdministrator].filter(({ name }) => !options.only
+        || name === options.only);
     check(cases.length > 0, `there is a case ${options.only}`);
     for (const one of cases) {
         step(BEHAVIOURS[one.name], () => one({ aoi, genki: genki.at(second.url), hikari, emi }));

@@ -38,8 +38,8 @@ async function withoutAnswers(chidori, daichi, auditor) {
 
 await suite("the wallet's API", async () => {
     teardown((failed) => wallet.end(failed));
-    const [chidori, daichi, emi, auditor,
-        admin] = await Promise.all(['Chidori', 'Daichi', 'Emi', 'Botan', 'Aoi'].map((name) => wallet.person(name)));
+    const [chidori, daichi, emi, auditor, admin] =
+        await Promise.all(['Chidori', 'Daichi', 'Emi', 'Botan', 'Aoi'].map((name) => wallet.person(name)));
 
     step('a demo account starts with 1000 coins', async () => {
         check(await chidori.balance() === 1000, 'a demo account begins with 1000');

@@ -364,8 +364,8 @@ export class ScenarioContext {
     }
 
     async describe() {
-        return (await Promise.all(this.ids.map(async (id) =>
-            `node${id}: ${(await this.readiness(id)).text}`))).join('; ');
+        return (await Promise.all(this.ids.map(async (id) => `node${id}: ${(await this.readiness(id)).text}`)))
+            .join('; ');
     }
 
     /**

@@ -17,8 +17,8 @@ const children = new Set();
  * @param {string[]} [otherTools]  Further programs that the runs need.
  */
 export function findMissingRequirement(otherTools = []) {
-    const missing = [...TOOLS,
-        ...otherTools].filter((tool) => spawnSync('sh', ['-c', `command -v ${tool}`]).status !== 0);
+    const missing = [...TOOLS, ...otherTools].filter((tool) =>
+        spawnSync('sh', ['-c', `command -v ${tool}`]).status !== 0);
     if (missing.length > 0) return `${missing.join(', ')} not installed; run scripts/setup --tests`;
     const { status, stderr } = spawnSync(NAMESPACES[0], [...NAMESPACES.slice(1), 'ip', 'link', 'set', 'lo', 'up']);
     return status === 0 ? '' : `creating a network namespace failed; run as root, outside a container (${String(stderr).trim()})`;

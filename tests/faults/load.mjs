@@ -71,8 +71,8 @@ export class Load {
     async start(queried) {
         const { wallets } = this.#cluster;
         const nonces = queried ? (await this.#cluster.node(queried).rpc.callAll(
-            wallets.map((wallet) =>
-                ['eth_getTransactionCount', [wallet.address, 'pending']]))).map(Number) : wallets.map(() => 0);
+            wallets.map((wallet) => ['eth_getTransactionCount', [wallet.address, 'pending']])))
+                .map(Number) : wallets.map(() => 0);
         this.#running = true;
         this.#clients = wallets.slice(0, -1).map((wallet, i) => i === 0 && this.#heavy > 0
             ? this.#client(wallet, i, nonces[i], 1000 / this.#heavy, HEAVY_BYTES)

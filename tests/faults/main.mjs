@@ -64,8 +64,8 @@ async function runScenario(run, toTerminal) {
     const reported = await runIsolated(join(HERE, 'run-scenario.mjs'), run, toTerminal);
     /** @type {Result} */
     const result = reported ?? { scenario: run.scenario, seed: run.seed,
-        broken: 'no result', findings: [`the run exited without a result; see ${run.folder}`], acknowledged: 0,
-            blocks: 0,
+        broken: 'no result', findings: [`the run exited without a result; see ${run.folder}`],
+            acknowledged: 0, blocks: 0,
         longestGapMs: 0, seconds: 0, refusals: {} };
     if (!result.broken) deleteData(run.folder);
     return result;

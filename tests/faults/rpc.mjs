@@ -27,8 +27,8 @@ function send(url, timeoutMs, body) {
             response.setEncoding('utf8').on('data', (chunk) => { text += chunk; }).on('error', fail)
                 .on('end', () => done({ status: response.statusCode ?? 0, headers: response.headers, text }));
         });
-        const timer = setTimeout(() => sent.destroy(new Error(`no response from ${url} within ${timeoutMs} ms`)),
-            timeoutMs);
+        const timer = setTimeout(() =>
+            sent.destroy(new Error(`no response from ${url} within ${timeoutMs} ms`)), timeoutMs);
         sent.on('error', fail).on('close', () => clearTimeout(timer)).end(body);
     });
 }

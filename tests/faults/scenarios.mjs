@@ -26,5 +26,5 @@ import { soak } from './scenarios/soak.mjs';
 /** @typedef {Record<string, Scenario>} Scenarios */
 
 /** @type {Scenarios} */
-export const scenarios = { ...processes, ...network, ...disks, ...damages, ...clocks, ...backups, ...archive, ...fleet,
-    ...soak };
+export const scenarios = { ...processes, ...network, ...disks, ...damages, ...clocks, ...backups, ...archive,
+    ...fleet, ...soak };

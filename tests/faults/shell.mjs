@@ -7,6 +7,6 @@ import { execFileSync } from 'node:child_process';
  * @param {string} [input]
  */
 export function run(args, input = '') {
-    return execFileSync(args[0], args.slice(1),
-        { input, stdio: ['pipe', 'pipe', 'pipe'], maxBuffer: 1 << 26 }).toString();
+    return execFileSync(args[0], args.slice(1), { input, stdio: ['pipe', 'pipe', 'pipe'], maxBuffer: 1 << 26 })
+        .toString();
 }

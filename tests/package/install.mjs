@@ -64,8 +64,8 @@ class Server extends Machine {
         check(await this.ended === 0, 'the node exits with code 0');
     }
 
-    ready() { return within(5000,
-        (signal) => fetch(`${this.rpc}/readyz`, { signal })).then((answer) => answer.status === 200, () => false); }
+    ready() { return within(5000, (signal) => fetch(`${this.rpc}/readyz`, { signal }))
+        .then((answer) => answer.status === 200, () => false); }
 
     /** Performs the systemctl commands that the package's scripts have issued. */
     async runSystemctlCalls() {
@@ -96,8 +96,8 @@ class Client {
                 value: 1, nonce, to: `0x${'77'.repeat(20)}` });
             for (let turn = nonce; ; turn++) {
                 try {
-                    this.hashes.push(await call(this.servers[turn % this.servers.length].rpc, 'eth_sendRawTransaction',
-                        [raw]));
+                    this.hashes.push(await call(this.servers[turn % this.servers.length].rpc,
+                        'eth_sendRawTransaction', [raw]));
                     break;
                 } catch (error) {
                     if (/already known|nonce too low/.test(error.message)) break;
@@ -117,8 +117,8 @@ function laterPackage(file) {
     return join(dir, 'later.deb');
 }
 
-const otentoFiles = (machine) =>
-    machine.run('find / -xdev -name "*otento*" -not -path "/proc/*" -not -path "/tmp/*"').split('\n').filter(Boolean).sort();
+const otentoFiles = (machine) => machine.run('find / -xdev -name "*otento*" -not -path "/proc/*" -not -path "/tmp/*"')
+    .split('\n').filter(Boolean).sort();
 
 /** Runs the wallet next to a node, with the configuration and the unit from its package. */
 async function serveCoin(server) {

@@ -99,8 +99,8 @@ export class Machine {
             return found;
         };
         // Containers may not raise every limit.
-        const limits = ['NOFILE', 'RTPRIO'].filter((name) => unit.has(`Limit${name}`)).map((name) =>
-            `prlimit --pid $$ --${name.toLowerCase()}=${value(`Limit${name}`)} 2>/dev/null;`);
+        const limits = ['NOFILE', 'RTPRIO'].filter((name) => unit.has(`Limit${name}`))
+            .map((name) => `prlimit --pid $$ --${name.toLowerCase()}=${value(`Limit${name}`)} 2>/dev/null;`);
         return this.spawn(`umask ${value('UMask')}; ${limits.join(' ')} exec setpriv --reuid=${value('User')} --regid=${value('Group')} ` +
             `--init-groups --no-new-privs --inh-caps=-all --bounding-set=-all ${value('ExecStart')}`, log);
     }

@@ -19,8 +19,8 @@ const facts = JSON.parse(readFileSync(join(release, 'facts.json')));
 /** Unpacks the stopped cluster, gives its nodes free ports, and returns its folder. */
 async function unpack() {
     const dir = mkdtempSync(join(tmpdir(), 'otento-release-'));
-    execFileSync('tar', ['--zstd', '--no-same-owner', '--strip-components=1', '-xf', join(release, 'cluster.tar.zst'),
-        '-C', dir]);
+    execFileSync('tar', ['--zstd', '--no-same-owner', '--strip-components=1', '-xf',
+        join(release, 'cluster.tar.zst'), '-C', dir]);
     writeFileSync(join(dir, 'cluster.json'), readFileSync(join(dir, 'cluster.json'), 'utf8').replaceAll('FOLDER', dir));
     const cluster = readCluster(dir);
     const taken = new Set();

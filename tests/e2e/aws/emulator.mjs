@@ -47,11 +47,11 @@ export class Emulator {
         writeFileSync(file, text);
         await this.aws('cloudformation', 'deploy', '--stack-name', stack, '--template-file', file,
             '--capabilities', 'CAPABILITY_NAMED_IAM',
-            '--parameter-overrides',
-                ...Object.entries(parameters).map(([name, value]) => `${name}=${value}`)).catch(async (error) => {
+            '--parameter-overrides', ...Object.entries(parameters).map(([name, value]) => `${name}=${value}`))
+                .catch(async (error) => {
             const { StackEvents } = await this.aws('cloudformation', 'describe-stack-events', '--stack-name', stack);
-            const reasons = StackEvents.filter((one) => one.ResourceStatus.endsWith('FAILED')).map((one) =>
-                `${one.LogicalResourceId}: ${one.ResourceStatusReason}`);
+            const reasons = StackEvents.filter((one) => one.ResourceStatus.endsWith('FAILED'))
+                .map((one) => `${one.LogicalResourceId}: ${one.ResourceStatusReason}`);
             throw new Error([error.message, ...reasons].join('\n'));
         });
         const { StackResources } = await this.aws('cloudformation', 'describe-stack-resources', '--stack-name', stack);

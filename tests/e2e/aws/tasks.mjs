@@ -82,8 +82,8 @@ export class Tasks {
 
     #operation(name, { desiredStatus, tasks }) {
         if (name === 'ListTasks') {
-            return { taskArns: this.all.filter((task) =>
-                Boolean(task.ended) === (desiredStatus === 'STOPPED')).map(arn) };
+            return { taskArns: this.all.filter((task) => Boolean(task.ended) === (desiredStatus === 'STOPPED'))
+                .map(arn) };
         }
         return name === 'DescribeTasks' ? { failures: [], tasks: this.all.filter((task) => tasks.includes(arn(task))).map((task) => ({
             taskArn: arn(task), lastStatus: task.ended ? 'STOPPED' : 'RUNNING', createdAt: task.created,

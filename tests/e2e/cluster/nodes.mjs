@@ -130,8 +130,8 @@ export async function create(options) {
     }
     const enodes = JSON.parse(readFileSync(join(nodes[0].datadir, 'static-nodes.json'), 'utf8'));
     nodes.forEach((node, i) => { node.enode = enodes[i]; });
-    return { raftblocktime: options.raftblocktime, flags: options.flags ?? [], anyPorts: options.anyPorts ?? false,
-        nodes };
+    return { raftblocktime: options.raftblocktime, flags: options.flags ?? [],
+        anyPorts: options.anyPorts ?? false, nodes };
 }
 
 /**
@@ -190,8 +190,8 @@ export async function ready(node) {
  * @returns {Promise<any>}
  */
 export async function call(node, method, params = [], timeout = 5000) {
-    const body = /** @type {{ result?: unknown, error?: { message: string } }} */ (await within(timeout,
-        async (signal) => (await fetch(node.rpc ?? '', {
+    const body =
+        (await within(timeout, async (signal) => (await fetch(node.rpc ?? '', {
         method: 'POST',
         headers: { 'content-type': 'application/json' },
         body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }),

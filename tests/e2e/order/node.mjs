@@ -23,8 +23,8 @@ export class Node {
         await this.process.ended;
         this.previousLog += this.process.stderr;
     }
-    ready() { return within(5000, (signal) => fetch(`${this.rpc}/readyz`, { signal })).then((answer) => answer.ok,
-        () => false); }
+    ready() { return within(5000, (signal) => fetch(`${this.rpc}/readyz`, { signal }))
+        .then((answer) => answer.ok, () => false); }
     role() { return call(this.rpc, 'raft_role').catch(() => ''); }
     balance(address) { return call(this.rpc, 'eth_getBalance', [address, 'latest']).then(Number); }
 }

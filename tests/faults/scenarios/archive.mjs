@@ -24,8 +24,8 @@ class Archiver {
             ['archive', '--from', nodes.map((node) => node.rpc.base).join(','), '--to', destination, '--json'],
             { stdio: ['ignore', 'pipe', 'ignore'] });
         this.#ended = new Promise((done) => { this.#process.once('exit', done); });
-        createInterface(this.#process.stdout).on('line',
-            (line) => { this.progress = { ...this.progress, ...JSON.parse(line) }; });
+        createInterface(this.#process.stdout)
+            .on('line', (line) => { this.progress = { ...this.progress, ...JSON.parse(line) }; });
     }
 
     /** @param {number} number */
