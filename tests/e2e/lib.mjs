@@ -81,8 +81,13 @@ export class Cluster {
 
     static async start({ otento, nodes = 3, raftblocktime = 50, flags = '', permissioned = '' }) {
         const cluster = new Cluster(otento, mkdtempSync(join(tmpdir(), 'otento-e2e-')));
-        await cluster.up('--any-ports', '--nodes', String(nodes), '--raftblocktime', String(raftblocktime),
-            ...(permissioned ? ['--permissioned', permissioned] : []), ...(flags ? ['--', ...flags.split(' ')] : []));
+        try {
+            await cluster.up('--any-ports', '--nodes', String(nodes), '--raftblocktime', String(raftblocktime),
+                ...(permissioned ? ['--permissioned', permissioned] : []), ...(flags ? ['--', ...flags.split(' ')] : []));
+        } catch (error) {
+            await cluster.stop({ keep: true });  // Some of the nodes may be running.
+            throw error;
+        }
         cluster.accounts = JSON.parse(readFileSync(join(cluster.dir, 'accounts.json')));
         return cluster;
     }
