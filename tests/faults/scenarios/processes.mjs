@@ -57,7 +57,7 @@ export const processes = {
 
 /** @param {number} heavy @returns {import('../scenarios.mjs').Scenario} */
 function down(heavy) {
-    const much = heavy > 0 ? ', under 1 MB of transactions a second' : ', with 1 MB of transactions per second';
+    const much = heavy > 0 ? ', with 1 MB of transactions per second' : '';
     return {
         about: `The leader is killed and stays down${much}. The others mine every acknowledged transaction.`,
         heavy,
