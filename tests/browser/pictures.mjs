@@ -1,8 +1,8 @@
-// Takes the pictures of docs/page.md: a company's coin on three real nodes, as a desktop and as a phone show it.
+// Takes the manual's screenshots of the explorer: a company coin on three real nodes, at desktop and phone size.
 import { mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { check, parseOptions, ROOT, withCluster } from '../e2e/lib.mjs';
-import { drop, launch, open, pageOf, standInForMembers } from './browser.mjs';
+import { drop, launch, open, pageOf, mockMembers } from './browser.mjs';
 import { deployCoin } from './coin.mjs';
 
 const options = parseOptions({ 'served-by': '', out: join(ROOT, 'docs/pictures') });
@@ -12,14 +12,16 @@ const PAYMENTS = [
     [5, 7_320, 'Forklift service'], [4, 23_950, 'Customs, container 7'],
 ];
 
-/// As on a working day: a budget, wages, and payments with a purpose.
+/** Sends sample transactions: a budget, wages, and payments with a purpose. Returns the last receipt. */
 async function work({ contract, wallets, settled, gas }) {
     await settled(contract.addTeam('Logistics', wallets[1].address, 5_000_000n, gas));
     for (const [i, wallet] of wallets.slice(1).entries()) {
         await settled(contract.transfer(wallet.address, 245_000n + 12_500n * BigInt(i), gas));
     }
     let last;
-    for (const [to, amount, purpose] of PAYMENTS) last = await settled(contract.pay(0, wallets[to].address, amount, purpose, gas));
+    for (const [to, amount, purpose] of PAYMENTS) {
+        last = await settled(contract.pay(0, wallets[to].address, amount, purpose, gas));
+    }
     return last;
 }
 
@@ -50,7 +52,9 @@ await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
             await team.getByRole('textbox').fill('0');
             await team.getByRole('button', { name: 'Ask' }).click();
             await team.getByText('Logistics').waitFor();
-            if (size === 'phone') await page.getByRole('heading', { name: 'Ask' }).evaluate((line) => line.scrollIntoView());
+            if (size === 'phone') {
+                await page.getByRole('heading', { name: 'Ask' }).evaluate((line) => line.scrollIntoView());
+            }
             await take('contract');
 
             await page.goto(`${served.url}#/tx/${paid.transactionHash}`);
@@ -59,7 +63,7 @@ await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
             await take('transaction');
 
             await page.goto(served.url);
-            await standInForMembers(window, node);
+            await mockMembers(window, node);
             await page.getByText('all 3 connected').waitFor();
             await page.getByRole('link', { name: 'Harbour Credit' }).first().waitFor();
             await take('home');

@@ -1,16 +1,17 @@
-// Otento beside Anvil: the same history on both, the same calls, right and wrong. Answers have to agree in shape and error code;
-// where they do not, docs/json-rpc.md says why (its section "Beside Anvil" is written from REASONS).
+// Creates the same history on Otento and on Anvil, and sends both the same valid and invalid calls. The responses must
+// have the same shape and error code, unless REASONS and the manual explain the difference.
 import { ContractFactory, JsonRpcProvider, Wallet } from 'ethers';
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compile } from '../../examples/first-light/compile.mjs';
 import { BODIES, calls } from './anvil-calls.mjs';
-import { check, freePorts, parseOptions, ROOT, until, withCluster } from './lib.mjs';
+import { check, freePorts, parseOptions, ROOT, until } from './lib.mjs';
+import { clusterSuite, step, teardown } from './suite.mjs';
 
 const options = parseOptions({ nodes: 1, all: false, flags: '--http.api eth,net,web3,debug,txpool --confirmations 0' });
 const ANVIL = join(ROOT, 'tests/e2e/libraries/node_modules/.bin/anvil');
-/// Of Anvil's well-known mnemonic.
+/** The first private key of Anvil's default mnemonic. */
 const ANVIL_KEY = '0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80';
 const { abi, bytecode } = compile(`
     // SPDX-License-Identifier: Apache-2.0
@@ -25,7 +26,7 @@ const { abi, bytecode } = compile(`
         function panic(uint256 n) external pure returns (uint256) { return 1 / n; }
     }`, 'Facts');
 
-/// [what differs, why]: the first that matches counts.
+/** Known differences, as pairs of a pattern and its explanation. The first matching pattern applies. */
 const REASONS = [
     [/ours .*anvil error -32601/, 'Anvil does not have the method'],
     [/anvil error -32602 invalid length/, 'optional parameters may be left out, as in geth'],
@@ -55,7 +56,7 @@ async function post(url, body) {
     return text === '' ? { nothing: true } : JSON.parse(text);
 }
 
-/// Makes the same history on a chain; what the calls are about.
+/** Sends the test's transactions to a chain, and returns the hashes, addresses and payloads that the calls use. */
 async function facts(url, key) {
     const provider = new JsonRpcProvider(url, undefined, { cacheTimeout: -1, pollingInterval: 50 });
     const rich = new Wallet(key, provider);
@@ -68,7 +69,8 @@ async function facts(url, key) {
     const call = await (await contract.add(3, price)).wait();
     const failed = await rich.sendTransaction({ to: contract, data: encode('why'), gasLimit: 100_000, ...price });
     await failed.wait().catch(() => null);
-    const dynamic = await (await contract.add(4, { maxFeePerGas: 3_000_000_000n, maxPriorityFeePerGas: 1_000_000_000n })).wait();
+    const dynamic = await (await contract.add(4,
+        { maxFeePerGas: 3_000_000_000n, maxPriorityFeePerGas: 1_000_000_000n })).wait();
     const accessList = [{ address: await contract.getAddress(), storageKeys: [`0x${'00'.repeat(32)}`] }];
     const listed = await (await contract.add(4, { ...price, type: 1, accessList })).wait();
     const { chainId } = await provider.getNetwork();
@@ -78,10 +80,13 @@ async function facts(url, key) {
     const hex = (number) => `0x${number.toString(16)}`;
     const out = {
         rich: rich.address, poor, contract: await contract.getAddress(), unknown: `0x${'99'.repeat(32)}`,
-        create: contract.deploymentTransaction().hash, transfer: transfer.hash, call: call.hash, failed: failed.hash, dynamic: dynamic.hash,
-        listed: listed.hash, block: hex(transfer.blockNumber), blockHash: transfer.blockHash, logBlock: hex(call.blockNumber),
+        create: contract.deploymentTransaction().hash, transfer: transfer.hash, call: call.hash, failed: failed.hash,
+            dynamic: dynamic.hash,
+        listed: listed.hash, block: hex(transfer.blockNumber), blockHash: transfer.blockHash,
+            logBlock: hex(call.blockNumber),
         logBlockHash: call.blockHash, topic: contract.interface.getEvent('Added').topicHash,
-        value: encode('value'), add: encode('add', 1), why: encode('why'), custom: encode('custom'), panic: encode('panic', 0),
+        value: encode('value'), add: encode('add', 1), why: encode('why'), custom: encode('custom'),
+            panic: encode('panic', 0),
         good: await sign({}), sentBefore: await sign({ nonce: 0 }), otherChain: await sign({ chainId: 5n }),
         littleGas: await sign({ gasLimit: 20_000 }), muchGas: await sign({ gasLimit: 10n ** 12n }),
         withoutMoney: await sign({ value: 10n ** 18n, nonce: 0 }, new Wallet(`0x${'42'.repeat(32)}`)),
@@ -90,7 +95,7 @@ async function facts(url, key) {
     return out;
 }
 
-/// What kind of value stands at each path.
+/** Returns the kind of value at each path of a JSON value, as [path, kind] pairs. */
 function shape(value, path = '') {
     if (typeof value === 'string') {
         return [[path, !/^0x[0-9a-f]*$/i.test(value) ? 'text' : value.length > 40 ? 'data' : /^0x(0|[1-9a-f][0-9a-f]*)$/.test(value) ? 'quantity' : 'hex']];
@@ -105,9 +110,11 @@ function shape(value, path = '') {
 function difference(ours, theirs) {
     if (ours.error && theirs.error && ours.error.code === theirs.error.code) return '';
     if (ours.result === undefined || theirs.result === undefined || Array.isArray(ours)) {
-        const brief = (answer) => answer.error ? `error ${answer.error.code} ${answer.error.message}` : JSON.stringify(answer.result ?? answer);
+        const brief = (answer) =>
+            answer.error ? `error ${answer.error.code} ${answer.error.message}` : JSON.stringify(answer.result ?? answer);
         const same = Array.isArray(ours) && Array.isArray(theirs) && ours.length === theirs.length;
-        return same || (ours.nothing && theirs.nothing) ? '' : `ours ${brief(ours).slice(0, 100)} anvil ${brief(theirs).slice(0, 100)}`;
+        return same || (ours.nothing
+            && theirs.nothing) ? '' : `ours ${brief(ours).slice(0, 100)} anvil ${brief(theirs).slice(0, 100)}`;
     }
     const [a, b] = [new Map(shape(ours.result)), new Map(shape(theirs.result))];
     const found = [...new Set([...a.keys(), ...b.keys()])].filter((path) =>
@@ -116,33 +123,45 @@ function difference(ours, theirs) {
     return found.length ? `shape ${found.map((path) => `${path}: ${a.get(path) ?? 'absent'}, anvil ${b.get(path) ?? 'absent'}`).join('; ')}` : '';
 }
 
-await withCluster(options, async (cluster) => {
+await clusterSuite('JSON-RPC responses compared with Anvil', options, async (cluster) => {
     const ours = cluster.nodes[0].rpc;
     const [port] = await freePorts(1);
     const theirs = `http://127.0.0.1:${port}`;
-    const anvil = spawn(ANVIL, ['--port', port, '--gas-price', '0', '--block-base-fee-per-gas', '0', '--silent'].map(String), { stdio: 'ignore' });
-    try {
-        await until('Anvil serves', async () => (await post(theirs, '{"jsonrpc":"2.0","id":1,"method":"eth_chainId","params":[]}')).result);
-        const key = JSON.parse(readFileSync(join(cluster.dir, 'accounts.json')))[0].privateKey;
-        const [here, there] = [await facts(ours, key), await facts(theirs, ANVIL_KEY)];
+    const anvil = spawn(ANVIL,
+        ['--port', port, '--gas-price', '0', '--block-base-fee-per-gas', '0', '--silent'].map(String),
+        { stdio: 'ignore' });
+    teardown(() => anvil.kill());
+    await until('Anvil is running',
+        async () => (await post(theirs, '{"jsonrpc":"2.0","id":1,"method":"eth_chainId","params":[]}')).result);
+    const key = JSON.parse(readFileSync(join(cluster.dir, 'accounts.json')))[0].privateKey;
+
+    let here, there;
+    step('both chains accept the same transactions', async () => {
+        [here, there] = [await facts(ours, key), await facts(theirs, ANVIL_KEY)];
+    });
+
+    const used = new Map();
+    step('every difference between the responses has a known reason', async () => {
         const [mine, others] = [calls(here), calls(there)];
         const body = ([method, params]) => JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
         const pairs = [...mine.map((call, i) => [`${call[0]} ${JSON.stringify(call[1])}`, body(call), body(others[i])]),
             ...BODIES.map((text) => [`POST ${text}`, text, text])];
-        const used = new Map();
         const unexplained = [];
         for (const [name, asked, askedThere] of pairs) {
             const found = difference(await post(ours, asked), await post(theirs, askedThere));
             if (!found) continue;
             const reason = REASONS.find(([pattern]) => pattern.test(`${name} ${found}`))?.[1];
-            if (options.all || !reason) console.log(`${name.slice(0, 200)}\n    ${found}\n    ${reason ?? 'NO REASON'}`);
+            if (options.all || !reason) {
+                console.log(`${name.slice(0, 200)}\n    ${found}\n    ${reason ?? 'NO REASON'}`);
+            }
             if (reason) used.set(reason, (used.get(reason) ?? 0) + 1); else unexplained.push(name);
         }
-        console.log(`${pairs.length} calls, ${[...used.values()].reduce((sum, count) => sum + count, 0)} answered otherwise for ${used.size} reasons`);
-        check(unexplained.length === 0, `every difference has a reason, but ${unexplained.length}`);
+        console.log(`${pairs.length} calls, ${[...used.values()].reduce((sum, count) => sum + count, 0)} differ for ${used.size} reasons`);
+        check(unexplained.length === 0, `every difference has a reason; ${unexplained.length} have none`);
+    });
+
+    step('the manual lists the reason for every difference', () => {
         const manual = readFileSync(join(ROOT, 'docs/json-rpc.md'), 'utf8');
         for (const reason of used.keys()) check(manual.includes(reason), `docs/json-rpc.md says: ${reason}`);
-    } finally {
-        anvil.kill();
-    }
+    });
 });

@@ -9,7 +9,7 @@ import { alive, prepare, readCluster, ready, start, stop, within, writeCluster }
 
 export { random } from '../../scripts/lib/random.mjs';
 export { freePorts } from './cluster/ports.mjs';
-export { takeAway } from './folders.mjs';
+export { removeFolder } from './folders.mjs';
 export { within } from './cluster/nodes.mjs';
 
 export const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
@@ -27,13 +27,13 @@ export async function until(text, condition, seconds = 60) {
             if (value) return value;
             last = '';
         } catch (error) { last = ` (${error.message}${error.cause ? `: ${error.cause.message}` : ''})`; }
-        if (Date.now() > deadline) throw new Error(`not within ${seconds} s: ${text}${last}`);
+        if (Date.now() > deadline) throw new Error(`timed out after ${seconds} s waiting until: ${text}${last}`);
         await sleep(50);
     }
 }
 
 export function check(condition, text) {
-    if (!condition) throw new Error(`does not hold: ${text}`);
+    if (!condition) throw new Error(`check failed: ${text}`);
 }
 
 /// `--name value` and `--name` pairs of the command line over the defaults.
@@ -81,8 +81,13 @@ export class Cluster {
 
     static async start({ otento, nodes = 3, raftblocktime = 50, flags = '', permissioned = '' }) {
         const cluster = new Cluster(otento, mkdtempSync(join(tmpdir(), 'otento-e2e-')));
-        await cluster.up('--any-ports', '--nodes', String(nodes), '--raftblocktime', String(raftblocktime),
-            ...(permissioned ? ['--permissioned', permissioned] : []), ...(flags ? ['--', ...flags.split(' ')] : []));
+        try {
+            await cluster.up('--any-ports', '--nodes', String(nodes), '--raftblocktime', String(raftblocktime),
+                ...(permissioned ? ['--permissioned', permissioned] : []), ...(flags ? ['--', ...flags.split(' ')] : []));
+        } catch (error) {
+            await cluster.stop({ keep: true });  // Some of the nodes may be running.
+            throw error;
+        }
         cluster.accounts = JSON.parse(readFileSync(join(cluster.dir, 'accounts.json')));
         return cluster;
     }

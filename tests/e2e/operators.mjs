@@ -1,5 +1,5 @@
-// The port for operators as they use it: ethers with a fresh token for each request, a WebSocket, tokens of an identity provider,
-// client certificates over HTTPS; and what anybody else gets.
+// Tests the operator port with each kind of credential: tokens signed with the node's secret, tokens of an identity
+// provider, and TLS client certificates.
 import { FetchRequest, JsonRpcProvider } from 'ethers';
 import { createHmac, generateKeyPairSync, sign } from 'node:crypto';
 import { createServer } from 'node:http';
@@ -8,7 +8,8 @@ import { connect } from 'node:net';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import WebSocket from 'ws';
-import { check, freePorts, parseOptions, run, until, withCluster } from './lib.mjs';
+import { check, freePorts, parseOptions, run, until } from './lib.mjs';
+import { clusterSuite, step } from './suite.mjs';
 
 const options = parseOptions({ nodes: 1 });
 const base64 = (value) => Buffer.from(JSON.stringify(value)).toString('base64url');
@@ -19,7 +20,7 @@ function secretToken(secret, claims = { iat: now() }) {
     return `${text}.${createHmac('sha256', Buffer.from(secret, 'hex')).update(text).digest('base64url')}`;
 }
 
-/// An identity provider as far as a ledger meets it: it publishes keys and signs tokens.
+/** A minimal identity provider that publishes its key and signs tokens. */
 class IdentityProvider {
     key = generateKeyPairSync('ec', { namedCurve: 'P-256' });
 
@@ -36,16 +37,17 @@ class IdentityProvider {
     }
 }
 
-/// What comes back for a call: {status, body}.
+/** Sends a call with an optional bearer token, and returns {status, body}. */
 async function ask(url, method, token) {
     const answer = await fetch(url, {
-        method: 'POST', headers: { 'content-type': 'application/json', ...token && { authorization: `Bearer ${token}` } },
+        method: 'POST', headers: { 'content-type': 'application/json',
+            ...token && { authorization: `Bearer ${token}` } },
         body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params: [] }),
     });
     return { status: answer.status, body: await answer.text() };
 }
 
-/// The same over HTTPS with a client certificate.
+/** Calls admin_nodeInfo over HTTPS, with the client certificate `identity` if given, and returns {status, body}. */
 function askSecurely(port, folder, identity) {
     const file = (name) => readFileSync(join(folder, name));
     return new Promise((done, fail) => {
@@ -63,77 +65,99 @@ function askSecurely(port, folder, identity) {
     });
 }
 
-/// An authority, and certificates for the server and an operator, as an administrator makes them.
+/** Creates a certificate authority, a server certificate and an operator certificate with openssl. */
 async function makeCertificates(folder) {
     const openssl = async (...words) => {
         const { code, stderr } = await run('openssl', words, { timeout: 30_000 });
         check(code === 0, `openssl ${words[0]}: ${stderr}`);
     };
     const file = (name) => join(folder, name);
-    await openssl('req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-days', '2', '-subj', '/CN=authority',
+    await openssl('req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-days', '2',
+        '-subj', '/CN=authority',
         '-keyout', file('ca.key'), '-out', file('ca.pem'));
     for (const name of ['localhost', 'operator']) {
         await openssl('req', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', `/CN=${name}`,
             '-addext', `subjectAltName=DNS:${name}`, '-keyout', file(`${name}.key`), '-out', file(`${name}.csr`));
-        await openssl('x509', '-req', '-in', file(`${name}.csr`), '-CA', file('ca.pem'), '-CAkey', file('ca.key'), '-CAcreateserial',
+        await openssl('x509', '-req', '-in', file(`${name}.csr`), '-CA', file('ca.pem'), '-CAkey', file('ca.key'),
+            '-CAcreateserial',
             '-copy_extensions', 'copy', '-days', '2', '-out', file(`${name}.pem`));
     }
 }
 
-await withCluster(options, async (cluster) => {
+await clusterSuite('the authenticated operator port', options, async (cluster) => {
     const [node] = cluster.nodes;
     const [port] = await freePorts(1);
     const url = `http://127.0.0.1:${port}`;
     const restart = async (...flags) => {
         cluster.kill(node.name);
         await cluster.gone(node.name);
-        await cluster.startOnly(node.name, ['--http.api', 'eth,net,web3', '--authrpc', '--authrpc.port', String(port), ...flags]);
-        await until('the port for operators is open', () => new Promise((done, fail) =>
+        await cluster.startOnly(node.name,
+            ['--http.api', 'eth,net,web3', '--authrpc', '--authrpc.port', String(port), ...flags]);
+        await until('the operator port is open', () => new Promise((done, fail) =>
             connect(port, '127.0.0.1', function () { this.destroy(); done(true); }).once('error', fail)));
     };
 
-    // 1. The secret that the node has made.
-    await restart();
-    const secret = readFileSync(join(node.datadir, 'geth/jwtsecret'), 'utf8').trim();
-    check(/does not exist/.test((await ask(node.rpc, 'admin_nodeInfo')).body), 'the public port has no admin methods');
-    for (const [token, why] of [[undefined, /missing token/], [secretToken('00'.repeat(32)), /signature/],
-        [secretToken(secret, { iat: now() - 3600 }), /stale/], ['x', /malformed/]]) {
-        const refused = await ask(url, 'admin_nodeInfo', token);
-        check(refused.status === 401 && why.test(refused.body), `refused with ${why}: ${refused.status} ${refused.body}`);
-    }
-    await until('probes need no token', async () => (await fetch(`${url}/readyz`)).status === 200);
-    const connection = new FetchRequest(url);
-    connection.preflightFunc = async (each) => {
-        each.setHeader('authorization', `Bearer ${secretToken(secret)}`);
-        return each;
-    };
-    const provider = new JsonRpcProvider(connection, 1337, { staticNetwork: true });
-    check((await provider.send('admin_nodeInfo', [])).enode.startsWith('enode://'), 'ethers with a fresh token for each request');
-    const account = await provider.send('personal_newAccount', ['correct horse']);
-    check(await provider.send('personal_unlockAccount', [account, 'correct horse', 60]) === true, 'accounts open at this port');
-    provider.destroy();
-    const socket = new WebSocket(`ws://127.0.0.1:${port}`, { headers: { authorization: `Bearer ${secretToken(secret)}` } });
-    await new Promise((done, fail) => socket.once('open', done).once('error', fail));
-    socket.terminate();
-    const stranger = new WebSocket(`ws://127.0.0.1:${port}`);
-    const refusal = await new Promise((done) => stranger.once('error', done));
-    check(/401/.test(refusal.message), `a WebSocket needs a token, too: ${refusal.message}`);
+    let secret;
+    step('missing, wrong, stale and malformed tokens are rejected, but probes need none', async () => {
+        await restart();
+        secret = readFileSync(join(node.datadir, 'geth/jwtsecret'), 'utf8').trim();
+        check(/does not exist/.test((await ask(node.rpc, 'admin_nodeInfo')).body),
+            'the public port has no admin methods');
+        for (const [token, why] of [[undefined, /missing token/], [secretToken('00'.repeat(32)), /signature/],
+            [secretToken(secret, { iat: now() - 3600 }), /stale/], ['x', /malformed/]]) {
+            const refused = await ask(url, 'admin_nodeInfo', token);
+            check(refused.status === 401 && why.test(refused.body),
+                `the token is rejected with ${why}: ${refused.status} ${refused.body}`);
+        }
+        await until('probes need no token', async () => (await fetch(`${url}/readyz`)).status === 200);
+    });
 
-    // 2. Tokens of an identity provider.
-    const login = new IdentityProvider();
-    await restart('--authrpc.jwks', await login.listen(), '--authrpc.audience', 'ledger', '--authrpc.issuer', 'https://login.example');
-    check((await ask(url, 'admin_nodeInfo', login.token({ aud: 'ledger' }))).status === 200, 'a token of the provider');
-    check(/audience/.test((await ask(url, 'admin_nodeInfo', login.token({ aud: 'wallet' }))).body), 'not one for another program');
-    check((await ask(url, 'admin_nodeInfo', secretToken(secret))).status === 401, 'the secret counts no more');
-    login.server.close();
+    step("ethers calls admin and account methods with tokens signed with the node's secret", async () => {
+        const connection = new FetchRequest(url);
+        connection.preflightFunc = async (each) => {
+            each.setHeader('authorization', `Bearer ${secretToken(secret)}`);
+            return each;
+        };
+        const provider = new JsonRpcProvider(connection, 1337, { staticNetwork: true });
+        check((await provider.send('admin_nodeInfo', [])).enode.startsWith('enode://'),
+            'ethers can call admin_nodeInfo');
+        const account = await provider.send('personal_newAccount', ['correct horse']);
+        check(await provider.send('personal_unlockAccount', [account, 'correct horse', 60]) === true,
+            'accounts can be unlocked on this port');
+        provider.destroy();
+    });
 
-    // 3. HTTPS with client certificates.
-    await makeCertificates(cluster.dir);
-    const file = (name) => join(cluster.dir, name);
-    await restart('--authrpc.tlscert', file('localhost.pem'), '--authrpc.tlskey', file('localhost.key'), '--authrpc.clientca', file('ca.pem'));
-    const known = await until('the operator gets in', () => askSecurely(port, cluster.dir, 'operator'));
-    check(known.status === 200 && /enode/.test(known.body), 'a certificate is enough');
-    const unknown = await askSecurely(port, cluster.dir).then((answer) => answer.status, (error) => error.code);
-    check(typeof unknown === 'string', `nobody gets in without one: ${unknown}`);
-    console.log('tokens of a secret and of a provider, certificates, refusals: as they should be');
+    step('a WebSocket needs a token too', async () => {
+        const socket = new WebSocket(`ws://127.0.0.1:${port}`,
+            { headers: { authorization: `Bearer ${secretToken(secret)}` } });
+        await new Promise((done, fail) => socket.once('open', done).once('error', fail));
+        socket.terminate();
+        const stranger = new WebSocket(`ws://127.0.0.1:${port}`);
+        const refusal = await new Promise((done) => stranger.once('error', done));
+        check(/401/.test(refusal.message), `a WebSocket without a token is rejected: ${refusal.message}`);
+    });
+
+    step('with an identity provider, only its tokens for this audience are accepted', async () => {
+        const login = new IdentityProvider();
+        await restart('--authrpc.jwks', await login.listen(), '--authrpc.audience', 'ledger',
+            '--authrpc.issuer', 'https://login.example');
+        check((await ask(url, 'admin_nodeInfo', login.token({ aud: 'ledger' }))).status === 200,
+            "the provider's token is accepted");
+        check(/audience/.test((await ask(url, 'admin_nodeInfo', login.token({ aud: 'wallet' }))).body),
+            'a token for another audience is rejected');
+        check((await ask(url, 'admin_nodeInfo', secretToken(secret))).status === 401,
+            "the node's secret is no longer accepted");
+        login.server.close();
+    });
+
+    step('with a client CA, a client certificate is required and sufficient', async () => {
+        await makeCertificates(cluster.dir);
+        const file = (name) => join(cluster.dir, name);
+        await restart('--authrpc.tlscert', file('localhost.pem'), '--authrpc.tlskey', file('localhost.key'),
+            '--authrpc.clientca', file('ca.pem'));
+        const known = await until('the operator can connect', () => askSecurely(port, cluster.dir, 'operator'));
+        check(known.status === 200 && /enode/.test(known.body), 'the client certificate is accepted');
+        const unknown = await askSecurely(port, cluster.dir).then((answer) => answer.status, (error) => error.code);
+        check(typeof unknown === 'string', `a client without a certificate cannot connect: ${unknown}`);
+    });
 });

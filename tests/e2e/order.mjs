@@ -1,13 +1,14 @@
-// Blocks ordered by an etcd: whoever accepted a transaction, it is mined, while nodes and etcd are killed, paused and emptied; and a
-// ledger moves from Raft to etcd and back with all it has.
+// Checks that every accepted transaction is mined while nodes and etcd servers are killed, suspended and wiped. Then
+// moves the cluster from etcd to Raft and back.
 import { Wallet } from 'ethers';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Etcd } from './order/etcd.mjs';
 import { Link } from './order/link.mjs';
-import { Node, Payer, TILL } from './order/node.mjs';
-import { call, check, parseOptions, run, sleep, takeAway, until } from './lib.mjs';
+import { Node, Payer, RECIPIENT } from './order/node.mjs';
+import { call, check, parseOptions, run, sleep, removeFolder, until } from './lib.mjs';
+import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const options = parseOptions({ servers: 3, down: 4 });
 const dir = mkdtempSync(join(tmpdir(), 'otento-order-'));
@@ -18,145 +19,177 @@ let unpaid = 0;
 
 const nodes = [];
 for (let i = 1; i <= 3; i++) nodes.push(await Node.make(options.otento, dir, `node${i}`));
-const allReady = (seconds) => until('all are ready', async () => (await Promise.all(nodes.map((node) => node.ready()))).every(Boolean), seconds);
-const leader = () => until('somebody leads', async () => {
+const allReady = (seconds) => until('all nodes are ready',
+    async () => (await Promise.all(nodes.map((node) => node.ready()))).every(Boolean), seconds);
+const leader = () => until('a node is the leader', async () => {
     for (const node of nodes) if (await node.role() === 'minter') return node;
     return null;
 });
 const payers = people.map((wallet) => new Payer(wallet, nodes));
 let paying = [];
 const pay = () => { paying = payers.map((payer) => payer.go()); };
-/// Everything that was acknowledged is mined, and all have the same.
+/** Stops the payers, checks that every acknowledged transaction is mined on one chain, and returns a summary. */
 async function settle() {
     for (const payer of payers) payer.ended = true;
     await Promise.all(paying);
     await allReady();
     const sent = payers.reduce((sum, payer) => sum + payer.nonce, -unpaid);
-    await until('all is mined everywhere', async () => (await Promise.all(nodes.map((node) => node.balance(TILL)))).every((balance) => balance === sent));
-    for (const hash of payers.flatMap((payer) => payer.hashes.slice(-20))) check((await call(nodes[0].rpc, 'eth_getTransactionReceipt', [hash])).status === '0x1', `${hash} has a receipt`);
+    await until('every node has mined all payments', async () =>
+        (await Promise.all(nodes.map((node) => node.balance(RECIPIENT)))).every((balance) => balance === sent));
+    for (const hash of payers.flatMap((payer) => payer.hashes.slice(-20))) {
+        check((await call(nodes[0].rpc, 'eth_getTransactionReceipt', [hash])).status === '0x1',
+            `${hash} has a receipt`);
+    }
     const height = Math.min(...await Promise.all(nodes.map((node) => call(node.rpc, 'eth_blockNumber').then(Number))));
-    const blocks = await Promise.all(nodes.map((node) => call(node.rpc, 'eth_getBlockByNumber', [`0x${height.toString(16)}`, false])));
-    check(new Set(blocks.map((block) => block.hash)).size === 1, 'one chain');
+    const blocks = await Promise.all(nodes.map((node) =>
+        call(node.rpc, 'eth_getBlockByNumber', [`0x${height.toString(16)}`, false])));
+    check(new Set(blocks.map((block) => block.hash)).size === 1, 'all nodes have the same block');
     for (const node of nodes) {
         const ids = (await call(node.rpc, 'raft_cluster')).map((one) => one.raftId);
-        check(ids.join() === [...new Set(ids)].sort((a, b) => a - b).join(), `everybody once, in order: ${ids}`);
+        check(ids.join() === [...new Set(ids)].sort((a, b) => a - b).join(),
+            `the member IDs are unique and sorted: ${ids}`);
     }
     return `${payers.reduce((sum, payer) => sum + payer.hashes.length, 0)} acknowledged, none lost, block ${height}`;
 }
 
 let etcd = null;
 let link = null;
-try {
-    writeFileSync(join(dir, 'genesis.json'), (await run(options.otento, ['genesis', '--fund', people.map((one) => one.address).join(',')])).stdout);
+await suite('ordering blocks through etcd', async () => {
+    onFailure(() => {
+        for (const node of nodes) {
+            console.error(`\n${node.name}:\n${(node.previousLog + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
+        }
+    });
+    teardown(() => {
+        for (const payer of payers) payer.ended = true;
+        for (const node of nodes) node.process?.child.kill('SIGKILL');
+        etcd?.end();
+        link?.end();
+        removeFolder(dir);
+    });
+    writeFileSync(join(dir, 'genesis.json'),
+        (await run(options.otento, ['genesis', '--fund', people.map((one) => one.address).join(',')])).stdout);
     etcd = await Etcd.start(dir, options.servers);
     const ordered = ['--order', etcd.order('ledger'), '--raftlogkeep', '30'];
     link = await Link.open(etcd.clients[0]);
-    nodes[0].start('--order', `etcd://${link.address}/ledger`, '--raftlogkeep', '30');
-    for (const node of nodes.slice(1)) node.start(...ordered);
-    await allReady();
-    say('three nodes have begun a ledger in etcd');
 
-    pay();
-    await sleep(1000);
-    const first = await leader();
-    await first.kill();
-    const second = await leader();
-    check(second !== first, 'another one leads');
-    await sleep(500);
-    first.start(...ordered);
-    await allReady();
-    say(`the leader was killed; ${await settle()}`);
-
-    // The one that leads cannot reach etcd any more, and sleeps; all the while it believes that it leads.
-    if (first !== nodes[0]) {
-        for (const node of nodes.slice(1)) await node.kill('SIGTERM');
-        await until('the first node leads', async () => await nodes[0].role() === 'minter');
+    step('three nodes start a chain in etcd', async () => {
+        nodes[0].start('--order', `etcd://${link.address}/ledger`, '--raftlogkeep', '30');
         for (const node of nodes.slice(1)) node.start(...ordered);
         await allReady();
-    }
-    pay();
-    await sleep(300);
-    link.cut();
-    const third = await until('another one leads', async () => (await Promise.all(nodes.slice(1).map((node) => node.role()))).includes('minter'), 20);
-    check(third, 'somebody else leads');
-    link.mend();
-    await sleep(500);
-    const now = await leader();
-    now.process.child.kill('SIGSTOP');
-    await sleep(5000);
-    now.process.child.kill('SIGCONT');
-    await sleep(300);
-    say(`a leader was cut off from etcd, another one slept; ${await settle()}`);
-
-    pay();
-    await sleep(300);
-    etcd.pause();
-    await sleep(options.down * 1000);
-    etcd.goOn();
-    await sleep(300);
-    if (options.servers > 1) {
-        const leads = await until('etcd has a leader', async () => { const i = await etcd.leader(); return i >= 0 ? { i } : null; });
-        etcd.kill(leads.i);
-        await sleep(2000);
-        etcd.serve(leads.i);
-    }
-    say(`etcd stood still and lost its leader; ${await settle()}`);
-
-    const late = nodes[1];
-    await late.kill();
-    const cuts = () => nodes.reduce((sum, node) => sum + (node === late ? 0 : node.process.stderr.split('log cut').length), 0);
-    const before = cuts();
-    pay();
-    await until('the log is cut behind it', () => cuts() > before + 1, 40);  // The first cut may spare what it had.
-    late.start(...ordered);
-    await allReady();
-    check(late.process.stderr.includes('fetching the state'), 'the log no longer reaches back to it');
-    say(`a node was away until the log began behind it; ${await settle()}`);
-
-    for (const node of nodes.slice(1)) await node.kill();
-    await until('the last one leads', async () => await nodes[0].role() === 'minter');
-    const alone = await people[0].signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 0, nonce: payers[0].nonce, to: TILL });
-    payers[0].nonce++;
-    check(await call(nodes[0].rpc, 'eth_sendRawTransactionSync', [alone]), 'one node is enough');
-    unpaid++;
-    await nodes[0].kill();
-    for (const node of nodes.slice(1)) rmSync(node.datadir, { recursive: true });
-    for (const node of nodes) node.start(...ordered);
-    pay();
-    await allReady();
-    say(`all were killed, two lost their disks; ${await settle()}`);
-
-    const refused = await call(nodes[0].rpc, 'raft_removePeer', [2]).then(() => '', (error) => error.message);
-    check(/etcd orders this ledger/.test(refused), `membership calls say why not: ${refused}`);
-
-    // Disks that were lost have ids that never come back.
-    const living = await until('three live', async () => {
-        const ids = (await call(nodes[0].rpc, 'raft_cluster')).map((one) => one.raftId);
-        return ids.length === 3 && ids;
     });
-    const gone = Array.from({ length: Math.max(...living) }, (_, i) => i + 1).filter((id) => !living.includes(id));
-    for (const node of nodes) await node.kill('SIGTERM');
-    for (const node of nodes) node.start('--members.gone', gone.join(','));
-    await allReady(60);
-    pay();
-    await sleep(500);
-    say(`Raft orders it now; ${await settle()}`);
-    for (const node of nodes) await node.kill();
-    for (const node of nodes) node.start('--order', etcd.order('again'));
-    await allReady(60);
-    pay();
-    await sleep(500);
-    say(`and etcd again; ${await settle()}`);
-    for (const node of nodes) await node.kill('SIGTERM');
-} catch (error) {
-    process.exitCode = 1;
-    console.error(error.stack);
-    for (const node of nodes) console.error(`\n${node.name}:\n${(node.said + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
-} finally {
-    for (const payer of payers) payer.ended = true;
-    for (const node of nodes) node.process?.child.kill('SIGKILL');
-    etcd?.end();
-    link?.end();
-    takeAway(dir);
-}
-process.exit();
+
+    let first;
+    step('another node takes over when the leader is killed', async () => {
+        pay();
+        await sleep(1000);
+        first = await leader();
+        await first.kill();
+        const second = await leader();
+        check(second !== first, 'another node is the leader');
+        await sleep(500);
+        first.start(...ordered);
+        await allReady();
+        say(`${await settle()}`);
+    });
+
+    step('nothing is lost when a leader is cut off from etcd or suspended', async () => {
+        if (first !== nodes[0]) {
+            for (const node of nodes.slice(1)) await node.kill('SIGTERM');
+            await until('the first node leads', async () => await nodes[0].role() === 'minter');
+            for (const node of nodes.slice(1)) node.start(...ordered);
+            await allReady();
+        }
+        pay();
+        await sleep(300);
+        link.cut();
+        const third = await until('another node is the leader', async () => (await Promise.all(nodes.slice(1).map((node) => node.role()))).includes('minter'), 20);
+        check(third, 'another node is the leader');
+        link.reconnect();
+        await sleep(500);
+        const now = await leader();
+        now.process.child.kill('SIGSTOP');
+        await sleep(5000);
+        now.process.child.kill('SIGCONT');
+        await sleep(300);
+        say(`${await settle()}`);
+    });
+
+    step('nothing is lost when etcd is suspended and loses its own leader', async () => {
+        pay();
+        await sleep(300);
+        etcd.pause();
+        await sleep(options.down * 1000);
+        etcd.resume();
+        await sleep(300);
+        if (options.servers > 1) {
+            const leads = await until('etcd has a leader',
+                async () => { const i = await etcd.leader(); return i >= 0 ? { i } : null; });
+            etcd.kill(leads.i);
+            await sleep(2000);
+            etcd.serve(leads.i);
+        }
+        say(`${await settle()}`);
+    });
+
+    step('a node that fell behind the compacted log fetches the state', async () => {
+        const late = nodes[1];
+        await late.kill();
+        const cuts = () => nodes.reduce((sum, node) =>
+            sum + (node === late ? 0 : node.process.stderr.split('log cut').length), 0);
+        const before = cuts();
+        pay();
+        // The first compaction may keep the node's last entry.
+        await until('the log is compacted beyond the stopped node', () => cuts() > before + 1, 40);
+        late.start(...ordered);
+        await allReady();
+        check(late.process.stderr.includes('fetching the state'), 'the node fetches the state');
+        say(`${await settle()}`);
+    });
+
+    step('one node alone mines, and two nodes recover after losing their disks', async () => {
+        for (const node of nodes.slice(1)) await node.kill();
+        await until('the remaining node is the leader', async () => await nodes[0].role() === 'minter');
+        const alone = await people[0].signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 0,
+            nonce: payers[0].nonce, to: RECIPIENT });
+        payers[0].nonce++;
+        check(await call(nodes[0].rpc, 'eth_sendRawTransactionSync', [alone]), 'a single node mines a transaction');
+        unpaid++;
+        await nodes[0].kill();
+        for (const node of nodes.slice(1)) rmSync(node.datadir, { recursive: true });
+        for (const node of nodes) node.start(...ordered);
+        pay();
+        await allReady();
+        say(`${await settle()}`);
+    });
+
+    step('membership calls are rejected while etcd orders the blocks', async () => {
+        const refused = await call(nodes[0].rpc, 'raft_removePeer', [2]).then(() => '', (error) => error.message);
+        check(/etcd orders this ledger/.test(refused), `the error explains why: ${refused}`);
+    });
+
+    step('the cluster moves from etcd to Raft', async () => {
+        // The IDs of the nodes that lost their disks never return, so they are reported as permanently failed.
+        const living = await until('three members are live', async () => {
+            const ids = (await call(nodes[0].rpc, 'raft_cluster')).map((one) => one.raftId);
+            return ids.length === 3 && ids;
+        });
+        const gone = Array.from({ length: Math.max(...living) }, (_, i) => i + 1).filter((id) => !living.includes(id));
+        for (const node of nodes) await node.kill('SIGTERM');
+        for (const node of nodes) node.start('--members.gone', gone.join(','));
+        await allReady(60);
+        pay();
+        await sleep(500);
+        say(`${await settle()}`);
+    });
+
+    step('the cluster moves back to etcd', async () => {
+        for (const node of nodes) await node.kill();
+        for (const node of nodes) node.start('--order', etcd.order('again'));
+        await allReady(60);
+        pay();
+        await sleep(500);
+        say(`${await settle()}`);
+        for (const node of nodes) await node.kill('SIGTERM');
+    });
+});

@@ -1,10 +1,11 @@
 // All nodes restarted in turn under load. A client that asks another node once when a node is away sees no failed call.
 import { Wallet } from 'ethers';
-import { call, check, parseOptions, sleep, withCluster } from './lib.mjs';
+import { call, check, parseOptions, sleep } from './lib.mjs';
+import { clusterSuite, step } from './suite.mjs';
 
 const options = parseOptions({ rounds: 1, clients: 4 });
 
-await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
+await clusterSuite('a rolling restart under load', { otento: options.otento, nodes: 3 }, async (cluster) => {
     await cluster.waitForLeader();
     let running = true;
     let calls = 0;
@@ -38,7 +39,8 @@ await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
     const clients = Array.from({ length: options.clients }, async (_, i) => {
         const wallet = new Wallet(cluster.accounts[i].privateKey);
         for (let nonce = 0; running; nonce++) {
-            const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1, nonce,
+            const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000,
+                value: 1, nonce,
                 to: '0x' + (0x20000 + i).toString(16).padStart(40, '0') });
             await once(nonce + i, 'eth_sendRawTransaction', [raw]);
             await once(nonce + i + 1, 'eth_blockNumber', []);
@@ -46,15 +48,21 @@ await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
             await sleep(20);
         }
     });
-    for (let round = 0; round < options.rounds; round++) {
-        for (const name of cluster.nodes.map((n) => n.name)) {
-            await sleep(500);
-            await cluster.restart(name);
+
+    step('no call fails for a client that retries once on another node', async () => {
+        for (let round = 0; round < options.rounds; round++) {
+            for (const name of cluster.nodes.map((n) => n.name)) {
+                await sleep(500);
+                await cluster.restart(name);
+            }
         }
-    }
-    running = false;
-    await Promise.all(clients);
-    check(failed.length === 0, `${failed.length} of ${calls} calls failed: ${failed.slice(0, 5).join('; ')}`);
-    await cluster.compareChains();
-    console.log(`${options.rounds * 3} restarts, ${calls} calls, ${retried} asked again, 0 failed`);
+        running = false;
+        await Promise.all(clients);
+        check(failed.length === 0, `${failed.length} of ${calls} calls failed: ${failed.slice(0, 5).join('; ')}`);
+    });
+
+    step('all chains are equal', async () => {
+        await cluster.compareChains();
+        console.log(`${options.rounds * 3} restarts, ${calls} calls, ${retried} asked again, 0 failed`);
+    });
 });

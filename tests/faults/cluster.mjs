@@ -1,7 +1,8 @@
-// The processes of one run, each in its own network namespace: made, started, ended, and brought back as a service
-// manager would when one ends by itself, which is written down.
+// Runs the nodes of one run, each in its own network namespace. A node that exits unexpectedly is recorded and
+// restarted, as a service manager would do.
 import { spawn } from 'node:child_process';
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, readdirSync, renameSync, rmSync,
+    writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { address, Network } from './network.mjs';
 import { Rpc } from './rpc.mjs';
@@ -10,7 +11,7 @@ import { run } from './shell.mjs';
 const P2P = 30303;
 const RAFT = 20400;
 const RESTART_MS = 1000;
-/** A node that leaves for good may wait for its successor. */
+/** The time that a node gets to stop. A node that leaves the cluster may first wait for its successor. */
 const STOP_MS = 110_000;
 const WALLETS = 20;
 const TOKEN = 'let-me-in';
@@ -19,22 +20,22 @@ const TOKEN = 'let-me-in';
  * @typedef {object} Node
  * @property {number} id
  * @property {string} name
- * @property {number} raftId  Another one than `id` once it was replaced.
+ * @property {number} raftId  Differs from `id` after the node was replaced.
  * @property {Rpc} rpc
  * @property {string} folder  The data directory.
- * @property {string[]} flags  Further ones of this node.
+ * @property {string[]} flags  Extra flags for this node only.
  * @property {Record<string, string>} environment
  * @property {import('node:child_process').ChildProcess | null} process
- * @property {boolean} wanted  It should be running.
- * @property {number} spoken  Where in its log the present start begins.
+ * @property {boolean} desired  Whether the node should be running.
+ * @property {number} logOffset  The offset in the log file at which the current process began.
  */
 
-/** @typedef {{ node: Node, signal: string | null, code: number | null, said: string }} Accident */
+/** @typedef {{ node: Node, signal: string | null, code: number | null, lastLine: string }} Crash */
 /** @typedef {{ address: string, secret: Uint8Array }} Wallet */
 
 export class Cluster {
-    /** @type {Accident[]} */
-    accidents = [];
+    /** @type {Crash[]} */
+    crashes = [];
     /** @type {Node[]} */
     nodes;
     /** @type {Wallet[]} */
@@ -44,11 +45,11 @@ export class Cluster {
     /**
      * @param {object} options
      * @param {string} options.otento
-     * @param {string} options.folder  Of the run; empty.
+     * @param {string} options.folder  The run's folder, which must be empty.
      * @param {number} options.nodes
-     * @param {string[]} options.flags  Of every node.
-     * @param {number} options.expect  So many found their ledger together, by one start command; 0: a list says who they are.
-     * @param {(root: string) => void} options.disk  Called for every data directory before anything is in it.
+     * @param {string[]} options.flags  Flags for every node.
+     * @param {number} options.expect  The value of --bootstrap-expect, or 0 to use static-nodes.json.
+     * @param {(root: string) => void} options.disk  Called for every data directory while it is still empty.
      */
     constructor({ otento, folder, nodes, flags, expect, disk }) {
         this.otento = otento;
@@ -57,30 +58,32 @@ export class Cluster {
         this.ids = Array.from({ length: nodes }, (_, i) => i + 1);
         this.network = new Network(this.ids, folder);
         this.nodes = this.ids.map((id) => ({ id, name: `node${id}`, raftId: id, rpc: new Rpc(address(id)),
-            folder: join(folder, `node${id}`), flags: [], environment: {}, process: null, wanted: false, spoken: 0 }));
+            folder: join(folder, `node${id}`), flags: [], environment: {}, process: null, desired: false,
+                logOffset: 0 }));
         for (const node of this.nodes) {
             mkdirSync(node.folder);
             disk(node.folder);
         }
-        run([otento, 'devnet', '--dir', folder, ...this.ids.flatMap((id) => ['--node', `${address(id)}:${P2P}:${RAFT}`])]);
+        run([otento, 'devnet', '--dir', folder,
+            ...this.ids.flatMap((id) => ['--node', `${address(id)}:${P2P}:${RAFT}`])]);
         if (expect > 0) {
             this.flags = [...flags, '--bootstrap-expect', String(expect), '--join', `file:${this.#names}`,
                 '--join-token', TOKEN, '--accept-join-token', TOKEN, '--leave-on-terminate'];
             for (const { id } of this.nodes) this.empty(id);
         }
-        for (const node of this.nodes) this.found(node.id);
+        for (const node of this.nodes) this.initialize(node.id);
         this.wallets = JSON.parse(readFileSync(join(folder, 'accounts.json'), 'utf8')).slice(0, WALLETS).map(
             (/** @type {{ address: string, privateKey: string }} */ account) =>
                 ({ address: account.address.toLowerCase(), secret: Buffer.from(account.privateKey.slice(2), 'hex') }));
     }
 
     /**
-     * Writes block 0 into a data directory.
+     * Writes the genesis block into a node's data directory.
      * @param {number} id
      */
-    found(id) { run([this.otento, '--datadir', this.node(id).folder, 'init', join(this.folder, 'genesis.json')]); }
+    initialize(id) { run([this.otento, '--datadir', this.node(id).folder, 'init', join(this.folder, 'genesis.json')]); }
 
-    /** Takes whatever is on the disk of a stopped node. @param {number} id */
+    /** Deletes everything in the data directory of a stopped node. @param {number} id */
     empty(id) {
         const { folder } = this.node(id);
         for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true, force: true });
@@ -88,8 +91,9 @@ export class Cluster {
 
     get #names() { return join(this.folder, 'names'); }
 
-    /** What a name server would answer to nodes that look for each other. @param {number[]} ids */
-    name(ids) { renameSync(this.write('names.new', ids.map((id) => `${address(id)}:${P2P}\n`).join('')), this.#names); }
+    /** Writes the addresses of these nodes to the discovery file, which stands in for DNS. @param {number[]} ids */
+    publishAddresses(ids) { renameSync(this.write('names.new', ids.map((id) => `${address(id)}:${P2P}\n`).join('')),
+        this.#names); }
 
     /** @param {number} id */
     node(id) { return this.nodes[id - 1]; }
@@ -98,18 +102,20 @@ export class Cluster {
 
     /** @param {Node} node */
     #command(node) {
-        return [...this.network.inside(node.id), this.otento, '--datadir', node.folder, '--networkid', '1337', '--nodiscover', '--raft',
-            '--port', String(P2P), '--raftport', String(RAFT), '--raftblocktime', '50', '--http', '--http.addr', '0.0.0.0',
+        return [...this.network.inside(node.id), this.otento, '--datadir', node.folder, '--networkid', '1337',
+            '--nodiscover', '--raft',
+            '--port', String(P2P), '--raftport', String(RAFT), '--raftblocktime', '50', '--http',
+                '--http.addr', '0.0.0.0',
             '--http.vhosts', '*', '--http.api', 'eth,net,web3,raft,otento,txpool,admin', ...this.flags, ...node.flags];
     }
 
-    /** The log lies beside the data directory, which may be full, or gone. @param {Node} node */
+    /** Returns the log's path. It is outside the data directory, which may be full or deleted. @param {Node} node */
     #logPath(node) { return join(this.folder, `${node.name}.log`); }
 
-    /** What a node has said since it was started. @param {number} id */
-    said(id) {
+    /** Returns what a node has logged since its last start. @param {number} id */
+    output(id) {
         const path = this.#logPath(this.node(id));
-        return existsSync(path) ? readFileSync(path).subarray(this.node(id).spoken).toString() : '';
+        return existsSync(path) ? readFileSync(path).subarray(this.node(id).logOffset).toString() : '';
     }
 
     /** @param {number} id */
@@ -117,41 +123,43 @@ export class Cluster {
         const node = this.node(id);
         if (node.process) return;
         const path = this.#logPath(node);
-        node.wanted = true;
-        node.spoken = existsSync(path) ? readFileSync(path).length : 0;
+        node.desired = true;
+        node.logOffset = existsSync(path) ? readFileSync(path).length : 0;
         const log = openSync(path, 'a');
-        const [program, ...words] = this.#command(node);
-        const child = spawn(program, words, { stdio: ['ignore', log, log], env: { ...process.env, ...node.environment } });
+        const [program, ...args] = this.#command(node);
+        const child = spawn(program, args,
+            { stdio: ['ignore', log, log], env: { ...process.env, ...node.environment } });
         closeSync(log);
         node.process = child;
         child.on('exit', (code, signal) => {
             node.process = null;
-            if (!node.wanted) return;
-            const lines = this.said(id).trim().split('\n');
-            const said = lines.findLast((line) => /error|crashed/.test(line)) ?? lines[lines.length - 1];
-            this.accidents.push({ node, code, signal, said });
+            if (!node.desired) return;
+            const lines = this.output(id).trim().split('\n');
+            const lastLine = lines.findLast((line) => /error|crashed/.test(line)) ?? lines[lines.length - 1];
+            this.crashes.push({ node, code, signal, lastLine });
             const timer = setTimeout(() => {
                 this.#timers.delete(timer);
-                if (node.wanted) this.start(id);
+                if (node.desired) this.start(id);
             }, RESTART_MS);
             this.#timers.add(timer);
         });
     }
 
     /**
-     * Ends a node on purpose and waits until it is gone.
+     * Stops a node deliberately, and waits until it has exited.
      * @param {number} id
      * @param {NodeJS.Signals} [signal]
      */
     async end(id, signal = 'SIGKILL') {
         const node = this.node(id);
-        node.wanted = false;
+        node.desired = false;
         const child = node.process;
         if (!child) return;
         const gone = new Promise((done) => { child.once('exit', done); });
         child.kill(signal);
         const timer = setTimeout(() => {
-            this.accidents.push({ node, code: null, signal: null, said: `it does not end within ${STOP_MS / 1000} s of ${signal}` });
+            this.crashes.push({ node, code: null, signal: null,
+                lastLine: `the node did not exit within ${STOP_MS / 1000} s of ${signal}` });
             child.kill('SIGKILL');
         }, STOP_MS);
         await gone;
@@ -164,13 +172,13 @@ export class Cluster {
      */
     signal(id, signal) { this.node(id).process?.kill(signal); }
 
-    /** Ends whatever runs. */
+    /** Stops all nodes. */
     async stop() {
         for (const timer of this.#timers) clearTimeout(timer);
         await Promise.all(this.ids.map((id) => this.end(id)));
     }
 
-    /** @param {string} name  Of a file in the run's folder. @param {string} text */
+    /** @param {string} name  A file name in the run's folder. @param {string} text */
     write(name, text) {
         const path = join(this.folder, name);
         writeFileSync(path, text);

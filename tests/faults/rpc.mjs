@@ -1,12 +1,12 @@
-// Questions to one node over HTTP. What a node refuses is told apart from what it never answered.
+// An HTTP and JSON-RPC client for one node, which distinguishes an error response from a missing response.
 import { Agent, request } from 'node:http';
 
 const PORT = 8545;
 const BATCH = 200;
 const agent = new Agent({ keepAlive: true, timeout: 4000 });
 
-/** The node answered, with an error. Anything else that is thrown means that no answer came. */
-export class Refused extends Error {}
+/** The node returned a JSON-RPC error. Any other exception means that no response arrived. */
+export class RpcError extends Error {}
 
 /** @typedef {[method: string, params?: unknown[]]} Call */
 /** @typedef {{ id: number, result?: any, error?: { message: string } }} Reply */
@@ -20,13 +20,15 @@ export class Refused extends Error {}
  */
 function send(url, timeoutMs, body) {
     return new Promise((done, fail) => {
-        const options = body === undefined ? { agent } : { agent, method: 'POST', headers: { 'content-type': 'application/json' } };
+        const options = body === undefined ? { agent } : { agent, method: 'POST',
+            headers: { 'content-type': 'application/json' } };
         const sent = request(url, options, (response) => {
             let text = '';
             response.setEncoding('utf8').on('data', (chunk) => { text += chunk; }).on('error', fail)
                 .on('end', () => done({ status: response.statusCode ?? 0, headers: response.headers, text }));
         });
-        const timer = setTimeout(() => sent.destroy(new Error(`no response from ${url} within ${timeoutMs} ms`)), timeoutMs);
+        const timer = setTimeout(() =>
+            sent.destroy(new Error(`no response from ${url} within ${timeoutMs} ms`)), timeoutMs);
         sent.on('error', fail).on('close', () => clearTimeout(timer)).end(body);
     });
 }
@@ -37,67 +39,67 @@ export class Rpc {
 
     /**
      * @param {string} path
-     * @param {number} [patience]  Milliseconds.
+     * @param {number} [timeoutMs]
      */
-    async get(path, patience = 3000) {
-        const { status, text } = await send(this.base + path, patience);
+    async get(path, timeoutMs = 3000) {
+        const { status, text } = await send(this.base + path, timeoutMs);
         return { status, text: text.trim() };
     }
 
     /**
      * @param {unknown} body
-     * @param {number} patience
+     * @param {number} timeoutMs
      * @returns {Promise<{ role: string | null, body: any }>}
      */
-    async #post(body, patience) {
-        const { headers, text } = await send(this.base, patience, JSON.stringify(body));
+    async #post(body, timeoutMs) {
+        const { headers, text } = await send(this.base, timeoutMs, JSON.stringify(body));
         return { role: headers['otento-role']?.toString() ?? null, body: JSON.parse(text) };
     }
 
     /**
      * @param {string} method
      * @param {unknown[]} [params]
-     * @param {number} [patience]
+     * @param {number} [timeoutMs]
      * @returns {Promise<any>}
      */
-    async ask(method, params = [], patience = 3000) {
-        const { body } = await this.#post({ jsonrpc: '2.0', id: 1, method, params }, patience);
-        if (body.error) throw new Refused(body.error.message);
+    async call(method, params = [], timeoutMs = 3000) {
+        const { body } = await this.#post({ jsonrpc: '2.0', id: 1, method, params }, timeoutMs);
+        if (body.error) throw new RpcError(body.error.message);
         return body.result;
     }
 
     /**
-     * The results of a few calls that one answer holds, and the role that the node gave itself in it.
+     * Sends the calls as one batch. Returns their results, and the role that the node reported in the response.
      * @param {Call[]} calls
-     * @param {number} [patience]
+     * @param {number} [timeoutMs]
      * @returns {Promise<{ role: string | null, results: any[] }>}
      */
-    async askTogether(calls, patience = 30_000) {
+    async callBatch(calls, timeoutMs = 30_000) {
         const { role, body } = await this.#post(
-            calls.map(([method, params = []], id) => ({ jsonrpc: '2.0', id, method, params })), patience);
-        if (!Array.isArray(body)) throw new Refused(body.error?.message ?? JSON.stringify(body));
+            calls.map(([method, params = []], id) => ({ jsonrpc: '2.0', id, method, params })), timeoutMs);
+        if (!Array.isArray(body)) throw new RpcError(body.error?.message ?? JSON.stringify(body));
         const results = /** @type {Reply[]} */ (body).sort((a, b) => a.id - b.id).map((reply) => {
-            if (reply.error) throw new Refused(`${calls[reply.id][0]}: ${reply.error.message}`);
+            if (reply.error) throw new RpcError(`${calls[reply.id][0]}: ${reply.error.message}`);
             return reply.result;
         });
         return { role, results };
     }
 
     /**
-     * The results of any number of calls, in their order.
+     * Sends any number of calls in batches, and returns their results in order.
      * @param {Call[]} calls
      * @returns {Promise<any[]>}
      */
-    async askAll(calls) {
+    async callAll(calls) {
         const out = [];
         for (let i = 0; i < calls.length; i += BATCH) {
-            out.push(...(await this.askTogether(calls.slice(i, i + BATCH))).results);
+            out.push(...(await this.callBatch(calls.slice(i, i + BATCH))).results);
         }
         return out;
     }
 
     /**
-     * A figure of /metrics; NaN where there is none.
+     * Returns the value of a metric, or NaN if /metrics does not have it.
      * @param {string} name
      */
     async metric(name) {

@@ -1,11 +1,12 @@
-// Programs of the system that the rig calls: ip, nft, mount and their like.
+// Runs system programs such as ip, nft and mount.
 import { execFileSync } from 'node:child_process';
 
 /**
- * Runs a program to its end and gives what it said. Throws with its complaint if it fails.
- * @param {string[]} words
+ * Runs a program and returns its standard output. Throws with its error output if it fails.
+ * @param {string[]} args
  * @param {string} [input]
  */
-export function run(words, input = '') {
-    return execFileSync(words[0], words.slice(1), { input, stdio: ['pipe', 'pipe', 'pipe'], maxBuffer: 1 << 26 }).toString();
+export function run(args, input = '') {
+    return execFileSync(args[0], args.slice(1), { input, stdio: ['pipe', 'pipe', 'pipe'], maxBuffer: 1 << 26 })
+        .toString();
 }

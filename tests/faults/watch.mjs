@@ -1,11 +1,11 @@
-// Looks at every node all the time: which block was served at which height, and how old the head was that a node served as the
-// leader's, or while it called itself ready.
+// Polls every node during a run. It detects different blocks at one height, and stale heads that a node serves as the
+// leader or while it is ready.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hex } from './rpc.mjs';
 
 const PAUSE_MS = 100;
-const PATIENCE_MS = 2000;
-/** A follower learns of a block a little later than the leader, and much later on a busy machine; this late it should know. */
+const TIMEOUT_MS = 2000;
+/** The age at which a head is stale. It allows for a follower that lags behind on a busy machine. */
 const STALE_MS = 5000;
 
 /** @typedef {{ hash: string, root: string, by: number, at: number }} Seen */
@@ -15,7 +15,7 @@ export class Watch {
     #seen = new Map();
     #running = true;
     #loops;
-    #chance;
+    #random;
     #findings;
     /** The highest block that any node has served. */
     head = 0;
@@ -24,11 +24,11 @@ export class Watch {
 
     /**
      * @param {import('./cluster.mjs').Cluster} cluster
-     * @param {import('./chance.mjs').Chance} chance
+     * @param {import('./random.mjs').Random} random
      * @param {import('./findings.mjs').Findings} findings
      */
-    constructor(cluster, chance, findings) {
-        this.#chance = chance;
+    constructor(cluster, random, findings) {
+        this.#random = random;
         this.#findings = findings;
         this.#loops = cluster.nodes.map((node) => this.#follow(node));
     }
@@ -44,7 +44,8 @@ export class Watch {
         const now = performance.now();
         if (!known) this.#seen.set(number, { hash: block.hash, root: block.stateRoot, by: id, at: now });
         else if (known.hash !== block.hash || known.root !== block.stateRoot) {
-            this.#findings.add('diverged', `block ${number} is ${block.hash} on node${id} and was ${known.hash} on node${known.by}`);
+            this.#findings.add('diverged',
+                `block ${number} is ${block.hash} on node${id} and was ${known.hash} on node${known.by}`);
         }
         if (number <= this.head) return;
         this.longestGap = Math.max(this.longestGap, now - this.#headAt);
@@ -52,7 +53,10 @@ export class Watch {
         this.#headAt = now;
     }
 
-    /** Blocks above `number` went with the disks that had them: others may take their places. @param {number} number */
+    /**
+     * Forgets the blocks above `number`, which were lost with their disks and may be replaced.
+     * @param {number} number
+     */
     rewind(number) {
         for (const known of this.#seen.keys()) if (known > number) this.#seen.delete(known);
         this.head = Math.min(this.head, number);
@@ -60,23 +64,23 @@ export class Watch {
 
     /**
      * @param {import('./cluster.mjs').Node} node
-     * @param {boolean} wasReady  At the look before, which tells it from a node that has just caught up.
+     * @param {boolean} wasReady  Whether it was ready at the previous poll, and so has not just caught up.
      * @returns {Promise<boolean>}  Whether it is ready.
      */
-    async #look(node, wasReady) {
-        const asked = performance.now();
-        const [readiness, answer] = await Promise.all([node.rpc.get('/readyz', PATIENCE_MS), node.rpc.askTogether([
+    async #poll(node, wasReady) {
+        const requestedAt = performance.now();
+        const [readiness, answer] = await Promise.all([node.rpc.get('/readyz', TIMEOUT_MS), node.rpc.callBatch([
             ['eth_getBlockByNumber', ['latest', false]],
-            ['eth_getBlockByNumber', [hex(this.#chance.below(this.head + 1)), false]],
-        ], PATIENCE_MS)]);
+            ['eth_getBlockByNumber', [hex(this.#random.below(this.head + 1)), false]],
+        ], TIMEOUT_MS)]);
         const ready = readiness.status === 200;
         for (const block of answer.results) this.note(node.id, block);
         const number = Number(answer.results[0].number);
-        const age = asked - (this.#seen.get(number + 1)?.at ?? asked);
+        const age = requestedAt - (this.#seen.get(number + 1)?.at ?? requestedAt);
         const claims = [answer.role === 'minter' && 'as leader', ready && wasReady && 'while ready'].filter(Boolean);
         if (age > STALE_MS && claims.length > 0) {
             this.#findings.add('stale', `${node.name} served block ${number} ${claims.join(' and ')}, ` +
-                `${(age / 1000).toFixed(1)} s after there was a newer one; the newest was ${this.head}`);
+                `${(age / 1000).toFixed(1)} s after a newer block appeared; the newest block was ${this.head}`);
         }
         return ready;
     }
@@ -88,8 +92,8 @@ export class Watch {
         while (this.#running) {
             if (node.process !== process) ready = false;
             process = node.process;
-            // Whoever is cut off or asleep does not answer, and believes of itself what it did before.
-            if (process) ready = await this.#look(node, ready).catch(() => ready);
+            // If the poll fails, the node's last known readiness still applies.
+            if (process) ready = await this.#poll(node, ready).catch(() => ready);
             await sleep(PAUSE_MS);
         }
     }

@@ -1,10 +1,10 @@
-// Plays ECS for a service of three tasks: each is a real `otento-fleet task` at a loopback address of its own, with a disk that goes
-// with it. No emulator gives tasks addresses without containers.
+// A fake ECS service. Each task is a real `otento-fleet task` with its own loopback address and an ephemeral disk.
+// Emulators need containers to give tasks their own addresses.
 import { spawn } from 'node:child_process';
 import { createServer } from 'node:http';
 import { mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
-import { takeAway, until } from '../lib.mjs';
+import { removeFolder, until } from '../lib.mjs';
 
 const CLUSTER = 'arn:aws:ecs:us-east-1:000000000000:cluster/ledger';
 const arn = (task) => `${CLUSTER.replace(':cluster/', ':task/')}/${task.id}`;
@@ -23,41 +23,45 @@ export class Tasks {
         this.url = `http://127.0.0.1:${port}`;
     }
 
-    /// @param env  What the template gives to a container
+    /** Starts a task with the environment that the template gives to its container. */
     start(env) {
         const id = `task${this.all.length + 1}`;
         const host = `${this.net}.${this.all.length + 1}`;
         const folder = join(this.dir, id);
         mkdirSync(folder);
         const log = openSync(join(this.dir, `${id}.log`), 'a');
-        const process = spawn(this.program, ['task', '--', '--listen.addr', host, '--http.addr', host, '--authrpc.addr', host, '--shutdown.delay', '0'], {
-            stdio: ['ignore', log, log], detached: true, env: { ...env, OTENTO_FOLDER: folder, ECS_CONTAINER_METADATA_URI_V4: `${this.url}/${id}` } });
-        const task = { id, host, folder, process, created: Date.now() / 1000, ended: null, rpc: `http://${host}:${this.ports.http}` };
+        const process = spawn(this.program, ['task', '--', '--listen.addr', host, '--http.addr', host,
+            '--authrpc.addr', host, '--shutdown.delay', '0'], {
+            stdio: ['ignore', log, log], detached: true,
+                env: { ...env, OTENTO_FOLDER: folder, ECS_CONTAINER_METADATA_URI_V4: `${this.url}/${id}` } });
+        const task = { id, host, folder, process, created: Date.now() / 1000, ended: null,
+            rpc: `http://${host}:${this.ports.http}` };
         process.once('exit', () => { task.ended ??= Date.now(); });
         this.all.push(task);
         return task;
     }
 
-    /// Its machine is gone, disk included.
+    /** Simulates the loss of a task's machine and disk. */
     kill(task) {
         try { process.kill(-task.process.pid, 'SIGKILL'); } catch { /* It has ended. */ }
         task.ended ??= Date.now();
-        takeAway(task.folder);
+        removeFolder(task.folder);
     }
 
-    /// As ECS ends a task: it is told to, and its disk goes when it has ended.
+    /** Stops a task as ECS does: sends SIGTERM, waits for the exit, and deletes the disk. */
     async stop(task) {
         task.process.kill('SIGTERM');
         await until(`${task.id} has ended`, () => task.ended, 110);
         this.kill(task);
     }
 
-    living() { return this.all.filter((task) => !task.ended); }
+    running() { return this.all.filter((task) => !task.ended); }
 
-    /// The event that ECS sends when a task has ended, as the template's rule wants it.
+    /** Returns the event that ECS sends when a task has stopped, in the form that the template's rule matches. */
     stopEvent(task, source, cluster) {
         return { Source: source, DetailType: 'ECS Task State Change', Resources: [arn(task)],
-            Detail: JSON.stringify({ clusterArn: cluster, taskArn: arn(task), lastStatus: 'STOPPED', desiredStatus: 'STOPPED' }) };
+            Detail: JSON.stringify({ clusterArn: cluster, taskArn: arn(task), lastStatus: 'STOPPED',
+                desiredStatus: 'STOPPED' }) };
     }
 
     async #answer(request, response) {
@@ -72,20 +76,23 @@ export class Tasks {
     }
 
     #metadata(task) {
-        return task && { TaskARN: arn(task), Containers: [{ Networks: [{ NetworkMode: 'awsvpc', IPv4Addresses: [task.host] }] }] };
+        return task && { TaskARN: arn(task),
+            Containers: [{ Networks: [{ NetworkMode: 'awsvpc', IPv4Addresses: [task.host] }] }] };
     }
 
     #operation(name, { desiredStatus, tasks }) {
         if (name === 'ListTasks') {
-            return { taskArns: this.all.filter((task) => Boolean(task.ended) === (desiredStatus === 'STOPPED')).map(arn) };
+            return { taskArns: this.all.filter((task) => Boolean(task.ended) === (desiredStatus === 'STOPPED'))
+                .map(arn) };
         }
         return name === 'DescribeTasks' ? { failures: [], tasks: this.all.filter((task) => tasks.includes(arn(task))).map((task) => ({
             taskArn: arn(task), lastStatus: task.ended ? 'STOPPED' : 'RUNNING', createdAt: task.created,
-            attachments: [{ type: 'ElasticNetworkInterface', details: [{ name: 'privateIPv4Address', value: task.host }] }] })) } : null;
+            attachments: [{ type: 'ElasticNetworkInterface',
+                details: [{ name: 'privateIPv4Address', value: task.host }] }] })) } : null;
     }
 
     end() {
-        this.living().forEach((task) => this.kill(task));
+        this.running().forEach((task) => this.kill(task));
         this.server.close();
     }
 }

@@ -1,4 +1,4 @@
-// Nodes of a cluster on this machine: made, started, watched and stopped. For the end-to-end tests.
+// Creates, starts and stops the nodes of a local cluster for the end-to-end tests.
 import { spawn, execFileSync } from 'node:child_process';
 import { createECDH, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, openSync, readFileSync, writeFileSync, closeSync } from 'node:fs';
@@ -26,26 +26,29 @@ const clusterFile = (dir) => join(dir, 'cluster.json');
  * @param {string} dir
  * @returns {Cluster | null}
  */
-export const readCluster = (dir) => existsSync(clusterFile(dir)) ? JSON.parse(readFileSync(clusterFile(dir), 'utf8')) : null;
+export const readCluster = (dir) =>
+    existsSync(clusterFile(dir)) ? JSON.parse(readFileSync(clusterFile(dir), 'utf8')) : null;
 
 /**
- * What holds for one start only stays out of the file.
+ * A JSON replacer that omits the fields that describe only the current start.
  * @type {(key: string, value: unknown) => unknown}
  */
-const lasting = (key, value) => key === 'startedAt' || key === 'readyMs' ? undefined : value;
+const omitTransient = (key, value) => key === 'startedAt' || key === 'readyMs' ? undefined : value;
 
 /** @type {(dir: string, cluster: Cluster) => void} */
-export const writeCluster = (dir, cluster) => writeFileSync(clusterFile(dir), JSON.stringify(cluster, lasting, 2) + '\n');
+export const writeCluster = (dir, cluster) =>
+    writeFileSync(clusterFile(dir), JSON.stringify(cluster, omitTransient, 2) + '\n');
 
 /**
- * True if the process we started is still the one behind the pid.
+ * Returns whether the node's PID still belongs to the process that was started for it.
  * @param {ClusterNode} node
  * @returns {node is ClusterNode & { pid: number }}
  */
 export function alive(node) {
     if (!node.pid) return false;
     try {
-        const command = readFileSync(`/proc/${node.pid}/cmdline`, 'utf8');  // Empty while it ends: its files are still open.
+        // Empty while the process exits with its files still open.
+        const command = readFileSync(`/proc/${node.pid}/cmdline`, 'utf8');
         return (command === '' || command.includes(node.datadir)) && !readFileSync(`/proc/${node.pid}/stat`, 'utf8').includes(') Z ');
     } catch {
         return false;
@@ -53,8 +56,8 @@ export function alive(node) {
 }
 
 /**
- * What `ask` answers, unless it takes longer, whether it heeds the signal or not. The timer of AbortSignal.timeout() keeps no process alive: one that waits for a
- * node which starts anew would end, and say nothing.
+ * Returns the result of `ask`, or throws after `ms` milliseconds even if `ask` ignores the abort signal.
+ * AbortSignal.timeout() is not enough: its timer does not keep the process alive, so a test could exit silently.
  * @template T
  * @param {number} ms
  * @param {(signal: AbortSignal) => Promise<T>} ask
@@ -65,15 +68,15 @@ export async function within(ms, ask) {
     /** @type {NodeJS.Timeout | undefined} */
     let timer;
     /** @type {Promise<never>} */
-    const silence = new Promise((_, fail) => {
+    const timeout = new Promise((_, fail) => {
         timer = setTimeout(() => {
-            const error = new Error(`no answer within ${ms} ms`);
+            const error = new Error(`no response within ${ms} ms`);
             fail(error);
             controller.abort(error);
         }, ms);
     });
     try {
-        return await Promise.race([ask(controller.signal), silence]);
+        return await Promise.race([ask(controller.signal), timeout]);
     } finally {
         clearTimeout(timer);
     }
@@ -83,11 +86,11 @@ export async function within(ms, ask) {
 export const sleep = (ms) => new Promise((done) => { setTimeout(done, ms); });
 
 /**
- * An organisation in the genesis, with all nodes.
+ * Adds an organisation to the genesis. It owns all nodes, and the first two accounts administer it.
  * @param {string} dir
  * @param {string} organisation
  */
-function administer(dir, organisation) {
+function addOrganisation(dir, organisation) {
     /** @type {(path: string) => any} */
     const read = (path) => JSON.parse(readFileSync(join(dir, path), 'utf8'));
     const genesis = read('genesis.json');
@@ -120,14 +123,15 @@ export async function create(options) {
     execFileSync(options.otento, ['devnet', '--dir', options.dir,
         ...nodes.flatMap((n) => ['--node', `127.0.0.1:${n.p2pPort}:${n.raftPort}`])],
         { stdio: ['ignore', 'ignore', 'inherit'] });
-    if (options.permissioned) administer(options.dir, options.permissioned);
+    if (options.permissioned) addOrganisation(options.dir, options.permissioned);
     for (const node of nodes) {
         execFileSync(options.otento, ['--datadir', node.datadir, 'init', join(options.dir, 'genesis.json')],
             { stdio: ['ignore', 'ignore', 'inherit'] });
     }
     const enodes = JSON.parse(readFileSync(join(nodes[0].datadir, 'static-nodes.json'), 'utf8'));
     nodes.forEach((node, i) => { node.enode = enodes[i]; });
-    return { raftblocktime: options.raftblocktime, flags: options.flags ?? [], anyPorts: options.anyPorts ?? false, nodes };
+    return { raftblocktime: options.raftblocktime, flags: options.flags ?? [],
+        anyPorts: options.anyPorts ?? false, nodes };
 }
 
 /**
@@ -154,12 +158,12 @@ export function start(otento, cluster, node) {
 }
 
 /**
- * Returns when the node serves, or throws what keeps it.
+ * Waits until the node is ready. Throws with the reason if the node exits or the wait times out.
  * @param {ClusterNode} node
  */
 export async function ready(node) {
     const deadline = Date.now() + READY_TIMEOUT_MS;
-    let reason = 'it does not answer';
+    let reason = 'it does not respond';
     while (Date.now() < deadline) {
         if (!alive(node)) {
             throw new UserError(`${node.name} stopped; its log says:\n` +
@@ -186,7 +190,8 @@ export async function ready(node) {
  * @returns {Promise<any>}
  */
 export async function call(node, method, params = [], timeout = 5000) {
-    const body = /** @type {{ result?: unknown, error?: { message: string } }} */ (await within(timeout, async (signal) => (await fetch(node.rpc ?? '', {
+    const body =
+        (await within(timeout, async (signal) => (await fetch(node.rpc ?? '', {
         method: 'POST',
         headers: { 'content-type': 'application/json' },
         body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }),
@@ -211,14 +216,14 @@ export async function stop(node) {
 }
 
 /**
- * What programs are told about a node.
+ * Returns the fields of a node that the JSON output includes.
  * @param {ClusterNode} node
  */
 export const visible = ({ name, raftId, rpc, ws, pid, datadir, enode, readyMs }) =>
     ({ name, raftId, rpc, ws: ws ?? null, pid, datadir, enode, readyMs });
 
 /**
- * A node that is to join: its folder, key and genesis, entered in the cluster's file. Not started.
+ * Creates the data directory and key of a new node, and adds it to cluster.json. The node is not started.
  * @param {string} otento
  * @param {string} dir
  * @param {Cluster} cluster
@@ -227,20 +232,21 @@ export const visible = ({ name, raftId, rpc, ws, pid, datadir, enode, readyMs })
 export async function prepare(otento, dir, cluster, name) {
     if (cluster.nodes.some((n) => n.name === name)) throw new UserError(`there is a node ${name} already`);
     const taken = new Set(cluster.nodes.flatMap((n) => [n.p2pPort, n.raftPort, n.rpcPort]));
-    const place = cluster.nodes.length;
+    const index = cluster.nodes.length;
     /** @type {ClusterNode} */
     const node = {
         name,
         raftId: null,
         datadir: join(dir, name),
-        ...await ports(place, taken, cluster.anyPorts),
+        ...await ports(index, taken, cluster.anyPorts),
         join: cluster.nodes.map((n) => `127.0.0.1:${n.p2pPort}`),
     };
     mkdirSync(join(node.datadir, 'geth'), { recursive: true });
     const key = createECDH('secp256k1');
     key.setPrivateKey(randomBytes(32));
     writeFileSync(join(node.datadir, 'geth', 'nodekey'), key.getPrivateKey('hex').padStart(64, '0'), { mode: 0o600 });
-    execFileSync(otento, ['--datadir', node.datadir, 'init', join(dir, 'genesis.json')], { stdio: ['ignore', 'ignore', 'inherit'] });
+    execFileSync(otento, ['--datadir', node.datadir, 'init', join(dir, 'genesis.json')],
+        { stdio: ['ignore', 'ignore', 'inherit'] });
     node.enode = `enode://${key.getPublicKey('hex').slice(2)}@127.0.0.1:${node.p2pPort}?discport=0&raftport=${node.raftPort}`;
     node.rpc = `http://127.0.0.1:${node.rpcPort}`;
     node.ws = `ws://127.0.0.1:${node.rpcPort}`;
@@ -250,7 +256,7 @@ export async function prepare(otento, dir, cluster, name) {
 }
 
 /**
- * Calls a method on the first of the running nodes that can answer.
+ * Calls a method on the running members in turn, and returns the first successful result.
  * @param {Cluster} cluster
  * @param {string} method
  * @param {unknown[]} [params]
@@ -269,7 +275,7 @@ export async function callAny(cluster, method, params) {
 }
 
 /**
- * Makes a node, has the cluster add it, starts it and waits until it is ready.
+ * Creates a node, starts it, adds it to the cluster and waits until it is ready.
  * @param {string} otento
  * @param {string} dir
  * @param {Cluster} cluster
@@ -286,7 +292,7 @@ export async function add(otento, dir, cluster, name, { learner = false } = {}) 
 }
 
 /**
- * Takes a node out of the cluster and stops it; its folder stays.
+ * Removes a node from the cluster and stops it. Its data directory is kept.
  * @param {string} dir
  * @param {Cluster} cluster
  * @param {string} name

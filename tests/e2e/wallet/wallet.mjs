@@ -1,39 +1,44 @@
-// A ledger with a wallet in front of it, as `scripts/up --wallet` starts them, and people who use its API.
+// Starts a cluster and a wallet as `scripts/up --wallet` does, and provides clients for the wallet's API.
 import { spawn } from 'node:child_process';
 import { createHmac } from 'node:crypto';
 import { chmodSync, mkdirSync, mkdtempSync, openSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { check, freePorts, run, takeAway, until } from '../lib.mjs';
+import { check, freePorts, run, removeFolder, until } from '../lib.mjs';
 import { Emulator } from '../aws/emulator.mjs';
 
 class Person {
     constructor(url, { id, name }, cookie) { Object.assign(this, { url, id, name, cookie }); }
 
     async #ask(path, init = {}) {
-        const answer = await fetch(`${this.url}${path}`, { ...init, headers: { ...(this.token ? { authorization: `Bearer ${this.token}` } : { cookie: this.cookie }), 'otento-csrf': this.csrf ?? '', ...init.headers }, signal: AbortSignal.timeout(15_000) });
+        const answer = await fetch(`${this.url}${path}`,
+            { ...init, headers: { ...(this.token ? { authorization: `Bearer ${this.token}` } : { cookie: this.cookie }),
+            'otento-csrf': this.csrf ?? '', ...init.headers }, signal: AbortSignal.timeout(15_000) });
         const text = await answer.text();
         const body = answer.headers.get('content-type').startsWith('application/json') ? JSON.parse(text) : text;
         if (!answer.ok) throw Object.assign(new Error(body.error), { status: answer.status });
         return body;
     }
 
-    /// A program that acts for this person.
+    /** Returns a client that acts for this user with an API token. */
     program(token) { return Object.assign(new Person(this.url, this, ''), { token, csrf: '' }); }
 
-    /// The same session at another wallet.
+    /** Returns a client that uses the same session at another wallet. */
     at(url) { return Object.assign(new Person(url, this, this.cookie), { csrf: this.csrf }); }
 
     get(path) { return this.#ask(path); }
-    post(path, body, once, headers = {}) {
-        return this.#ask(path, { method: 'POST', body: JSON.stringify(body), headers: { 'content-type': 'application/json', ...(once ? { 'idempotency-key': once } : {}), ...headers } });
+    post(path, body, idempotencyKey, headers = {}) {
+        return this.#ask(path, { method: 'POST', body: JSON.stringify(body),
+            headers: { 'content-type': 'application/json',
+            ...(idempotencyKey ? { 'idempotency-key': idempotencyKey } : {}), ...headers } });
     }
-    pay(to, amount, once, more = {}) { return this.post('/api/payments', { to: to.id, amount, ...more }, once); }
+    pay(to, amount, idempotencyKey,
+        more = {}) { return this.post('/api/payments', { to: to.id, amount, ...more }, idempotencyKey); }
 
-    /// As the page does it: whatever breaks in between, the same wish is told again until its end is known.
-    async settle(to, amount, once) {
+    /** Pays as the web page does: repeats the request with the same idempotency key until its outcome is known. */
+    async settle(to, amount, idempotencyKey) {
         for (;;) {
-            const payment = await this.pay(to, amount, once).catch((error) => {
+            const payment = await this.pay(to, amount, idempotencyKey).catch((error) => {
                 if (error.status && error.status !== 503) throw error;
                 return null;
             });
@@ -41,7 +46,7 @@ class Person {
             await new Promise((done) => { setTimeout(done, 50); });
         }
     }
-    /// As soon as the ledger answers: leaders that are killed one after the other leave no majority for a moment.
+    /** Returns the user's balance. Retries on status 503, because killing leaders briefly leaves no majority. */
     async balance() {
         for (;;) {
             const me = await this.get('/api/me').catch((error) => {
@@ -56,44 +61,50 @@ class Person {
 
 /// Logs in to a demo wallet as `user` and returns the session.
 export async function logInAs(url, user) {
-    const response = await fetch(`${url}/api/login`, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ person: user.id }) });
+    const response = await fetch(`${url}/api/login`,
+        { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ person: user.id }) });
     const person = new Person(url, user, response.headers.get('set-cookie').split(';')[0]);
     person.csrf = (await person.get('/api/me')).csrf;
     return person;
 }
 
-/// A PostgreSQL server in a folder, as whoever may run one: it refuses root.
+/** A PostgreSQL server in a folder. PostgreSQL does not run as root, so root starts it as the user postgres. */
 export class Postgres {
     static async start(folder, port) {
         const programs = join('/usr/lib/postgresql', readdirSync('/usr/lib/postgresql').sort().at(-1), 'bin');
-        const as = process.getuid() === 0 ? ['setpriv', '--reuid', 'postgres', '--regid', 'postgres', '--clear-groups'] : ['env'];
+        const as = process.getuid() === 0 ? ['setpriv', '--reuid', 'postgres', '--regid', 'postgres',
+            '--clear-groups'] : ['env'];
         mkdirSync(folder);
         if (process.getuid() === 0) {
             chmodSync(dirname(folder), 0o755);
-            check((await run('chown', ['postgres:', folder])).code === 0, 'the folder is its own');
+            check((await run('chown', ['postgres:', folder])).code === 0, 'the user postgres owns the folder');
         }
-        const made = await run(as[0], [...as.slice(1), join(programs, 'initdb'), '-D', join(folder, 'data'), '-A', 'trust', '-U', 'wallet']);
+        const made = await run(as[0],
+            [...as.slice(1), join(programs, 'initdb'), '-D', join(folder, 'data'), '-A', 'trust', '-U', 'wallet']);
         check(made.code === 0, made.stderr);
         const server = new Postgres();
         server.url = `postgres://wallet@127.0.0.1:${port}/postgres`;
-        server.process = spawn(as[0], [...as.slice(1), join(programs, 'postgres'), '-D', join(folder, 'data'), '-p', String(port), '-h', '127.0.0.1', '-k', ''], { stdio: 'ignore' });
-        await until('PostgreSQL answers', async () => (await run(join(programs, 'pg_isready'), ['-h', '127.0.0.1', '-p', String(port)])).code === 0);
+        server.process = spawn(as[0], [...as.slice(1), join(programs, 'postgres'), '-D', join(folder, 'data'), '-p',
+            String(port), '-h', '127.0.0.1', '-k', ''], { stdio: 'ignore' });
+        await until('PostgreSQL is ready',
+            async () => (await run(join(programs, 'pg_isready'), ['-h', '127.0.0.1', '-p', String(port)])).code === 0);
         return server;
     }
 }
 
 export class Wallet {
-    /// @param postgres  Instead of a file: a server of its own
-    start;  // What /api/start has answered.
+    start;  // The response of /api/start.
 
+    /** Starts a cluster and a wallet. With `postgres`, the wallet uses its own PostgreSQL server instead of a file. */
     static async start({ otento, postgres = false }) {
         const wallet = new Wallet();
         const programs = dirname(otento);
         wallet.dir = mkdtempSync(join(tmpdir(), 'otento-wallet-'));
         wallet.program = join(programs, 'otento-wallet');
-        wallet.fleet = async (...words) => {
-            const { code, stdout, stderr } = await run(join(programs, 'otento-fleet'), [...words, '--dir', join(wallet.dir, 'ledger'), '--json'], { timeout: 120_000 });
-            check(code === 0, `otento-fleet ${words.join(' ')}: ${stderr}`);
+        wallet.fleet = async (...args) => {
+            const { code, stdout, stderr } = await run(join(programs, 'otento-fleet'),
+                [...args, '--dir', join(wallet.dir, 'ledger'), '--json'], { timeout: 120_000 });
+            check(code === 0, `otento-fleet ${args.join(' ')}: ${stderr}`);
             return JSON.parse(stdout);
         };
         const { balancer, nodes } = await wallet.fleet('up', '--any-ports');
@@ -103,17 +114,20 @@ export class Wallet {
         if (postgres) wallet.database = await Postgres.start(join(wallet.dir, 'postgres'), databasePort);
         wallet.url = `http://127.0.0.1:${port}`;
         if (postgres) {
-            // As on AWS: the office's key never leaves the service that keeps it.
+            // As on AWS, the treasury key never leaves KMS.
             const [kmsPort] = await freePorts(1);
             wallet.cloud = new Emulator({ port: kmsPort, dir: wallet.dir });
             await wallet.cloud.ready();
-            const { KeyMetadata } = await wallet.cloud.aws('kms', 'create-key', '--key-spec', 'ECC_SECG_P256K1', '--key-usage', 'SIGN_VERIFY');
+            const { KeyMetadata } = await wallet.cloud.aws('kms', 'create-key', '--key-spec', 'ECC_SECG_P256K1',
+                '--key-usage', 'SIGN_VERIFY');
             const sealing = await wallet.cloud.aws('kms', 'create-key');
-            wallet.keys = ['--office-key', `kms:${KeyMetadata.KeyId}`, '--master-key', `kms:${sealing.KeyMetadata.KeyId}`];
+            wallet.keys = ['--office-key', `kms:${KeyMetadata.KeyId}`,
+                '--master-key', `kms:${sealing.KeyMetadata.KeyId}`];
             wallet.env = { ...process.env, ...wallet.cloud.env };
         }
         if (!postgres) await wallet.useToken();
-        const made = await run(wallet.program, ['init', '--demo', ...wallet.words(), ...wallet.keys], { env: wallet.env });
+        const made = await run(wallet.program, ['init', '--demo', ...wallet.args(), ...wallet.keys],
+            { env: wallet.env });
         check(made.code === 0, made.stderr);
         writeFileSync(join(wallet.dir, 'chat'), 'chat secret\n');
         await wallet.serve();
@@ -121,29 +135,32 @@ export class Wallet {
         return wallet;
     }
 
-    /// A PKCS#11 token for the office's key and for the one that seals the master key, in SoftHSM.
+    /** Creates a PKCS#11 token in SoftHSM for the treasury key and for the key that encrypts the master key. */
     async useToken() {
         const pin = join(this.dir, 'pin');
         mkdirSync(join(this.dir, 'tokens'));
         writeFileSync(pin, '4711\n');
         writeFileSync(join(this.dir, 'softhsm.conf'), `directories.tokendir = ${join(this.dir, 'tokens')}\n`);
         this.env = { ...process.env, SOFTHSM2_CONF: join(this.dir, 'softhsm.conf') };
-        const made = await run('softhsm2-util', ['--init-token', '--free', '--label', 'company', '--pin', '4711', '--so-pin', '4711'], { env: this.env });
+        const made = await run('softhsm2-util',
+            ['--init-token', '--free', '--label', 'company', '--pin', '4711', '--so-pin', '4711'], { env: this.env });
         check(made.code === 0, made.stderr);
         const name = (object) => `pkcs11:token=company;object=${object}?pin-source=${pin}`;
         this.keys = ['--office-key', name('office'), '--master-key', name('master')];
     }
 
-    words() { return ['--dir', join(this.dir, 'wallet'), '--nodes', this.balancer, ...(this.database ? ['--database', this.database.url] : [])]; }
+    args() { return ['--dir', join(this.dir, 'wallet'), '--nodes', this.balancer,
+        ...(this.database ? ['--database', this.database.url] : [])]; }
 
-    /// @param logIn  How people log in; a demonstration lets them choose
+    /** Starts the wallet. `logIn` holds the login flags; with --demo, a visitor can choose any user. */
     async serve(logIn = ['--demo']) {
         const log = openSync(join(this.dir, 'wallet.log'), 'a');
-        this.process = spawn(this.program, ['serve', ...logIn, '--chat-secret', join(this.dir, 'chat'), '--listen', this.url.slice(7), ...this.words()], { stdio: ['ignore', log, log], env: this.env });
+        this.process = spawn(this.program, ['serve', ...logIn, '--chat-secret', join(this.dir, 'chat'),
+            '--listen', this.url.slice(7), ...this.args()], { stdio: ['ignore', log, log], env: this.env });
         await until('the wallet serves', async () => (await fetch(`${this.url}/api/start`)).ok);
     }
 
-    /// Another one on the same database.
+    /** Starts and returns a second wallet on the same database. */
     async second(balancer = this.balancer) {
         const [port] = await freePorts(1);
         const other = Object.assign(new Wallet(), this, { url: `http://127.0.0.1:${port}`, balancer });
@@ -152,26 +169,29 @@ export class Wallet {
         return other;
     }
 
-    /// What a chat service posts when somebody writes a command.
+    /** Sends a signed slash command as a chat service would, and returns the response. */
     async chat(fields, secret) {
         const body = new URLSearchParams(fields).toString();
         const time = Math.floor(Date.now() / 1000);
         const signature = `v0=${createHmac('sha256', secret).update(`v0:${time}:${body}`).digest('hex')}`;
         return (await fetch(`${this.url}/api/chat`, { method: 'POST', body, headers: {
-            'content-type': 'application/x-www-form-urlencoded', 'x-slack-request-timestamp': String(time), 'x-slack-signature': signature } })).json();
+            'content-type': 'application/x-www-form-urlencoded', 'x-slack-request-timestamp': String(time),
+                'x-slack-signature': signature } })).json();
     }
 
-    /// Somebody who has logged in.
+    /** Logs in as the demo user whose name starts with `name`. */
     person(name) {
         return logInAs(this.url, this.start.people.find((one) => one.name.startsWith(name)));
     }
 
     async end(failed) {
         for (const process of [this.process, ...(this.others ?? [])]) process?.kill('SIGKILL');
-        if (failed) console.error(`\n${readFileSync(join(this.dir, 'wallet.log'), 'utf8').split('\n').slice(-15).join('\n')}`);
+        if (failed) {
+            console.error(`\n${readFileSync(join(this.dir, 'wallet.log'), 'utf8').split('\n').slice(-15).join('\n')}`);
+        }
         this.database?.process.kill('SIGKILL');
         this.cloud?.stop();
         await this.fleet('down').catch(() => {});
-        takeAway(this.dir);
+        removeFolder(this.dir);
     }
 }

@@ -1,18 +1,19 @@
-// Lost disks and old copies of data directories.
+// Scenarios with lost disks and outdated copies of data directories.
 //
-// A node that was put back to an old copy of itself has forgotten what it had confirmed. It confirms nothing and votes for nobody
-// until a leader that was elected without it has caught it up, or all members are there, who then go on from the most complete log.
+// A node that is restored from an old copy has forgotten entries and votes that it acknowledged. It does not
+// acknowledge or vote until a leader that was elected without it has caught it up, or until all members are present and
+// continue from the most complete log.
 
-/** @typedef {import('../stage.mjs').Stage} Stage */
+/** @typedef {import('../context.mjs').ScenarioContext} ScenarioContext */
 
 /** @type {import('../scenarios.mjs').Scenarios} */
 export const backups = {
     wipe: {
-        about: 'a follower loses its data directory and is started as before: the others go on, and it comes back as the manual says',
-        async play(s) {
+        about: 'A follower restarts with an empty disk. The others continue, and it is replaced as the manual describes.',
+        async run(s) {
             const victim = await s.follower();
             await s.wipe(victim);
-            s.excuse(victim, /otento .*init/);
+            s.allowExit(victim, /otento .*init/);
             s.start(victim);
             await s.progress();
             await s.replace(victim);
@@ -20,80 +21,80 @@ export const backups = {
     },
 
     'wipe-keep': {
-        about: 'a follower loses its data directory but for the files of the manual: it comes back by itself, or says how',
-        async play(s) {
+        about: 'A follower loses its data but keeps its key and configuration. It recovers or names the remedy.',
+        async run(s) {
             const victim = await s.follower();
             await s.wipe(victim, { kept: true });
             s.start(victim);
             await s.progress();
-            await s.recovers(victim);
+            await s.expectRecovery(victim);
         },
     },
 
     'wipe-leader': {
-        about: 'the leader is cut off, then gone together with its disk: whatever was acknowledged is mined by the others',
-        async play(s) {
+        about: 'The leader is cut off and then loses its disk. The others mine every acknowledged transaction.',
+        async run(s) {
             const victim = await s.leader();
             s.cut([victim], s.others(victim));
-            await s.pass(5);  // What it answers for now is nowhere else.
+            await s.runFor(5);  // The isolated leader must not acknowledge transactions that only it has.
             await s.wipe(victim);
             s.heal();
-            s.say(`leader node${victim} is gone with its disk`);
+            s.log(`leader node${victim} has lost its disk`);
             await s.progress();
-            await s.kept();
+            await s.expectAcknowledgedMined();
             await s.replace(victim);
         },
     },
 
     majority: {
-        about: 'two of three disks are lost for good: the third node takes nothing on, and keeps what it has',
-        async play(s) {
+        about: 'Two of three disks are lost permanently. The third node stops being ready and keeps its data.',
+        async run(s) {
             const survivor = await s.leader();
             const lost = s.others(survivor);
             await Promise.all(lost.map((id) => s.wipe(id)));
             await s.load.stop();
-            s.forgive(await s.inventory(survivor));
-            await s.waitsFor(survivor, []);
+            s.acceptLoss(await s.inventory(survivor));
+            await s.expectWaitingFor(survivor, []);
             s.members = [];
-            s.witnesses = [survivor];
+            s.readOnlyNodes = [survivor];
         },
     },
 
     'majority-keep': {
-        about: 'two of three disks are lost but for the files of the manual, the third node runs: no new ledger begins',
-        async play(s) {
+        about: 'Two of three nodes lose their data but keep their keys. They do not start a new chain.',
+        async run(s) {
             const survivor = await s.leader();
             await loseTwo(s, survivor);
             s.start(...s.others(survivor));
-            await beginNothing(s, survivor);
+            await expectNoNewChain(s, survivor);
         },
     },
 
     'majority-late': {
-        about: 'as majority-keep, and the third node comes later: the two empty ones begin no new ledger, and wait for it',
-        async play(s) {
+        about: 'Like majority-keep, but the third node starts later. The two empty nodes wait for it.',
+        async run(s) {
             const survivor = await s.leader();
             const lost = s.others(survivor);
             await loseTwo(s, survivor);
             await s.end([survivor], 'SIGTERM');
             s.start(...lost);
-            for (const id of lost) await s.waitsFor(id, [survivor]);
-            await s.pass(10);
-            for (const id of lost) await s.waitsFor(id, [survivor]);
+            for (const id of lost) await s.expectWaitingFor(id, [survivor]);
+            await s.runFor(10);
+            for (const id of lost) await s.expectWaitingFor(id, [survivor]);
             s.start(survivor);
-            await beginNothing(s, survivor);
+            await expectNoNewChain(s, survivor);
         },
     },
 
     restore: {
-        about: 'a follower, then the leader, is put back to an old copy of itself while all others are well: it is caught up',
-        async play(s) {
+        about: 'A follower, then the leader, is restored from an old copy. The healthy nodes catch it up.',
+        async run(s) {
             for (const who of s.rounds(['a follower', 'the leader'])) {
                 const victim = who === 'the leader' ? await s.leader() : await s.follower();
                 await s.backup(victim);
                 await s.progress(100);
                 await s.restore(victim);
-                s.say(`${who}, node${victim}, is back at its copy`);
+                s.log(`${who}, node${victim}, was restored from its copy`);
                 s.start(victim);
                 await s.ready(victim);
                 await s.progress();
@@ -102,21 +103,21 @@ export const backups = {
     },
 
     rollback: {
-        about: 'a node at an old copy meets one that was away, the leader is down: no block is replaced, they wait for the leader',
-        async play(s) {
+        about: 'The leader is down, one node is an old copy, and the other is behind. They wait for the leader.',
+        async run(s) {
             const leader = await s.leader();
-            const [restored, away] = s.chance.shuffle(s.others(leader));
+            const [restored, away] = s.random.shuffle(s.others(leader));
             await s.backup(restored);
             await s.progress();
             await s.end([away], 'SIGTERM');
             await s.progress(50);
             await s.restore(restored);
             await s.end([leader], 'SIGTERM');
-            s.say(`node${restored} is back at its copy, node${away} was away, leader node${leader} is down`);
+            s.log(`node${restored} was restored from its copy, node${away} is behind, and leader node${leader} is down`);
             s.start(restored, away);
-            await s.waitsFor(restored, [leader]);
-            await s.pass(10);
-            await s.waitsFor(restored, [leader]);
+            await s.expectWaitingFor(restored, [leader]);
+            await s.runFor(10);
+            await s.expectWaitingFor(restored, [leader]);
             s.start(leader);
             await s.ready(...s.ids);
             await s.progress();
@@ -124,9 +125,9 @@ export const backups = {
     },
 
     'restore-all': {
-        about: 'all disks are lost, each node is put back to a copy of another moment: they wait for all, and the most complete log wins',
-        async play(s) {
-            const order = s.chance.shuffle(s.ids);
+        about: 'Each node is restored from a copy of a different age. They wait for each other and use the newest log.',
+        async run(s) {
+            const order = s.random.shuffle(s.ids);
             const newest = order[order.length - 1];
             for (const id of order.slice(0, -1)) {
                 await s.backup(id);
@@ -137,71 +138,79 @@ export const backups = {
             await s.progress(50);
             await s.load.stop();
             await s.end(s.ids);
-            s.forgive(had);
+            s.acceptLoss(had);
             for (const id of order) await s.restore(id);
             s.start(...s.others(newest));
-            for (const id of s.others(newest)) await s.waitsFor(id, [newest]);
+            for (const id of s.others(newest)) await s.expectWaitingFor(id, [newest]);
             s.start(newest);
-            await goOn(s, newest);
+            await resumeLoad(s, newest);
         },
     },
 
     moved: {
-        about: 'the whole cluster is stopped, copied and started from the copies: it goes on by itself with all it had',
-        async play(s) {
+        about: 'The whole cluster is stopped, copied and started from the copies. It continues with all its data.',
+        async run(s) {
             await s.end(s.ids, 'SIGTERM');
             for (const id of s.ids) {
                 s.copy(id);
                 await s.restore(id);
             }
-            s.start(...s.chance.shuffle(s.ids));
+            s.start(...s.random.shuffle(s.ids));
             await s.ready(...s.ids);
             await s.progress();
         },
     },
 
     founders: {
-        about: 'two of three founders start a new ledger, the third comes later: they wait for it, and begin together',
-        async play(s) {
+        about: 'Two of three initial members start first. They wait for the third before they create any block.',
+        async run(s) {
             await s.load.stop();
             await Promise.all(s.ids.map((id) => s.wipe(id, { kept: true })));
-            s.forgive({ head: 0, mined: new Set() });
-            const late = s.chance.pick(s.ids);
+            s.acceptLoss({ head: 0, mined: new Set() });
+            const late = s.random.pick(s.ids);
             s.start(...s.others(late));
-            for (const id of s.others(late)) await s.waitsFor(id, [late]);
-            await s.pass(10);
-            s.expect(s.watch.head === 0, `two founders of three have made ${s.watch.head} blocks`);
+            for (const id of s.others(late)) await s.expectWaitingFor(id, [late]);
+            await s.runFor(10);
+            s.expect(s.watch.head === 0, `two of three initial members have created ${s.watch.head} blocks`);
             s.start(late);
-            await goOn(s, late);
+            await resumeLoad(s, late);
         },
     },
 };
 
-/** All but the survivor have only the files of the manual left. @param {Stage} s @param {number} survivor */
+/**
+ * Wipes all nodes except the survivor, keeping only the files that operators back up.
+ * @param {ScenarioContext} s
+ * @param {number} survivor
+ */
 async function loseTwo(s, survivor) {
     await Promise.all(s.others(survivor).map((id) => s.wipe(id, { kept: true })));
     await s.load.stop();
-    s.forgive(await s.inventory(survivor));
+    s.acceptLoss(await s.inventory(survivor));
 }
 
 /**
- * The survivor's ledger is the only one: all go on with it, or the empty nodes are kept out and say what is to be done.
- * @param {Stage} s
+ * Checks that the survivor's chain stays the only one. The empty nodes must either follow it or name a remedy.
+ * @param {ScenarioContext} s
  * @param {number} survivor
  */
-async function beginNothing(s, survivor) {
+async function expectNoNewChain(s, survivor) {
     const outcomes = await Promise.all(s.others(survivor).map((id) => s.outcome(id)));
     if (outcomes.every((outcome) => outcome === 'ready')) {
-        await goOn(s, survivor);
+        await resumeLoad(s, survivor);
     } else {
         s.members = [];
-        s.witnesses = [survivor];
+        s.readOnlyNodes = [survivor];
     }
 }
 
-/** All are there, and users come back, who ask one of them where they were. @param {Stage} s @param {number} asked */
-async function goOn(s, asked) {
+/**
+ * Waits until all nodes are ready, and restarts the load at the nonces that one of them reports.
+ * @param {ScenarioContext} s
+ * @param {number} queried
+ */
+async function resumeLoad(s, queried) {
     await s.ready(...s.ids);
-    await s.load.start(asked);
+    await s.load.start(queried);
     await s.progress();
 }

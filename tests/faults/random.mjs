@@ -1,7 +1,7 @@
-// Seeded choices of a run: which node, how long.
+// Seeded random choices, so that a run can be repeated.
 import { random } from '../../scripts/lib/random.mjs';
 
-export class Chance {
+export class Random {
     #next;
 
     /** @param {number} seed */
@@ -14,7 +14,7 @@ export class Chance {
     between(low, high) { return low + this.#next() * (high - low); }
 
     /**
-     * A whole number from 0 up to, not including, `limit`.
+     * Returns an integer from 0 up to, but not including, `limit`.
      * @param {number} limit
      */
     below(limit) { return Math.floor(this.#next() * limit); }
@@ -27,12 +27,12 @@ export class Chance {
     pick(list) { return list[this.below(list.length)]; }
 
     /**
-     * A copy in another order.
+     * Returns a shuffled copy of the list.
      * @template T
      * @param {readonly T[]} list
      * @returns {T[]}
      */
     shuffle(list) {
-        return list.map((value) => ({ value, place: this.#next() })).sort((a, b) => a.place - b.place).map((x) => x.value);
+        return list.map((value) => ({ value, slot: this.#next() })).sort((a, b) => a.slot - b.slot).map((x) => x.value);
     }
 }
