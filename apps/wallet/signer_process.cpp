@@ -2,7 +2,7 @@
 
 #include <apps/shared/stop_signal.hpp>
 
-#include <wallet/custody/keys.hpp>
+#include <wallet/custody/local_signer.hpp>
 #include <wallet/custody/master_key.hpp>
 #include <wallet/custody/signer_socket.hpp>
 

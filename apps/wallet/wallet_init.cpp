@@ -5,10 +5,10 @@
 #include <common/base/hex.hpp>
 #include <common/base/printable.hpp>
 #include <common/text/text_file.hpp>
-#include <wallet/bank/clerk.hpp>
 #include <wallet/coin/coin.hpp>
-#include <wallet/custody/keys.hpp>
+#include <wallet/custody/local_signer.hpp>
 #include <wallet/custody/master_key.hpp>
+#include <wallet/payments/worker.hpp>
 
 #include <fmt/core.h>
 
@@ -17,8 +17,8 @@
 namespace otento::apps {
 namespace {
 
-using bank::Outcome;
-using bank::Refusal;
+using payments::Outcome;
+using payments::Refusal;
 using Done = Result<void, std::string>;
 
 constexpr uint64_t DEPLOYMENT_GAS = 5'000'000;
@@ -28,13 +28,13 @@ constexpr const char* DEPLOYMENT = "deployment";
 constexpr const char* MASTER_KEY = "master key";
 
 // Invented: they exist in demonstrations only.
-constexpr std::pair<const char*, bank::Role> DEMO_PEOPLE[] = {
-    {"Aoi (office)", bank::Role::admin}, {"Botan (audit)", bank::Role::auditor},
-    {"Chidori", bank::Role::user},       {"Daichi", bank::Role::user},
-    {"Emi", bank::Role::user},           {"Fuyu", bank::Role::user},
-    {"Genki", bank::Role::user},         {"Hikari", bank::Role::user},
-    {"Izumi", bank::Role::user},         {"Juri", bank::Role::user},
-    {"Kaze", bank::Role::user},          {"Lila", bank::Role::user},
+constexpr std::pair<const char*, payments::Role> DEMO_PEOPLE[] = {
+    {"Aoi (office)", payments::Role::admin}, {"Botan (audit)", payments::Role::auditor},
+    {"Chidori", payments::Role::user},       {"Daichi", payments::Role::user},
+    {"Emi", payments::Role::user},           {"Fuyu", payments::Role::user},
+    {"Genki", payments::Role::user},         {"Hikari", payments::Role::user},
+    {"Izumi", payments::Role::user},         {"Juri", payments::Role::user},
+    {"Kaze", payments::Role::user},          {"Lila", payments::Role::user},
 };
 
 template <typename T>
@@ -59,10 +59,10 @@ class Founder {
           ledger_(options.nodes) {}
 
     Done run() {
-        TRY_VOID(plain(
-            bank::admit(database_, signer_,
-                        {.issuer = bank::OFFICE, .subject = bank::OFFICE, .name = "Office"})));
-        bank::Coin coin{
+        TRY_VOID(plain(payments::admit(
+            database_, signer_,
+            {.issuer = payments::OFFICE, .subject = payments::OFFICE, .name = "Office"})));
+        payments::Coin coin{
             .name = options_.name, .symbol = options_.symbol, .places = options_.places};
         TRY(coin.chain_id, ledger_.chain_id());
         TRY(const std::string raw, deployment(coin));
@@ -74,7 +74,7 @@ class Founder {
         }
         coin.contract = receipt.contract;
         coin.first_block = receipt.block;
-        TRY_VOID(plain(bank::write_coin(database_, coin)));
+        TRY_VOID(plain(payments::write_coin(database_, coin)));
         fmt::print("{} ({}) is at {}, on chain {} from block {}\n", printable(coin.name),
                    printable(coin.symbol), to_hex0x(coin.contract), coin.chain_id,
                    coin.first_block);
@@ -83,8 +83,8 @@ class Founder {
 
   private:
     /// Signed once, and the same after any break.
-    Result<std::string, std::string> deployment(const bank::Coin& coin) {
-        TRY(std::string raw, plain(bank::read_mark(database_, DEPLOYMENT)));
+    Result<std::string, std::string> deployment(const payments::Coin& coin) {
+        TRY(std::string raw, plain(payments::read_mark(database_, DEPLOYMENT)));
         if (!raw.empty()) {
             return raw;
         }
@@ -92,8 +92,8 @@ class Founder {
             // Whoever comes second waits here, and finds what the first one has signed.
             TRY(const auto rows,
                 database_.run("UPDATE people SET nonce = 1 WHERE id = $1 RETURNING sealed_key",
-                              {std::string(bank::OFFICE)}));
-            TRY(std::string signed_already, bank::read_mark(database_, DEPLOYMENT));
+                              {std::string(payments::OFFICE)}));
+            TRY(std::string signed_already, payments::read_mark(database_, DEPLOYMENT));
             if (!signed_already.empty()) {
                 return signed_already;
             }
@@ -102,12 +102,12 @@ class Founder {
             transaction.gas_limit = DEPLOYMENT_GAS;
             transaction.data = coin::creation_code(coin.name, coin.symbol, coin.places);
             const auto made =
-                signer_.sign_anything(bank::OFFICE, rows[0].text(0), std::move(transaction));
+                signer_.sign_anything(payments::OFFICE, rows[0].text(0), std::move(transaction));
             if (!made) {
                 return Err(Refusal(Refusal::Kind::trouble, made.error()));
             }
             std::string signed_bytes = to_hex0x(*made);
-            TRY_VOID(bank::write_mark(database_, DEPLOYMENT, signed_bytes));
+            TRY_VOID(payments::write_mark(database_, DEPLOYMENT, signed_bytes));
             return signed_bytes;
         }));
     }
@@ -130,7 +130,7 @@ class Founder {
         return Err(fmt::format("the contract was sent, but {}; the same command goes on", why));
     }
 
-    Done invent_people(const bank::Coin& coin) {
+    Done invent_people(const payments::Coin& coin) {
         custody::Keys signer(master_,
                              {.contract = coin.contract,
                               .chain_id = coin.chain_id,
@@ -138,32 +138,34 @@ class Founder {
                               .places = coin.places},
                              clock_);
         std::vector<std::string> ids;
-        bank::Person admin;
+        payments::Person admin;
         for (const auto& [name, role] : DEMO_PEOPLE) {
-            TRY(const bank::Person person,
-                plain(
-                    bank::admit(database_, signer,
-                                {.issuer = "demo", .subject = name, .name = name, .role = role})));
+            TRY(const payments::Person person,
+                plain(payments::admit(
+                    database_, signer,
+                    {.issuer = "demo", .subject = name, .name = name, .role = role})));
             ids.push_back(person.id);
-            admin = role == bank::Role::admin ? person : admin;
+            admin = role == payments::Role::admin ? person : admin;
         }
         uint256 each(1'000);
         for (unsigned i = 0; i < coin.places; ++i) {
             each = each * uint256(10);
         }
         for (const std::string& id : ids) {
-            TRY_VOID(plain(bank::take_wish(database_, signer, coin, admin,
-                                           {.kind = bank::Kind::mint,
-                                            .people = {id},
-                                            .amount = each,
-                                            .once = "first coins of " + id},
-                                           uint256{})));
+            TRY_VOID(plain(payments::take_wish(database_, signer, coin, admin,
+                                               {.kind = payments::Kind::mint,
+                                                .people = {id},
+                                                .amount = each,
+                                                .once = "first coins of " + id},
+                                               uint256{})));
         }
-        TRY_VOID(plain(bank::take_wish(
-            database_, signer, coin, admin,
-            {.kind = bank::Kind::grant, .people = ids, .amount = each, .once = "first allowances"},
-            uint256{})));
-        bank::Clerk clerk(database_, ledger_, coin);
+        TRY_VOID(plain(payments::take_wish(database_, signer, coin, admin,
+                                           {.kind = payments::Kind::grant,
+                                            .people = ids,
+                                            .amount = each,
+                                            .once = "first allowances"},
+                                           uint256{})));
+        payments::Clerk clerk(database_, ledger_, coin);
         for (bool waits = true; waits && pause_ms(10);) {
             TRY(const auto work, plain(clerk.step()));
             waits = work.waits;
@@ -187,9 +189,9 @@ Done prepare_master_key(const WalletOptions& options, sql::Database& database) {
     if (text::file_exists(path)) {
         return {};
     }
-    TRY(std::string line, plain(bank::read_mark(database, MASTER_KEY)));
+    TRY(std::string line, plain(payments::read_mark(database, MASTER_KEY)));
     if (line.empty()) {
-        if (plain(bank::read_mark(database, DEPLOYMENT)).value_or("") != "") {
+        if (plain(payments::read_mark(database, DEPLOYMENT)).value_or("") != "") {
             return Err(
                 fmt::format("{} is missing, and no other one opens this wallet's keys: "
                             "bring it back",
@@ -197,7 +199,7 @@ Done prepare_master_key(const WalletOptions& options, sql::Database& database) {
         }
         TRY(line, custody::make_master_key(options.master_guard));
         if (!options.master_guard.empty()) {
-            TRY(line, plain(bank::keep_mark(database, MASTER_KEY, line)));
+            TRY(line, plain(payments::keep_mark(database, MASTER_KEY, line)));
         }
     }
     const auto written = text::write_text_file(path, line + "\n", true);
@@ -212,8 +214,8 @@ Done found(const WalletOptions& options, bool again) {
     }
     listen_to_stop_signals();
     TRY(const auto database, sql::open_database(database_of(options)));
-    TRY_VOID(plain(bank::prepare_tables(*database)));
-    const auto coin = bank::read_coin(*database);
+    TRY_VOID(plain(payments::prepare_tables(*database)));
+    const auto coin = payments::read_coin(*database);
     if (coin && !again) {
         return Err(fmt::format("{} has a coin already: {} at {}", options.folder, coin->name,
                                to_hex0x(coin->contract)));

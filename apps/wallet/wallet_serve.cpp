@@ -6,10 +6,10 @@
 #include <common/base/hex.hpp>
 #include <common/base/printable.hpp>
 #include <common/text/text_file.hpp>
+#include <wallet/api/server.hpp>
 #include <wallet/custody/device_key.hpp>
 #include <wallet/custody/signer_socket.hpp>
 #include <wallet/money/amount.hpp>
-#include <wallet/portal/portal.hpp>
 
 #include <fmt/core.h>
 
@@ -68,10 +68,10 @@ Result<custody::PolicyOptions, std::string> add_limits(const WalletOptions& opti
 /// What this wallet's database says that there is to sign. Nothing of it stays open.
 Result<custody::PolicyOptions, std::string> policy_of(const WalletOptions& options) {
     TRY(const auto database, sql::open_database(database_of(options)));
-    const auto ready = bank::prepare_tables(*database);
-    const auto coin = ready ? bank::read_coin(*database) : Err(ready.error());
-    const auto office =
-        database->run("SELECT sealed_key FROM people WHERE id = $1", {std::string(bank::OFFICE)});
+    const auto ready = payments::prepare_tables(*database);
+    const auto coin = ready ? payments::read_coin(*database) : Err(ready.error());
+    const auto office = database->run("SELECT sealed_key FROM people WHERE id = $1",
+                                      {std::string(payments::OFFICE)});
     if (!coin || !office || office->empty()) {
         return Err(coin ? std::string("the wallet's database has no office")
                         : std::string(coin.error().text));
@@ -112,15 +112,14 @@ Done serve_wallet(const WalletOptions& options) {
     TRY(auto provider, provider_of(options));
     TRY(std::string chat_secret, secret_in(options.chat_secret_file));
     TRY(const auto portal,
-        portal::Portal::open(options.listen,
-                             {.database = database_of(options),
-                              .nodes = options.nodes,
-                              .signer = std::make_shared<custody::SignerLink>(socket),
-                              .demo = options.demo,
-                              .chat_secret = std::move(chat_secret),
-                              .admins = options.admins,
-                              .auditors = options.auditors,
-                              .provider = std::move(provider)}));
+        api::Portal::open(options.listen, {.database = database_of(options),
+                                           .nodes = options.nodes,
+                                           .signer = std::make_shared<custody::SignerLink>(socket),
+                                           .demo = options.demo,
+                                           .chat_secret = std::move(chat_secret),
+                                           .admins = options.admins,
+                                           .auditors = options.auditors,
+                                           .provider = std::move(provider)}));
     fmt::print("the wallet is at http://{}\n", options.listen);
     std::fflush(stdout);
     const auto ends = [&own] { return stop_wanted() || (own && !own->runs()); };

@@ -1,11 +1,11 @@
 // Any bytes as what people type and upload, and as what a ledger, a browser, an identity provider
 // and a wallet's own processes send.
+#include <wallet/api/routes.hpp>
 #include <wallet/coin/coin.hpp>
 #include <wallet/custody/signer_socket.hpp>
 #include <wallet/identity/provider.hpp>
 #include <wallet/money/amount.hpp>
 #include <wallet/money/csv.hpp>
-#include <wallet/portal/calls.hpp>
 
 namespace {
 
@@ -42,9 +42,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
         4, coin::topic_of("Bonus(address,address,bytes32,uint256,bytes32)"));
     static_cast<void>(coin::read_event(topics, bytes));
     static_cast<void>(identity::read_identity_claims(text, "groups"));
-    ASSERT(portal::query_value("/?a=" + identity::escaped(text), "a") == text);
-    static_cast<void>(portal::query_value(text, "a"));
-    static_cast<void>(portal::cookie_value(text, "otento_session"));
+    ASSERT(api::query_value("/?a=" + identity::escaped(text), "a") == text);
+    static_cast<void>(api::query_value(text, "a"));
+    static_cast<void>(api::cookie_value(text, "otento_session"));
     Named signer;
     ASSERT(custody::answer_signing(signer, text).starts_with("{\"jsonrpc\":\"2.0\""));
     return 0;

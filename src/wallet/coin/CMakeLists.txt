@@ -9,5 +9,5 @@ add_custom_command(OUTPUT ${artifact}
 otento_module(coin
   DEPS client types
   LIBS fmt::fmt
-  SOURCES abi.cpp coin.cpp ledger.cpp ${artifact}
+  SOURCES abi.cpp coin.cpp node_client.cpp ${artifact}
   TESTS coin_test.cpp)

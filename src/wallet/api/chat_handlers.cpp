@@ -1,0 +1,192 @@
+// Bonuses out of a chat: a command whose text a chat service posts, signed as Slack and those who
+// follow it do. https://api.slack.com/authentication/verifying-requests-from-slack
+#include <wallet/api/routes.hpp>
+
+#include <common/base/hex.hpp>
+#include <common/jwt/sign.hpp>
+#include <wallet/money/amount.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+
+namespace otento::api {
+namespace {
+
+using payments::Person;
+using payments::Refusal;
+
+constexpr uint64_t FRESH_S = 300;
+constexpr uint64_t CHAT_WITHIN_MS = 2'500;  // Services wait for three seconds.
+constexpr uint64_t CODE_LASTS_MS = 600'000;
+constexpr size_t ID_DIGITS = 8;
+constexpr size_t PROOF_DIGITS = 8;
+
+net::HttpResponse reply(std::string_view text, bool to_all) {
+    jsonrpc::Writer out;
+    out.begin_object();
+    out.key("response_type").string(to_all ? "in_channel" : "ephemeral");
+    out.key("text").string(text);
+    return json(out.end_object().take());
+}
+
+bool is_genuine(const Call& call) {
+    const std::string& secret = call.desk.settings.chat_secret;
+    const std::string time = call.header("x-slack-request-timestamp");
+    uint64_t at_s = 0;
+    std::from_chars(time.data(), time.data() + time.size(), at_s);
+    const uint64_t now_s = payments::now_ms() / 1000;
+    const std::string text = "v0:" + time + ":" + call.request.body;
+    const std::string wanted = "v0=" + to_hex(jwt::hmac_sha256(bytes_of(secret), bytes_of(text)));
+    // Compared by their hashes, so that time tells nothing.
+    const auto blind = [&](std::string_view signature) {
+        return jwt::hmac_sha256(bytes_of(call.desk.settings.secret), bytes_of(signature));
+    };
+    return !secret.empty() && at_s + FRESH_S > now_s && at_s < now_s + FRESH_S &&
+           blind(wanted) == blind(call.header("x-slack-signature"));
+}
+
+/// What somebody types in the chat to say who they are here; good for ten minutes.
+std::string link_code(const Desk& desk, const Person& person, uint64_t slot) {
+    const std::string proof = to_hex(jwt::hmac_sha256(
+        bytes_of(desk.settings.secret), bytes_of(fmt::format("chat {} {}", person.id, slot))));
+    return person.id.substr(0, ID_DIGITS) + proof.substr(0, PROOF_DIGITS);
+}
+
+Given get_chat_code(Call& call) {
+    jsonrpc::Writer out;
+    out.begin_object();
+    out.key("code").string(link_code(call.desk, call.who(), payments::now_ms() / CODE_LASTS_MS));
+    return json(out.end_object().take());
+}
+
+payments::Outcome<std::optional<Person>> person_behind(sql::Database& database,
+                                                       const std::string& account) {
+    TRY(const auto rows, database.run("SELECT person FROM chats WHERE account = $1", {account}));
+    return rows.empty() ? payments::Outcome<std::optional<Person>>(std::optional<Person>{})
+                        : payments::find_person(database, rows[0].text(0));
+}
+
+payments::Outcome<std::string> link(Call& call, const std::string& code) {
+    const uint64_t slot = payments::now_ms() / CODE_LASTS_MS;
+    TRY(const auto rows, call.database.run("SELECT id FROM people WHERE substr(id, 1, 8) = $1",
+                                           {code.substr(0, ID_DIGITS)}));
+    for (const sql::Row& row : rows) {
+        TRY(const auto person, payments::find_person(call.database, row.text(0)));
+        if (person && (code == link_code(call.desk, *person, slot) ||
+                       code == link_code(call.desk, *person, slot - 1))) {
+            TRY_VOID(
+                call.database.run("INSERT INTO chats(account, person) VALUES ($1, $2) ON "
+                                  "CONFLICT (account) DO UPDATE SET person = excluded.person",
+                                  {call.value("user_id"), person->id}));
+            return fmt::format("Welcome, {}. Now you can give bonuses from here.", person->name);
+        }
+    }
+    return std::string("That code is not good any more: your wallet shows a new one.");
+}
+
+/// Takes the first word off.
+std::string next_word(std::string& text) {
+    const size_t begin = std::min(text.find_first_not_of(' '), text.size());
+    const size_t end = std::min(text.find(' ', begin), text.size());
+    std::string out = text.substr(begin, end - begin);
+    text.erase(0, std::min(text.find_first_not_of(' ', end), text.size()));
+    return out;
+}
+
+/// "<@U123|hanako>" as services write a mention, or a part of a name that only one person has.
+payments::Outcome<std::optional<Person>> receiver_of(sql::Database& database, std::string word) {
+    if (word.starts_with("<@")) {
+        return person_behind(database, word.substr(2, word.find_first_of("|>") - 2));
+    }
+    if (word.starts_with('@')) {
+        word.erase(0, 1);
+    }
+    TRY(const auto people, payments::search_people(database, word, false, 2));
+    return word.empty() || people.size() != 1 ? std::nullopt : std::optional(people[0]);
+}
+
+Given give_from_chat(Call& call, const Person& giver, std::string text) {
+    TRY(const auto receiver, receiver_of(call.database, next_word(text)));
+    const std::string typed = next_word(text);
+    const auto amount = money::parse_amount(typed, call.desk.coin.places);
+    if (!receiver || !amount || text.empty()) {
+        return reply(!receiver
+                         ? "I do not know to whom: mention somebody who has linked their wallet, "
+                           "or write a name that only one colleague has."
+                     : !amount ? amount.error()
+                               : "Say what for: everybody will read it.",
+                     false);
+    }
+    const std::string trigger = call.value("trigger_id");
+    const auto payment = payments::take_wish(
+        call.database, call.desk.signer(), call.desk.coin, giver,
+        {.kind = payments::Kind::bonus,
+         .people = {receiver->id},
+         .amount = *amount,
+         .note = text,
+         .once = "chat " + (trigger.empty() ? call.header("x-slack-signature") : trigger)},
+        uint256{});
+    if (!payment) {
+        return reply(payment.error().text, false);
+    }
+    std::string told = fmt::format("{} gives {} {} {}: {}", giver.name, receiver->name,
+                                   money::format_amount(*amount, call.desk.coin.places),
+                                   call.desk.coin.symbol, text);
+    call.desk.wait(CHAT_WITHIN_MS, [id = payment->id, told = std::move(told),
+                                    respond = call.respond](sql::Database& database, bool over) {
+        const auto now = payments::find_payment(database, id);
+        const bool failed = now && *now && (*now)->state == payments::Payment::State::failed;
+        const bool done = now && *now && (*now)->state == payments::Payment::State::done;
+        if (!failed && !done && !over) {
+            return false;
+        }
+        respond(reply(failed ? (*now)->failure : told, !failed));
+        return true;
+    });
+    return std::optional<net::HttpResponse>{};
+}
+
+Given hear_chat(Call& call) {
+    if (!is_genuine(call)) {
+        note(call.desk, call.database, "a chat command that the chat service did not sign");
+        return Err(Refusal(Refusal::Kind::forbidden,
+                           "the signature is not that of the chat service, or it is old"));
+    }
+    std::string text = call.value("text");
+    if (text.starts_with("link ")) {
+        TRY(const std::string answer, link(call, text.substr(5)));
+        return reply(answer, false);
+    }
+    TRY(const auto giver, person_behind(call.database, call.value("user_id")));
+    if (!giver || !giver->active) {
+        return reply("Who are you? Write 'link' and the code that your wallet shows.", false);
+    }
+    return give_from_chat(call, *giver, std::move(text));
+}
+
+}  // namespace
+
+void add_chat_calls(std::vector<Route>& out) {
+    out.push_back({"GET",
+                   "/api/chat/code",
+                   Access::user,
+                   "What to write in the chat once, behind 'link', for your bonuses from there",
+                   {},
+                   "a code that is good for ten minutes",
+                   get_chat_code});
+    out.push_back({"POST",
+                   "/api/chat",
+                   Access::anybody,
+                   "Give a bonus from a chat: '@colleague 20 for the help'. Signed as Slack signs",
+                   {{"user_id", "Who writes"},
+                    {"text", "What stands behind the command", false},
+                    {"trigger_id", "Names the message", false}},
+                   "a text for the chat",
+                   hear_chat,
+                   "application/json",
+                   true});
+}
+
+}  // namespace otento::api

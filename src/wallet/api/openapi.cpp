@@ -1,0 +1,108 @@
+#include <wallet/api/openapi.hpp>
+
+#include <common/base/ascii.hpp>
+#include <wallet/api/routes.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace otento::api {
+namespace {
+
+using jsonrpc::Writer;
+
+constexpr std::string_view WHO[] = {"", "For everybody who is logged in. ", "For auditors. ",
+                                    "For administrators. "};
+
+void write_schema(Writer& out, const Field& field) {
+    out.begin_object();
+    if (field.is_list) {
+        out.key("type").string("array");
+        out.key("items").begin_object().key("type").string("string").end_object();
+    } else {
+        out.key("type").string("string");
+    }
+    out.key("description").string(field.about);
+    out.end_object();
+}
+
+void write_parameters(Writer& out, const Route& route) {
+    out.key("parameters").begin_array();
+    for (const Field& field : route.fields) {
+        out.begin_object();
+        out.key("name").string(field.name);
+        out.key("in").string("query");
+        out.key("required").boolean(field.needed);
+        out.key("schema");
+        write_schema(out, field);
+        out.end_object();
+    }
+    out.end_array();
+}
+
+void write_body(Writer& out, const Route& route) {
+    out.key("requestBody").begin_object().key("content").begin_object();
+    out.key("application/json").begin_object().key("schema").begin_object();
+    out.key("type").string("object");
+    out.key("properties").begin_object();
+    for (const Field& field : route.fields) {
+        out.key(field.name);
+        write_schema(out, field);
+    }
+    out.end_object().key("required").begin_array();
+    for (const Field& field : route.fields) {
+        if (field.needed) {
+            out.string(field.name);
+        }
+    }
+    out.end_array().end_object().end_object().end_object().end_object();
+}
+
+void write_operation(Writer& out, const Route& route) {
+    std::string method(route.method);
+    std::ranges::transform(method, method.begin(), lower);
+    out.key(method).begin_object();
+    out.key("summary").string(route.about);
+    out.key("description")
+        .string(
+            fmt::format("{}Answers with {}.", WHO[static_cast<size_t>(route.access)], route.gives));
+    route.method == "GET" ? write_parameters(out, route) : write_body(out, route);
+    out.key("responses").begin_object();
+    out.key("200").begin_object().key("description").string(route.gives);
+    out.key("content").begin_object().key(route.content_type).begin_object().end_object();
+    out.end_object().end_object();
+    out.key("default").begin_object();
+    out.key("description").string("Why not, as a sentence in the member error").end_object();
+    out.end_object().end_object();
+}
+
+}  // namespace
+
+std::string openapi_document() {
+    Writer out;
+    out.begin_object();
+    out.key("openapi").string("3.1.0");
+    out.key("info").begin_object();
+    out.key("title").string("Otento wallet");
+    out.key("version").string("1");
+    out.end_object();
+    out.key("paths").begin_object();
+    const std::span<const Route> all = routes();
+    for (size_t i = 0; i < all.size(); ++i) {
+        const auto same = [&](const Route& other) { return other.path == all[i].path; };
+        if (std::ranges::any_of(all.first(i), same)) {
+            continue;  // It stands with the first one.
+        }
+        out.key(all[i].path).begin_object();
+        for (const Route& route : all) {
+            if (same(route)) {
+                write_operation(out, route);
+            }
+        }
+        out.end_object();
+    }
+    return out.end_object().end_object().take();
+}
+
+}  // namespace otento::api

@@ -1,0 +1,77 @@
+#include <wallet/payments/history.hpp>
+
+#include <common/base/hex.hpp>
+
+#include <fmt/format.h>
+
+#include <charconv>
+
+namespace otento::payments {
+namespace {
+
+constexpr std::string_view SELECT_ENTRY =
+    "SELECT e.block, e.position, e.kind, s.name, r.name, e.sender, e.amount, e.category, p.note, "
+    "e.at_ms FROM entries e LEFT JOIN people s ON s.address = e.sender LEFT JOIN people r ON "
+    "r.address = e.receiver LEFT JOIN payments p ON p.tx = e.tx WHERE e.at_ms >= $1 AND e.at_ms < "
+    "$2 AND (e.block < $3 OR (e.block = $3 AND e.position < $4)) AND ";
+
+struct Place {
+    int64_t block = INT64_MAX;
+    int64_t position = 0;
+};
+
+Outcome<Place> read_cursor(const std::string& cursor) {
+    Place out;
+    if (cursor.empty()) {
+        return out;
+    }
+    const size_t point = cursor.find('.');
+    const char* const end = cursor.data() + cursor.size();
+    const char* const middle = cursor.data() + std::min(point, cursor.size());
+    const bool read = point != std::string::npos &&
+                      std::from_chars(cursor.data(), middle, out.block).ptr == middle &&
+                      std::from_chars(middle + 1, end, out.position).ptr == end;
+    return read ? Outcome<Place>(out)
+                : Err(Refusal(Refusal::Kind::wrong, "'before' is no place in this list"));
+}
+
+Outcome<std::vector<Entry>> select(sql::Database& database, std::string_view condition,
+                                   const Period& period, int64_t most, const std::string& address) {
+    TRY(const Place before, read_cursor(period.before));
+    std::vector<sql::Value> values{static_cast<int64_t>(period.from_ms),
+                                   static_cast<int64_t>(period.to_ms), before.block,
+                                   before.position, most};
+    if (!address.empty()) {
+        values.emplace_back(address);
+    }
+    TRY(const auto rows, database.run(std::string(SELECT_ENTRY) + std::string(condition) +
+                                          " ORDER BY e.block DESC, e.position DESC LIMIT $5",
+                                      std::move(values)));
+    std::vector<Entry> out;
+    for (const sql::Row& row : rows) {
+        out.push_back({.cursor = fmt::format("{}.{}", row.number(0), row.number(1)),
+                       .kind = row.text(2),
+                       .sender = row.text(3),
+                       .receiver = row.text(4),
+                       .outgoing = !address.empty() && row.text(5) == address,
+                       .amount = uint256::parse(row.text(6)).value_or(uint256{}),
+                       .category = row.text(7),
+                       .note = row.text(8),
+                       .at_ms = static_cast<uint64_t>(row.number(9))});
+    }
+    return out;
+}
+
+}  // namespace
+
+Outcome<std::vector<Entry>> read_history(sql::Database& database, const Person& who,
+                                         const Period& period, int64_t most) {
+    return select(database, "(e.sender = $6 OR e.receiver = $6) AND e.kind <> 'made'", period, most,
+                  to_hex0x(who.address));
+}
+
+Outcome<std::vector<Entry>> read_feed(sql::Database& database, const Period& period, int64_t most) {
+    return select(database, "e.kind = 'bonus'", period, most, {});
+}
+
+}  // namespace otento::payments

@@ -1,0 +1,81 @@
+#include <wallet/payments/reconciliation.hpp>
+
+#include <common/base/hex.hpp>
+#include <wallet/coin/coin.hpp>
+
+#include <algorithm>
+#include <charconv>
+#include <map>
+
+namespace otento::payments {
+namespace {
+
+constexpr size_t ASKED_AT_ONCE = 500;
+
+Refusal ledger_trouble(std::string text) {
+    return {Refusal::Kind::trouble, std::move(text)};
+}
+
+/// The last block whose events are here: balances are compared as they were then.
+Outcome<uint64_t> last_block(sql::Database& database) {
+    TRY(const std::string next, read_mark(database, "events"));
+    uint64_t out = 0;
+    std::from_chars(next.data(), next.data() + next.size(), out);
+    return out == 0 ? Outcome<uint64_t>(Err(ledger_trouble("the wallet has read nothing yet")))
+                    : out - 1;
+}
+
+}  // namespace
+
+bool Audit::agrees() const noexcept {
+    return supply == counted && std::ranges::all_of(accounts, [](const Account& account) {
+               return account.counted == account.ledger;
+           });
+}
+
+Outcome<Audit> audit(sql::Database& database, coin::Ledger& ledger, const Coin& coin) {
+    TRY(const uint64_t block, last_block(database));
+    TRY(const auto rows,
+        database.run("SELECT sender, receiver, amount FROM entries WHERE kind <> 'bonus' AND block "
+                     "<= $1",
+                     {static_cast<int64_t>(block)}));
+    std::map<std::string, uint256> balances;
+    for (const sql::Row& row : rows) {
+        const uint256 amount = uint256::parse(row.text(2)).value_or(uint256{});
+        balances[row.text(0)] = balances[row.text(0)] - amount;
+        balances[row.text(1)] = balances[row.text(1)] + amount;
+    }
+    balances.erase(to_hex0x(Address{}));  // Where coins come from, and go.
+    Audit out;
+    std::vector<Bytes> questions;
+    for (const auto& [address, balance] : balances) {
+        TRY(const auto owners,
+            database.run("SELECT name FROM people WHERE address = $1", {address}));
+        out.accounts.push_back({.owner = owners.empty() ? "" : owners[0].text(0),
+                                .address = fixed_from_hex<20>(address).value_or(Address{}),
+                                .counted = balance});
+        out.counted = out.counted + balance;
+        questions.push_back(coin::balance_of(out.accounts.back().address));
+    }
+    for (size_t begin = 0; begin < questions.size(); begin += ASKED_AT_ONCE) {
+        const size_t end = std::min(questions.size(), begin + ASKED_AT_ONCE);
+        const auto answers = ledger.ask(coin.contract,
+                                        {questions.begin() + static_cast<ptrdiff_t>(begin),
+                                         questions.begin() + static_cast<ptrdiff_t>(end)},
+                                        block);
+        if (!answers) {
+            return Err(ledger_trouble(answers.error()));
+        }
+        for (size_t i = begin; i < end; ++i) {
+            out.accounts[i].ledger = (*answers)[i - begin];
+        }
+    }
+    const auto supply = ledger.ask(coin.contract, {coin::total_supply()}, block);
+    if (!supply) {
+        return Err(ledger_trouble(supply.error()));
+    }
+    out.supply = supply->front();
+    return out;
+}
+
+}  // namespace otento::payments

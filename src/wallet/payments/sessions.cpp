@@ -1,0 +1,110 @@
+#include <wallet/payments/sessions.hpp>
+
+#include <common/base/hex.hpp>
+#include <common/crypto/keccak.hpp>
+#include <wallet/payments/schema.hpp>
+
+#include <algorithm>
+
+namespace otento::payments {
+namespace {
+
+constexpr std::string_view SCOPES[] = {"read", "pay", "bonus", "office"};
+constexpr uint64_t LASTS_MS = uint64_t{12} * 3600 * 1000;  // A working day.
+
+std::string hash_of_token(std::string_view token) {
+    return to_hex(crypto::keccak256(bytes_of(token)));
+}
+
+}  // namespace
+
+Outcome<std::string> begin_session(sql::Database& database, const Person& person) {
+    std::string token = new_id() + new_id();
+    TRY_VOID(database.run("DELETE FROM sessions WHERE expires_ms < $1",
+                          {static_cast<int64_t>(now_ms())}));
+    TRY_VOID(database.run(
+        "INSERT INTO sessions(hash, person, csrf, expires_ms) VALUES ($1, $2, $3, $4)",
+        {hash_of_token(token), person.id, new_id(), static_cast<int64_t>(now_ms() + LASTS_MS)}));
+    return token;
+}
+
+Outcome<std::optional<Session>> find_session(sql::Database& database, std::string_view token) {
+    TRY(const auto rows,
+        database.run("SELECT person, csrf FROM sessions WHERE hash = $1 AND expires_ms > $2",
+                     {hash_of_token(token), static_cast<int64_t>(now_ms())}));
+    if (token.empty() || rows.empty()) {
+        return std::optional<Session>{};
+    }
+    TRY(auto person, find_person(database, rows[0].text(0)));
+    return person && person->active
+               ? std::optional(Session{.person = *std::move(person), .csrf = rows[0].text(1)})
+               : std::nullopt;
+}
+
+Outcome<std::string> make_token(sql::Database& database, const Person& person,
+                                const std::string& name, const std::vector<std::string>& scopes) {
+    const auto is_scope = [](const std::string& scope) {
+        return std::ranges::find(SCOPES, scope) != std::end(SCOPES);
+    };
+    if (name.empty() || scopes.empty() || !std::ranges::all_of(scopes, is_scope)) {
+        return Err(Refusal(Refusal::Kind::wrong,
+                           "a token needs a name, and scopes out of read, pay, bonus and office"));
+    }
+    std::string all;
+    for (const std::string& scope : scopes) {
+        all += (all.empty() ? "" : " ") + scope;
+    }
+    std::string token = "otento_" + new_id() + new_id();
+    const auto made = database.run(
+        "INSERT INTO tokens(hash, person, name, scopes, created_ms) VALUES ($1, $2, $3, $4, $5)",
+        {hash_of_token(token), person.id, name, all, static_cast<int64_t>(now_ms())});
+    if (!made && made.error().exists) {
+        return Err(
+            Refusal(Refusal::Kind::conflict, "you have a token of that name: revoke it first"));
+    }
+    TRY_VOID(made);
+    return token;
+}
+
+Outcome<std::optional<Session>> find_token(sql::Database& database, std::string_view token) {
+    TRY(const auto rows,
+        database.run("SELECT person, scopes FROM tokens WHERE hash = $1", {hash_of_token(token)}));
+    if (rows.empty()) {
+        return std::optional<Session>{};
+    }
+    TRY(auto person, find_person(database, rows[0].text(0)));
+    if (!person || !person->active) {
+        return std::optional<Session>{};
+    }
+    Session out{.person = *std::move(person)};
+    const std::string scopes = rows[0].text(1) + " ";
+    for (size_t at = 0, end = 0; (end = scopes.find(' ', at)) != std::string::npos; at = end + 1) {
+        out.scopes.push_back(scopes.substr(at, end - at));
+    }
+    return std::optional(std::move(out));
+}
+
+Outcome<std::vector<Token>> list_tokens(sql::Database& database, const Person& person) {
+    TRY(const auto rows, database.run("SELECT name, scopes, created_ms FROM tokens WHERE person = "
+                                      "$1 ORDER BY name",
+                                      {person.id}));
+    std::vector<Token> out;
+    for (const sql::Row& row : rows) {
+        out.push_back({.name = row.text(0),
+                       .scopes = row.text(1),
+                       .created_ms = static_cast<uint64_t>(row.number(2))});
+    }
+    return out;
+}
+
+Outcome<void> revoke_token(sql::Database& database, const Person& person, const std::string& name) {
+    TRY_VOID(database.run("DELETE FROM tokens WHERE person = $1 AND name = $2", {person.id, name}));
+    return {};
+}
+
+Outcome<void> end_session(sql::Database& database, std::string_view token) {
+    TRY_VOID(database.run("DELETE FROM sessions WHERE hash = $1", {hash_of_token(token)}));
+    return {};
+}
+
+}  // namespace otento::payments
