@@ -72,7 +72,7 @@ Done serve_keys(const std::string& master_path, const custody::PolicyOptions& po
                 const std::string& socket, const std::function<void()>& ready) {
     const SystemClock clock;
     TRY(const Hash master, custody::read_master_key(master_path));
-    custody::Keys keys(master, policy, clock);
+    custody::LocalSigner keys(master, policy, clock);
     TRY(const auto server, custody::serve_signer(socket, keys));
     ready();
     while (pause_ms(LOOKS_MS)) {

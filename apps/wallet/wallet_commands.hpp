@@ -16,13 +16,13 @@ struct WalletOptions {
     std::string listen = "127.0.0.1:8600";
     std::string name = "Sun";
     std::string symbol = "SUN";
-    uint32_t places = 2;
-    std::string office_key{};    ///< Of a device; empty: one is made and sealed in the database.
+    uint32_t decimals = 2;
+    std::string treasury_key{};  ///< Of a device; empty: one is made and sealed in the database.
     std::string master_guard{};  ///< A device's key that seals the master key; empty: nobody does.
     std::string signer{};        ///< Socket of a signer that somebody else runs; empty: our own.
-    std::string each_day{};      ///< What one person may pay a day; empty: everything.
-    std::string all_day{};       ///< The same of all together.
-    std::string contract{};      ///< For `signer`, which reads no database.
+    std::string user_daily_limit{};   ///< What one person may pay a day; empty: everything.
+    std::string total_daily_limit{};  ///< The same of all together.
+    std::string contract{};           ///< For `signer`, which reads no database.
     uint64_t chain_id = 0;
     bool demo = false;
     bool init = false;  ///< For `serve`: the coin is made first, if there is none.

@@ -17,8 +17,8 @@
 namespace otento::apps {
 namespace {
 
+using payments::Error;
 using payments::Outcome;
-using payments::Refusal;
 using Done = Result<void, std::string>;
 
 constexpr uint64_t DEPLOYMENT_GAS = 5'000'000;
@@ -55,16 +55,17 @@ class Founder {
         : options_(options),
           database_(database),
           master_(master),
-          signer_(master, {.office_key = options.office_key}, clock_),
-          ledger_(options.nodes) {}
+          signer_(master, {.treasury_key = options.treasury_key}, clock_),
+          node_(options.nodes) {}
 
     Done run() {
-        TRY_VOID(plain(payments::admit(
-            database_, signer_,
-            {.issuer = payments::OFFICE, .subject = payments::OFFICE, .name = "Office"})));
+        TRY_VOID(plain(payments::register_user(database_, signer_,
+                                               {.issuer = payments::TREASURY_ID,
+                                                .subject = payments::TREASURY_ID,
+                                                .name = "Office"})));
         payments::Coin coin{
-            .name = options_.name, .symbol = options_.symbol, .places = options_.places};
-        TRY(coin.chain_id, ledger_.chain_id());
+            .name = options_.name, .symbol = options_.symbol, .decimals = options_.decimals};
+        TRY(coin.chain_id, node_.chain_id());
         TRY(const std::string raw, deployment(coin));
         const Hash hash =
             types::transaction_hash(*types::decode_transaction(from_hex(raw).value_or(Bytes{})));
@@ -84,7 +85,7 @@ class Founder {
   private:
     /// Signed once, and the same after any break.
     Result<std::string, std::string> deployment(const payments::Coin& coin) {
-        TRY(std::string raw, plain(payments::read_mark(database_, DEPLOYMENT)));
+        TRY(std::string raw, plain(payments::read_metadata(database_, DEPLOYMENT)));
         if (!raw.empty()) {
             return raw;
         }
@@ -92,22 +93,22 @@ class Founder {
             // Whoever comes second waits here, and finds what the first one has signed.
             TRY(const auto rows,
                 database_.run("UPDATE people SET nonce = 1 WHERE id = $1 RETURNING sealed_key",
-                              {std::string(payments::OFFICE)}));
-            TRY(std::string signed_already, payments::read_mark(database_, DEPLOYMENT));
+                              {std::string(payments::TREASURY_ID)}));
+            TRY(std::string signed_already, payments::read_metadata(database_, DEPLOYMENT));
             if (!signed_already.empty()) {
                 return signed_already;
             }
             types::Transaction transaction;
             transaction.chain_id = coin.chain_id;
             transaction.gas_limit = DEPLOYMENT_GAS;
-            transaction.data = coin::creation_code(coin.name, coin.symbol, coin.places);
-            const auto made =
-                signer_.sign_anything(payments::OFFICE, rows[0].text(0), std::move(transaction));
+            transaction.data = coin::creation_code(coin.name, coin.symbol, coin.decimals);
+            const auto made = signer_.sign_unchecked(payments::TREASURY_ID, rows[0].text(0),
+                                                     std::move(transaction));
             if (!made) {
-                return Err(Refusal(Refusal::Kind::trouble, made.error()));
+                return Err(Error(Error::Kind::trouble, made.error()));
             }
             std::string signed_bytes = to_hex0x(*made);
-            TRY_VOID(payments::write_mark(database_, DEPLOYMENT, signed_bytes));
+            TRY_VOID(payments::write_metadata(database_, DEPLOYMENT, signed_bytes));
             return signed_bytes;
         }));
     }
@@ -116,10 +117,10 @@ class Founder {
         std::string why = "it is in no block yet";
         for (int tries = 0; tries < DEPLOYED_WITHIN_S * 20; ++tries) {
             if (tries % 20 == 0) {
-                TRY(const auto refusals, ledger_.send({&raw, 1}));
+                TRY(const auto refusals, node_.send({&raw, 1}));
                 why = refusals[0].empty() ? why : refusals[0];
             }
-            TRY(const auto receipts, ledger_.receipts({&hash, 1}));
+            TRY(const auto receipts, node_.receipts({&hash, 1}));
             if (receipts[0]) {
                 return *receipts[0];
             }
@@ -131,44 +132,44 @@ class Founder {
     }
 
     Done invent_people(const payments::Coin& coin) {
-        custody::Keys signer(master_,
+        custody::LocalSigner signer(master_,
                              {.contract = coin.contract,
                               .chain_id = coin.chain_id,
-                              .office_key = options_.office_key,
-                              .places = coin.places},
+                              .treasury_key = options_.treasury_key,
+                              .decimals = coin.decimals},
                              clock_);
         std::vector<std::string> ids;
-        payments::Person admin;
+        payments::User admin;
         for (const auto& [name, role] : DEMO_PEOPLE) {
-            TRY(const payments::Person person,
-                plain(payments::admit(
+            TRY(const payments::User user,
+                plain(payments::register_user(
                     database_, signer,
                     {.issuer = "demo", .subject = name, .name = name, .role = role})));
-            ids.push_back(person.id);
-            admin = role == payments::Role::admin ? person : admin;
+            ids.push_back(user.id);
+            admin = role == payments::Role::admin ? user : admin;
         }
         uint256 each(1'000);
-        for (unsigned i = 0; i < coin.places; ++i) {
+        for (unsigned i = 0; i < coin.decimals; ++i) {
             each = each * uint256(10);
         }
         for (const std::string& id : ids) {
-            TRY_VOID(plain(payments::take_wish(database_, signer, coin, admin,
-                                               {.kind = payments::Kind::mint,
-                                                .people = {id},
-                                                .amount = each,
-                                                .once = "first coins of " + id},
-                                               uint256{})));
+            TRY_VOID(plain(payments::create_payment(database_, signer, coin, admin,
+                                                    {.kind = payments::Kind::mint,
+                                                     .users = {id},
+                                                     .amount = each,
+                                                     .idempotency_key = "first coins of " + id},
+                                                    uint256{})));
         }
-        TRY_VOID(plain(payments::take_wish(database_, signer, coin, admin,
-                                           {.kind = payments::Kind::grant,
-                                            .people = ids,
-                                            .amount = each,
-                                            .once = "first allowances"},
-                                           uint256{})));
-        payments::Clerk clerk(database_, ledger_, coin);
-        for (bool waits = true; waits && pause_ms(10);) {
-            TRY(const auto work, plain(clerk.step()));
-            waits = work.waits;
+        TRY_VOID(plain(payments::create_payment(database_, signer, coin, admin,
+                                                {.kind = payments::Kind::grant,
+                                                 .users = ids,
+                                                 .amount = each,
+                                                 .idempotency_key = "first allowances"},
+                                                uint256{})));
+        payments::PaymentWorker worker(database_, node_, coin);
+        for (bool has_pending = true; has_pending && pause_ms(10);) {
+            TRY(const auto work, plain(worker.step()));
+            has_pending = work.has_pending;
         }
         fmt::print("{} invented people have 1000 {} each\n", ids.size(), printable(coin.symbol));
         return {};
@@ -178,8 +179,8 @@ class Founder {
     sql::Database& database_;
     const Hash master_;
     const SystemClock clock_;
-    custody::Keys signer_;
-    coin::Ledger ledger_;
+    custody::LocalSigner signer_;
+    coin::NodeClient node_;
 };
 
 /// Made once. Without it no key of the database opens. Sealed by a device it is in the database,
@@ -189,9 +190,9 @@ Done prepare_master_key(const WalletOptions& options, sql::Database& database) {
     if (text::file_exists(path)) {
         return {};
     }
-    TRY(std::string line, plain(payments::read_mark(database, MASTER_KEY)));
+    TRY(std::string line, plain(payments::read_metadata(database, MASTER_KEY)));
     if (line.empty()) {
-        if (plain(payments::read_mark(database, DEPLOYMENT)).value_or("") != "") {
+        if (plain(payments::read_metadata(database, DEPLOYMENT)).value_or("") != "") {
             return Err(
                 fmt::format("{} is missing, and no other one opens this wallet's keys: "
                             "bring it back",
@@ -199,7 +200,7 @@ Done prepare_master_key(const WalletOptions& options, sql::Database& database) {
         }
         TRY(line, custody::make_master_key(options.master_guard));
         if (!options.master_guard.empty()) {
-            TRY(line, plain(payments::keep_mark(database, MASTER_KEY, line)));
+            TRY(line, plain(payments::init_metadata(database, MASTER_KEY, line)));
         }
     }
     const auto written = text::write_text_file(path, line + "\n", true);

@@ -46,22 +46,22 @@ Result<std::shared_ptr<identity::Provider>, std::string> provider_of(const Walle
             .issuer = options.issuer,
             .client = options.client,
             .secret = std::move(secret),
-            .ours = options.url.empty() ? "http://" + options.listen : options.url,
+            .public_url = options.url.empty() ? "http://" + options.listen : options.url,
             .groups_claim = options.groups_claim,
             .discovery = options.discovery},
         CLOCK);
 }
 
 /// Nothing typed is no limit.
-Result<uint256, std::string> limit_of(const std::string& typed, unsigned places) {
+Result<uint256, std::string> limit_of(const std::string& typed, unsigned decimals) {
     return typed.empty() ? Result<uint256, std::string>(uint256{})
-                         : money::parse_amount(typed, places);
+                         : money::parse_amount(typed, decimals);
 }
 
 Result<custody::PolicyOptions, std::string> add_limits(const WalletOptions& options,
                                                        custody::PolicyOptions policy) {
-    TRY(policy.each_day, limit_of(options.each_day, policy.places));
-    TRY(policy.all_day, limit_of(options.all_day, policy.places));
+    TRY(policy.user_daily_limit, limit_of(options.user_daily_limit, policy.decimals));
+    TRY(policy.total_daily_limit, limit_of(options.total_daily_limit, policy.decimals));
     return policy;
 }
 
@@ -71,7 +71,7 @@ Result<custody::PolicyOptions, std::string> policy_of(const WalletOptions& optio
     const auto ready = payments::prepare_tables(*database);
     const auto coin = ready ? payments::read_coin(*database) : Err(ready.error());
     const auto office = database->run("SELECT sealed_key FROM people WHERE id = $1",
-                                      {std::string(payments::OFFICE)});
+                                      {std::string(payments::TREASURY_ID)});
     if (!coin || !office || office->empty()) {
         return Err(coin ? std::string("the wallet's database has no office")
                         : std::string(coin.error().text));
@@ -79,8 +79,8 @@ Result<custody::PolicyOptions, std::string> policy_of(const WalletOptions& optio
     const std::string key = office->front().text(0);
     return add_limits(options, {.contract = coin->contract,
                                 .chain_id = coin->chain_id,
-                                .office_key = custody::is_device_key(key) ? key : "",
-                                .places = coin->places});
+                                .treasury_key = custody::is_device_key(key) ? key : "",
+                                .decimals = coin->decimals});
 }
 
 }  // namespace
@@ -112,14 +112,15 @@ Done serve_wallet(const WalletOptions& options) {
     TRY(auto provider, provider_of(options));
     TRY(std::string chat_secret, secret_in(options.chat_secret_file));
     TRY(const auto portal,
-        api::Portal::open(options.listen, {.database = database_of(options),
-                                           .nodes = options.nodes,
-                                           .signer = std::make_shared<custody::SignerLink>(socket),
-                                           .demo = options.demo,
-                                           .chat_secret = std::move(chat_secret),
-                                           .admins = options.admins,
-                                           .auditors = options.auditors,
-                                           .provider = std::move(provider)}));
+        api::Server::open(options.listen,
+                          {.database = database_of(options),
+                           .nodes = options.nodes,
+                           .signer = std::make_shared<custody::RemoteSigner>(socket),
+                           .demo = options.demo,
+                           .chat_secret = std::move(chat_secret),
+                           .admins = options.admins,
+                           .auditors = options.auditors,
+                           .provider = std::move(provider)}));
     fmt::print("the wallet is at http://{}\n", options.listen);
     std::fflush(stdout);
     const auto ends = [&own] { return stop_wanted() || (own && !own->runs()); };
@@ -139,8 +140,8 @@ Done run_signer(const WalletOptions& options) {
     listen_to_stop_signals();
     TRY(const auto policy, add_limits(options, {.contract = *contract,
                                                 .chain_id = options.chain_id,
-                                                .office_key = options.office_key,
-                                                .places = options.places}));
+                                                .treasury_key = options.treasury_key,
+                                                .decimals = options.decimals}));
     return serve_keys(master_key_of(options), policy, options.signer, [&options] {
         fmt::print("signing at {}\n", options.signer);
         std::fflush(stdout);

@@ -14,10 +14,10 @@ class Named final : public otento::custody::Signer {
   public:
     otento::Result<otento::custody::NewKey, std::string> make_key(
         const std::string& owner) override {
-        return otento::custody::NewKey{.kept = owner, .address = {}};
+        return otento::custody::NewKey{.stored_key = owner, .address = {}};
     }
-    otento::Result<otento::Bytes, otento::custody::NotSigned> sign(
-        const otento::custody::Order& order) override {
+    otento::Result<otento::Bytes, otento::custody::SignError> sign(
+        const otento::custody::SignRequest& order) override {
         return otento::to_bytes(otento::bytes_of(order.owner));
     }
 };
@@ -37,15 +37,15 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
         static_cast<void>(money::read_csv(money::write_csv(*table)));
     }
     const Bytes bytes = to_bytes(bytes_of(text));
-    static_cast<void>(coin::read_refusal(bytes, 2));
+    static_cast<void>(coin::describe_revert(bytes, 2));
     const std::vector<Hash> topics(
         4, coin::topic_of("Bonus(address,address,bytes32,uint256,bytes32)"));
     static_cast<void>(coin::read_event(topics, bytes));
     static_cast<void>(identity::read_identity_claims(text, "groups"));
-    ASSERT(api::query_value("/?a=" + identity::escaped(text), "a") == text);
+    ASSERT(api::query_value("/?a=" + identity::url_encode(text), "a") == text);
     static_cast<void>(api::query_value(text, "a"));
     static_cast<void>(api::cookie_value(text, "otento_session"));
     Named signer;
-    ASSERT(custody::answer_signing(signer, text).starts_with("{\"jsonrpc\":\"2.0\""));
+    ASSERT(custody::handle_signer_message(signer, text).starts_with("{\"jsonrpc\":\"2.0\""));
     return 0;
 }

@@ -10,14 +10,14 @@
 namespace otento::api {
 namespace {
 
+using payments::Error;
 using payments::Outcome;
-using payments::Refusal;
 using payments::Session;
 
 constexpr uint64_t NOTES_APART_MS = 100;  // Or whoever tries a lot keeps the database busy.
 
 /// What a program's token must have; empty: no program may do it.
-std::string_view scope_of(const Route& route) {
+std::string_view required_scope(const Route& route) {
     return route.path.starts_with("/api/admin/")  ? "office"
            : route.path.starts_with("/api/token") ? ""
            : route.method == "GET"                ? "read"
@@ -27,87 +27,92 @@ std::string_view scope_of(const Route& route) {
 }
 
 /// By what their provider gave them, as apps and AppSync pass it on.
-Outcome<std::optional<Session>> session_by_provider(Desk& desk, sql::Database& database,
-                                                    const std::string& token) {
-    const auto who = desk.settings.provider->identify(token);
-    if (!who) {
-        note(desk, database, "a token of the provider that is not good here");
-        return Err(Refusal(Refusal::Kind::forbidden, who.error()));
+Outcome<std::optional<Session>> authenticate_provider_token(Context& context,
+                                                            sql::Database& database,
+                                                            const std::string& token) {
+    const auto caller = context.settings.provider->identify(token);
+    if (!caller) {
+        report_rejection(context, database, "a token of the provider that is not good here");
+        return Err(Error(Error::Kind::forbidden, caller.error()));
     }
-    TRY(auto person, person_of(desk, database, *who));
-    if (!person.active) {
-        note(desk, database, "a log-in by somebody who is switched off", person.id);
-        return Err(Refusal(Refusal::Kind::forbidden, "this account is switched off"));
+    TRY(auto user, user_for_identity(context, database, *caller));
+    if (!user.active) {
+        report_rejection(context, database, "a log-in by somebody who is switched off", user.id);
+        return Err(Error(Error::Kind::forbidden, "this account is switched off"));
     }
     // Nothing but a page of ours carries a cookie by itself, so there is nothing to prove.
-    return std::optional(Session{.person = std::move(person)});
+    return std::optional(Session{.user = std::move(user)});
 }
 
 }  // namespace
 
-void note(Desk& desk, sql::Database& database, std::string_view what, const std::string& person) {
+void report_rejection(Context& context, sql::Database& database, std::string_view what,
+                      const std::string& user) {
     const uint64_t now = payments::now_ms();
-    const uint64_t before = desk.noted_ms.with(
+    const uint64_t before = context.noted_ms.with(
         [&](auto& noted) { return std::exchange(noted[std::string(what)], now); });
     if (now >= before + NOTES_APART_MS) {
         // A refusal stands, whether it can be told or not.
-        static_cast<void>(payments::note_incident(database, what, person).has_value());
+        static_cast<void>(payments::record_rejection(database, what, user).has_value());
     }
 }
 
-Outcome<std::optional<Session>> session_of(Desk& desk, sql::Database& database,
-                                           const net::HttpRequest& request) {
+Outcome<std::optional<Session>> authenticate(Context& context, sql::Database& database,
+                                             const net::HttpRequest& http) {
     constexpr std::string_view BEARER = "Bearer ";
-    if (!request.authorization.starts_with(BEARER)) {
-        const std::string cookie = cookie_value(request.cookie, "otento_session");
+    if (!http.authorization.starts_with(BEARER)) {
+        const std::string cookie = cookie_value(http.cookie, "otento_session");
         TRY(auto session, payments::find_session(database, cookie));
         if (!session && !cookie.empty()) {
-            note(desk, database, "a session that has ended, or of somebody who is switched off");
+            report_rejection(context, database,
+                             "a session that has ended, or of somebody who is switched off");
         }
         return session;
     }
-    const std::string token = request.authorization.substr(BEARER.size());
-    if (desk.settings.provider && token.find('.') != std::string::npos) {
-        return session_by_provider(desk, database, token);
+    const std::string token = http.authorization.substr(BEARER.size());
+    if (context.settings.provider && token.find('.') != std::string::npos) {
+        return authenticate_provider_token(context, database, token);
     }
     TRY(auto session, payments::find_token(database, token));
     if (!session) {
-        note(desk, database, "a program's token that was revoked, or never made");
+        report_rejection(context, database, "a program's token that was revoked, or never made");
     }
     return session;
 }
 
-Outcome<void> check_access(const Route& route, const Call& call) {
-    if (route.access == Access::anybody) {
+Outcome<void> authorize(const Route& route, const Request& request) {
+    if (route.access == Access::anonymous) {
         return {};
     }
-    if (!call.session) {
-        return Err(Refusal(Refusal::Kind::forbidden, "log in first"));
+    if (!request.session) {
+        return Err(Error(Error::Kind::forbidden, "log in first"));
     }
-    const payments::Role role = call.who().role;
+    const payments::Role role = request.caller().role;
     const bool may = route.access == Access::user || role == payments::Role::admin ||
                      (route.access == Access::auditor && role == payments::Role::auditor);
     if (!may) {
-        note(call.desk, call.database, "a call that the role does not allow", call.who().id);
-        return Err(Refusal(Refusal::Kind::forbidden, "your role does not allow this"));
+        report_rejection(request.context, request.database, "a call that the role does not allow",
+                         request.caller().id);
+        return Err(Error(Error::Kind::forbidden, "your role does not allow this"));
     }
-    if (!call.session->scopes.empty()) {
-        const std::string_view scope = scope_of(route);
-        if (std::ranges::find(call.session->scopes, scope) != call.session->scopes.end()) {
+    if (!request.session->scopes.empty()) {
+        const std::string_view scope = required_scope(route);
+        if (std::ranges::find(request.session->scopes, scope) != request.session->scopes.end()) {
             return {};
         }
-        note(call.desk, call.database, "a call that a program's token does not allow",
-             call.who().id);
-        return Err(Refusal(Refusal::Kind::forbidden,
-                           scope.empty()
-                               ? std::string("programs cannot do this: log in with a browser")
-                               : fmt::format("this token lacks the scope {}", scope)));
+        report_rejection(request.context, request.database,
+                         "a call that a program's token does not allow", request.caller().id);
+        return Err(Error(Error::Kind::forbidden,
+                         scope.empty()
+                             ? std::string("programs cannot do this: log in with a browser")
+                             : fmt::format("this token lacks the scope {}", scope)));
     }
-    if (route.method != "GET" && call.header("csrf") != call.session->csrf) {
-        note(call.desk, call.database, "a call without the page's own header", call.who().id);
-        return Err(Refusal(Refusal::Kind::forbidden,
-                           "the header Otento-Csrf is missing, or that of another session: /api/me "
-                           "has it"));
+    if (route.method != "GET" && request.header("csrf") != request.session->csrf) {
+        report_rejection(request.context, request.database, "a call without the page's own header",
+                         request.caller().id);
+        return Err(Error(Error::Kind::forbidden,
+                         "the header Otento-Csrf is missing, or that of another session: /api/me "
+                         "has it"));
     }
     return {};
 }

@@ -10,44 +10,45 @@
 namespace otento::api {
 namespace {
 
-using payments::Refusal;
+using payments::Error;
 
 constexpr int64_t LISTED_MAX = 1'000;
-Given list_people(Call& call) {
-    TRY(const auto people,
-        payments::search_people(call.database, call.value("find"), true, LISTED_MAX));
+HandlerResult list_people(Request& request) {
+    TRY(const auto users,
+        payments::search_users(request.database, request.value("find"), true, LISTED_MAX));
     jsonrpc::Writer out;
     out.begin_array();
-    for (const payments::Person& person : people) {
-        write_person(out, person);
+    for (const payments::User& user : users) {
+        write_user(out, user);
     }
     return json(out.end_array().take());
 }
 
-Given change_person(Call& call) {
-    payments::Change change;
-    if (const std::string role = call.value("role"); !role.empty()) {
+HandlerResult update_user(Request& request) {
+    payments::UserUpdate change;
+    if (const std::string role = request.value("role"); !role.empty()) {
         change.role = payments::role_from(role);
         if (!change.role) {
-            return Err(Refusal(Refusal::Kind::wrong, "a role is user, auditor or admin"));
+            return Err(Error(Error::Kind::wrong, "a role is user, auditor or admin"));
         }
     }
-    if (const std::string active = call.value("active"); !active.empty()) {
+    if (const std::string active = request.value("active"); !active.empty()) {
         change.active = active == "true";
     }
-    TRY(const payments::Person person,
-        payments::change_person(call.database, call.value("person"), change));
-    TRY_VOID(note_deed(call, fmt::format("{}: role {}, active {}", person.id,
-                                         to_string(person.role), person.active)));
+    TRY(const payments::User user,
+        payments::update_user(request.database, request.value("person"), change));
+    TRY_VOID(note_deed(request, fmt::format("{}: role {}, active {}", user.id, to_string(user.role),
+                                            user.active)));
     jsonrpc::Writer out;
-    write_person(out, person);
+    write_user(out, user);
     return json(out.take());
 }
 
-Given list_deeds(Call& call) {
-    TRY(const auto rows, call.database.run("SELECT p.name, d.deed, d.at_ms FROM deeds d LEFT JOIN "
-                                           "people p ON p.id = d.person ORDER BY d.at_ms DESC "
-                                           "LIMIT 500"));
+HandlerResult list_deeds(Request& request) {
+    TRY(const auto rows,
+        request.database.run("SELECT p.name, d.deed, d.at_ms FROM deeds d LEFT JOIN "
+                                 "people p ON p.id = d.person ORDER BY d.at_ms DESC "
+                                 "LIMIT 500"));
     jsonrpc::Writer out;
     out.begin_array();
     for (const sql::Row& row : rows) {
@@ -61,25 +62,25 @@ Given list_deeds(Call& call) {
 }
 
 template <payments::Kind KIND>
-Given official(Call& call) {
-    TRY_VOID(note_deed(call, fmt::format("{} {} {}", to_string(KIND), call.value("person"),
-                                         call.value("amount"))));
-    TRY(const bool two, needs_two(call, KIND));
+HandlerResult official(Request& request) {
+    TRY_VOID(note_deed(request, fmt::format("{} {} {}", to_string(KIND), request.value("person"),
+                                            request.value("amount"))));
+    TRY(const bool two, needs_two(request, KIND));
     if (two) {
-        return propose(call, KIND);
+        return propose(request, KIND);
     }
-    std::vector<std::string> people = call.list;
-    if (call.values.contains("person")) {
-        people = {call.value("person")};
+    std::vector<std::string> users = request.list;
+    if (request.values.contains("person")) {
+        users = {request.value("person")};
     }
-    return order(call, KIND, std::move(people));
+    return order(request, KIND, std::move(users));
 }
 
 payments::Outcome<std::vector<std::string>> everybody(sql::Database& database) {
     // In an order that whoever comes now does not change.
     TRY(const auto rows,
         database.run("SELECT id FROM people WHERE active = 1 AND id <> 'office' ORDER BY "
-                     "created_ms, id"));
+                         "created_ms, id"));
     std::vector<std::string> out;
     for (const sql::Row& row : rows) {
         out.push_back(row.text(0));
@@ -89,44 +90,44 @@ payments::Outcome<std::vector<std::string>> everybody(sql::Database& database) {
 
 /// One transaction holds some of them. Each is named by whom it is for, so that the same request
 /// sent again grants nothing twice.
-Given grant(Call& call) {
-    const auto amount = money::parse_amount(call.value("amount"), call.desk.coin.places);
-    const std::string once = call.header("idempotency-key");
-    if (!amount || once.empty()) {
-        return Err(Refusal(Refusal::Kind::wrong,
-                           amount ? "this needs an Idempotency-Key" : std::string(amount.error())));
+HandlerResult grant(Request& request) {
+    const auto amount = money::parse_amount(request.value("amount"), request.context.coin.decimals);
+    const std::string idempotency_key = request.header("idempotency-key");
+    if (!amount || idempotency_key.empty()) {
+        return Err(Error(Error::Kind::wrong,
+                         amount ? "this needs an Idempotency-Key" : std::string(amount.error())));
     }
-    std::vector<std::string> people = call.list;
-    if (!call.values.contains("people")) {
-        TRY(people, everybody(call.database));
+    std::vector<std::string> users = request.list;
+    if (!request.values.contains("people")) {
+        TRY(users, everybody(request.database));
     }
-    if (people.empty()) {
-        return Err(Refusal(Refusal::Kind::wrong, "say who"));
+    if (users.empty()) {
+        return Err(Error(Error::Kind::wrong, "say who"));
     }
-    TRY_VOID(
-        note_deed(call, fmt::format("grant {} to {} people", call.value("amount"), people.size())));
-    std::vector<payments::Wish> wishes;
-    for (auto at = people.begin(); at != people.end();) {
-        const auto end = at + std::min<ptrdiff_t>(people.end() - at, payments::GRANTED_AT_ONCE_MAX);
+    TRY_VOID(note_deed(
+        request, fmt::format("grant {} to {} people", request.value("amount"), users.size())));
+    std::vector<payments::PaymentRequest> wishes;
+    for (auto at = users.begin(); at != users.end();) {
+        const auto end = at + std::min<ptrdiff_t>(users.end() - at, payments::RECIPIENTS_MAX);
         wishes.push_back({.kind = payments::Kind::grant,
-                          .people = {at, end},
+                          .users = {at, end},
                           .amount = *amount,
-                          .once = fmt::format("{} {}", once, *at)});
+                          .idempotency_key = fmt::format("{} {}", idempotency_key, *at)});
         at = end;
     }
-    return order_all(call, wishes);
+    return order_all(request, wishes);
 }
 
 }  // namespace
 
-payments::Outcome<void> note_deed(const Call& call, const std::string& deed) {
-    TRY_VOID(call.database.run(
+payments::Outcome<void> note_deed(const Request& request, const std::string& deed) {
+    TRY_VOID(request.database.run(
         "INSERT INTO deeds(id, person, deed, at_ms) VALUES ($1, $2, $3, $4)",
-        {payments::new_id(), call.who().id, deed, static_cast<int64_t>(payments::now_ms())}));
+        {payments::new_id(), request.caller().id, deed, static_cast<int64_t>(payments::now_ms())}));
     return {};
 }
 
-void add_admin_calls(std::vector<Route>& out) {
+void add_admin_routes(std::vector<Route>& out) {
     constexpr std::string_view PAYMENT = "what became of it, as a payment";
     const std::vector<Field> coins{{"person", "Id"}, {"amount", "As people write amounts"}};
     out.push_back({"GET",
@@ -144,7 +145,7 @@ void add_admin_calls(std::vector<Route>& out) {
                     {"role", "user, auditor or admin", false},
                     {"active", "true or false", false}},
                    "the person",
-                   change_person});
+                   update_user});
     out.push_back({"GET",
                    "/api/audit/deeds",
                    Access::auditor,
@@ -152,7 +153,7 @@ void add_admin_calls(std::vector<Route>& out) {
                    {},
                    "who, what and when, the newest first",
                    list_deeds});
-    add_proposal_calls(out);
+    add_approval_routes(out);
     out.push_back({"POST", "/api/admin/mint", Access::admin, "Make coins for somebody", coins,
                    PAYMENT, official<payments::Kind::mint>});
     out.push_back({"POST", "/api/admin/burn", Access::admin, "Take coins away for good", coins,

@@ -9,53 +9,53 @@
 namespace otento::api {
 namespace {
 
+using payments::Error;
 using payments::Kind;
-using payments::Refusal;
 
 constexpr const char* LIMIT = "limit";  // Also the kind of a proposal to change it.
 
 payments::Outcome<uint256> read_limit(sql::Database& database) {
-    TRY(const std::string text, payments::read_mark(database, LIMIT));
+    TRY(const std::string text, payments::read_metadata(database, LIMIT));
     return text.empty() ? uint256(UINT64_MAX, UINT64_MAX, UINT64_MAX, UINT64_MAX)
                         : uint256::parse(text).value_or(uint256{});
 }
 
-payments::Outcome<uint256> amount_of(const Call& call) {
-    const auto amount = money::parse_amount(call.value("amount"), call.desk.coin.places);
+payments::Outcome<uint256> amount_of(const Request& request) {
+    const auto amount = money::parse_amount(request.value("amount"), request.context.coin.decimals);
     if (!amount) {
-        return Err(Refusal(Refusal::Kind::wrong, amount.error()));
+        return Err(Error(Error::Kind::wrong, amount.error()));
     }
     return *amount;
 }
 
 /// The same for a request that is sent again with its Idempotency-Key.
-std::string proposal_id(const Call& call, std::string_view kind, const uint256& amount) {
-    const std::string once = call.header("idempotency-key");
-    if (once.empty()) {
+std::string proposal_id(const Request& request, std::string_view kind, const uint256& amount) {
+    const std::string idempotency_key = request.header("idempotency-key");
+    if (idempotency_key.empty()) {
         return payments::new_id();
     }
-    const Hash hash =
-        crypto::keccak256(bytes_of(fmt::format("{}\n{}\n{}\n{}\n{}", call.who().id, once, kind,
-                                               amount.to_decimal(), call.value("person"))));
+    const Hash hash = crypto::keccak256(
+        bytes_of(fmt::format("{}\n{}\n{}\n{}\n{}", request.caller().id, idempotency_key, kind,
+                             amount.to_decimal(), request.value("person"))));
     return to_hex(BytesView(hash).first(16));
 }
 
 /// Agreed with twice, or by two at once, it happens once: the proposal names the wish.
-payments::Wish wish_of(const std::string& id, Kind kind, std::string person,
-                       const uint256& amount) {
+payments::PaymentRequest wish_of(const std::string& id, Kind kind, std::string user,
+                                 const uint256& amount) {
     return {.kind = kind,
-            .people = {std::move(person)},
+            .users = {std::move(user)},
             .amount = amount,
-            .once = "proposal " + id,
-            .once_for_all = true};
+            .idempotency_key = "proposal " + id,
+            .shared_by_admins = true};
 }
 
-Given write_proposal(Call& call, const std::string& id, std::string_view kind,
-                     const uint256& amount) {
-    TRY_VOID(call.database.run(
+HandlerResult write_proposal(Request& request, const std::string& id, std::string_view kind,
+                             const uint256& amount) {
+    TRY_VOID(request.database.run(
         "INSERT INTO proposals(id, person, kind, receiver, amount, at_ms) VALUES ($1, $2, $3, $4, "
         "$5, $6) ON CONFLICT DO NOTHING",
-        {id, call.who().id, std::string(kind), call.value("person"), amount.to_decimal(),
+        {id, request.caller().id, std::string(kind), request.value("person"), amount.to_decimal(),
          static_cast<int64_t>(payments::now_ms())}));
     jsonrpc::Writer out;
     out.begin_object();
@@ -67,22 +67,23 @@ Given write_proposal(Call& call, const std::string& id, std::string_view kind,
     return response;
 }
 
-Given set_limit(Call& call) {
-    TRY(const uint256 wanted, amount_of(call));
-    TRY(const std::string before, payments::read_mark(call.database, LIMIT));
+HandlerResult set_limit(Request& request) {
+    TRY(const uint256 wanted, amount_of(request));
+    TRY(const std::string before, payments::read_metadata(request.database, LIMIT));
     if (!before.empty() && wanted > uint256::parse(before).value_or(uint256{})) {
         // Or one alone could lift it.
-        return write_proposal(call, proposal_id(call, LIMIT, wanted), LIMIT, wanted);
+        return write_proposal(request, proposal_id(request, LIMIT, wanted), LIMIT, wanted);
     }
-    TRY_VOID(payments::write_mark(call.database, LIMIT, wanted.to_decimal()));
+    TRY_VOID(payments::write_metadata(request.database, LIMIT, wanted.to_decimal()));
     return json(R"({"state":"done"})");
 }
 
-Given list_proposals(Call& call) {
+HandlerResult list_proposals(Request& request) {
     TRY(const auto rows,
-        call.database.run("SELECT q.id, p.name, q.kind, r.name, q.amount, q.at_ms, q.person FROM "
-                          "proposals q LEFT JOIN people p ON p.id = q.person LEFT JOIN people r "
-                          "ON r.id = q.receiver ORDER BY q.at_ms"));
+        request.database.run(
+            "SELECT q.id, p.name, q.kind, r.name, q.amount, q.at_ms, q.person FROM "
+            "proposals q LEFT JOIN people p ON p.id = q.person LEFT JOIN people r "
+            "ON r.id = q.receiver ORDER BY q.at_ms"));
     jsonrpc::Writer out;
     out.begin_array();
     for (const sql::Row& row : rows) {
@@ -92,61 +93,65 @@ Given list_proposals(Call& call) {
         out.key("kind").string(row.text(2));
         out.key("to").string(row.text(3));
         out.key("amount").string(money::format_amount(
-            uint256::parse(row.text(4)).value_or(uint256{}), call.desk.coin.places));
+            uint256::parse(row.text(4)).value_or(uint256{}), request.context.coin.decimals));
         out.key("atMs").number(static_cast<uint64_t>(row.number(5)));
-        out.key("mine").boolean(row.text(6) == call.who().id);
+        out.key("mine").boolean(row.text(6) == request.caller().id);
         out.end_object();
     }
     return json(out.end_array().take());
 }
 
-Given agree(Call& call) {
-    const std::string id = call.value("id");
-    TRY(const auto rows, call.database.run("SELECT person, kind, receiver, amount FROM proposals "
-                                           "WHERE id = $1",
-                                           {id}));
+HandlerResult agree(Request& request) {
+    const std::string id = request.value("id");
+    TRY(const auto rows,
+        request.database.run("SELECT person, kind, receiver, amount FROM proposals "
+                                 "WHERE id = $1",
+                                 {id}));
     if (rows.empty()) {
-        return Err(Refusal(Refusal::Kind::absent, "there is no such proposal any more"));
+        return Err(Error(Error::Kind::absent, "there is no such proposal any more"));
     }
-    if (rows[0].text(0) == call.who().id) {
-        return Err(Refusal(Refusal::Kind::forbidden, "this is yours: somebody else has to agree"));
+    if (rows[0].text(0) == request.caller().id) {
+        return Err(Error(Error::Kind::forbidden, "this is yours: somebody else has to agree"));
     }
     const uint256 amount = uint256::parse(rows[0].text(3)).value_or(uint256{});
     const std::string kind = rows[0].text(1);
     if (kind == LIMIT) {
-        TRY_VOID(payments::write_mark(call.database, LIMIT, amount.to_decimal()));
-        TRY_VOID(call.database.run("DELETE FROM proposals WHERE id = $1", {id}));
+        TRY_VOID(payments::write_metadata(request.database, LIMIT, amount.to_decimal()));
+        TRY_VOID(request.database.run("DELETE FROM proposals WHERE id = $1", {id}));
         return json(R"({"state":"done"})");
     }
-    TRY(auto given,
-        order_wish(call, wish_of(id, kind == to_string(Kind::mint) ? Kind::mint : Kind::burn,
-                                 rows[0].text(2), amount)));
-    TRY_VOID(call.database.run("DELETE FROM proposals WHERE id = $1", {id}));
-    return given;
+    TRY(auto result,
+        order_wish(request, wish_of(id, kind == to_string(Kind::mint) ? Kind::mint : Kind::burn,
+                                    rows[0].text(2), amount)));
+    TRY_VOID(request.database.run("DELETE FROM proposals WHERE id = $1", {id}));
+    return result;
 }
 
-Given withdraw(Call& call) {
-    TRY_VOID(call.database.run("DELETE FROM proposals WHERE id = $1", {call.value("id")}));
+HandlerResult withdraw(Request& request) {
+    TRY_VOID(
+        request.database.run("DELETE FROM proposals WHERE id = $1", {request.value("id")}));
     return json("{}");
 }
 
 }  // namespace
 
-payments::Outcome<bool> needs_two(const Call& call, Kind kind) {
+payments::Outcome<bool> needs_two(const Request& request, Kind kind) {
     if (kind != Kind::mint && kind != Kind::burn) {
         return false;
     }
-    TRY(const uint256 amount, amount_of(call));
-    TRY(const bool alone, may_alone(call.database, amount));
+    TRY(const uint256 amount, amount_of(request));
+    TRY(const bool alone, may_alone(request.database, amount));
     return !alone;
 }
 
-Given propose(Call& call, Kind kind) {
-    TRY(const uint256 amount, amount_of(call));
-    const std::string id = proposal_id(call, to_string(kind), amount);
-    const payments::Wish wish = wish_of(id, kind, call.value("person"), amount);
-    TRY(const auto agreed, payments::find_wish(call.database, call.who(), wish));
-    return agreed ? order_wish(call, wish) : write_proposal(call, id, to_string(kind), amount);
+HandlerResult propose(Request& request, Kind kind) {
+    TRY(const uint256 amount, amount_of(request));
+    const std::string id = proposal_id(request, to_string(kind), amount);
+    const payments::PaymentRequest wish = wish_of(id, kind, request.value("person"), amount);
+    TRY(const auto agreed,
+        payments::find_by_idempotency_key(request.database, request.caller(), wish));
+    return agreed ? order_wish(request, wish)
+                  : write_proposal(request, id, to_string(kind), amount);
 }
 
 payments::Outcome<bool> may_alone(sql::Database& database, const uint256& amount) {
@@ -154,7 +159,7 @@ payments::Outcome<bool> may_alone(sql::Database& database, const uint256& amount
     return amount <= limit;
 }
 
-void add_proposal_calls(std::vector<Route>& out) {
+void add_approval_routes(std::vector<Route>& out) {
     const std::vector<Field> one{{"id", "Of the proposal"}};
     out.push_back({"POST",
                    "/api/admin/limit",

@@ -6,10 +6,10 @@
 
 namespace otento::api {
 
-[[nodiscard]] payments::Outcome<bool> needs_two(const Call& call, payments::Kind kind);
+[[nodiscard]] payments::Outcome<bool> needs_two(const Request& request, payments::Kind kind);
 /// Answers that somebody has to agree, or what became of it if somebody has.
-[[nodiscard]] Given propose(Call& call, payments::Kind kind);
+[[nodiscard]] HandlerResult propose(Request& request, payments::Kind kind);
 [[nodiscard]] payments::Outcome<bool> may_alone(sql::Database& database, const uint256& amount);
-void add_proposal_calls(std::vector<Route>& out);
+void add_approval_routes(std::vector<Route>& out);
 
 }  // namespace otento::api

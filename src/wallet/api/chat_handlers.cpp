@@ -14,8 +14,8 @@
 namespace otento::api {
 namespace {
 
-using payments::Person;
-using payments::Refusal;
+using payments::Error;
+using payments::User;
 
 constexpr uint64_t FRESH_S = 300;
 constexpr uint64_t CHAT_WITHIN_MS = 2'500;  // Services wait for three seconds.
@@ -31,56 +31,59 @@ net::HttpResponse reply(std::string_view text, bool to_all) {
     return json(out.end_object().take());
 }
 
-bool is_genuine(const Call& call) {
-    const std::string& secret = call.desk.settings.chat_secret;
-    const std::string time = call.header("x-slack-request-timestamp");
+bool is_genuine(const Request& request) {
+    const std::string& secret = request.context.settings.chat_secret;
+    const std::string time = request.header("x-slack-request-timestamp");
     uint64_t at_s = 0;
     std::from_chars(time.data(), time.data() + time.size(), at_s);
     const uint64_t now_s = payments::now_ms() / 1000;
-    const std::string text = "v0:" + time + ":" + call.request.body;
+    const std::string text = "v0:" + time + ":" + request.http.body;
     const std::string wanted = "v0=" + to_hex(jwt::hmac_sha256(bytes_of(secret), bytes_of(text)));
     // Compared by their hashes, so that time tells nothing.
     const auto blind = [&](std::string_view signature) {
-        return jwt::hmac_sha256(bytes_of(call.desk.settings.secret), bytes_of(signature));
+        return jwt::hmac_sha256(bytes_of(request.context.settings.secret), bytes_of(signature));
     };
     return !secret.empty() && at_s + FRESH_S > now_s && at_s < now_s + FRESH_S &&
-           blind(wanted) == blind(call.header("x-slack-signature"));
+           blind(wanted) == blind(request.header("x-slack-signature"));
 }
 
 /// What somebody types in the chat to say who they are here; good for ten minutes.
-std::string link_code(const Desk& desk, const Person& person, uint64_t slot) {
+std::string link_code(const Context& context, const User& user, uint64_t slot) {
     const std::string proof = to_hex(jwt::hmac_sha256(
-        bytes_of(desk.settings.secret), bytes_of(fmt::format("chat {} {}", person.id, slot))));
-    return person.id.substr(0, ID_DIGITS) + proof.substr(0, PROOF_DIGITS);
+        bytes_of(context.settings.secret), bytes_of(fmt::format("chat {} {}", user.id, slot))));
+    return user.id.substr(0, ID_DIGITS) + proof.substr(0, PROOF_DIGITS);
 }
 
-Given get_chat_code(Call& call) {
+HandlerResult get_chat_code(Request& request) {
     jsonrpc::Writer out;
     out.begin_object();
-    out.key("code").string(link_code(call.desk, call.who(), payments::now_ms() / CODE_LASTS_MS));
+    out.key("code").string(
+        link_code(request.context, request.caller(), payments::now_ms() / CODE_LASTS_MS));
     return json(out.end_object().take());
 }
 
-payments::Outcome<std::optional<Person>> person_behind(sql::Database& database,
-                                                       const std::string& account) {
-    TRY(const auto rows, database.run("SELECT person FROM chats WHERE account = $1", {account}));
-    return rows.empty() ? payments::Outcome<std::optional<Person>>(std::optional<Person>{})
-                        : payments::find_person(database, rows[0].text(0));
+payments::Outcome<std::optional<User>> person_behind(sql::Database& database,
+                                                     const std::string& account) {
+    TRY(const auto rows,
+        database.run("SELECT person FROM chats WHERE account = $1", {account}));
+    return rows.empty() ? payments::Outcome<std::optional<User>>(std::optional<User>{})
+                        : payments::find_user(database, rows[0].text(0));
 }
 
-payments::Outcome<std::string> link(Call& call, const std::string& code) {
+payments::Outcome<std::string> link(Request& request, const std::string& code) {
     const uint64_t slot = payments::now_ms() / CODE_LASTS_MS;
-    TRY(const auto rows, call.database.run("SELECT id FROM people WHERE substr(id, 1, 8) = $1",
-                                           {code.substr(0, ID_DIGITS)}));
+    TRY(const auto rows,
+        request.database.run("SELECT id FROM people WHERE substr(id, 1, 8) = $1",
+                                 {code.substr(0, ID_DIGITS)}));
     for (const sql::Row& row : rows) {
-        TRY(const auto person, payments::find_person(call.database, row.text(0)));
-        if (person && (code == link_code(call.desk, *person, slot) ||
-                       code == link_code(call.desk, *person, slot - 1))) {
-            TRY_VOID(
-                call.database.run("INSERT INTO chats(account, person) VALUES ($1, $2) ON "
-                                  "CONFLICT (account) DO UPDATE SET person = excluded.person",
-                                  {call.value("user_id"), person->id}));
-            return fmt::format("Welcome, {}. Now you can give bonuses from here.", person->name);
+        TRY(const auto user, payments::find_user(request.database, row.text(0)));
+        if (user && (code == link_code(request.context, *user, slot) ||
+                     code == link_code(request.context, *user, slot - 1))) {
+            TRY_VOID(request.database.run(
+                "INSERT INTO chats(account, person) VALUES ($1, $2) ON "
+                "CONFLICT (account) DO UPDATE SET person = excluded.person",
+                {request.value("user_id"), user->id}));
+            return fmt::format("Welcome, {}. Now you can give bonuses from here.", user->name);
         }
     }
     return std::string("That code is not good any more: your wallet shows a new one.");
@@ -96,21 +99,21 @@ std::string next_word(std::string& text) {
 }
 
 /// "<@U123|hanako>" as services write a mention, or a part of a name that only one person has.
-payments::Outcome<std::optional<Person>> receiver_of(sql::Database& database, std::string word) {
+payments::Outcome<std::optional<User>> receiver_of(sql::Database& database, std::string word) {
     if (word.starts_with("<@")) {
         return person_behind(database, word.substr(2, word.find_first_of("|>") - 2));
     }
     if (word.starts_with('@')) {
         word.erase(0, 1);
     }
-    TRY(const auto people, payments::search_people(database, word, false, 2));
-    return word.empty() || people.size() != 1 ? std::nullopt : std::optional(people[0]);
+    TRY(const auto users, payments::search_users(database, word, false, 2));
+    return word.empty() || users.size() != 1 ? std::nullopt : std::optional(users[0]);
 }
 
-Given give_from_chat(Call& call, const Person& giver, std::string text) {
-    TRY(const auto receiver, receiver_of(call.database, next_word(text)));
+HandlerResult give_from_chat(Request& request, const User& giver, std::string text) {
+    TRY(const auto receiver, receiver_of(request.database, next_word(text)));
     const std::string typed = next_word(text);
-    const auto amount = money::parse_amount(typed, call.desk.coin.places);
+    const auto amount = money::parse_amount(typed, request.context.coin.decimals);
     if (!receiver || !amount || text.empty()) {
         return reply(!receiver
                          ? "I do not know to whom: mention somebody who has linked their wallet, "
@@ -119,56 +122,60 @@ Given give_from_chat(Call& call, const Person& giver, std::string text) {
                                : "Say what for: everybody will read it.",
                      false);
     }
-    const std::string trigger = call.value("trigger_id");
-    const auto payment = payments::take_wish(
-        call.database, call.desk.signer(), call.desk.coin, giver,
+    const std::string trigger = request.value("trigger_id");
+    const auto payment = payments::create_payment(
+        request.database, request.context.signer(), request.context.coin, giver,
         {.kind = payments::Kind::bonus,
-         .people = {receiver->id},
+         .users = {receiver->id},
          .amount = *amount,
-         .note = text,
-         .once = "chat " + (trigger.empty() ? call.header("x-slack-signature") : trigger)},
+         .report_rejection = text,
+         .idempotency_key =
+             "chat " + (trigger.empty() ? request.header("x-slack-signature") : trigger)},
         uint256{});
     if (!payment) {
         return reply(payment.error().text, false);
     }
-    std::string told = fmt::format("{} gives {} {} {}: {}", giver.name, receiver->name,
-                                   money::format_amount(*amount, call.desk.coin.places),
-                                   call.desk.coin.symbol, text);
-    call.desk.wait(CHAT_WITHIN_MS, [id = payment->id, told = std::move(told),
-                                    respond = call.respond](sql::Database& database, bool over) {
-        const auto now = payments::find_payment(database, id);
-        const bool failed = now && *now && (*now)->state == payments::Payment::State::failed;
-        const bool done = now && *now && (*now)->state == payments::Payment::State::done;
-        if (!failed && !done && !over) {
-            return false;
-        }
-        respond(reply(failed ? (*now)->failure : told, !failed));
-        return true;
-    });
+    std::string last_error =
+        fmt::format("{} gives {} {} {}: {}", giver.name, receiver->name,
+                    money::format_amount(*amount, request.context.coin.decimals),
+                    request.context.coin.symbol, text);
+    request.context.defer(
+        CHAT_WITHIN_MS, [id = payment->id, last_error = std::move(last_error),
+                         respond = request.respond](sql::Database& database, bool timed_out) {
+            const auto now = payments::find_payment(database, id);
+            const bool failed = now && *now && (*now)->state == payments::Payment::State::failed;
+            const bool done = now && *now && (*now)->state == payments::Payment::State::done;
+            if (!failed && !done && !timed_out) {
+                return false;
+            }
+            respond(reply(failed ? (*now)->failure : last_error, !failed));
+            return true;
+        });
     return std::optional<net::HttpResponse>{};
 }
 
-Given hear_chat(Call& call) {
-    if (!is_genuine(call)) {
-        note(call.desk, call.database, "a chat command that the chat service did not sign");
-        return Err(Refusal(Refusal::Kind::forbidden,
-                           "the signature is not that of the chat service, or it is old"));
+HandlerResult hear_chat(Request& request) {
+    if (!is_genuine(request)) {
+        report_rejection(request.context, request.database,
+                         "a chat command that the chat service did not sign");
+        return Err(Error(Error::Kind::forbidden,
+                         "the signature is not that of the chat service, or it is old"));
     }
-    std::string text = call.value("text");
+    std::string text = request.value("text");
     if (text.starts_with("link ")) {
-        TRY(const std::string answer, link(call, text.substr(5)));
+        TRY(const std::string answer, link(request, text.substr(5)));
         return reply(answer, false);
     }
-    TRY(const auto giver, person_behind(call.database, call.value("user_id")));
+    TRY(const auto giver, person_behind(request.database, request.value("user_id")));
     if (!giver || !giver->active) {
         return reply("Who are you? Write 'link' and the code that your wallet shows.", false);
     }
-    return give_from_chat(call, *giver, std::move(text));
+    return give_from_chat(request, *giver, std::move(text));
 }
 
 }  // namespace
 
-void add_chat_calls(std::vector<Route>& out) {
+void add_chat_routes(std::vector<Route>& out) {
     out.push_back({"GET",
                    "/api/chat/code",
                    Access::user,
@@ -178,7 +185,7 @@ void add_chat_calls(std::vector<Route>& out) {
                    get_chat_code});
     out.push_back({"POST",
                    "/api/chat",
-                   Access::anybody,
+                   Access::anonymous,
                    "Give a bonus from a chat: '@colleague 20 for the help'. Signed as Slack signs",
                    {{"user_id", "Who writes"},
                     {"text", "What stands behind the command", false},

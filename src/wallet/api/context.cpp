@@ -7,20 +7,20 @@ constexpr uint64_t LOOKS_APART_MS = 250;
 
 }  // namespace
 
-void Desk::rest(uint32_t ms) {
+void Context::wait_for_work(uint32_t ms) {
     static_cast<void>(bell_.wait_for(std::chrono::milliseconds(ms)));
 }
 
-void Desk::wait(uint64_t within_ms, Look look) {
+void Context::defer(uint64_t within_ms, PollFunction poll) {
     waiting_.with([&](auto& waiting) {
-        waiting.push_back({.until_ms = payments::now_ms() + within_ms, .look = std::move(look)});
+        waiting.push_back({.until_ms = payments::now_ms() + within_ms, .poll = std::move(poll)});
     });
     static_cast<void>(bell_.try_push(true));  // Full: it rings already.
 }
 
-void Desk::turn(sql::Database& database, bool changed) {
+void Context::poll_waiters(sql::Database& database, bool changed) {
     if (changed) {
-        ++changes;
+        ++change_count;
     }
     // They look without the lock: new ones may come meanwhile.
     std::vector<Waiting> all =
@@ -32,7 +32,7 @@ void Desk::turn(sql::Database& database, bool changed) {
             return false;
         }
         one.look_ms = now + LOOKS_APART_MS;
-        return one.look(database, last) || last;
+        return one.poll(database, last) || last;
     });
     waiting_.with([&](auto& waiting) {
         waiting.insert(waiting.end(), std::make_move_iterator(all.begin()),

@@ -29,36 +29,36 @@ struct Settings {
 };
 
 /// Thread-safe.
-class Desk {
+class Context {
   public:
-    Desk(Settings given, payments::Coin of)
-        : settings(std::move(given)), coin(std::move(of)), databases(settings.database) {}
+    Context(Settings result, payments::Coin of)
+        : settings(std::move(result)), coin(std::move(of)), database_pool(settings.database) {}
 
     /// Calls `look` now and after each change, until it says that it has answered, or for the last
     /// time when `within_ms` are over.
-    using Look = std::function<bool(sql::Database& database, bool last)>;
-    void wait(uint64_t within_ms, Look look);
+    using PollFunction = std::function<bool(sql::Database& database, bool last)>;
+    void defer(uint64_t within_ms, PollFunction poll);
     /// By the clerk: something has changed, or time has passed.
-    void turn(sql::Database& database, bool changed);
+    void poll_waiters(sql::Database& database, bool changed);
     /// Lets time pass, until somebody new waits.
-    void rest(uint32_t ms);
+    void wait_for_work(uint32_t ms);
 
     /// Asks the ledger over a connection that stays open.
     template <typename Ask>
-    auto ask_ledger(const Ask& ask) {
-        auto ledger = ledgers_.with([](auto& free) {
-            std::unique_ptr<coin::Ledger> out;
+    auto with_node(const Ask& call) {
+        auto node = ledgers_.with([](auto& free) {
+            std::unique_ptr<coin::NodeClient> out;
             if (!free.empty()) {
                 out = std::move(free.back());
                 free.pop_back();
             }
             return out;
         });
-        if (!ledger) {
-            ledger = std::make_unique<coin::Ledger>(settings.nodes);
+        if (!node) {
+            node = std::make_unique<coin::NodeClient>(settings.nodes);
         }
-        auto answer = ask(*ledger);
-        ledgers_.with([&](auto& free) { free.push_back(std::move(ledger)); });
+        auto answer = call(*node);
+        ledgers_.with([&](auto& free) { free.push_back(std::move(node)); });
         return answer;
     }
 
@@ -66,20 +66,20 @@ class Desk {
     const payments::Coin coin;
     [[nodiscard]] custody::Signer& signer() const noexcept { return *settings.signer; }
 
-    sql::Pool databases;
+    sql::Pool database_pool;
     /// When each kind of refusal was last told to auditors; see note() in routes.hpp.
     Guarded<std::map<std::string, uint64_t, std::less<>>> noted_ms;
-    std::atomic<uint64_t> changes = 1;  ///< Counts them.
+    std::atomic<uint64_t> change_count = 1;  ///< Counts them.
 
   private:
     struct Waiting {
         uint64_t until_ms = 0;
-        Look look{};
+        PollFunction poll{};
         uint64_t look_ms =
             0;  ///< Then it looks, whatever we know of: another wallet may have done it.
     };
     Guarded<std::vector<Waiting>> waiting_;
-    Guarded<std::vector<std::unique_ptr<coin::Ledger>>> ledgers_;
+    Guarded<std::vector<std::unique_ptr<coin::NodeClient>>> ledgers_;
     Inbox<bool> bell_{1};
 };
 

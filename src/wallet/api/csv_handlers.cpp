@@ -11,7 +11,7 @@
 namespace otento::api {
 namespace {
 
-using payments::Refusal;
+using payments::Error;
 
 constexpr std::string_view NAME_COLUMN[] = {"name", "Name", "氏名", "名前"};
 constexpr std::string_view EMAIL_COLUMN[] = {"email",  "Email",  "E-Mail",
@@ -35,129 +35,130 @@ std::string cell_of(const std::vector<std::string>& row, ptrdiff_t column) {
 }
 
 /// Columns by their names, in any order.
-Given import_people(Call& call) {
-    const auto table = money::read_csv(call.value("table"));
+HandlerResult import_people(Request& request) {
+    const auto table = money::read_csv(request.value("table"));
     if (!table) {
-        return Err(Refusal(Refusal::Kind::wrong, table.error()));
+        return Err(Error(Error::Kind::wrong, table.error()));
     }
     const ptrdiff_t name = column_of(*table, NAME_COLUMN);
     const ptrdiff_t email = column_of(*table, EMAIL_COLUMN);
     if (name < 0 || email < 0) {
         return Err(
-            Refusal(Refusal::Kind::wrong, "the first line must name the columns name and email"));
+            Error(Error::Kind::wrong, "the first line must name the columns name and email"));
     }
     for (size_t i = 1; i < table->size(); ++i) {
         const auto& row = (*table)[i];
         if (cell_of(row, name).empty() || cell_of(row, email).find('@') == std::string::npos) {
-            return Err(Refusal(Refusal::Kind::wrong,
-                               fmt::format("line {}: want a name and an email address; nobody was "
-                                           "added",
-                                           i + 1)));
+            return Err(Error(Error::Kind::wrong,
+                             fmt::format("line {}: want a name and an email address; nobody was "
+                                         "added",
+                                         i + 1)));
         }
     }
     const uint64_t added = table->size() - 1;
-    const auto admitted = sql::transact(call.database, [&]() -> payments::Outcome<void> {
+    const auto admitted = sql::transact(request.database, [&]() -> payments::Outcome<void> {
         for (size_t i = 1; i < table->size(); ++i) {
             const auto& row = (*table)[i];
-            TRY_VOID(payments::admit(call.database, call.desk.signer(),
-                                     {.issuer = payments::EMPLOYEES,
-                                      .subject = cell_of(row, email),
-                                      .name = cell_of(row, name),
-                                      .email = cell_of(row, email)}));
+            TRY_VOID(payments::register_user(request.database, request.context.signer(),
+                                             {.issuer = payments::IMPORT_ISSUER,
+                                              .subject = cell_of(row, email),
+                                              .name = cell_of(row, name),
+                                              .email = cell_of(row, email)}));
         }
         return {};
     });
     TRY_VOID(admitted);
-    TRY_VOID(note_deed(call, fmt::format("imported {} people", added)));
+    TRY_VOID(note_deed(request, fmt::format("imported {} people", added)));
     jsonrpc::Writer out;
     return json(out.begin_object().key("people").number(added).end_object().take());
 }
 
 struct Wage {
-    std::string person{};
+    std::string user{};
     uint256 amount{};
 };
 
 /// All lines are sound, or the first one that is not is named and nobody gets anything.
-payments::Outcome<std::vector<Wage>> read_payroll(const Call& call) {
-    const auto table = money::read_csv(call.value("table"));
+payments::Outcome<std::vector<Wage>> read_payroll(const Request& request) {
+    const auto table = money::read_csv(request.value("table"));
     if (!table) {
-        return Err(Refusal(Refusal::Kind::wrong, table.error()));
+        return Err(Error(Error::Kind::wrong, table.error()));
     }
     const ptrdiff_t email = column_of(*table, EMAIL_COLUMN);
     const ptrdiff_t amount = column_of(*table, AMOUNT_COLUMN);
     if (email < 0 || amount < 0) {
         return Err(
-            Refusal(Refusal::Kind::wrong, "the first line must name the columns email and amount"));
+            Error(Error::Kind::wrong, "the first line must name the columns email and amount"));
     }
     std::vector<Wage> out;
     for (size_t i = 1; i < table->size(); ++i) {
         const auto& row = (*table)[i];
-        const auto value = money::parse_amount(cell_of(row, amount), call.desk.coin.places);
-        TRY(const auto people,
-            call.database.run("SELECT id FROM people WHERE email = $1 AND active = 1",
-                              {cell_of(row, email)}));
-        if (!value || people.size() != 1) {
-            return Err(Refusal(
-                Refusal::Kind::wrong,
-                fmt::format(
-                    "line {}: {}; nobody was paid", i + 1,
-                    !value ? value.error()
-                    : people.empty()
-                        ? "nobody has that email address"
-                        : "several people have that email address: switch all but one off")));
+        const auto value = money::parse_amount(cell_of(row, amount), request.context.coin.decimals);
+        TRY(const auto users,
+            request.database.run("SELECT id FROM people WHERE email = $1 AND active = 1",
+                                     {cell_of(row, email)}));
+        if (!value || users.size() != 1) {
+            return Err(
+                Error(Error::Kind::wrong,
+                      fmt::format(
+                          "line {}: {}; nobody was paid", i + 1,
+                          !value ? value.error()
+                          : users.empty()
+                              ? "nobody has that email address"
+                              : "several people have that email address: switch all but one off")));
         }
-        out.push_back({.person = people[0].text(0), .amount = *value});
+        out.push_back({.user = users[0].text(0), .amount = *value});
     }
     return out;
 }
 
 /// Each line is a wish of its own, so that a table that anybody sends again pays nobody twice.
-Given pay_wages(Call& call) {
-    const std::string once = call.header("idempotency-key");
-    if (once.empty()) {
-        return Err(Refusal(Refusal::Kind::wrong, "a payroll needs an Idempotency-Key"));
+HandlerResult pay_wages(Request& request) {
+    const std::string idempotency_key = request.header("idempotency-key");
+    if (idempotency_key.empty()) {
+        return Err(Error(Error::Kind::wrong, "a payroll needs an Idempotency-Key"));
     }
-    TRY(const std::vector<Wage> wages, read_payroll(call));
+    TRY(const std::vector<Wage> wages, read_payroll(request));
     uint256 total;
     for (const Wage& wage : wages) {
         total = total + wage.amount;
     }
-    TRY(const bool alone, may_alone(call.database, total));
+    TRY(const bool alone, may_alone(request.database, total));
     if (!alone) {
-        return Err(
-            Refusal(Refusal::Kind::forbidden,
-                    fmt::format("{} in all are above the limit of one administrator: lift it "
-                                "first, which needs a second one",
-                                money::format_amount(total, call.desk.coin.places))));
+        return Err(Error(Error::Kind::forbidden,
+                         fmt::format("{} in all are above the limit of one administrator: lift it "
+                                     "first, which needs a second one",
+                                     money::format_amount(total, request.context.coin.decimals))));
     }
     bool again = false;
     for (size_t i = 0; i < wages.size(); ++i) {
-        const payments::Wish wish{.kind = payments::Kind::mint,
-                                  .people = {wages[i].person},
-                                  .amount = wages[i].amount,
-                                  .note = call.value("message"),
-                                  .once = fmt::format("{} {}", once, i),
-                                  .once_for_all = true};
+        const payments::PaymentRequest wish{
+            .kind = payments::Kind::mint,
+            .users = {wages[i].user},
+            .amount = wages[i].amount,
+            .report_rejection = request.value("message"),
+            .idempotency_key = fmt::format("{} {}", idempotency_key, i),
+            .shared_by_admins = true};
         if (i == 0) {
-            TRY(const auto before, payments::find_wish(call.database, call.who(), wish));
+            TRY(const auto before,
+                payments::find_by_idempotency_key(request.database, request.caller(), wish));
             again = before.has_value();
         }
-        TRY_VOID(payments::take_wish(call.database, call.desk.signer(), call.desk.coin, call.who(),
-                                     wish, uint256{}));
+        TRY_VOID(payments::create_payment(request.database, request.context.signer(),
+                                          request.context.coin, request.caller(), wish, uint256{}));
     }
-    TRY_VOID(note_deed(call, fmt::format("paid {} people", wages.size())));
+    TRY_VOID(note_deed(request, fmt::format("paid {} people", wages.size())));
     jsonrpc::Writer out;
     out.begin_object();
     out.key("people").number(uint64_t{wages.size()});
-    out.key("total").string(money::format_amount(total, call.desk.coin.places));
+    out.key("total").string(money::format_amount(total, request.context.coin.decimals));
     out.key("again").boolean(again);
     return json(out.end_object().take());
 }
 
 }  // namespace
 
-void add_table_calls(std::vector<Route>& out) {
+void add_csv_routes(std::vector<Route>& out) {
     out.push_back({"POST",
                    "/api/admin/import",
                    Access::admin,

@@ -23,21 +23,21 @@ const std::vector<Field> PERIOD{
     {"to", "Milliseconds of Unix time", false},
 };
 
-payments::Outcome<payments::Period> period_of(const Call& call) {
-    payments::Period out{.before = call.value("before")};
+payments::Outcome<payments::Period> period_of(const Request& request) {
+    payments::Period out{.before = request.value("before")};
     for (const auto& [name, time] :
          {std::pair("from", &out.from_ms), std::pair("to", &out.to_ms)}) {
-        const std::string text = call.value(name);
+        const std::string text = request.value(name);
         const char* const end = text.data() + text.size();
         if (!text.empty() && std::from_chars(text.data(), end, *time).ptr != end) {
-            return Err(payments::Refusal(payments::Refusal::Kind::wrong,
-                                         std::string(name) + " must be milliseconds of Unix time"));
+            return Err(payments::Error(payments::Error::Kind::wrong,
+                                       std::string(name) + " must be milliseconds of Unix time"));
         }
     }
     return out;
 }
 
-std::string entries_text(const std::vector<payments::Entry>& entries, unsigned places) {
+std::string entries_text(const std::vector<payments::Entry>& entries, unsigned decimals) {
     jsonrpc::Writer out;
     out.begin_array();
     for (const payments::Entry& entry : entries) {
@@ -47,37 +47,39 @@ std::string entries_text(const std::vector<payments::Entry>& entries, unsigned p
         out.key("from").string(entry.sender);
         out.key("to").string(entry.receiver);
         out.key("outgoing").boolean(entry.outgoing);
-        out.key("amount").string(money::format_amount(entry.amount, places));
+        out.key("amount").string(money::format_amount(entry.amount, decimals));
         out.key("category").string(entry.category);
-        out.key("message").string(entry.note);
+        out.key("message").string(entry.report_rejection);
         out.key("atMs").number(entry.at_ms);
         out.end_object();
     }
     return out.end_array().take();
 }
 
-Given get_feed(Call& call) {
-    TRY(const payments::Period period, period_of(call));
-    TRY(const auto entries, payments::read_feed(call.database, period, PAGE));
-    return json(entries_text(entries, call.desk.coin.places));
+HandlerResult get_feed(Request& request) {
+    TRY(const payments::Period period, period_of(request));
+    TRY(const auto entries, payments::read_feed(request.database, period, PAGE));
+    return json(entries_text(entries, request.context.coin.decimals));
 }
 
-Given get_history(Call& call) {
-    TRY(const payments::Period period, period_of(call));
-    TRY(const auto entries, payments::read_history(call.database, call.who(), period, PAGE));
-    return json(entries_text(entries, call.desk.coin.places));
-}
-
-Given get_history_table(Call& call) {
-    TRY(const payments::Period period, period_of(call));
+HandlerResult get_history(Request& request) {
+    TRY(const payments::Period period, period_of(request));
     TRY(const auto entries,
-        payments::read_history(call.database, call.who(), period, EXPORTED_MAX));
+        payments::read_history(request.database, request.caller(), period, PAGE));
+    return json(entries_text(entries, request.context.coin.decimals));
+}
+
+HandlerResult get_history_table(Request& request) {
+    TRY(const payments::Period period, period_of(request));
+    TRY(const auto entries,
+        payments::read_history(request.database, request.caller(), period, EXPORTED_MAX));
     money::Table table{{"time", "kind", "from", "to", "received", "sent", "category", "message"}};
     for (const payments::Entry& entry : entries) {
-        const std::string amount = money::format_amount(entry.amount, call.desk.coin.places);
+        const std::string amount =
+            money::format_amount(entry.amount, request.context.coin.decimals);
         table.push_back({utc_time_text(entry.at_ms / 1000), entry.kind, entry.sender,
                          entry.receiver, entry.outgoing ? "" : amount, entry.outgoing ? amount : "",
-                         entry.category, entry.note});
+                         entry.category, entry.report_rejection});
     }
     net::HttpResponse out = json(money::write_csv(table));
     out.content_type = "text/csv; charset=utf-8";
@@ -85,12 +87,13 @@ Given get_history_table(Call& call) {
     return out;
 }
 
-Given get_audit(Call& call) {
-    TRY(const payments::Audit audit, call.desk.ask_ledger([&](coin::Ledger& ledger) {
-        return payments::audit(call.database, ledger, call.desk.coin);
-    }));
+HandlerResult get_audit(Request& request) {
+    TRY(const payments::Reconciliation audit,
+        request.context.with_node([&](coin::NodeClient& node) {
+            return payments::audit(request.database, node, request.context.coin);
+        }));
     const auto amount = [&](const uint256& value) {
-        return money::format_amount(value, call.desk.coin.places);
+        return money::format_amount(value, request.context.coin.decimals);
     };
     jsonrpc::Writer out;
     out.begin_object();
@@ -103,20 +106,20 @@ Given get_audit(Call& call) {
         out.key("owner").string(account.owner);
         out.key("address").data(account.address);
         out.key("counted").string(amount(account.counted));
-        out.key("ledger").string(amount(account.ledger));
+        out.key("ledger").string(amount(account.node));
         out.end_object();
     }
     return json(out.end_array().end_object().take());
 }
 
-Given get_refusals(Call& call) {
-    TRY(const auto incidents, payments::list_incidents(call.database, INCIDENTS_MAX));
+HandlerResult get_refusals(Request& request) {
+    TRY(const auto incidents, payments::list_rejections(request.database, INCIDENTS_MAX));
     jsonrpc::Writer out;
     out.begin_array();
-    for (const payments::Incident& incident : incidents) {
+    for (const payments::Rejection& incident : incidents) {
         out.begin_object();
         out.key("what").string(incident.what);
-        out.key("by").string(incident.person);
+        out.key("by").string(incident.user);
         out.key("count").number(incident.count);
         out.key("atMs").number(incident.last_ms);
         out.end_object();
@@ -126,7 +129,7 @@ Given get_refusals(Call& call) {
 
 }  // namespace
 
-void add_book_calls(std::vector<Route>& out) {
+void add_history_routes(std::vector<Route>& out) {
     constexpr std::string_view ENTRIES = "up to 50 entries, the newest first";
     out.push_back(
         {"GET", "/api/feed", Access::user, "Bonuses that were given", PERIOD, ENTRIES, get_feed});

@@ -30,112 +30,111 @@ std::string attributes(bool encrypted) {
     return std::string("; Path=/; HttpOnly; SameSite=Lax") + (encrypted ? "; Secure" : "");
 }
 
-bool is_encrypted(const Desk& desk) {
-    return desk.settings.provider->options.ours.starts_with("https:");
+bool is_encrypted(const Context& context) {
+    return context.settings.provider->options.public_url.starts_with("https:");
 }
 
 /// Known to us and to nobody else who sees the state.
-std::string secret_of(const Desk& desk, const std::string& state) {
-    return to_hex(jwt::hmac_sha256(bytes_of(desk.settings.secret), bytes_of("log-in " + state)));
+std::string secret_of(const Context& context, const std::string& state) {
+    return to_hex(jwt::hmac_sha256(bytes_of(context.settings.secret), bytes_of("log-in " + state)));
 }
 
-net::HttpResponse begin_log_in(Desk& desk) {
+net::HttpResponse begin_log_in(Context& context) {
     const std::string state = payments::new_id();
-    const auto url = desk.settings.provider->log_in_url(state, secret_of(desk, state));
+    const auto url = context.settings.provider->login_url(state, secret_of(context, state));
     if (!url) {
         return plain_text(503, "Nobody can log in now: " + url.error());
     }
     net::HttpResponse out = redirect(*url);
     out.headers.emplace_back("Set-Cookie", fmt::format("{}={}; Max-Age=600{}", LOG_IN_COOKIE, state,
-                                                       attributes(is_encrypted(desk))));
+                                                       attributes(is_encrypted(context))));
     return out;
 }
 
-payments::Role role_of(const Desk& desk, const std::vector<std::string>& groups) {
+payments::Role role_of(const Context& context, const std::vector<std::string>& groups) {
     const auto in = [&](const std::string& group) {
         return !group.empty() && std::ranges::find(groups, group) != groups.end();
     };
-    return in(desk.settings.admins)     ? payments::Role::admin
-           : in(desk.settings.auditors) ? payments::Role::auditor
-                                        : payments::Role::user;
+    return in(context.settings.admins)     ? payments::Role::admin
+           : in(context.settings.auditors) ? payments::Role::auditor
+                                           : payments::Role::user;
 }
 
-payments::Outcome<net::HttpResponse> welcome(Desk& desk, sql::Database& database,
-                                             const identity::Identity& who) {
-    TRY(const payments::Person person, person_of(desk, database, who));
-    if (!person.active) {
-        note(desk, database, "a log-in by somebody who is switched off", person.id);
+payments::Outcome<net::HttpResponse> welcome(Context& context, sql::Database& database,
+                                             const identity::Identity& caller) {
+    TRY(const payments::User user, user_for_identity(context, database, caller));
+    if (!user.active) {
+        report_rejection(context, database, "a log-in by somebody who is switched off", user.id);
         return plain_text(403, "Your account is switched off. The office knows why.");
     }
-    TRY(const std::string token, payments::begin_session(database, person));
+    TRY(const std::string token, payments::begin_session(database, user));
     net::HttpResponse out = redirect("/");
-    set_session(out, token, is_encrypted(desk));
+    set_session_cookie(out, token, is_encrypted(context));
     return out;
 }
 
-net::HttpResponse end_log_in(Desk& desk, const net::HttpRequest& request) {
-    const auto lease = desk.databases.take();
+net::HttpResponse end_log_in(Context& context, const net::HttpRequest& http) {
+    const auto lease = context.database_pool.acquire();
     if (!lease) {
         return plain_text(503, lease.error().text);
     }
-    const std::string state = query_value(request.target, "state");
-    if (state.empty() || state != cookie_value(request.cookie, LOG_IN_COOKIE)) {
-        note(desk, **lease, "a return from the provider that was not begun here");
+    const std::string state = query_value(http.target, "state");
+    if (state.empty() || state != cookie_value(http.cookie, LOG_IN_COOKIE)) {
+        report_rejection(context, **lease, "a return from the provider that was not begun here");
         return plain_text(403,
                           "This log-in was not begun here, or took too long: begin again at /");
     }
-    const std::string code = query_value(request.target, "code");
+    const std::string code = query_value(http.target, "code");
     if (code.empty()) {
-        return plain_text(403,
-                          "The provider lets nobody in: " + query_value(request.target, "error"));
+        return plain_text(403, "The provider lets nobody in: " + query_value(http.target, "error"));
     }
-    const auto who = desk.settings.provider->redeem(code, secret_of(desk, state));
-    if (!who) {
-        note(desk, **lease, "a return from the provider that it does not vouch for");
-        return plain_text(403, "The log-in failed: " + who.error());
+    const auto caller = context.settings.provider->redeem(code, secret_of(context, state));
+    if (!caller) {
+        report_rejection(context, **lease, "a return from the provider that it does not vouch for");
+        return plain_text(403, "The log-in failed: " + caller.error());
     }
-    auto out = welcome(desk, **lease, *who);
+    auto out = welcome(context, **lease, *caller);
     if (!out) {
         return plain_text(503, out.error().text);
     }
     out->headers.emplace_back("Set-Cookie", fmt::format("{}=; Max-Age=0{}", LOG_IN_COOKIE,
-                                                        attributes(is_encrypted(desk))));
+                                                        attributes(is_encrypted(context))));
     return *std::move(out);
 }
 
 }  // namespace
 
-payments::Outcome<payments::Person> person_of(Desk& desk, sql::Database& database,
-                                              const identity::Identity& who) {
-    const payments::Role role = role_of(desk, who.groups);
-    TRY(const auto known, payments::find_by_identity(database, who.issuer, who.subject));
+payments::Outcome<payments::User> user_for_identity(Context& context, sql::Database& database,
+                                                    const identity::Identity& caller) {
+    const payments::Role role = role_of(context, caller.groups);
+    TRY(const auto known, payments::find_by_identity(database, caller.issuer, caller.subject));
     // A token for access says neither name nor address.
-    const bool is_named = !who.email.empty() || who.name != who.subject;
+    const bool is_named = !caller.email.empty() || caller.name != caller.subject;
     if (!known && !is_named) {
         return Err(
-            payments::Refusal(payments::Refusal::Kind::forbidden,
-                              "nobody knows your name here: log in at the wallet's page once"));
+            payments::Error(payments::Error::Kind::forbidden,
+                            "nobody knows your name here: log in at the wallet's page once"));
     }
-    payments::Person person;
+    payments::User user;
     if (is_named) {
-        TRY(person, payments::admit(database, desk.signer(),
-                                    {.issuer = who.issuer,
-                                     .subject = who.subject,
-                                     .name = who.name,
-                                     .email = who.email,
-                                     .role = role,
-                                     .email_is_proven = who.email_is_proven}));
+        TRY(user, payments::register_user(database, context.signer(),
+                                          {.issuer = caller.issuer,
+                                           .subject = caller.subject,
+                                           .name = caller.name,
+                                           .email = caller.email,
+                                           .role = role,
+                                           .email_verified = caller.email_verified}));
     } else {
-        person = *known;
+        user = *known;
     }
-    if (person.role != role) {
-        person.role = role;  // Groups are kept where people are.
-        TRY_VOID(payments::set_role(database, person.id, role));
+    if (user.role != role) {
+        user.role = role;  // Groups are kept where people are.
+        TRY_VOID(payments::set_role(database, user.id, role));
     }
-    return person;
+    return user;
 }
 
-std::string unescaped(std::string_view text) {
+std::string url_decode(std::string_view text) {
     std::string out;
     for (size_t i = 0; i < text.size(); ++i) {
         const bool escape = text[i] == '%' && i + 2 < text.size() && hex_digit(text[i + 1]) >= 0 &&
@@ -150,14 +149,14 @@ std::string unescaped(std::string_view text) {
 }
 
 std::string query_value(std::string_view target, std::string_view name) {
-    std::string_view rest = target.substr(std::min(target.find('?'), target.size()));
-    while (!rest.empty()) {
-        rest.remove_prefix(1);
-        const std::string_view pair = rest.substr(0, rest.find('&'));
-        rest.remove_prefix(pair.size());
+    std::string_view wait_for_work = target.substr(std::min(target.find('?'), target.size()));
+    while (!wait_for_work.empty()) {
+        wait_for_work.remove_prefix(1);
+        const std::string_view pair = wait_for_work.substr(0, wait_for_work.find('&'));
+        wait_for_work.remove_prefix(pair.size());
         const size_t equals = std::min(pair.find('='), pair.size());
         if (pair.substr(0, equals) == name) {
-            return unescaped(pair.substr(std::min(pair.size(), equals + 1)));
+            return url_decode(pair.substr(std::min(pair.size(), equals + 1)));
         }
     }
     return {};
@@ -176,20 +175,20 @@ std::string cookie_value(std::string_view cookies, std::string_view name) {
     return {};
 }
 
-void set_session(net::HttpResponse& response, std::string_view token, bool encrypted) {
+void set_session_cookie(net::HttpResponse& response, std::string_view token, bool encrypted) {
     response.headers.emplace_back(
         "Set-Cookie", fmt::format("otento_session={}{}{}", token,
                                   token.empty() ? "; Max-Age=0" : "", attributes(encrypted)));
 }
 
-std::optional<net::HttpResponse> answer_log_in(Desk& desk, const net::HttpRequest& request) {
-    const std::string_view path =
-        std::string_view(request.target).substr(0, request.target.find('?'));
-    if (!desk.settings.provider || request.method != "GET") {
+std::optional<net::HttpResponse> handle_login_route(Context& context,
+                                                    const net::HttpRequest& http) {
+    const std::string_view path = std::string_view(http.target).substr(0, http.target.find('?'));
+    if (!context.settings.provider || http.method != "GET") {
         return std::nullopt;
     }
-    return path == "/login"      ? std::optional(begin_log_in(desk))
-           : path == "/callback" ? std::optional(end_log_in(desk, request))
+    return path == "/login"      ? std::optional(begin_log_in(context))
+           : path == "/callback" ? std::optional(end_log_in(context, http))
                                  : std::nullopt;
 }
 

@@ -23,7 +23,7 @@ void write_schema(Writer& out, const Field& field) {
     } else {
         out.key("type").string("string");
     }
-    out.key("description").string(field.about);
+    out.key("description").string(field.description);
     out.end_object();
 }
 
@@ -33,7 +33,7 @@ void write_parameters(Writer& out, const Route& route) {
         out.begin_object();
         out.key("name").string(field.name);
         out.key("in").string("query");
-        out.key("required").boolean(field.needed);
+        out.key("required").boolean(field.required);
         out.key("schema");
         write_schema(out, field);
         out.end_object();
@@ -52,7 +52,7 @@ void write_body(Writer& out, const Route& route) {
     }
     out.end_object().key("required").begin_array();
     for (const Field& field : route.fields) {
-        if (field.needed) {
+        if (field.required) {
             out.string(field.name);
         }
     }
@@ -63,13 +63,13 @@ void write_operation(Writer& out, const Route& route) {
     std::string method(route.method);
     std::ranges::transform(method, method.begin(), lower);
     out.key(method).begin_object();
-    out.key("summary").string(route.about);
+    out.key("summary").string(route.description);
     out.key("description")
-        .string(
-            fmt::format("{}Answers with {}.", WHO[static_cast<size_t>(route.access)], route.gives));
+        .string(fmt::format("{}Answers with {}.", WHO[static_cast<size_t>(route.access)],
+                            route.response_description));
     route.method == "GET" ? write_parameters(out, route) : write_body(out, route);
     out.key("responses").begin_object();
-    out.key("200").begin_object().key("description").string(route.gives);
+    out.key("200").begin_object().key("description").string(route.response_description);
     out.key("content").begin_object().key(route.content_type).begin_object().end_object();
     out.end_object().end_object();
     out.key("default").begin_object();

@@ -18,32 +18,32 @@ TEST(OpenApi, names_every_call_and_what_it_takes) {
         ASSERT_TRUE(path) << route.path;
         const auto operation = path->find(route.method == "GET" ? "get" : "post");
         ASSERT_TRUE(operation) << route.path;
-        EXPECT_EQ(jsonrpc::text_of(*operation, "summary"), route.about);
+        EXPECT_EQ(jsonrpc::text_of(*operation, "summary"), route.description);
         if (route.method == "GET") {
             EXPECT_EQ(operation->find("parameters")->size(), route.fields.size());
         }
     }
 }
 
-TEST(Desk, answers_whoever_waits_once) {
-    Desk desk({}, {});
+TEST(Context, answers_whoever_waits_once) {
+    Context context({}, {});
     const auto database = *sql::open_database(":memory:");
-    int looks = 0;
-    desk.wait(1'000'000, [&](sql::Database&, bool) { return ++looks == 3; });
-    desk.turn(*database, false);
-    EXPECT_EQ(looks, 1) << "a new one looks at once";
-    desk.turn(*database, false);
-    EXPECT_EQ(looks, 1);
+    int polls = 0;
+    context.defer(1'000'000, [&](sql::Database&, bool) { return ++polls == 3; });
+    context.poll_waiters(*database, false);
+    EXPECT_EQ(polls, 1) << "a new one looks at once";
+    context.poll_waiters(*database, false);
+    EXPECT_EQ(polls, 1);
     for (int i = 0; i < 4; ++i) {
-        desk.turn(*database, true);
+        context.poll_waiters(*database, true);
     }
-    EXPECT_EQ(looks, 3);
+    EXPECT_EQ(polls, 3);
     bool last = false;
-    desk.wait(0, [&](sql::Database&, bool over) {
-        last = over;
+    context.defer(0, [&](sql::Database&, bool timed_out) {
+        last = timed_out;
         return false;
     });
-    desk.turn(*database, false);
+    context.poll_waiters(*database, false);
     EXPECT_TRUE(last);
 }
 

@@ -13,21 +13,21 @@
 namespace otento::api {
 namespace {
 
+using payments::Error;
 using payments::Payment;
-using payments::Refusal;
 
 constexpr uint64_t ANSWER_WITHIN_MS = 5'000;  // With what is known by then.
 constexpr uint64_t NEWS_WITHIN_MS = 20'000;   // Proxies cut what is silent for longer.
 
-std::string payment_text(const Payment& payment, unsigned places) {
+std::string payment_text(const Payment& payment, unsigned decimals) {
     jsonrpc::Writer out;
     out.begin_object();
     out.key("id").string(payment.id);
     out.key("kind").string(to_string(payment.kind));
     out.key("to").string(payment.receiver);
-    out.key("amount").string(money::format_amount(payment.amount, places));
+    out.key("amount").string(money::format_amount(payment.amount, decimals));
     out.key("category").string(payment.category);
-    out.key("message").string(payment.note);
+    out.key("message").string(payment.report_rejection);
     out.key("state").string(to_string(payment.state));
     out.key("failure").string(payment.failure);
     out.key("transaction").data(payment.transaction);
@@ -36,35 +36,37 @@ std::string payment_text(const Payment& payment, unsigned places) {
     return out.end_object().take();
 }
 
-payments::Outcome<uint256> balance_of(const Call& call) {
-    const auto answer = call.desk.ask_ledger([&](coin::Ledger& ledger) {
-        return ledger.ask(call.desk.coin.contract, {coin::balance_of(call.who().address)});
+payments::Outcome<uint256> balance_of(const Request& request) {
+    const auto answer = request.context.with_node([&](coin::NodeClient& node) {
+        return node.call(request.context.coin.contract,
+                         {coin::balance_of(request.caller().address)});
     });
     if (!answer) {
-        return Err(Refusal(Refusal::Kind::trouble, answer.error()));
+        return Err(Error(Error::Kind::error, answer.error()));
     }
     return answer->front();
 }
 
-Given pay(Call& call) {
-    return order(call, payments::Kind::transfer, {call.value("to")});
+HandlerResult pay(Request& request) {
+    return order(request, payments::Kind::transfer, {request.value("to")});
 }
 
-Given give_bonus(Call& call) {
-    return order(call, payments::Kind::bonus, {call.value("to")});
+HandlerResult give_bonus(Request& request) {
+    return order(request, payments::Kind::bonus, {request.value("to")});
 }
 
-Given get_payment(Call& call) {
-    TRY(const auto payment, payments::find_payment(call.database, call.value("id")));
-    const bool mine =
-        payment && (payment->person == call.who().id || payment->receiver == call.who().id);
+HandlerResult get_payment(Request& request) {
+    TRY(const auto payment, payments::find_payment(request.database, request.value("id")));
+    const bool mine = payment && (payment->user == request.caller().id ||
+                                  payment->receiver == request.caller().id);
     if (payment && !mine) {
-        note(call.desk, call.database, "a look at somebody else's payment", call.who().id);
+        report_rejection(request.context, request.database, "a look at somebody else's payment",
+                         request.caller().id);
     }
     if (!mine) {
-        return Err(Refusal(Refusal::Kind::absent, "you have no such payment"));
+        return Err(Error(Error::Kind::absent, "you have no such payment"));
     }
-    return json(payment_text(*payment, call.desk.coin.places));
+    return json(payment_text(*payment, request.context.coin.decimals));
 }
 
 /// A stream of one event, after which the browser asks again (WHATWG HTML, 9.2).
@@ -75,40 +77,41 @@ net::HttpResponse news(uint64_t number, bool changed) {
             .headers = {{"Cache-Control", "no-store"}}};
 }
 
-Given get_live(Call& call) {
-    std::string last = call.header("last-event-id");
-    last = last.empty() ? call.value("since") : last;
-    uint64_t known = call.desk.changes;
+HandlerResult get_live(Request& request) {
+    std::string last = request.header("last-event-id");
+    last = last.empty() ? request.value("since") : last;
+    uint64_t known = request.context.change_count;
     std::from_chars(last.data(), last.data() + last.size(), known);
-    call.desk.wait(NEWS_WITHIN_MS,
-                   [&desk = call.desk, known, respond = call.respond](sql::Database&, bool over) {
-                       const uint64_t now = desk.changes;
-                       if (now == known && !over) {
-                           return false;
-                       }
-                       respond(news(now, now != known));
-                       return true;
-                   });
+    request.context.defer(NEWS_WITHIN_MS,
+                          [&context = request.context, known, respond = request.respond](
+                              sql::Database&, bool timed_out) {
+                              const uint64_t now = context.change_count;
+                              if (now == known && !timed_out) {
+                                  return false;
+                              }
+                              respond(news(now, now != known));
+                              return true;
+                          });
     return std::optional<net::HttpResponse>{};
 }
 
 /// Of the last one, or of the first that has failed; with status 202 while one is on its way.
 payments::Outcome<net::HttpResponse> outcome_of(sql::Database& database,
                                                 const std::vector<std::string>& ids,
-                                                unsigned places) {
-    std::optional<Payment> told;
+                                                unsigned decimals) {
+    std::optional<Payment> last_error;
     bool sending = false;
     for (const std::string& id : ids) {
         TRY(auto payment, payments::find_payment(database, id));
         if (!payment) {
-            return Err(Refusal(Refusal::Kind::trouble, "the payment is lost"));
+            return Err(Error(Error::Kind::error, "the payment is lost"));
         }
         sending = sending || payment->state == Payment::State::sending;
-        if (!told || told->state != Payment::State::failed) {
-            told = std::move(payment);
+        if (!last_error || last_error->state != Payment::State::failed) {
+            last_error = std::move(payment);
         }
     }
-    net::HttpResponse out = json(payment_text(*told, places));
+    net::HttpResponse out = json(payment_text(*last_error, decimals));
     out.status = sending ? 202 : 200;
     return out;
 }
@@ -124,50 +127,53 @@ std::vector<Field> with(std::vector<Field> more) {
 
 }  // namespace
 
-Given order(Call& call, payments::Kind kind, std::vector<std::string> people) {
-    payments::Wish wish{.kind = kind,
-                        .people = std::move(people),
-                        .category = call.value("category"),
-                        .note = call.value("message"),
-                        .once = call.header("idempotency-key")};
-    if (call.values.contains("amount")) {
-        const auto amount = money::parse_amount(call.value("amount"), call.desk.coin.places);
+HandlerResult order(Request& request, payments::Kind kind, std::vector<std::string> users) {
+    payments::PaymentRequest wish{.kind = kind,
+                                  .users = std::move(users),
+                                  .category = request.value("category"),
+                                  .report_rejection = request.value("message"),
+                                  .idempotency_key = request.header("idempotency-key")};
+    if (request.values.contains("amount")) {
+        const auto amount =
+            money::parse_amount(request.value("amount"), request.context.coin.decimals);
         if (!amount) {
-            return Err(Refusal(Refusal::Kind::wrong, amount.error()));
+            return Err(Error(Error::Kind::wrong, amount.error()));
         }
         wish.amount = *amount;
     }
-    return order_wish(call, wish);
+    return order_wish(request, wish);
 }
 
-Given order_wish(Call& call, const payments::Wish& wish) {
-    return order_all(call, {wish});
+HandlerResult order_wish(Request& request, const payments::PaymentRequest& wish) {
+    return order_all(request, {wish});
 }
 
-Given order_all(Call& call, const std::vector<payments::Wish>& wishes) {
+HandlerResult order_all(Request& request, const std::vector<payments::PaymentRequest>& wishes) {
     std::vector<std::string> ids;
-    for (const payments::Wish& wish : wishes) {
+    for (const payments::PaymentRequest& wish : wishes) {
         uint256 balance;
         if (wish.kind == payments::Kind::transfer) {
-            TRY(balance, balance_of(call));
+            TRY(balance, balance_of(request));
         }
-        TRY(const Payment payment, payments::take_wish(call.database, call.desk.signer(),
-                                                       call.desk.coin, call.who(), wish, balance));
+        TRY(const Payment payment,
+            payments::create_payment(request.database, request.context.signer(),
+                                     request.context.coin, request.caller(), wish, balance));
         ids.push_back(payment.id);
     }
-    call.desk.wait(ANSWER_WITHIN_MS, [ids = std::move(ids), places = call.desk.coin.places,
-                                      respond = call.respond](sql::Database& database, bool over) {
-        auto out = outcome_of(database, ids, places);
-        if (out && out->status == 202 && !over) {
-            return false;
-        }
-        respond(out ? *std::move(out) : refused(out.error()));
-        return true;
-    });
+    request.context.defer(ANSWER_WITHIN_MS,
+                          [ids = std::move(ids), decimals = request.context.coin.decimals,
+                           respond = request.respond](sql::Database& database, bool timed_out) {
+                              auto out = outcome_of(database, ids, decimals);
+                              if (out && out->status == 202 && !timed_out) {
+                                  return false;
+                              }
+                              respond(out ? *std::move(out) : error_response(out.error()));
+                              return true;
+                          });
     return std::optional<net::HttpResponse>{};
 }
 
-void add_payment_calls(std::vector<Route>& out) {
+void add_payment_routes(std::vector<Route>& out) {
     constexpr std::string_view GIVES =
         "the payment: state is sending, done or failed. Needs the header Idempotency-Key: a "
         "request "

@@ -4,28 +4,28 @@
 
 namespace otento::api {
 
-std::string Call::value(std::string_view name) const {
+std::string Request::value(std::string_view name) const {
     const auto found = values.find(name);
     return found == values.end() ? std::string() : found->second;
 }
 
-std::string Call::header(std::string_view name) const {
+std::string Request::header(std::string_view name) const {
     const auto found =
-        std::ranges::find(request.own_headers, name, [](const auto& pair) { return pair.first; });
-    return found == request.own_headers.end() ? std::string() : found->second;
+        std::ranges::find(http.own_headers, name, [](const auto& pair) { return pair.first; });
+    return found == http.own_headers.end() ? std::string() : found->second;
 }
 
 std::span<const Route> routes() {
     static const std::vector<Route> ALL = [] {
         std::vector<Route> out;
-        add_people_calls(out);
-        add_payment_calls(out);
-        add_book_calls(out);
-        add_admin_calls(out);
-        add_table_calls(out);
-        add_token_calls(out);
-        add_status_calls(out);
-        add_chat_calls(out);
+        add_user_routes(out);
+        add_payment_routes(out);
+        add_history_routes(out);
+        add_admin_routes(out);
+        add_csv_routes(out);
+        add_token_routes(out);
+        add_status_routes(out);
+        add_chat_routes(out);
         return out;
     }();
     return ALL;
@@ -35,8 +35,8 @@ net::HttpResponse json(std::string body) {
     return {.body = std::move(body), .headers = {{"Cache-Control", "no-store"}}};
 }
 
-net::HttpResponse refused(const payments::Refusal& refusal) {
-    using Kind = payments::Refusal::Kind;
+net::HttpResponse error_response(const payments::Error& refusal) {
+    using Kind = payments::Error::Kind;
     jsonrpc::Writer out;
     out.begin_object().key("error").string(refusal.text).end_object();
     net::HttpResponse answer = json(out.take());

@@ -18,8 +18,8 @@ namespace otento::api {
 
 namespace {
 
+using payments::Error;
 using payments::Outcome;
-using payments::Refusal;
 
 constexpr uint32_t GRACE_MS = 1'000;
 constexpr uint32_t BUSY_PAUSE_MS = 4;
@@ -35,45 +35,45 @@ const Field* field_of(const Route& route, std::string_view name) {
     return found == route.fields.end() ? nullptr : &*found;
 }
 
-Refusal unknown_field(std::string_view name) {
-    return {Refusal::Kind::wrong, fmt::format("there is no field {} here", name)};
+Error unknown_field(std::string_view name) {
+    return {Error::Kind::wrong, fmt::format("there is no field {} here", name)};
 }
 
-Outcome<void> read_query(const Route& route, Call& call) {
-    std::string_view rest = call.request.target;
-    rest.remove_prefix(std::min(rest.size(), path_in(rest).size() + 1));
-    while (!rest.empty()) {
-        const std::string_view pair = rest.substr(0, rest.find('&'));
-        rest.remove_prefix(std::min(rest.size(), pair.size() + 1));
+Outcome<void> read_query(const Route& route, Request& request) {
+    std::string_view wait_for_work = request.http.target;
+    wait_for_work.remove_prefix(std::min(wait_for_work.size(), path_in(wait_for_work).size() + 1));
+    while (!wait_for_work.empty()) {
+        const std::string_view pair = wait_for_work.substr(0, wait_for_work.find('&'));
+        wait_for_work.remove_prefix(std::min(wait_for_work.size(), pair.size() + 1));
         const size_t equals = std::min(pair.find('='), pair.size());
-        const std::string name = unescaped(pair.substr(0, equals));
+        const std::string name = url_decode(pair.substr(0, equals));
         if (field_of(route, name) == nullptr) {
             return Err(unknown_field(name));
         }
-        call.values[name] = unescaped(pair.substr(std::min(pair.size(), equals + 1)));
+        request.values[name] = url_decode(pair.substr(std::min(pair.size(), equals + 1)));
     }
     return {};
 }
 
-void read_form(const Route& route, Call& call) {
-    const std::string pairs = "?" + call.request.body;
+void read_form(const Route& route, Request& request) {
+    const std::string pairs = "?" + request.http.body;
     for (const Field& field : route.fields) {
         if (std::string value = query_value(pairs, field.name); !value.empty()) {
-            call.values[std::string(field.name)] = std::move(value);
+            request.values[std::string(field.name)] = std::move(value);
         }
     }
 }
 
-Outcome<void> read_body(const Route& route, Call& call) {
-    if (route.takes_form) {
-        read_form(route, call);
+Outcome<void> read_body(const Route& route, Request& request) {
+    if (route.accepts_form) {
+        read_form(route, request);
         return {};
     }
     const auto document =
-        jsonrpc::parse(call.request.body.empty() ? "{}" : std::string(call.request.body));
-    if (!call.request.content_type.starts_with("application/json") || !document ||
+        jsonrpc::parse(request.http.body.empty() ? "{}" : std::string(request.http.body));
+    if (!request.http.content_type.starts_with("application/json") || !document ||
         !document->root().is_object()) {
-        return Err(Refusal(Refusal::Kind::wrong, "want a JSON object, as application/json"));
+        return Err(Error(Error::Kind::wrong, "want a JSON object, as application/json"));
     }
     const jsonrpc::Value root = document->root();
     for (auto member = root.begin(); member != root.end(); ++member) {
@@ -82,55 +82,54 @@ Outcome<void> read_body(const Route& route, Call& call) {
             return Err(unknown_field(member.key()));
         }
         if (field->is_list != (*member).is_array() || (*member).is_object()) {
-            return Err(Refusal(
-                Refusal::Kind::wrong,
+            return Err(Error(
+                Error::Kind::wrong,
                 fmt::format("{} must be {}", field->name, field->is_list ? "a list" : "a text")));
         }
         for (const jsonrpc::Value one : *member) {
-            call.list.emplace_back(one.text());
+            request.list.emplace_back(one.text());
         }
-        call.values[std::string(member.key())] = (*member).text();
+        request.values[std::string(member.key())] = (*member).text();
     }
     return {};
 }
 
-Given serve(const Route& route, const net::HttpRequest& request, Desk& desk,
-            const net::HttpRespond& respond) {
-    TRY(const auto lease, desk.databases.take());
-    TRY(const auto session, session_of(desk, *lease, request));
-    Call call{.request = request,
-              .desk = desk,
-              .database = *lease,
-              .session = session,
-              .respond = respond};
-    TRY_VOID(check_access(route, call));
-    TRY_VOID(route.method == "GET" ? read_query(route, call) : read_body(route, call));
+HandlerResult serve(const Route& route, const net::HttpRequest& http, Context& context,
+                    const net::HttpRespond& respond) {
+    TRY(const auto lease, context.database_pool.acquire());
+    TRY(const auto session, authenticate(context, *lease, http));
+    Request request{.http = http,
+                    .context = context,
+                    .database = *lease,
+                    .session = session,
+                    .respond = respond};
+    TRY_VOID(authorize(route, request));
+    TRY_VOID(route.method == "GET" ? read_query(route, request) : read_body(route, request));
     for (const Field& field : route.fields) {
-        if (field.needed && !call.values.contains(field.name)) {
-            return Err(Refusal(Refusal::Kind::wrong, fmt::format("{} is missing", field.name)));
+        if (field.required && !request.values.contains(field.name)) {
+            return Err(Error(Error::Kind::wrong, fmt::format("{} is missing", field.name)));
         }
     }
-    return route.run(call);
+    return route.handler(request);
 }
 
-class Server final : public Portal {
+class HttpWalletServer final : public Server {
   public:
-    Server(const Settings& settings, payments::Coin coin) : desk_(settings, std::move(coin)) {}
-    ~Server() override {
+    HttpWalletServer(const Settings& settings, payments::Coin coin)
+        : desk_(settings, std::move(coin)) {}
+    ~HttpWalletServer() override {
         if (server_) {
             server_->stop(GRACE_MS);
         }
     }
 
     Result<void, std::string> listen(const std::string& host, uint16_t port) {
-        auto started =
-            net::HttpServer::start({.host = host,
-                                    .port = port,
-                                    .threads = 4,
-                                    .virtual_hosts = {desk_.settings.demo ? "localhost" : "*"}},
-                                   [this](net::HttpRequest request, net::HttpRespond respond) {
-                                       answer(request, respond);
-                                   });
+        auto started = net::HttpServer::start(
+            {.host = host,
+             .port = port,
+             .threads = 4,
+             .virtual_hosts = {desk_.settings.demo ? "localhost" : "*"}},
+            [this](net::HttpRequest http, net::HttpRespond respond) { answer(http, respond); });
         if (!started) {
             return Err(fmt::format("{}:{} cannot be served: {}", host, port,
                                    net::to_string(started.error())));
@@ -140,71 +139,73 @@ class Server final : public Portal {
     }
 
     void run(const std::function<bool()>& stop_wanted,
-             const std::function<void(std::string_view)>& tell) override {
-        auto lease = desk_.databases.take();
+                 const std::function<void(std::string_view)>& log) override {
+        auto lease = desk_.database_pool.acquire();
         if (!lease) {
-            tell(lease.error().text);
+            log(lease.error().text);
             return;
         }
-        coin::Ledger ledger(desk_.settings.nodes);
-        payments::Clerk clerk(**lease, ledger, desk_.coin);
-        std::string told;
+        coin::NodeClient node(desk_.settings.nodes);
+        payments::PaymentWorker worker(**lease, node, desk_.coin);
+        std::string last_error;
         while (!stop_wanted()) {
-            const auto work = clerk.step();
-            const std::string trouble = work ? "" : work.error().text;
-            if (trouble != told) {
-                tell(trouble.empty() ? "the ledger answers again" : trouble);
-                told = trouble;
+            const auto work = worker.step();
+            const std::string error = work ? "" : work.error().text;
+            if (error != last_error) {
+                log(error.empty() ? "the ledger answers again" : error);
+                last_error = error;
             }
-            desk_.turn(**lease, work && work->changed);
-            desk_.rest(!work ? TROUBLE_PAUSE_MS : work->waits ? BUSY_PAUSE_MS : IDLE_PAUSE_MS);
+            desk_.poll_waiters(**lease, work && work->changed);
+            desk_.wait_for_work(!work               ? TROUBLE_PAUSE_MS
+                                : work->has_pending ? BUSY_PAUSE_MS
+                                                    : IDLE_PAUSE_MS);
         }
     }
 
   private:
-    void answer(const net::HttpRequest& request, const net::HttpRespond& respond) {
-        const std::string_view path = path_in(request.target);
+    void answer(const net::HttpRequest& http, const net::HttpRespond& respond) {
+        const std::string_view path = path_in(http.target);
         if (path == "/openapi.json" || path == "/coin.json") {
             respond(
                 json(path == "/coin.json" ? std::string(coin::abi_json()) : openapi_document()));
             return;
         }
-        if (auto response = answer_log_in(desk_, request)) {
+        if (auto response = handle_login_route(desk_, http)) {
             respond(*std::move(response));
             return;
         }
         const auto same_path = [&](const Route& one) { return one.path == path; };
         const auto all = routes();
         const auto route = std::ranges::find_if(
-            all, [&](const Route& one) { return same_path(one) && one.method == request.method; });
+            all, [&](const Route& one) { return same_path(one) && one.method == http.method; });
         if (route != all.end()) {
-            auto given = serve(*route, request, desk_, respond);
-            if (!given) {
-                respond(refused(given.error()));
-            } else if (*given) {
-                respond(**std::move(given));
+            auto result = serve(*route, http, desk_, respond);
+            if (!result) {
+                respond(error_response(result.error()));
+            } else if (*result) {
+                respond(**std::move(result));
             }
             return;
         }
-        if (auto file = net::serve_page(page_files(), request); file && request.method == "GET") {
+        if (auto file = net::serve_page(page_files(), http); file && http.method == "GET") {
             respond(*std::move(file));
             return;
         }
         const bool known = std::ranges::any_of(all, same_path);
-        net::HttpResponse out =
-            refused({Refusal::Kind::absent, known ? fmt::format("{} takes another method", path)
-                                                  : fmt::format("there is nothing at {}", path)});
+        net::HttpResponse out = error_response(
+            {Error::Kind::absent, known ? fmt::format("{} takes another method", path)
+                                        : fmt::format("there is nothing at {}", path)});
         out.status = known ? 405 : 404;
         respond(std::move(out));
     }
 
-    Desk desk_;
+    Context desk_;
     std::unique_ptr<net::HttpServer> server_;
 };
 
 }  // namespace
 
-Result<std::unique_ptr<Portal>, std::string> Portal::open(const std::string& address,
+Result<std::unique_ptr<Server>, std::string> Server::open(const std::string& address,
                                                           const Settings& settings) {
     const size_t colon = address.rfind(':');
     uint16_t port = 0;
@@ -233,14 +234,14 @@ Result<std::unique_ptr<Portal>, std::string> Portal::open(const std::string& add
     }
     Settings complete = settings;
     auto secret =
-        payments::keep_mark(**database, "secret", payments::new_id() + payments::new_id());
+        payments::init_metadata(**database, "secret", payments::new_id() + payments::new_id());
     if (!secret) {
         return Err(std::string(secret.error().text));
     }
     complete.secret = *std::move(secret);
-    auto out = std::make_unique<Server>(complete, *std::move(coin));
+    auto out = std::make_unique<HttpWalletServer>(complete, *std::move(coin));
     TRY_VOID(out->listen(host, port));
-    return std::unique_ptr<Portal>(std::move(out));
+    return std::unique_ptr<Server>(std::move(out));
 }
 
 }  // namespace otento::api

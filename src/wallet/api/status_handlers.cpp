@@ -5,10 +5,10 @@
 namespace otento::api {
 namespace {
 
-Given get_status(Call& call) {
-    const auto head = call.desk.ask_ledger([](coin::Ledger& ledger) { return ledger.head(); });
+HandlerResult get_status(Request& request) {
+    const auto head = request.context.with_node([](coin::NodeClient& node) { return node.head(); });
     TRY(const auto rows,
-        call.database.run(
+        request.database.run(
             "SELECT count(*), min(created_ms) FROM payments WHERE state = 'sending'"));
     const int64_t waiting = rows[0].number(0);
     jsonrpc::Writer out;
@@ -25,7 +25,7 @@ Given get_status(Call& call) {
 
 }  // namespace
 
-void add_status_calls(std::vector<Route>& out) {
+void add_status_routes(std::vector<Route>& out) {
     out.push_back({"GET",
                    "/api/status",
                    Access::user,

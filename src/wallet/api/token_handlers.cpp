@@ -4,15 +4,15 @@
 namespace otento::api {
 namespace {
 
-Given make_program_token(Call& call) {
-    TRY(const std::string token,
-        payments::make_token(call.database, call.who(), call.value("name"), call.list));
+HandlerResult make_program_token(Request& request) {
+    TRY(const std::string token, payments::create_token(request.database, request.caller(),
+                                                        request.value("name"), request.list));
     jsonrpc::Writer out;
     return json(out.begin_object().key("token").string(token).end_object().take());
 }
 
-Given list_program_tokens(Call& call) {
-    TRY(const auto tokens, payments::list_tokens(call.database, call.who()));
+HandlerResult list_program_tokens(Request& request) {
+    TRY(const auto tokens, payments::list_tokens(request.database, request.caller()));
     jsonrpc::Writer out;
     out.begin_array();
     for (const payments::Token& token : tokens) {
@@ -25,14 +25,14 @@ Given list_program_tokens(Call& call) {
     return json(out.end_array().take());
 }
 
-Given revoke_program_token(Call& call) {
-    TRY_VOID(payments::revoke_token(call.database, call.who(), call.value("name")));
+HandlerResult revoke_program_token(Request& request) {
+    TRY_VOID(payments::revoke_token(request.database, request.caller(), request.value("name")));
     return json("{}");
 }
 
 }  // namespace
 
-void add_token_calls(std::vector<Route>& out) {
+void add_token_routes(std::vector<Route>& out) {
     out.push_back({"GET",
                    "/api/tokens",
                    Access::user,

@@ -11,89 +11,90 @@
 namespace otento::api {
 namespace {
 
-using payments::Refusal;
+using payments::Error;
 
 constexpr int64_t FOUND_MAX = 20;
 
-Given get_start(Call& call) {
+HandlerResult get_start(Request& request) {
     jsonrpc::Writer out;
     out.begin_object();
     out.key("coin").begin_object();
-    out.key("name").string(call.desk.coin.name);
-    out.key("symbol").string(call.desk.coin.symbol);
-    out.key("places").number(uint64_t{call.desk.coin.places});
-    out.key("contract").data(call.desk.coin.contract);
-    out.key("chainId").number(call.desk.coin.chain_id);
+    out.key("name").string(request.context.coin.name);
+    out.key("symbol").string(request.context.coin.symbol);
+    out.key("places").number(uint64_t{request.context.coin.decimals});
+    out.key("contract").data(request.context.coin.contract);
+    out.key("chainId").number(request.context.coin.chain_id);
     out.end_object();
-    out.key("logIn").string(call.desk.settings.demo       ? "demo"
-                            : call.desk.settings.provider ? "openid"
-                                                          : "none");
+    out.key("logIn").string(request.context.settings.demo       ? "demo"
+                            : request.context.settings.provider ? "openid"
+                                                                : "none");
     out.key("people").begin_array();
-    if (call.desk.settings.demo) {
-        TRY(const auto people, payments::search_people(call.database, "", false, 100));
-        for (const payments::Person& person : people) {
-            write_person(out, person);
+    if (request.context.settings.demo) {
+        TRY(const auto users, payments::search_users(request.database, "", false, 100));
+        for (const payments::User& user : users) {
+            write_user(out, user);
         }
     }
     return json(out.end_array().end_object().take());
 }
 
-Given log_in(Call& call) {
-    if (!call.desk.settings.demo) {
-        return Err(Refusal(Refusal::Kind::forbidden, "this wallet has no demo log-in"));
+HandlerResult log_in(Request& request) {
+    if (!request.context.settings.demo) {
+        return Err(Error(Error::Kind::forbidden, "this wallet has no demo log-in"));
     }
-    TRY(const auto person, payments::find_person(call.database, call.value("person")));
-    if (!person || !person->active || person->id == payments::OFFICE) {
-        return Err(Refusal(Refusal::Kind::absent, "that person has no account"));
+    TRY(const auto user, payments::find_user(request.database, request.value("person")));
+    if (!user || !user->active || user->id == payments::TREASURY_ID) {
+        return Err(Error(Error::Kind::absent, "that person has no account"));
     }
-    TRY(const std::string token, payments::begin_session(call.database, *person));
+    TRY(const std::string token, payments::begin_session(request.database, *user));
     net::HttpResponse out = json("{}");
-    set_session(out, token, false);
+    set_session_cookie(out, token, false);
     return out;
 }
 
-Given log_out(Call& call) {
-    TRY_VOID(
-        payments::end_session(call.database, cookie_value(call.request.cookie, "otento_session")));
+HandlerResult log_out(Request& request) {
+    TRY_VOID(payments::end_session(request.database,
+                                   cookie_value(request.http.cookie, "otento_session")));
     net::HttpResponse out = json("{}");
-    set_session(out, {}, false);
+    set_session_cookie(out, {}, false);
     return out;
 }
 
-Given get_me(Call& call) {
-    const uint64_t changes = call.desk.changes;  // Before looking: nothing may come in between.
-    const Address& address = call.who().address;
-    const auto words = call.desk.ask_ledger([&](coin::Ledger& ledger) {
-        return ledger.ask(
-            call.desk.coin.contract,
+HandlerResult get_me(Request& request) {
+    const uint64_t change_count =
+        request.context.change_count;  // Before looking: nothing may come in between.
+    const Address& address = request.caller().address;
+    const auto words = request.context.with_node([&](coin::NodeClient& node) {
+        return node.call(
+            request.context.coin.contract,
             {coin::balance_of(address), coin::bonus_allowance(address), coin::paused()});
     });
     if (!words) {
-        return Err(Refusal(Refusal::Kind::trouble, words.error()));
+        return Err(Error(Error::Kind::error, words.error()));
     }
     const auto amount = [&](size_t i) {
-        return money::format_amount((*words)[i], call.desk.coin.places);
+        return money::format_amount((*words)[i], request.context.coin.decimals);
     };
     jsonrpc::Writer out;
     out.begin_object();
     out.key("person");
-    write_person(out, call.who());
+    write_user(out, request.caller());
     out.key("balance").string(amount(0));
     out.key("toGiveAway").string(amount(1));
     out.key("paused").boolean(!(*words)[2].is_zero());
-    out.key("changes").number(changes);
-    out.key("csrf").string(call.session->csrf);
+    out.key("changes").number(change_count);
+    out.key("csrf").string(request.session->csrf);
     return json(out.end_object().take());
 }
 
-Given find_people(Call& call) {
-    TRY(const auto people,
-        payments::search_people(call.database, call.value("find"), false, FOUND_MAX));
+HandlerResult find_people(Request& request) {
+    TRY(const auto users,
+        payments::search_users(request.database, request.value("find"), false, FOUND_MAX));
     jsonrpc::Writer out;
     out.begin_array();
-    for (const payments::Person& person : people) {
-        if (person.id != call.who().id) {
-            write_person(out, person);
+    for (const payments::User& user : users) {
+        if (user.id != request.caller().id) {
+            write_user(out, user);
         }
     }
     return json(out.end_array().take());
@@ -101,28 +102,28 @@ Given find_people(Call& call) {
 
 }  // namespace
 
-void write_person(jsonrpc::Writer& out, const payments::Person& person) {
+void write_user(jsonrpc::Writer& out, const payments::User& user) {
     out.begin_object();
-    out.key("id").string(person.id);
-    out.key("name").string(person.name);
-    out.key("email").string(person.email);
-    out.key("role").string(to_string(person.role));
-    out.key("active").boolean(person.active);
-    out.key("address").data(person.address);
+    out.key("id").string(user.id);
+    out.key("name").string(user.name);
+    out.key("email").string(user.email);
+    out.key("role").string(to_string(user.role));
+    out.key("active").boolean(user.active);
+    out.key("address").data(user.address);
     out.end_object();
 }
 
-void add_people_calls(std::vector<Route>& out) {
+void add_user_routes(std::vector<Route>& out) {
     out.push_back({"GET",
                    "/api/start",
-                   Access::anybody,
+                   Access::anonymous,
                    "The coin, and how one logs in",
                    {},
                    "coin, logIn, and with a demo log-in the people to choose from",
                    get_start});
     out.push_back({"POST",
                    "/api/login",
-                   Access::anybody,
+                   Access::anonymous,
                    "Log in, where a demo allows everybody to",
                    {{"person", "Who you are: an id of /api/start"}},
                    "nothing, and a cookie",

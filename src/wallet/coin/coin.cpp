@@ -17,20 +17,20 @@ uint256 word(const Hash& hash) {
     return uint256::from(hash);
 }
 
-std::string shown(const uint256& value, unsigned places) {
+std::string format_units(const uint256& value, unsigned decimals) {
     std::string out = value.to_decimal();
-    if (places != 0) {
-        out.insert(0, out.size() <= places ? places + 1 - out.size() : 0, '0');
-        out.insert(out.size() - places, ".");
+    if (decimals != 0) {
+        out.insert(0, out.size() <= decimals ? decimals + 1 - out.size() : 0, '0');
+        out.insert(out.size() - decimals, ".");
     }
     return out;
 }
 
 }  // namespace
 
-Bytes creation_code(std::string_view name, std::string_view symbol, unsigned places) {
+Bytes creation_code(std::string_view name, std::string_view symbol, unsigned decimals) {
     Bytes out = from_hex(bytecode_hex()).value_or(Bytes{});
-    append(out, encode_arguments({name, symbol, uint256(places)}));
+    append(out, encode_arguments({name, symbol, uint256(decimals)}));
     return out;
 }
 
@@ -67,12 +67,12 @@ Bytes pause(bool on) {
     return encode_call(on ? "pause()" : "unpause()", {});
 }
 
-Bytes balance_of(const Address& who) {
-    return encode_call("balanceOf(address)", {word(who)});
+Bytes balance_of(const Address& account) {
+    return encode_call("balanceOf(address)", {word(account)});
 }
 
-Bytes bonus_allowance(const Address& who) {
-    return encode_call("bonusAllowance(address)", {word(who)});
+Bytes bonus_allowance(const Address& account) {
+    return encode_call("bonusAllowance(address)", {word(account)});
 }
 
 Bytes total_supply() {
@@ -115,10 +115,10 @@ std::optional<Event> read_event(const std::vector<Hash>& topics, BytesView data)
     return out;
 }
 
-std::string read_refusal(BytesView data, unsigned places) {
+std::string describe_revert(BytesView data, unsigned decimals) {
     const BytesView arguments = data.subspan(std::min<size_t>(4, data.size()));
     const auto argument = [&](size_t index) {
-        return shown(word_at(arguments, index).value_or(uint256{}), places);
+        return format_units(word_at(arguments, index).value_or(uint256{}), decimals);
     };
     const auto is = [&](std::string_view signature) {
         return data.size() >= 4 && std::ranges::equal(data.first(4), selector_of(signature));

@@ -9,7 +9,8 @@
 namespace otento::coin {
 
 /// Code and arguments that make the contract.
-[[nodiscard]] Bytes creation_code(std::string_view name, std::string_view symbol, unsigned places);
+[[nodiscard]] Bytes creation_code(std::string_view name, std::string_view symbol,
+                                  unsigned decimals);
 
 /// @param ref  Counts once: the same transfer sent again is refused.
 [[nodiscard]] Bytes transfer(const Address& to, const uint256& value, const Hash& ref);
@@ -23,8 +24,8 @@ namespace otento::coin {
 [[nodiscard]] Bytes pause(bool on);
 
 // Questions; the answer is a word.
-[[nodiscard]] Bytes balance_of(const Address& who);
-[[nodiscard]] Bytes bonus_allowance(const Address& who);
+[[nodiscard]] Bytes balance_of(const Address& account);
+[[nodiscard]] Bytes bonus_allowance(const Address& account);
 [[nodiscard]] Bytes total_supply();
 [[nodiscard]] Bytes paused();
 
@@ -46,6 +47,6 @@ struct Event {
 /// What the contract says when it refuses, as a sentence for whoever asked.
 /// @param data    Of the refused call.
 /// @param places  Decimal places of the coin.
-[[nodiscard]] std::string read_refusal(BytesView data, unsigned places);
+[[nodiscard]] std::string describe_revert(BytesView data, unsigned decimals);
 
 }  // namespace otento::coin

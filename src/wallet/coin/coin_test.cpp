@@ -14,10 +14,10 @@ constexpr auto hex = [](const Bytes& data) { return to_hex(data); };
 
 // Words and selectors as ethers.js 6 encodes them.
 TEST(Abi, encodes_as_others_do) {
-    const Address who = "0x1111111111111111111111111111111111111111"_address;
-    EXPECT_EQ(hex(balance_of(who)),
+    const Address account = "0x1111111111111111111111111111111111111111"_address;
+    EXPECT_EQ(hex(balance_of(account)),
               "70a082310000000000000000000000001111111111111111111111111111111111111111");
-    EXPECT_EQ(hex(grant_allowances({who}, {uint256(5)})).substr(8),
+    EXPECT_EQ(hex(grant_allowances({account}, {uint256(5)})).substr(8),
               "0000000000000000000000000000000000000000000000000000000000000040"
               "0000000000000000000000000000000000000000000000000000000000000080"
               "0000000000000000000000000000000000000000000000000000000000000001"
@@ -57,14 +57,14 @@ TEST(Coin, reads_what_moved) {
 }
 
 TEST(Coin, says_why_it_refuses) {
-    const Bytes poor = encode_call("ERC20InsufficientBalance(address,uint256,uint256)",
-                                   {uint256(1), uint256(150), uint256(20'000)});
-    EXPECT_EQ(read_refusal(poor, 2), "there are 1.50 coins, 200.00 are needed");
-    EXPECT_EQ(read_refusal(encode_call("EnforcedPause()", {}), 2),
+    const Bytes insufficient = encode_call("ERC20InsufficientBalance(address,uint256,uint256)",
+                                           {uint256(1), uint256(150), uint256(20'000)});
+    EXPECT_EQ(describe_revert(insufficient, 2), "there are 1.50 coins, 200.00 are needed");
+    EXPECT_EQ(describe_revert(encode_call("EnforcedPause()", {}), 2),
               "the coin is paused: nothing moves until an official lets it");
-    EXPECT_EQ(read_refusal({}, 2), "the ledger refused it without a reason");
-    EXPECT_EQ(read_refusal(Bytes{1, 2}, 2), "the contract refused it: 0x0102");
-    EXPECT_NE(read_refusal(selector_of("AllowanceExceeded(address,uint256,uint256)"), 2), "");
+    EXPECT_EQ(describe_revert({}, 2), "the ledger refused it without a reason");
+    EXPECT_EQ(describe_revert(Bytes{1, 2}, 2), "the contract refused it: 0x0102");
+    EXPECT_NE(describe_revert(selector_of("AllowanceExceeded(address,uint256,uint256)"), 2), "");
 }
 
 }  // namespace

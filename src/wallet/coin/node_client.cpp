@@ -15,7 +15,7 @@ using jsonrpc::elements_of;
 using jsonrpc::text_of;
 using jsonrpc::Value;
 
-constexpr uint32_t QUESTION_MS = 10'000;
+constexpr uint32_t REQUEST_TIMEOUT_MS = 10'000;
 
 uint64_t quantity(std::string_view text) {
     return uint256::parse(text).value_or(uint256{}).limbs[0];
@@ -62,43 +62,44 @@ void add_call(Batch& batch, const Address& contract, const Bytes& data, const Ad
 
 }  // namespace
 
-Result<std::string, std::string> Ledger::exchange(std::string_view calls) {
-    std::string why = "no node is named";
-    for (size_t tries = 0; tries < urls_.size(); ++tries) {
+Result<std::string, std::string> NodeClient::exchange(std::string_view calls) {
+    std::string last_error = "no node is named";
+    for (size_t attempt = 0; attempt < urls_.size(); ++attempt) {
         if (!transport_) {
             auto opened = client::open_transport(
-                urls_[current_], {.connect_timeout_ms = 1'000, .timeout_ms = QUESTION_MS});
+                urls_[current_], {.connect_timeout_ms = 1'000, .timeout_ms = REQUEST_TIMEOUT_MS});
             if (!opened) {
                 return Err(opened.error().detail);
             }
             transport_ = *std::move(opened);
         }
-        auto answer = transport_->exchange(calls);
-        if (answer) {
-            return *std::move(answer);
+        auto response = transport_->exchange(calls);
+        if (response) {
+            return *std::move(response);
         }
-        why = answer.error().detail;
+        last_error = response.error().detail;
         transport_.reset();
         current_ = (current_ + 1) % urls_.size();
     }
-    return Err(fmt::format("the ledger does not answer: {}", why));
+    return Err(fmt::format("the ledger does not answer: {}", last_error));
 }
 
 namespace {
 
 /// An answer to a batch, which owns its text.
-Result<jsonrpc::Document, std::string> parse_answer(Result<std::string, std::string> answer) {
-    if (!answer) {
-        return Err(std::string(answer.error()));
+Result<jsonrpc::Document, std::string> parse_response(Result<std::string, std::string> response) {
+    if (!response) {
+        return Err(std::string(response.error()));
     }
-    auto document = jsonrpc::parse(*std::move(answer));
+    auto document = jsonrpc::parse(*std::move(response));
     if (!document) {
         return Err(std::string("the ledger's answer is no JSON"));
     }
     return *std::move(document);
 }
 
-Result<std::string, std::string> single(const Result<jsonrpc::Document, std::string>& document) {
+Result<std::string, std::string> first_result(
+    const Result<jsonrpc::Document, std::string>& document) {
     if (!document) {
         return Err(std::string(document.error()));
     }
@@ -108,37 +109,37 @@ Result<std::string, std::string> single(const Result<jsonrpc::Document, std::str
 
 }  // namespace
 
-Result<uint64_t, std::string> Ledger::chain_id() {
+Result<uint64_t, std::string> NodeClient::chain_id() {
     Batch batch;
     batch.add("eth_chainId");
-    TRY(const std::string text, single(parse_answer(exchange(batch.take()))));
+    TRY(const std::string text, first_result(parse_response(exchange(batch.take()))));
     return quantity(text);
 }
 
-Result<uint64_t, std::string> Ledger::head() {
+Result<uint64_t, std::string> NodeClient::head() {
     Batch batch;
     batch.add("eth_blockNumber");
-    TRY(const std::string text, single(parse_answer(exchange(batch.take()))));
+    TRY(const std::string text, first_result(parse_response(exchange(batch.take()))));
     return quantity(text);
 }
 
-Result<uint64_t, std::string> Ledger::next_nonce(const Address& who) {
+Result<uint64_t, std::string> NodeClient::next_nonce(const Address& account) {
     Batch batch;
-    batch.add("eth_getTransactionCount", {to_hex0x(who), "latest"});
-    TRY(const std::string text, single(parse_answer(exchange(batch.take()))));
+    batch.add("eth_getTransactionCount", {to_hex0x(account), "latest"});
+    TRY(const std::string text, first_result(parse_response(exchange(batch.take()))));
     return quantity(text);
 }
 
-Result<std::vector<uint256>, std::string> Ledger::ask(const Address& contract,
-                                                      const std::vector<Bytes>& questions,
-                                                      std::optional<uint64_t> block) {
+Result<std::vector<uint256>, std::string> NodeClient::call(const Address& contract,
+                                                           const std::vector<Bytes>& calls,
+                                                           std::optional<uint64_t> block) {
     Batch batch;
-    for (const Bytes& question : questions) {
-        add_call(batch, contract, question, nullptr, block);
+    for (const Bytes& data : calls) {
+        add_call(batch, contract, data, nullptr, block);
     }
-    TRY(const auto document, parse_answer(exchange(batch.take())));
+    TRY(const auto document, parse_response(exchange(batch.take())));
     std::vector<uint256> out;
-    for (size_t i = 0; i < questions.size(); ++i) {
+    for (size_t i = 0; i < calls.size(); ++i) {
         const auto result = jsonrpc::result_of(document.root(), std::to_string(i));
         if (!result) {
             return Err("the ledger says: " + result.error());
@@ -154,25 +155,26 @@ Result<std::vector<uint256>, std::string> Ledger::ask(const Address& contract,
     return out;
 }
 
-Result<Bytes, std::string> Ledger::reason(const Address& from, const Address& contract,
-                                          const Bytes& data) {
+Result<Bytes, std::string> NodeClient::revert_data(const Address& from, const Address& contract,
+                                              const Bytes& data) {
     Batch batch;
     add_call(batch, contract, data, &from);
-    TRY(const auto document, parse_answer(exchange(batch.take())));
-    for (const Value answer : document.root()) {
-        if (const auto error = answer.find("error")) {
+    TRY(const auto document, parse_response(exchange(batch.take())));
+    for (const Value response : document.root()) {
+        if (const auto error = response.find("error")) {
             return from_hex(text_of(*error, "data")).value_or(Bytes{});
         }
     }
     return Bytes{};
 }
 
-Result<std::vector<std::string>, std::string> Ledger::send(std::span<const std::string> raw_hex) {
+Result<std::vector<std::string>, std::string> NodeClient::send(
+    std::span<const std::string> raw_hex) {
     Batch batch;
     for (const std::string& raw : raw_hex) {
         batch.add("eth_sendRawTransaction", {raw});
     }
-    TRY(const auto document, parse_answer(exchange(batch.take())));
+    TRY(const auto document, parse_response(exchange(batch.take())));
     std::vector<std::string> out;
     for (size_t i = 0; i < raw_hex.size(); ++i) {
         const auto result = jsonrpc::result_of(document.root(), std::to_string(i));
@@ -184,13 +186,13 @@ Result<std::vector<std::string>, std::string> Ledger::send(std::span<const std::
     return out;
 }
 
-Result<std::vector<std::optional<Receipt>>, std::string> Ledger::receipts(
+Result<std::vector<std::optional<Receipt>>, std::string> NodeClient::receipts(
     std::span<const Hash> transactions) {
     Batch batch;
     for (const Hash& transaction : transactions) {
         batch.add("eth_getTransactionReceipt", {to_hex0x(transaction)});
     }
-    TRY(const auto document, parse_answer(exchange(batch.take())));
+    TRY(const auto document, parse_response(exchange(batch.take())));
     std::vector<std::optional<Receipt>> out;
     for (size_t i = 0; i < transactions.size(); ++i) {
         const auto result = jsonrpc::result_of(document.root(), std::to_string(i));
@@ -205,8 +207,8 @@ Result<std::vector<std::optional<Receipt>>, std::string> Ledger::receipts(
     return out;
 }
 
-Result<std::vector<Log>, std::string> Ledger::logs(const Address& contract, uint64_t from,
-                                                   uint64_t to) {
+Result<std::vector<Log>, std::string> NodeClient::logs(const Address& contract, uint64_t from,
+                                                       uint64_t to) {
     Batch batch;
     batch.begin("eth_getLogs")
         .begin_object()
@@ -218,7 +220,7 @@ Result<std::vector<Log>, std::string> Ledger::logs(const Address& contract, uint
         .quantity(to)
         .end_object();
     batch.end();
-    TRY(const auto document, parse_answer(exchange(batch.take())));
+    TRY(const auto document, parse_response(exchange(batch.take())));
     TRY(const Value list, jsonrpc::result_of(document.root(), "0"));
     std::vector<Log> out;
     for (const Value log : list) {
@@ -235,7 +237,8 @@ Result<std::vector<Log>, std::string> Ledger::logs(const Address& contract, uint
     return out;
 }
 
-Result<std::vector<uint64_t>, std::string> Ledger::times(std::span<const uint64_t> blocks) {
+Result<std::vector<uint64_t>, std::string> NodeClient::block_times_ms(
+    std::span<const uint64_t> blocks) {
     constexpr uint64_t NANOSECONDS_FROM = 100'000'000'000'000;  // On chains that GoQuorum began.
     Batch batch;
     for (const uint64_t block : blocks) {
@@ -246,7 +249,7 @@ Result<std::vector<uint64_t>, std::string> Ledger::times(std::span<const uint64_
     if (blocks.empty()) {
         return out;
     }
-    TRY(const auto document, parse_answer(exchange(batch.take())));
+    TRY(const auto document, parse_response(exchange(batch.take())));
     for (size_t i = 0; i < blocks.size(); ++i) {
         TRY(const Value block, jsonrpc::result_of(document.root(), std::to_string(i)));
         const std::string_view nanoseconds = text_of(block, "timestampNanos");

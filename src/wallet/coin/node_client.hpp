@@ -28,20 +28,20 @@ struct Log {
 };
 
 /// One thread. A question that a node does not answer goes to the next one.
-class Ledger {
+class NodeClient {
   public:
-    explicit Ledger(std::vector<std::string> urls) : urls_(std::move(urls)) {}
+    explicit NodeClient(std::vector<std::string> urls) : urls_(std::move(urls)) {}
 
     [[nodiscard]] Result<uint64_t, std::string> chain_id();
     [[nodiscard]] Result<uint64_t, std::string> head();
-    [[nodiscard]] Result<uint64_t, std::string> next_nonce(const Address& who);
+    [[nodiscard]] Result<uint64_t, std::string> next_nonce(const Address& account);
     /// The number that a contract answers to each question. An error if any has none.
     /// @param block  As it was after that one; empty: as it is.
-    [[nodiscard]] Result<std::vector<uint256>, std::string> ask(const Address& contract,
-                                                                const std::vector<Bytes>& questions,
-                                                                std::optional<uint64_t> block = {});
+    [[nodiscard]] Result<std::vector<uint256>, std::string> call(
+        const Address& contract, const std::vector<Bytes>& calls,
+        std::optional<uint64_t> block = {});
     /// What a call that would be refused gives for a reason.
-    [[nodiscard]] Result<Bytes, std::string> reason(const Address& from, const Address& contract,
+    [[nodiscard]] Result<Bytes, std::string> revert_data(const Address& from, const Address& contract,
                                                     const Bytes& data);
 
     /// Hands over signed transactions, in their order. What a node says against each; empty: it has
@@ -53,7 +53,7 @@ class Ledger {
     [[nodiscard]] Result<std::vector<Log>, std::string> logs(const Address& contract, uint64_t from,
                                                              uint64_t to);
     /// When these blocks were made, in milliseconds of Unix time.
-    [[nodiscard]] Result<std::vector<uint64_t>, std::string> times(
+    [[nodiscard]] Result<std::vector<uint64_t>, std::string> block_times_ms(
         std::span<const uint64_t> blocks);
 
   private:

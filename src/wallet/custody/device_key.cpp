@@ -13,7 +13,7 @@ Result<std::unique_ptr<DeviceKey>, std::string> open_device_key(const std::strin
         return Err(
             fmt::format("{} is no key: want kms:KEY, or pkcs11:token=TOKEN;object=KEY", name));
     }
-    return name.starts_with("kms:") ? open_kms_key(name) : open_token_key(name);
+    return name.starts_with("kms:") ? open_kms_key(name) : open_pkcs11_key(name);
 }
 
 Result<crypto::Signature, std::string> finish_signature(const uint256& r, const uint256& s,

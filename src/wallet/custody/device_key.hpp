@@ -41,7 +41,7 @@ class DeviceKey {
 
 // The kinds, for open_device_key.
 [[nodiscard]] Result<std::unique_ptr<DeviceKey>, std::string> open_kms_key(const std::string& name);
-[[nodiscard]] Result<std::unique_ptr<DeviceKey>, std::string> open_token_key(
+[[nodiscard]] Result<std::unique_ptr<DeviceKey>, std::string> open_pkcs11_key(
     const std::string& name);
 
 /// What devices leave to us: the low one of the two values of s, which alone ledgers take (EIP-2),

@@ -21,9 +21,9 @@ namespace {
 
 constexpr aws::ServiceName KMS{"kms", "KMS", "TrentService"};
 /// SubjectPublicKeyInfo of a point on secp256k1 (RFC 5480), up to the point itself.
-constexpr std::array<uint8_t, 24> KEY_HEAD{0x30, 0x56, 0x30, 0x10, 0x06, 0x07, 0x2a, 0x86,
-                                           0x48, 0xce, 0x3d, 0x02, 0x01, 0x06, 0x05, 0x2b,
-                                           0x81, 0x04, 0x00, 0x0a, 0x03, 0x42, 0x00, 0x04};
+constexpr std::array<uint8_t, 24> KEY_PREFIX{0x30, 0x56, 0x30, 0x10, 0x06, 0x07, 0x2a, 0x86,
+                                             0x48, 0xce, 0x3d, 0x02, 0x01, 0x06, 0x05, 0x2b,
+                                             0x81, 0x04, 0x00, 0x0a, 0x03, 0x42, 0x00, 0x04};
 
 uint256 number_of_bignum(const BIGNUM* number) {
     Bytes bytes(32);
@@ -53,7 +53,7 @@ class KmsKey final : public DeviceKey {
 
     Result<crypto::PublicKey, std::string> public_key() override {
         if (!point_) {
-            TRY(const Bytes der, ask("GetPublicKey", {}, "PublicKey"));
+            TRY(const Bytes der, call_kms("GetPublicKey", {}, "PublicKey"));
             TRY(point_, read_kms_key(der));
         }
         return *point_;
@@ -61,33 +61,34 @@ class KmsKey final : public DeviceKey {
 
     Result<crypto::Signature, std::string> sign(const Hash& digest) override {
         TRY(const crypto::PublicKey point, public_key());
-        TRY(const Bytes der, ask("Sign",
-                                 {{"Message", to_base64(digest)},
-                                  {"MessageType", "DIGEST"},
-                                  {"SigningAlgorithm", "ECDSA_SHA_256"}},
-                                 "Signature"));
+        TRY(const Bytes der, call_kms("Sign",
+                                      {{"Message", to_base64(digest)},
+                                       {"MessageType", "DIGEST"},
+                                       {"SigningAlgorithm", "ECDSA_SHA_256"}},
+                                      "Signature"));
         return read_kms_signature(der, digest, point);
     }
 
     Result<Bytes, std::string> seal(BytesView plain) override {
-        return ask("Encrypt", {{"Plaintext", to_base64(plain)}}, "CiphertextBlob");
+        return call_kms("Encrypt", {{"Plaintext", to_base64(plain)}}, "CiphertextBlob");
     }
     Result<Bytes, std::string> open(BytesView sealed) override {
-        return ask("Decrypt", {{"CiphertextBlob", to_base64(sealed)}}, "Plaintext");
+        return call_kms("Decrypt", {{"CiphertextBlob", to_base64(sealed)}}, "Plaintext");
     }
 
   private:
-    Result<Bytes, std::string> ask(std::string_view operation, const aws::Pairs& members,
-                                   std::string_view wanted) {
+    Result<Bytes, std::string> call_kms(std::string_view operation, const aws::Pairs& members,
+                                        std::string_view wanted) {
         jsonrpc::Writer body;
         body.begin_object().key("KeyId").string(key_);
         for (const auto& [name, value] : members) {
             body.key(name).string(value);
         }
-        const auto answer = service_.call(operation, body.end_object().take());
-        return answer ? Result<Bytes, std::string>(
-                            from_base64(jsonrpc::text_of(answer->root(), wanted)).value_or(Bytes{}))
-                      : Err(std::string(answer.error().text));
+        const auto response = service_.call(operation, body.end_object().take());
+        return response
+                   ? Result<Bytes, std::string>(
+                         from_base64(jsonrpc::text_of(response->root(), wanted)).value_or(Bytes{}))
+                   : Err(std::string(response.error().text));
     }
 
     const std::string key_;
@@ -106,11 +107,11 @@ Result<std::unique_ptr<DeviceKey>, std::string> open_kms_key(const std::string& 
 }
 
 Result<crypto::PublicKey, std::string> read_kms_key(BytesView der) {
-    const bool ours = der.size() == KEY_HEAD.size() + crypto::PublicKey::SIZE &&
-                      std::ranges::equal(der.first(KEY_HEAD.size()), KEY_HEAD);
-    return ours ? Result<crypto::PublicKey, std::string>(
-                      crypto::PublicKey::from(der.subspan(KEY_HEAD.size())))
-                : Err(std::string("that key in KMS is not of the kind ECC_SECG_P256K1"));
+    const bool is_secp256k1 = der.size() == KEY_PREFIX.size() + crypto::PublicKey::SIZE &&
+                              std::ranges::equal(der.first(KEY_PREFIX.size()), KEY_PREFIX);
+    return is_secp256k1 ? Result<crypto::PublicKey, std::string>(
+                              crypto::PublicKey::from(der.subspan(KEY_PREFIX.size())))
+                        : Err(std::string("that key in KMS is not of the kind ECC_SECG_P256K1"));
 }
 
 Result<crypto::Signature, std::string> read_kms_signature(BytesView der, const Hash& digest,

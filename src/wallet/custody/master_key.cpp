@@ -9,16 +9,16 @@
 
 namespace otento::custody {
 
-Result<std::string, std::string> make_master_key(const std::string& guard) {
+Result<std::string, std::string> make_master_key(const std::string& wrapping_key) {
     Hash key;
     secure_random(key.bytes);
-    if (guard.empty()) {
+    if (wrapping_key.empty()) {
         return to_hex(key);
     }
-    TRY(const auto device, open_device_key(guard));
+    TRY(const auto device, open_device_key(wrapping_key));
     TRY_VOID(device->prepare(DeviceKey::Use::seal));
     TRY(const Bytes sealed, device->seal(key));
-    return fmt::format("{} {}", guard, to_hex(sealed));
+    return fmt::format("{} {}", wrapping_key, to_hex(sealed));
 }
 
 Result<Hash, std::string> read_master_key(const std::string& path) {

@@ -11,7 +11,7 @@ namespace otento::custody {
 
 /// @param guard  Name of a device's key (device_key.hpp) that seals it; empty: nobody does.
 /// @return       The line.
-[[nodiscard]] Result<std::string, std::string> make_master_key(const std::string& guard);
+[[nodiscard]] Result<std::string, std::string> make_master_key(const std::string& wrapping_key);
 /// Of a file.
 [[nodiscard]] Result<Hash, std::string> read_master_key(const std::string& path);
 

@@ -29,7 +29,7 @@ CK_ATTRIBUTE attribute(CK_ATTRIBUTE_TYPE type, T& value) {
     return {type, &value, sizeof(value)};
 }
 
-std::string trouble(std::string_view what, CK_RV code) {
+std::string token_error(std::string_view what, CK_RV code) {
     return fmt::format("the token does not {}: {}", what, p11_kit_strerror(code));
 }
 
@@ -51,7 +51,7 @@ std::vector<Module> find_modules(const P11KitUri* uri) {
     return out;
 }
 
-std::string spaces_cut(const unsigned char* text, size_t size) {
+std::string trim_padding(const unsigned char* text, size_t size) {
     std::string out(reinterpret_cast<const char*>(text), size);
     out.erase(out.find_last_not_of(' ') + 1);
     return out;
@@ -73,10 +73,10 @@ Result<std::string, std::string> pin_of(const P11KitUri* uri) {
                : Err(std::string(pin.error().message));
 }
 
-class TokenKey final : public DeviceKey {
+class Pkcs11Key final : public DeviceKey {
   public:
-    explicit TokenKey(Uri uri) : uri_(std::move(uri)) {}
-    ~TokenKey() override {
+    explicit Pkcs11Key(Uri uri) : uri_(std::move(uri)) {}
+    ~Pkcs11Key() override {
         if (module_ != nullptr) {
             module_->C_CloseSession(session_);
         }
@@ -93,7 +93,7 @@ class TokenKey final : public DeviceKey {
                 if (p11_kit_uri_match_token_info(uri_.get(), &info) != 0) {
                     return open_session(module, slot);
                 }
-                seen += (seen.empty() ? "" : ", ") + spaces_cut(info.label, sizeof(info.label));
+                seen += (seen.empty() ? "" : ", ") + trim_padding(info.label, sizeof(info.label));
             }
         }
         return Err(fmt::format("there is no such token; this machine has {}",
@@ -114,7 +114,7 @@ class TokenKey final : public DeviceKey {
 
     Result<crypto::Signature, std::string> sign(const Hash& digest) override {
         TRY(const crypto::PublicKey point, public_key());
-        TRY(const CK_OBJECT_HANDLE key, find_or_refuse(CKO_PRIVATE_KEY));
+        TRY(const CK_OBJECT_HANDLE key, require_key(CKO_PRIVATE_KEY));
         CK_MECHANISM mechanism{CKM_ECDSA, nullptr, 0};
         Hash copy = digest;
         std::array<uint8_t, 64> pair{};
@@ -124,7 +124,7 @@ class TokenKey final : public DeviceKey {
             code = module_->C_Sign(session_, copy.bytes.data(), copy.size(), pair.data(), &size);
         }
         if (code != CKR_OK || size != pair.size()) {
-            return Err(trouble("sign", code));
+            return Err(token_error("sign", code));
         }
         const BytesView both(pair);
         return finish_signature(uint256::from_be(both.first(32)), uint256::from_be(both.last(32)),
@@ -164,18 +164,18 @@ class TokenKey final : public DeviceKey {
         CK_RV code = module->C_OpenSession(slot, CKF_SERIAL_SESSION | CKF_RW_SESSION, nullptr,
                                            nullptr, &session_);
         if (code != CKR_OK) {
-            return Err(trouble("open", code));
+            return Err(token_error("open", code));
         }
         module_ = module;
         code = module->C_Login(session_, CKU_USER, reinterpret_cast<unsigned char*>(pin.data()),
                                pin.size());
         return code == CKR_OK || code == CKR_USER_ALREADY_LOGGED_IN
                    ? Result<void, std::string>{}
-                   : Err(trouble("let us in", code));
+                   : Err(token_error("let us in", code));
     }
 
     /// The URI's label and id, by which an object is found and made.
-    std::vector<CK_ATTRIBUTE> names() const {
+    std::vector<CK_ATTRIBUTE> key_identifiers() const {
         std::vector<CK_ATTRIBUTE> out;
         for (const CK_ATTRIBUTE_TYPE type : {CKA_LABEL, CKA_ID}) {
             if (const CK_ATTRIBUTE* const one = p11_kit_uri_get_attribute(uri_.get(), type)) {
@@ -186,7 +186,7 @@ class TokenKey final : public DeviceKey {
     }
 
     Result<crypto::PublicKey, std::string> read_point() {
-        TRY(const CK_OBJECT_HANDLE key, find_or_refuse(CKO_PUBLIC_KEY));
+        TRY(const CK_OBJECT_HANDLE key, require_key(CKO_PUBLIC_KEY));
         std::array<uint8_t, 128> point{};
         CK_ATTRIBUTE wanted{CKA_EC_POINT, point.data(), point.size()};
         const CK_RV code = module_->C_GetAttributeValue(session_, key, &wanted, 1);
@@ -201,7 +201,7 @@ class TokenKey final : public DeviceKey {
 
     /// 0: there is none.
     Result<CK_OBJECT_HANDLE, std::string> find(CK_OBJECT_CLASS kind) {
-        std::vector<CK_ATTRIBUTE> wanted = names();
+        std::vector<CK_ATTRIBUTE> wanted = key_identifiers();
         wanted.push_back(attribute(CKA_CLASS, kind));
         CK_OBJECT_HANDLE out = 0;
         CK_ULONG count = 0;
@@ -211,9 +211,9 @@ class TokenKey final : public DeviceKey {
             module_->C_FindObjectsFinal(session_);
         }
         return code == CKR_OK ? Result<CK_OBJECT_HANDLE, std::string>(count == 0 ? 0 : out)
-                              : Err(trouble("look for keys", code));
+                              : Err(token_error("look for keys", code));
     }
-    Result<CK_OBJECT_HANDLE, std::string> find_or_refuse(CK_OBJECT_CLASS kind) {
+    Result<CK_OBJECT_HANDLE, std::string> require_key(CK_OBJECT_CLASS kind) {
         TRY(const CK_OBJECT_HANDLE key, find(kind));
         return key != 0 ? Result<CK_OBJECT_HANDLE, std::string>(key)
                         : Err(std::string("the token has no key of that name"));
@@ -223,40 +223,43 @@ class TokenKey final : public DeviceKey {
         CK_BBOOL yes = CK_TRUE;
         CK_BBOOL no = CK_FALSE;
         auto curve = SECP256K1_OID;
-        std::vector<CK_ATTRIBUTE> outer = names();
-        std::vector<CK_ATTRIBUTE> inner = names();
-        outer.insert(outer.end(), {attribute(CKA_TOKEN, yes), attribute(CKA_VERIFY, yes),
-                                   attribute(CKA_EC_PARAMS, curve)});
-        inner.insert(inner.end(), {attribute(CKA_TOKEN, yes), attribute(CKA_PRIVATE, yes),
-                                   attribute(CKA_SENSITIVE, yes), attribute(CKA_EXTRACTABLE, no),
-                                   attribute(CKA_SIGN, yes)});
+        std::vector<CK_ATTRIBUTE> public_template = key_identifiers();
+        std::vector<CK_ATTRIBUTE> private_template = key_identifiers();
+        public_template.insert(public_template.end(),
+                               {attribute(CKA_TOKEN, yes), attribute(CKA_VERIFY, yes),
+                                attribute(CKA_EC_PARAMS, curve)});
+        private_template.insert(
+            private_template.end(),
+            {attribute(CKA_TOKEN, yes), attribute(CKA_PRIVATE, yes), attribute(CKA_SENSITIVE, yes),
+             attribute(CKA_EXTRACTABLE, no), attribute(CKA_SIGN, yes)});
         CK_MECHANISM mechanism{CKM_EC_KEY_PAIR_GEN, nullptr, 0};
-        CK_OBJECT_HANDLE made[2]{};
-        const CK_RV code =
-            module_->C_GenerateKeyPair(session_, &mechanism, outer.data(), outer.size(),
-                                       inner.data(), inner.size(), &made[0], &made[1]);
+        CK_OBJECT_HANDLE created[2]{};
+        const CK_RV code = module_->C_GenerateKeyPair(
+            session_, &mechanism, public_template.data(), public_template.size(),
+            private_template.data(), private_template.size(), &created[0], &created[1]);
         return code == CKR_OK ? Result<void, std::string>{}
-                              : Err(trouble("make a key on secp256k1", code));
+                              : Err(token_error("make a key on secp256k1", code));
     }
 
     Result<void, std::string> make_secret() {
         CK_BBOOL yes = CK_TRUE;
         CK_BBOOL no = CK_FALSE;
         CK_ULONG size = 32;
-        std::vector<CK_ATTRIBUTE> wanted = names();
+        std::vector<CK_ATTRIBUTE> wanted = key_identifiers();
         wanted.insert(wanted.end(), {attribute(CKA_TOKEN, yes), attribute(CKA_PRIVATE, yes),
                                      attribute(CKA_SENSITIVE, yes), attribute(CKA_EXTRACTABLE, no),
                                      attribute(CKA_ENCRYPT, yes), attribute(CKA_DECRYPT, yes),
                                      attribute(CKA_VALUE_LEN, size)});
         CK_MECHANISM mechanism{CKM_AES_KEY_GEN, nullptr, 0};
-        CK_OBJECT_HANDLE made = 0;
+        CK_OBJECT_HANDLE created = 0;
         const CK_RV code =
-            module_->C_GenerateKey(session_, &mechanism, wanted.data(), wanted.size(), &made);
-        return code == CKR_OK ? Result<void, std::string>{} : Err(trouble("make an AES key", code));
+            module_->C_GenerateKey(session_, &mechanism, wanted.data(), wanted.size(), &created);
+        return code == CKR_OK ? Result<void, std::string>{}
+                              : Err(token_error("make an AES key", code));
     }
 
     Result<Bytes, std::string> crypt(Bytes iv, BytesView in, bool encrypt) {
-        TRY(const CK_OBJECT_HANDLE key, find_or_refuse(CKO_SECRET_KEY));
+        TRY(const CK_OBJECT_HANDLE key, require_key(CKO_SECRET_KEY));
         CK_GCM_PARAMS parameters{iv.data(), iv.size(), 8 * iv.size(), nullptr, 0, TOKEN_TAG_BITS};
         CK_MECHANISM mechanism{CKM_AES_GCM, &parameters, sizeof(parameters)};
         Bytes from = to_bytes(in);
@@ -270,7 +273,7 @@ class TokenKey final : public DeviceKey {
                        : module_->C_Decrypt(session_, from.data(), from.size(), out.data(), &size);
         }
         if (code != CKR_OK) {
-            return Err(trouble(encrypt ? "seal" : "open what it sealed", code));
+            return Err(token_error(encrypt ? "seal" : "open what it sealed", code));
         }
         out.resize(size);
         return out;
@@ -284,7 +287,7 @@ class TokenKey final : public DeviceKey {
 
 }  // namespace
 
-Result<std::unique_ptr<DeviceKey>, std::string> open_token_key(const std::string& name) {
+Result<std::unique_ptr<DeviceKey>, std::string> open_pkcs11_key(const std::string& name) {
     Uri uri(p11_kit_uri_new(), p11_kit_uri_free);
     if (p11_kit_uri_parse(name.c_str(), P11_KIT_URI_FOR_ANY, uri.get()) != P11_KIT_URI_OK) {
         return Err(fmt::format("{} is no PKCS#11 URI (RFC 7512)", name));
@@ -293,7 +296,7 @@ Result<std::unique_ptr<DeviceKey>, std::string> open_token_key(const std::string
         p11_kit_uri_get_attribute(uri.get(), CKA_ID) == nullptr) {
         return Err(std::string("the key's name needs object=NAME, its name on the token"));
     }
-    auto out = std::make_unique<TokenKey>(std::move(uri));
+    auto out = std::make_unique<Pkcs11Key>(std::move(uri));
     TRY_VOID(out->connect());
     return std::unique_ptr<DeviceKey>(std::move(out));
 }

@@ -14,8 +14,8 @@ constexpr uint64_t DAY_NS = 24 * 3'600 * NS_PER_SECOND;
 
 struct Function {
     std::string_view signature;
-    bool by_office;
-    bool moves;  ///< Its second argument is an amount that counts.
+    bool treasury_only;
+    bool counts_toward_limit;  ///< Its second argument is an amount that counts.
 };
 constexpr Function FUNCTIONS[] = {
     {"transferWithRef(address,uint256,bytes32)", false, true},
@@ -38,40 +38,40 @@ const Function* function_of(BytesView data) {
 
 }  // namespace
 
-Result<void, std::string> Policy::admit(const Order& order) {
-    const Function* const function = function_of(order.data);
-    const bool is_office = order.owner == OFFICE;
-    if (function == nullptr || function->by_office != is_office) {
+Result<void, std::string> Policy::authorize(const SignRequest& request) {
+    const Function* const function = function_of(request.data);
+    const bool is_treasury = request.owner == TREASURY_ID;
+    if (function == nullptr || function->treasury_only != is_treasury) {
         return Err(std::string("the signer does not sign this for them"));
     }
-    if (!function->moves) {
+    if (!function->counts_toward_limit) {
         return {};
     }
-    const auto amount = coin::word_at(BytesView(order.data).subspan(4), 1);
+    const auto amount = coin::word_at(BytesView(request.data).subspan(4), 1);
     if (!amount) {
         return Err(std::string("the signer misses an amount"));
     }
     if (const uint64_t today = clock_.unix_ns() / DAY_NS; today != day_) {
         day_ = today;
-        spent_.clear();
-        all_ = {};
+        user_totals_.clear();
+        total_ = {};
     }
-    const auto above = [&](const uint256& before, const uint256& limit) {
+    const auto exceeds = [&](const uint256& before, const uint256& limit) {
         return !limit.is_zero() && (*amount > limit || before > limit - *amount);
     };
-    uint256& mine = spent_[order.owner];
-    const auto refusal = [&](std::string_view who, const uint256& limit) {
+    uint256& user_total = user_totals_[request.owner];
+    const auto rejection = [&](std::string_view who, const uint256& limit) {
         return Err(fmt::format("{} may pay {} a day: that would be more. Tomorrow it goes on", who,
-                               money::format_amount(limit, options_.places)));
+                               money::format_amount(limit, options_.decimals)));
     };
-    if (!is_office && above(mine, options_.each_day)) {
-        return refusal("one person", options_.each_day);
+    if (!is_treasury && exceeds(user_total, options_.user_daily_limit)) {
+        return rejection("one person", options_.user_daily_limit);
     }
-    if (above(all_, options_.all_day)) {
-        return refusal("all together", options_.all_day);
+    if (exceeds(total_, options_.total_daily_limit)) {
+        return rejection("all together", options_.total_daily_limit);
     }
-    mine = mine + *amount;
-    all_ = all_ + *amount;
+    user_total = user_total + *amount;
+    total_ = total_ + *amount;
     return {};
 }
 

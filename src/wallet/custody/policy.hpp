@@ -12,11 +12,11 @@ namespace otento::custody {
 struct PolicyOptions {
     Address contract{};
     uint64_t chain_id = 0;
-    std::string office_key{};  ///< Of a device; empty: the office's is sealed like all others.
-    unsigned places = 2;       ///< Of the coin, for sentences.
+    std::string treasury_key{};  ///< Of a device; empty: the office's is sealed like all others.
+    unsigned decimals = 2;       ///< Of the coin, for sentences.
     // In a day of UTC; zero: no limit.
-    uint256 each_day{};  ///< What one person pays and gives.
-    uint256 all_day{};   ///< What all pay and give, and the office makes.
+    uint256 user_daily_limit{};   ///< What one person pays and gives.
+    uint256 total_daily_limit{};  ///< What all pay and give, and the office makes.
 };
 
 /// One thread.
@@ -27,15 +27,15 @@ class Policy {
         : options_(std::move(options)), clock_(clock) {}
 
     /// Counts what it admits. The error is a sentence for whoever asked.
-    [[nodiscard]] Result<void, std::string> admit(const Order& order);
+    [[nodiscard]] Result<void, std::string> authorize(const SignRequest& request);
     [[nodiscard]] const PolicyOptions& options() const noexcept { return options_; }
 
   private:
     const PolicyOptions options_;
     const Clock& clock_;
     uint64_t day_ = 0;
-    std::map<std::string, uint256, std::less<>> spent_;  ///< By owner, today.
-    uint256 all_;
+    std::map<std::string, uint256, std::less<>> user_totals_;  ///< By owner, today.
+    uint256 total_;
 };
 
 }  // namespace otento::custody

@@ -9,23 +9,23 @@
 namespace otento::custody {
 
 /// Owner of the key that the contract obeys; all other owners are people.
-inline constexpr const char* OFFICE = "office";
+inline constexpr const char* TREASURY_ID = "office";
 
 struct NewKey {
-    std::string kept{};  ///< For the database.
+    std::string stored_key{};  ///< For the database.
     Address address{};
 };
 
 /// A call of the coin's contract, which somebody's key has to sign.
-struct Order {
+struct SignRequest {
     std::string owner{};
-    std::string kept{};  ///< What the database has for the owner's key.
+    std::string stored_key{};  ///< What the database has for the owner's key.
     uint64_t nonce = 0;
     uint64_t gas = 0;
     Bytes data{};
 };
 
-struct NotSigned {
+struct SignError {
     std::string text{};      ///< A sentence.
     bool forbidden = false;  ///< By the policy: asked again it says the same.
 };
@@ -39,7 +39,7 @@ class Signer {
 
     [[nodiscard]] virtual Result<NewKey, std::string> make_key(const std::string& owner) = 0;
     /// @return  The signed transaction as nodes take it.
-    [[nodiscard]] virtual Result<Bytes, NotSigned> sign(const Order& order) = 0;
+    [[nodiscard]] virtual Result<Bytes, SignError> sign(const SignRequest& request) = 0;
 };
 
 }  // namespace otento::custody

@@ -11,67 +11,67 @@ namespace {
 
 using jsonrpc::text_of;
 
-constexpr uint32_t SIGNED_WITHIN_MS = 20'000;  // Devices take their time.
-constexpr int64_t FORBIDDEN = -32001;
+constexpr uint32_t SIGN_TIMEOUT_MS = 20'000;  // Devices take their time.
+constexpr int64_t POLICY_VIOLATION_CODE = -32001;
 constexpr size_t MESSAGE_BYTES_MAX = size_t{4} << 20;
 
-jsonrpc::Writer begin_answer() {
+jsonrpc::Writer begin_message() {
     jsonrpc::Writer out;
     out.begin_object().key("jsonrpc").string("2.0").key("id").number(uint64_t{1});
     return out;
 }
 
-std::string refusal(const NotSigned& why) {
-    jsonrpc::Writer out = begin_answer();
+std::string rejection(const SignError& error) {
+    jsonrpc::Writer out = begin_message();
     out.key("error").begin_object();
-    out.key("code").raw(std::to_string(why.forbidden ? FORBIDDEN : -32000));
-    out.key("message").string(why.text);
+    out.key("code").raw(std::to_string(error.forbidden ? POLICY_VIOLATION_CODE : -32000));
+    out.key("message").string(error.text);
     return out.end_object().end_object().take();
 }
 
-Order read_signing_order(jsonrpc::Value call) {
+SignRequest read_sign_request(jsonrpc::Value call) {
     return {.owner = std::string(text_of(call, "owner")),
-            .kept = std::string(text_of(call, "kept")),
+            .stored_key = std::string(text_of(call, "kept")),
             .nonce = jsonrpc::number_of<uint64_t>(call, "nonce"),
             .gas = jsonrpc::number_of<uint64_t>(call, "gas"),
             .data = from_hex(text_of(call, "data")).value_or(Bytes{})};
 }
 
-jsonrpc::Writer begin_call(std::string_view method) {
-    jsonrpc::Writer out = begin_answer();
+jsonrpc::Writer begin_request(std::string_view method) {
+    jsonrpc::Writer out = begin_message();
     out.key("method").string(method).key("params").begin_array().begin_object();
     return out;
 }
 
 }  // namespace
 
-std::string answer_signing(Signer& signer, const std::string& message) {
+std::string handle_signer_message(Signer& signer, const std::string& message) {
     const auto document = jsonrpc::parse(message);
     const auto parameters =
         document ? jsonrpc::elements_of(document->root(), "params") : std::vector<jsonrpc::Value>{};
     if (parameters.size() != 1) {
-        return refusal({"a signer takes JSON-RPC calls with one object"});
+        return rejection({"a signer takes JSON-RPC calls with one object"});
     }
     const std::string_view method = text_of(document->root(), "method");
     if (method == "signer_makeKey") {
         const auto key = signer.make_key(std::string(text_of(parameters[0], "owner")));
         if (!key) {
-            return refusal({key.error()});
+            return rejection({key.error()});
         }
-        jsonrpc::Writer out = begin_answer();
+        jsonrpc::Writer out = begin_message();
         out.key("result").begin_object();
-        out.key("kept").string(key->kept).key("address").data(key->address);
+        out.key("kept").string(key->stored_key).key("address").data(key->address);
         return out.end_object().end_object().take();
     }
     if (method == "signer_sign") {
-        const auto raw = signer.sign(read_signing_order(parameters[0]));
+        const auto raw = signer.sign(read_sign_request(parameters[0]));
         if (!raw) {
-            return refusal(raw.error());
+            return rejection(raw.error());
         }
-        jsonrpc::Writer out = begin_answer();
+        jsonrpc::Writer out = begin_message();
         return out.key("result").data(*raw).end_object().take();
     }
-    return refusal({"a signer knows signer_makeKey and signer_sign"});
+    return rejection({"a signer knows signer_makeKey and signer_sign"});
 }
 
 Result<std::unique_ptr<net::IpcServer>, std::string> serve_signer(const std::string& path,
@@ -80,7 +80,7 @@ Result<std::unique_ptr<net::IpcServer>, std::string> serve_signer(const std::str
         {.path = path, .messages = {.message_bytes_max = MESSAGE_BYTES_MAX}},
         [&signer](const std::shared_ptr<net::MessagePeer>&, const std::string& message,
                   const net::MessageRespond& respond) {
-            respond(answer_signing(signer, message));
+            respond(handle_signer_message(signer, message));
         });
     if (!server) {
         return Err(fmt::format("the signer's socket {} cannot be made: {}", path,
@@ -89,60 +89,60 @@ Result<std::unique_ptr<net::IpcServer>, std::string> serve_signer(const std::str
     return *std::move(server);
 }
 
-Result<NewKey, std::string> SignerLink::make_key(const std::string& owner) {
-    jsonrpc::Writer call = begin_call("signer_makeKey");
+Result<NewKey, std::string> RemoteSigner::make_key(const std::string& owner) {
+    jsonrpc::Writer call = begin_request("signer_makeKey");
     call.key("owner").string(owner);
-    const auto answer = exchange(call.end_object().end_array().end_object().take());
-    if (!answer) {
-        return Err(std::string(answer.error().text));
+    const auto response = exchange(call.end_object().end_array().end_object().take());
+    if (!response) {
+        return Err(std::string(response.error().text));
     }
-    const auto result = answer->root().find("result");
+    const auto result = response->root().find("result");
     const auto address =
         result ? fixed_from_hex<20>(text_of(*result, "address")) : std::optional<Address>{};
-    return address ? Result<NewKey, std::string>(
-                         NewKey{.kept = std::string(text_of(*result, "kept")), .address = *address})
+    return address ? Result<NewKey, std::string>(NewKey{
+                         .stored_key = std::string(text_of(*result, "kept")), .address = *address})
                    : Err(std::string("the signer made no key"));
 }
 
-Result<Bytes, NotSigned> SignerLink::sign(const Order& order) {
-    jsonrpc::Writer call = begin_call("signer_sign");
-    call.key("owner").string(order.owner);
-    call.key("kept").string(order.kept);
-    call.key("nonce").number(order.nonce);
-    call.key("gas").number(order.gas);
-    call.key("data").data(order.data);
-    TRY(const auto answer, exchange(call.end_object().end_array().end_object().take()));
-    auto raw = from_hex(text_of(answer.root(), "result"));
-    return raw && !raw->empty() ? Result<Bytes, NotSigned>(*std::move(raw))
-                                : Err(NotSigned{"the signer signed nothing"});
+Result<Bytes, SignError> RemoteSigner::sign(const SignRequest& request) {
+    jsonrpc::Writer call = begin_request("signer_sign");
+    call.key("owner").string(request.owner);
+    call.key("kept").string(request.stored_key);
+    call.key("nonce").number(request.nonce);
+    call.key("gas").number(request.gas);
+    call.key("data").data(request.data);
+    TRY(const auto response, exchange(call.end_object().end_array().end_object().take()));
+    auto raw = from_hex(text_of(response.root(), "result"));
+    return raw && !raw->empty() ? Result<Bytes, SignError>(*std::move(raw))
+                                : Err(SignError{"the signer signed nothing"});
 }
 
-Result<jsonrpc::Document, NotSigned> SignerLink::exchange(const std::string& call) {
-    auto transport = free_.with([](auto& free) {
+Result<jsonrpc::Document, SignError> RemoteSigner::exchange(const std::string& call) {
+    auto transport = idle_transports_.with([](auto& idle) {
         std::unique_ptr<client::Transport> out;
-        if (!free.empty()) {
-            out = std::move(free.back());
-            free.pop_back();
+        if (!idle.empty()) {
+            out = std::move(idle.back());
+            idle.pop_back();
         }
         return out;
     });
     if (!transport) {
-        transport = client::make_ipc_transport(path_, {.timeout_ms = SIGNED_WITHIN_MS});
+        transport = client::make_ipc_transport(path_, {.timeout_ms = SIGN_TIMEOUT_MS});
     }
-    auto answer = transport->exchange(call);
-    if (!answer) {
-        return Err(NotSigned{"the signer does not answer: " + answer.error().detail});
+    auto response = transport->exchange(call);
+    if (!response) {
+        return Err(SignError{"the signer does not answer: " + response.error().detail});
     }
-    free_.with([&](auto& free) { free.push_back(std::move(transport)); });
-    auto document = jsonrpc::parse(*std::move(answer));
+    idle_transports_.with([&](auto& idle) { idle.push_back(std::move(transport)); });
+    auto document = jsonrpc::parse(*std::move(response));
     if (!document) {
-        return Err(NotSigned{"the signer answers with something that is no JSON"});
+        return Err(SignError{"the signer answers with something that is no JSON"});
     }
     const auto error = document->root().find("error");
     if (error) {
-        return Err(
-            NotSigned{.text = std::string(text_of(*error, "message")),
-                      .forbidden = jsonrpc::number_of<int64_t>(*error, "code") == FORBIDDEN});
+        return Err(SignError{
+            .text = std::string(text_of(*error, "message")),
+            .forbidden = jsonrpc::number_of<int64_t>(*error, "code") == POLICY_VIOLATION_CODE});
     }
     return *std::move(document);
 }

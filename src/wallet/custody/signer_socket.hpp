@@ -17,22 +17,23 @@ namespace otento::custody {
 [[nodiscard]] Result<std::unique_ptr<net::IpcServer>, std::string> serve_signer(
     const std::string& path, Signer& signer);
 /// What the server answers to a message.
-[[nodiscard]] std::string answer_signing(Signer& signer, const std::string& message);
+[[nodiscard]] std::string handle_signer_message(Signer& signer, const std::string& message);
 
 /// The other side. Thread-safe.
-class SignerLink final : public Signer {
+class RemoteSigner final : public Signer {
   public:
-    explicit SignerLink(std::string path) : path_(std::move(path)) {}
+    explicit RemoteSigner(std::string path) : path_(std::move(path)) {}
 
     [[nodiscard]] Result<NewKey, std::string> make_key(const std::string& owner) override;
-    [[nodiscard]] Result<Bytes, NotSigned> sign(const Order& order) override;
+    [[nodiscard]] Result<Bytes, SignError> sign(const SignRequest& request) override;
 
   private:
     /// @return  An answer without error.
-    [[nodiscard]] Result<jsonrpc::Document, NotSigned> exchange(const std::string& call);
+    [[nodiscard]] Result<jsonrpc::Document, SignError> exchange(const std::string& call);
 
     const std::string path_;
-    Guarded<std::vector<std::unique_ptr<client::Transport>>> free_;  ///< Between two calls.
+    Guarded<std::vector<std::unique_ptr<client::Transport>>>
+        idle_transports_;  ///< Between two calls.
 };
 
 }  // namespace otento::custody

@@ -18,13 +18,13 @@ using jsonrpc::elements_of;
 using jsonrpc::text_of;
 using jsonrpc::Value;
 
-std::string derived(const std::string& secret, std::string_view use) {
+std::string derive_value(const std::string& secret, std::string_view use) {
     return to_base64url(jwt::hmac_sha256(bytes_of(secret), bytes_of(use)));
 }
 
 /// What a provider gives back for the code proves itself by this (RFC 7636).
 std::string verifier_of(const std::string& secret) {
-    return derived(secret, "verifier");
+    return derive_value(secret, "verifier");
 }
 std::string challenge_of(const std::string& secret) {
     const std::string verifier = verifier_of(secret);
@@ -34,12 +34,12 @@ std::string challenge_of(const std::string& secret) {
 }
 /// Binds an ID token to one log-in.
 std::string nonce_of(const std::string& secret) {
-    return derived(secret, "nonce");
+    return derive_value(secret, "nonce");
 }
 
 }  // namespace
 
-std::string escaped(std::string_view text) {
+std::string url_encode(std::string_view text) {
     std::string out;
     for (const char c : text) {
         const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
@@ -61,7 +61,7 @@ Result<Identity, std::string> read_identity_claims(const std::string& payload,
                  .subject = std::string(text_of(root, "sub")),
                  .name = std::string(text_of(root, "name")),
                  .email = std::string(text_of(root, "email")),
-                 .email_is_proven = text_of(root, "email_verified") == "true"};
+                 .email_verified = text_of(root, "email_verified") == "true"};
     for (const Value group : elements_of(root, groups_claim)) {
         out.groups.emplace_back(group.text());
     }
@@ -89,9 +89,9 @@ Result<std::shared_ptr<Provider::Metadata>, std::string> Provider::metadata() {
                                document ? text_of(document->root(), "issuer") : "nothing"));
     }
     auto out = std::make_shared<Metadata>();
-    out->log_in = text_of(document->root(), "authorization_endpoint");
+    out->authorization_endpoint = text_of(document->root(), "authorization_endpoint");
     out->token = text_of(document->root(), "token_endpoint");
-    out->user_info = text_of(document->root(), "userinfo_endpoint");
+    out->userinfo_endpoint = text_of(document->root(), "userinfo_endpoint");
     const std::string keys(text_of(document->root(), "jwks_uri"));
     out->authorizer = std::make_unique<jwt::Authorizer>(
         [keys]() -> Result<jwt::Keys, std::string> {
@@ -106,28 +106,30 @@ Result<std::shared_ptr<Provider::Metadata>, std::string> Provider::metadata() {
     return out;
 }
 
-Result<std::string, std::string> Provider::log_in_url(const std::string& state,
-                                                      const std::string& secret) {
+Result<std::string, std::string> Provider::login_url(const std::string& state,
+                                                     const std::string& secret) {
     TRY(const auto provider, metadata());
     return fmt::format(
         "{}{}response_type=code&client_id={}&redirect_uri={}&scope={}&state={}&nonce={}&"
         "code_challenge={}&code_challenge_method=S256",
-        provider->log_in, provider->log_in.find('?') == std::string::npos ? "?" : "&",
-        escaped(options.client), escaped(options.ours + "/callback"),
-        escaped("openid profile email"), escaped(state), nonce_of(secret), challenge_of(secret));
+        provider->authorization_endpoint,
+        provider->authorization_endpoint.find('?') == std::string::npos ? "?" : "&",
+        url_encode(options.client), url_encode(options.public_url + "/callback"),
+        url_encode("openid profile email"), url_encode(state), nonce_of(secret),
+        challenge_of(secret));
 }
 
 Result<Identity, std::string> Provider::redeem(const std::string& code, const std::string& secret) {
     TRY(const auto provider, metadata());
     std::string form = fmt::format(
         "grant_type=authorization_code&code={}&redirect_uri={}&client_id={}&code_verifier={}",
-        escaped(code), escaped(options.ours + "/callback"), escaped(options.client),
+        url_encode(code), url_encode(options.public_url + "/callback"), url_encode(options.client),
         verifier_of(secret));
     if (!options.secret.empty()) {
-        form += "&client_secret=" + escaped(options.secret);
+        form += "&client_secret=" + url_encode(options.secret);
     }
-    TRY(std::string answer, net::fetch(provider->token, {.form = std::move(form)}));
-    const auto document = jsonrpc::parse(std::move(answer));
+    TRY(std::string response, net::fetch(provider->token, {.form = std::move(form)}));
+    const auto document = jsonrpc::parse(std::move(response));
     const std::string token =
         document ? std::string(text_of(document->root(), "id_token")) : std::string();
     if (const std::string refusal = provider->authorizer->refusal("Bearer " + token);
@@ -139,12 +141,12 @@ Result<Identity, std::string> Provider::redeem(const std::string& code, const st
     if (!claims || text_of(claims->root(), "nonce") != nonce_of(secret)) {
         return Err(std::string("the ID token is of another log-in"));
     }
-    TRY(Identity who, read_identity_claims(read.payload, options.groups_claim));
-    if (who.email.empty() && !provider->user_info.empty()) {
-        TRY_VOID(complete(who, provider->user_info,
-                          std::string(text_of(document->root(), "access_token"))));
+    TRY(Identity user, read_identity_claims(read.payload, options.groups_claim));
+    if (user.email.empty() && !provider->userinfo_endpoint.empty()) {
+        TRY_VOID(add_user_info(user, provider->userinfo_endpoint,
+                               std::string(text_of(document->root(), "access_token"))));
     }
-    return who;
+    return user;
 }
 
 Result<Identity, std::string> Provider::identify(const std::string& token) {
@@ -156,16 +158,16 @@ Result<Identity, std::string> Provider::identify(const std::string& token) {
     return read_identity_claims(read.payload, options.groups_claim);
 }
 
-Result<void, std::string> Provider::complete(Identity& who, const std::string& url,
-                                             const std::string& access_token) const {
-    TRY(const std::string answer, net::fetch(url, {.bearer = access_token}));
-    TRY(Identity more, read_identity_claims(answer, options.groups_claim));
-    if (more.subject != who.subject) {
+Result<void, std::string> Provider::add_user_info(Identity& user, const std::string& url,
+                                                  const std::string& access_token) const {
+    TRY(const std::string response, net::fetch(url, {.bearer = access_token}));
+    TRY(Identity more, read_identity_claims(response, options.groups_claim));
+    if (more.subject != user.subject) {
         return Err(std::string("the provider tells of somebody else"));
     }
-    more.issuer = who.issuer;
-    more.groups = more.groups.empty() ? who.groups : more.groups;
-    who = std::move(more);
+    more.issuer = user.issuer;
+    more.groups = more.groups.empty() ? user.groups : more.groups;
+    user = std::move(more);
     return {};
 }
 

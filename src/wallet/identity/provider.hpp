@@ -13,10 +13,10 @@
 namespace otento::identity {
 
 struct ProviderOptions {
-    std::string issuer{};  ///< Its URL, exactly as it names itself.
-    std::string client{};  ///< What it calls us.
-    std::string secret{};  ///< Empty: PKCE alone proves that a code is ours.
-    std::string ours{};    ///< URL by which people reach us; they come back to /callback.
+    std::string issuer{};      ///< Its URL, exactly as it names itself.
+    std::string client{};      ///< What it calls us.
+    std::string secret{};      ///< Empty: PKCE alone proves that a code is ours.
+    std::string public_url{};  ///< URL by which people reach us; they come back to /callback.
     std::string groups_claim = "groups";
     /// Where its description is, if that cannot be reached below its name.
     std::string discovery{};
@@ -27,7 +27,7 @@ struct Identity {
     std::string subject{};
     std::string name{};
     std::string email{};
-    bool email_is_proven = false;
+    bool email_verified = false;
     std::vector<std::string> groups{};
 };
 /// What an ID token says of somebody; the name falls back on the address, then on the subject.
@@ -41,8 +41,8 @@ class Provider {
         : options(std::move(given)), clock_(clock) {}
 
     /// Where to send a browser. `state` comes back with it, and nobody else may know `secret`.
-    [[nodiscard]] Result<std::string, std::string> log_in_url(const std::string& state,
-                                                              const std::string& secret);
+    [[nodiscard]] Result<std::string, std::string> login_url(const std::string& state,
+                                                             const std::string& secret);
     /// @param secret  The same.
     [[nodiscard]] Result<Identity, std::string> redeem(const std::string& code,
                                                        const std::string& secret);
@@ -54,21 +54,21 @@ class Provider {
 
   private:
     struct Metadata {
-        std::string log_in{};
+        std::string authorization_endpoint{};
         std::string token{};
-        std::string user_info{};
+        std::string userinfo_endpoint{};
         std::unique_ptr<jwt::Authorizer> authorizer{};
     };
     [[nodiscard]] Result<std::shared_ptr<Metadata>, std::string> metadata();
     /// What the ID token leaves to another endpoint, as the standard has it (Core, 5.4).
-    [[nodiscard]] Result<void, std::string> complete(Identity& who, const std::string& url,
-                                                     const std::string& access_token) const;
+    [[nodiscard]] Result<void, std::string> add_user_info(Identity& user, const std::string& url,
+                                                          const std::string& access_token) const;
 
     const Clock& clock_;
     Guarded<std::shared_ptr<Metadata>> metadata_;
 };
 
 /// For the query of a URL, and for forms.
-[[nodiscard]] std::string escaped(std::string_view text);
+[[nodiscard]] std::string url_encode(std::string_view text);
 
 }  // namespace otento::identity

@@ -9,10 +9,10 @@
 namespace otento::money {
 namespace {
 
-constexpr size_t TYPED_BYTES_MAX = 200;
+constexpr size_t INPUT_BYTES_MAX = 200;
 
 /// One character as ASCII; 0: it means nothing in a number. Spaces of all kinds are ' '.
-char plain(char32_t code) {
+char normalize_character(char32_t code) {
     if (code >= U'０' && code <= U'９') {
         return static_cast<char>('0' + (code - U'０'));
     }
@@ -42,16 +42,16 @@ char plain(char32_t code) {
     }
 }
 
-std::string to_ascii(std::string_view typed) {
+std::string to_ascii(std::string_view input) {
     std::string out;
-    while (!typed.empty()) {
-        const Utf8Character character = first_character(typed);
-        const char c = character.size == 0 ? '\0' : plain(character.code);
+    while (!input.empty()) {
+        const Utf8Character character = first_character(input);
+        const char c = character.size == 0 ? '\0' : normalize_character(character.code);
         if (c == '\0') {
             return {};
         }
         out.push_back(c);
-        typed.remove_prefix(character.size);
+        input.remove_prefix(character.size);
     }
     const size_t begin = out.find_first_not_of(' ');
     return begin == std::string::npos ? std::string()
@@ -63,13 +63,13 @@ bool is_digits(std::string_view text) {
 }
 
 /// "1,234,567" without its separators; empty unless all groups but the first have three digits.
-std::string ungrouped(std::string_view text, char separator) {
+std::string remove_separators(std::string_view text, char separator) {
     std::string out;
     for (bool first = true;; first = false) {
         const size_t end = text.find(separator);
         const std::string_view group = text.substr(0, end);
-        const bool whole = end == std::string_view::npos && first;
-        if (!is_digits(group) || (!whole && (first ? group.size() > 3 : group.size() != 3))) {
+        const bool integer = end == std::string_view::npos && first;
+        if (!is_digits(group) || (!integer && (first ? group.size() > 3 : group.size() != 3))) {
             return {};
         }
         out += group;
@@ -80,16 +80,17 @@ std::string ungrouped(std::string_view text, char separator) {
     }
 }
 
-struct Parts {
-    std::string whole{};
+struct DecimalParts {
+    std::string integer{};
     std::string fraction{};
 };
 
-Result<Parts, std::string> split(const std::string& text, std::string_view typed, unsigned places) {
+Result<DecimalParts, std::string> split(const std::string& text, std::string_view input,
+                                        unsigned decimals) {
     const auto count = [&](char c) { return std::ranges::count(text, c); };
     const size_t last_point = text.rfind('.');
     const size_t last_comma = text.rfind(',');
-    const auto unreadable = [&] { return Err(fmt::format("\"{}\" is no amount", typed)); };
+    const auto unreadable = [&] { return Err(fmt::format("\"{}\" is no amount", input)); };
     size_t decimal = std::string::npos;
     if (last_point != std::string::npos && last_comma != std::string::npos) {
         decimal = std::max(last_point, last_comma);
@@ -97,34 +98,35 @@ Result<Parts, std::string> split(const std::string& text, std::string_view typed
         decimal = std::min(last_point, last_comma);
         const bool three = text.size() - decimal - 1 == 3;
         const bool could_be_thousands = three && decimal <= 3 && text[0] != '0';
-        if (could_be_thousands && (text[decimal] == '.' || places >= 3)) {
+        if (could_be_thousands && (text[decimal] == '.' || decimals >= 3)) {
             return Err(fmt::format(
-                "\"{}\" can be read in two ways: write it without a thousands separator", typed));
+                "\"{}\" can be read in two ways: write it without a thousands separator", input));
         }
         if (could_be_thousands) {
             decimal = std::string::npos;  // No coin of ours has three places then.
         }
     }
-    Parts out;
-    std::string_view whole(text);
+    DecimalParts out;
+    std::string_view integer(text);
     if (decimal != std::string::npos) {
         out.fraction = text.substr(decimal + 1);
-        whole = whole.substr(0, decimal);
-        if (out.fraction.empty() ? whole.empty() : !is_digits(out.fraction)) {
+        integer = integer.substr(0, decimal);
+        if (out.fraction.empty() ? integer.empty() : !is_digits(out.fraction)) {
             return unreadable();
         }
-        whole = whole.empty() ? "0" : whole;
+        integer = integer.empty() ? "0" : integer;
     }
-    const size_t separator = whole.find_first_of(",.' ");
-    out.whole = separator == std::string_view::npos ? ungrouped(whole, ',')
-                                                    : ungrouped(whole, whole[separator]);
-    return out.whole.empty() ? Result<Parts, std::string>(unreadable()) : std::move(out);
+    const size_t separator = integer.find_first_of(",.' ");
+    out.integer = separator == std::string_view::npos
+                      ? remove_separators(integer, ',')
+                      : remove_separators(integer, integer[separator]);
+    return out.integer.empty() ? Result<DecimalParts, std::string>(unreadable()) : std::move(out);
 }
 
 }  // namespace
 
-Result<uint256, std::string> parse_amount(std::string_view typed, unsigned places) {
-    std::string text = typed.size() > TYPED_BYTES_MAX ? std::string() : to_ascii(typed);
+Result<uint256, std::string> parse_amount(std::string_view input, unsigned decimals) {
+    std::string text = input.size() > INPUT_BYTES_MAX ? std::string() : to_ascii(input);
     if (text.starts_with('-')) {
         return Err(std::string("an amount cannot be negative"));
     }
@@ -132,34 +134,34 @@ Result<uint256, std::string> parse_amount(std::string_view typed, unsigned place
         text.erase(0, 1);
     }
     if (text.empty()) {
-        return Err(typed.empty() ? std::string("say how much")
-                                 : fmt::format("\"{}\" is no amount", typed.substr(0, 60)));
+        return Err(input.empty() ? std::string("say how much")
+                                 : fmt::format("\"{}\" is no amount", input.substr(0, 60)));
     }
-    TRY(Parts parts, split(text, typed, places));
-    while (parts.fraction.size() > places && parts.fraction.ends_with('0')) {
+    TRY(DecimalParts parts, split(text, input, decimals));
+    while (parts.fraction.size() > decimals && parts.fraction.ends_with('0')) {
         parts.fraction.pop_back();
     }
-    if (parts.fraction.size() > places) {
-        return Err(places == 0 ? std::string("the coin has no fractions")
-                               : fmt::format("the coin has {} decimal places", places));
+    if (parts.fraction.size() > decimals) {
+        return Err(decimals == 0 ? std::string("the coin has no fractions")
+                                 : fmt::format("the coin has {} decimal places", decimals));
     }
-    parts.fraction.resize(places, '0');
-    const auto amount = uint256::parse(parts.whole + parts.fraction);
+    parts.fraction.resize(decimals, '0');
+    const auto amount = uint256::parse(parts.integer + parts.fraction);
     if (!amount) {
-        return Err(fmt::format("{} is more than there can be", parts.whole));
+        return Err(fmt::format("{} is more than there can be", parts.integer));
     }
     return *amount;
 }
 
-std::string format_amount(const uint256& amount, unsigned places) {
+std::string format_amount(const uint256& amount, unsigned decimals) {
     std::string out = amount.to_decimal();
-    if (places == 0) {
+    if (decimals == 0) {
         return out;
     }
-    if (out.size() <= places) {
-        out.insert(0, places + 1 - out.size(), '0');
+    if (out.size() <= decimals) {
+        out.insert(0, decimals + 1 - out.size(), '0');
     }
-    return out.insert(out.size() - places, ".");
+    return out.insert(out.size() - decimals, ".");
 }
 
 }  // namespace otento::money

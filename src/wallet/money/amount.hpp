@@ -11,9 +11,9 @@ namespace otento::money {
 
 /// In the coin's smallest unit. The error is a sentence for whoever typed it.
 /// @param places  Decimal places that the coin has.
-[[nodiscard]] Result<uint256, std::string> parse_amount(std::string_view typed, unsigned places);
+[[nodiscard]] Result<uint256, std::string> parse_amount(std::string_view input, unsigned decimals);
 
 /// "1234.50": plain, with all places, as programs read it.
-[[nodiscard]] std::string format_amount(const uint256& amount, unsigned places);
+[[nodiscard]] std::string format_amount(const uint256& amount, unsigned decimals);
 
 }  // namespace otento::money

@@ -6,7 +6,7 @@ namespace otento::money {
 namespace {
 
 TEST(Amount, is_understood_as_it_is_typed) {
-    const std::pair<const char*, uint64_t> typed[] = {
+    const std::pair<const char*, uint64_t> input[] = {
         {"1", 100},
         {"1.5", 150},
         {"1,5", 150},
@@ -30,7 +30,7 @@ TEST(Amount, is_understood_as_it_is_typed) {
         {"2.5000", 250},
         {"0", 0},
     };
-    for (const auto& [text, amount] : typed) {
+    for (const auto& [text, amount] : input) {
         const auto read = parse_amount(text, 2);
         ASSERT_TRUE(read) << text << ": " << read.error();
         EXPECT_EQ(*read, uint256(amount)) << text;
@@ -39,7 +39,7 @@ TEST(Amount, is_understood_as_it_is_typed) {
 }
 
 TEST(Amount, is_refused_with_one_sentence) {
-    const std::pair<const char*, const char*> typed[] = {
+    const std::pair<const char*, const char*> input[] = {
         {"", "say how much"},
         {"-5", "an amount cannot be negative"},
         {"−5", "an amount cannot be negative"},
@@ -53,10 +53,10 @@ TEST(Amount, is_refused_with_one_sentence) {
         {"1 2", "\"1 2\" is no amount"},
         {",", "\",\" is no amount"},
     };
-    for (const auto& [text, answer] : typed) {
+    for (const auto& [text, message] : input) {
         const auto read = parse_amount(text, 2);
         ASSERT_FALSE(read) << text << " gives " << read->to_decimal();
-        EXPECT_EQ(read.error(), answer);
+        EXPECT_EQ(read.error(), message);
     }
     EXPECT_EQ(parse_amount("1.5", 0).error(), "the coin has no fractions");
     EXPECT_FALSE(parse_amount("1,000", 3)) << "a thousand, or one";

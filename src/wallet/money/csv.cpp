@@ -11,7 +11,7 @@ namespace otento::money {
 namespace {
 
 constexpr size_t CSV_BYTES_MAX = size_t{16} << 20;
-constexpr std::string_view UTF8_MARK = "\xef\xbb\xbf";
+constexpr std::string_view UTF8_BOM = "\xef\xbb\xbf";
 
 /// Empty if it is no Shift_JIS, in Microsoft's form.
 std::string from_shift_jis(std::string_view bytes) {
@@ -49,17 +49,17 @@ class Reader {
     Result<Table, std::string> rows() {
         Table out;
         std::vector<std::string> row;
-        while (at_ < text_.size()) {
+        while (offset_ < text_.size()) {
             TRY(row.emplace_back(), cell());
-            const bool more = at_ < text_.size() && text_[at_] == separator_;
-            ++at_;  // Behind the separator, or the line's end.
+            const bool more = offset_ < text_.size() && text_[offset_] == separator_;
+            ++offset_;  // Behind the separator, or the line's end.
             if (!more) {
                 ++line_;
                 if (row.size() > 1 || !row[0].empty()) {
                     out.push_back(row);
                 }
                 row.clear();
-            } else if (at_ == text_.size()) {
+            } else if (offset_ == text_.size()) {
                 row.emplace_back();
                 out.push_back(row);
             }
@@ -69,36 +69,37 @@ class Reader {
 
   private:
     Result<std::string, std::string> cell() {
-        if (text_[at_] != '"') {
-            const size_t end = std::min(text_.find(separator_, at_),
-                                        std::min(text_.find('\n', at_), text_.size()));
-            std::string out(text_.substr(at_, end - at_));
-            at_ = end;
+        if (text_[offset_] != '"') {
+            const size_t end = std::min(text_.find(separator_, offset_),
+                                        std::min(text_.find('\n', offset_), text_.size()));
+            std::string out(text_.substr(offset_, end - offset_));
+            offset_ = end;
             return out;
         }
         std::string out;
-        const size_t began = line_;
-        for (++at_; at_ < text_.size(); ++at_) {
-            if (text_[at_] != '"') {
-                line_ += text_[at_] == '\n' ? 1 : 0;
-                out.push_back(text_[at_]);
-            } else if (text_.substr(at_ + 1, 1) == "\"") {
+        const size_t first_line = line_;
+        for (++offset_; offset_ < text_.size(); ++offset_) {
+            if (text_[offset_] != '"') {
+                line_ += text_[offset_] == '\n' ? 1 : 0;
+                out.push_back(text_[offset_]);
+            } else if (text_.substr(offset_ + 1, 1) == "\"") {
                 out.push_back('"');
-                ++at_;
+                ++offset_;
             } else {
-                ++at_;
-                if (at_ < text_.size() && text_[at_] != separator_ && text_[at_] != '\n') {
+                ++offset_;
+                if (offset_ < text_.size() && text_[offset_] != separator_ &&
+                    text_[offset_] != '\n') {
                     return Err(fmt::format("line {}: text behind a closing quotation mark", line_));
                 }
                 return out;
             }
         }
-        return Err(fmt::format("line {}: a quotation mark is never closed", began));
+        return Err(fmt::format("line {}: a quotation mark is never closed", first_line));
     }
 
     std::string_view text_;
     char separator_;
-    size_t at_ = 0;
+    size_t offset_ = 0;
     size_t line_ = 1;
 };
 
@@ -118,7 +119,7 @@ Result<Table, std::string> read_csv(std::string_view bytes) {
 }
 
 std::string write_csv(const Table& table) {
-    std::string out(UTF8_MARK);
+    std::string out(UTF8_BOM);
     for (const auto& row : table) {
         for (size_t i = 0; i < row.size(); ++i) {
             std::string cell = row[i];

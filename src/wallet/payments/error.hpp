@@ -8,7 +8,7 @@
 
 namespace otento::payments {
 
-struct Refusal {
+struct Error {
     enum class Kind {
         wrong,      ///< As it was asked it makes no sense.
         forbidden,  ///< Not by that person.
@@ -18,11 +18,11 @@ struct Refusal {
     } kind = Kind::wrong;
     std::string text{};
 
-    Refusal(Kind of, std::string why) : kind(of), text(std::move(why)) {}
-    Refusal(sql::Failure failure) : kind(Kind::trouble), text(std::move(failure.text)) {}
+    Error(Kind of, std::string why) : kind(of), text(std::move(why)) {}
+    Error(sql::Failure failure) : kind(Kind::trouble), text(std::move(failure.text)) {}
 };
 
 template <typename T>
-using Outcome = Result<T, Refusal>;
+using Outcome = Result<T, Error>;
 
 }  // namespace otento::payments

@@ -15,13 +15,13 @@ constexpr std::string_view SELECT_ENTRY =
     "r.address = e.receiver LEFT JOIN payments p ON p.tx = e.tx WHERE e.at_ms >= $1 AND e.at_ms < "
     "$2 AND (e.block < $3 OR (e.block = $3 AND e.position < $4)) AND ";
 
-struct Place {
+struct Cursor {
     int64_t block = INT64_MAX;
     int64_t position = 0;
 };
 
-Outcome<Place> read_cursor(const std::string& cursor) {
-    Place out;
+Outcome<Cursor> read_cursor(const std::string& cursor) {
+    Cursor out;
     if (cursor.empty()) {
         return out;
     }
@@ -31,16 +31,17 @@ Outcome<Place> read_cursor(const std::string& cursor) {
     const bool read = point != std::string::npos &&
                       std::from_chars(cursor.data(), middle, out.block).ptr == middle &&
                       std::from_chars(middle + 1, end, out.position).ptr == end;
-    return read ? Outcome<Place>(out)
-                : Err(Refusal(Refusal::Kind::wrong, "'before' is no place in this list"));
+    return read ? Outcome<Cursor>(out)
+                : Err(Error(Error::Kind::wrong, "'before' is no place in this list"));
 }
 
-Outcome<std::vector<Entry>> select(sql::Database& database, std::string_view condition,
-                                   const Period& period, int64_t most, const std::string& address) {
-    TRY(const Place before, read_cursor(period.before));
+Outcome<std::vector<Entry>> select_entries(sql::Database& database, std::string_view condition,
+                                           const Period& period, int64_t limit,
+                                           const std::string& address) {
+    TRY(const Cursor before, read_cursor(period.before));
     std::vector<sql::Value> values{static_cast<int64_t>(period.from_ms),
                                    static_cast<int64_t>(period.to_ms), before.block,
-                                   before.position, most};
+                                   before.position, limit};
     if (!address.empty()) {
         values.emplace_back(address);
     }
@@ -64,14 +65,15 @@ Outcome<std::vector<Entry>> select(sql::Database& database, std::string_view con
 
 }  // namespace
 
-Outcome<std::vector<Entry>> read_history(sql::Database& database, const Person& who,
-                                         const Period& period, int64_t most) {
-    return select(database, "(e.sender = $6 OR e.receiver = $6) AND e.kind <> 'made'", period, most,
-                  to_hex0x(who.address));
+Outcome<std::vector<Entry>> read_history(sql::Database& database, const User& caller,
+                                         const Period& period, int64_t limit) {
+    return select_entries(database, "(e.sender = $6 OR e.receiver = $6) AND e.kind <> 'made'",
+                          period, limit, to_hex0x(caller.address));
 }
 
-Outcome<std::vector<Entry>> read_feed(sql::Database& database, const Period& period, int64_t most) {
-    return select(database, "e.kind = 'bonus'", period, most, {});
+Outcome<std::vector<Entry>> read_feed(sql::Database& database, const Period& period,
+                                      int64_t limit) {
+    return select_entries(database, "e.kind = 'bonus'", period, limit, {});
 }
 
 }  // namespace otento::payments

@@ -28,10 +28,10 @@ struct Period {
 };
 
 /// What came to and went from one person, the newest first.
-[[nodiscard]] Outcome<std::vector<Entry>> read_history(sql::Database& database, const Person& who,
-                                                       const Period& period, int64_t most);
+[[nodiscard]] Outcome<std::vector<Entry>> read_history(sql::Database& database, const User& caller,
+                                                       const Period& period, int64_t limit);
 /// Bonuses, which everybody may read.
 [[nodiscard]] Outcome<std::vector<Entry>> read_feed(sql::Database& database, const Period& period,
-                                                    int64_t most);
+                                                    int64_t limit);
 
 }  // namespace otento::payments

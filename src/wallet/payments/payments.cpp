@@ -17,35 +17,35 @@ constexpr std::array<std::string_view, 8> KINDS{"transfer", "bonus",  "mint",  "
                                                 "grant",    "period", "pause", "resume"};
 constexpr std::array<std::string_view, 3> STATES{"sending", "done", "failed"};
 constexpr size_t NOTE_CHARACTERS_MAX = 280;
-constexpr size_t ONCE_BYTES_MAX = 100;
-constexpr uint64_t GAS = 300'000;
-constexpr uint64_t GAS_FOR_EACH = 60'000;
+constexpr size_t IDEMPOTENCY_KEY_BYTES_MAX = 100;
+constexpr uint64_t BASE_GAS = 300'000;
+constexpr uint64_t GAS_PER_RECIPIENT = 60'000;
 
 constexpr std::string_view SELECT_PAYMENT =
     "SELECT id, person, kind, receiver, amount, category, note, state, failure, tx, block, "
     "created_ms FROM payments WHERE ";
 
 template <typename T, size_t N>
-T one_of(const std::array<std::string_view, N>& names, const std::string& text) {
+T enum_from(const std::array<std::string_view, N>& names, const std::string& text) {
     return static_cast<T>(std::ranges::find(names, text) - names.begin());
 }
 
 Payment payment_of(const sql::Row& row) {
     return {.id = row.text(0),
-            .person = row.text(1),
-            .kind = one_of<Kind>(KINDS, row.text(2)),
+            .user = row.text(1),
+            .kind = enum_from<Kind>(KINDS, row.text(2)),
             .receiver = row.text(3),
             .amount = uint256::parse(row.text(4)).value_or(uint256{}),
             .category = row.text(5),
             .note = row.text(6),
-            .state = one_of<Payment::State>(STATES, row.text(7)),
+            .state = enum_from<Payment::State>(STATES, row.text(7)),
             .failure = row.text(8),
             .transaction = fixed_from_hex<32>(row.text(9)).value_or(Hash{}),
             .block = static_cast<uint64_t>(row.number(10)),
             .created_ms = static_cast<uint64_t>(row.number(11))};
 }
 
-bool is_official(Kind kind) {
+bool requires_admin(Kind kind) {
     return kind != Kind::transfer && kind != Kind::bonus;
 }
 
@@ -55,84 +55,87 @@ size_t characters_in(std::string_view text) {
 }
 
 /// What can be said against a wish without looking anywhere.
-Outcome<void> check(const Person& who, const Wish& wish) {
-    using enum Refusal::Kind;
-    if (is_official(wish.kind) && who.role != Role::admin) {
-        return Err(Refusal(forbidden, "only an administrator may do this"));
+Outcome<void> validate_request(const User& caller, const PaymentRequest& request) {
+    using enum Error::Kind;
+    if (requires_admin(request.kind) && caller.role != Role::admin) {
+        return Err(Error(forbidden, "only an administrator may do this"));
     }
-    if (wish.once.empty() || wish.once.size() > ONCE_BYTES_MAX) {
-        return Err(Refusal(wrong,
-                           "a request that moves coins needs an Idempotency-Key of up to "
-                           "100 characters"));
+    if (request.idempotency_key.empty() ||
+        request.idempotency_key.size() > IDEMPOTENCY_KEY_BYTES_MAX) {
+        return Err(Error(wrong,
+                         "a request that moves coins needs an Idempotency-Key of up to "
+                         "100 characters"));
     }
-    if (characters_in(wish.note) > NOTE_CHARACTERS_MAX) {
-        return Err(Refusal(
-            wrong, fmt::format("a message has {} characters at most", NOTE_CHARACTERS_MAX)));
+    if (characters_in(request.note) > NOTE_CHARACTERS_MAX) {
+        return Err(
+            Error(wrong, fmt::format("a message has {} characters at most", NOTE_CHARACTERS_MAX)));
     }
-    if (wish.category.size() > 32) {
-        return Err(Refusal(wrong, "a category has 32 bytes at most"));
+    if (request.category.size() > 32) {
+        return Err(Error(wrong, "a category has 32 bytes at most"));
     }
-    if (wish.people.size() > size_t{GRANTED_AT_ONCE_MAX}) {
-        return Err(Refusal(wrong, fmt::format("{} people at once at most", GRANTED_AT_ONCE_MAX)));
+    if (request.users.size() > size_t{RECIPIENTS_MAX}) {
+        return Err(Error(wrong, fmt::format("{} people at once at most", RECIPIENTS_MAX)));
     }
-    const bool moves = wish.kind == Kind::transfer || wish.kind == Kind::bonus ||
-                       wish.kind == Kind::mint || wish.kind == Kind::burn;
-    if (moves && wish.people.size() != 1) {
-        return Err(Refusal(wrong, "say to whom"));
+    const bool moves_coins = request.kind == Kind::transfer || request.kind == Kind::bonus ||
+                             request.kind == Kind::mint || request.kind == Kind::burn;
+    if (moves_coins && request.users.size() != 1) {
+        return Err(Error(wrong, "say to whom"));
     }
-    if (moves && wish.amount.is_zero()) {
-        return Err(Refusal(wrong, "the amount must be more than nothing"));
+    if (moves_coins && request.amount.is_zero()) {
+        return Err(Error(wrong, "the amount must be more than nothing"));
     }
-    if (wish.kind == Kind::bonus && wish.note.empty()) {
-        return Err(Refusal(wrong, "a bonus needs a sentence that says what for"));
+    if (request.kind == Kind::bonus && request.note.empty()) {
+        return Err(Error(wrong, "a bonus needs a sentence that says what for"));
     }
     return {};
 }
 
-Outcome<std::vector<Address>> addresses_of(sql::Database& database, const Person& who,
-                                           const Wish& wish) {
+Outcome<std::vector<Address>> recipient_addresses(sql::Database& database, const User& caller,
+                                                  const PaymentRequest& request) {
     std::vector<Address> out;
-    for (const std::string& id : wish.people) {
-        TRY(const auto person, find_person(database, id));
-        if (!person || person->id == OFFICE || (!person->active && wish.kind != Kind::burn)) {
-            return Err(Refusal(Refusal::Kind::absent, "that person has no account"));
+    for (const std::string& id : request.users) {
+        TRY(const auto user, find_user(database, id));
+        if (!user || user->id == TREASURY_ID || (!user->active && request.kind != Kind::burn)) {
+            return Err(Error(Error::Kind::absent, "that person has no account"));
         }
-        if (person->id == who.id && !is_official(wish.kind)) {
-            return Err(Refusal(Refusal::Kind::wrong, "choose somebody else: this is you"));
+        if (user->id == caller.id && !requires_admin(request.kind)) {
+            return Err(Error(Error::Kind::wrong, "choose somebody else: this is you"));
         }
-        out.push_back(person->address);
+        out.push_back(user->address);
     }
     return out;
 }
 
-Bytes call_of(const Wish& wish, const std::vector<Address>& people, const std::string& id) {
+Bytes encode_contract_call(const PaymentRequest& request, const std::vector<Address>& users,
+                           const std::string& id) {
     const Hash ref = coin::short_text(id);
-    switch (wish.kind) {
+    switch (request.kind) {
         case Kind::transfer:
-            return coin::transfer(people[0], wish.amount, ref);
+            return coin::transfer(users[0], request.amount, ref);
         case Kind::bonus:
-            return coin::give_bonus(people[0], wish.amount, coin::short_text(wish.category),
-                                    crypto::keccak256(bytes_of(wish.note)));
+            return coin::give_bonus(users[0], request.amount, coin::short_text(request.category),
+                                    crypto::keccak256(bytes_of(request.note)));
         case Kind::mint:
-            return coin::mint(people[0], wish.amount, ref);
+            return coin::mint(users[0], request.amount, ref);
         case Kind::burn:
-            return coin::burn(people[0], wish.amount, ref);
+            return coin::burn(users[0], request.amount, ref);
         case Kind::grant:
-            return coin::grant_allowances(people, std::vector<uint256>(people.size(), wish.amount));
+            return coin::grant_allowances(users,
+                                          std::vector<uint256>(users.size(), request.amount));
         case Kind::period:
             return coin::begin_period();
         case Kind::pause:
         case Kind::resume:
-            return coin::pause(wish.kind == Kind::pause);
+            return coin::pause(request.kind == Kind::pause);
     }
     return {};
 }
 
 /// What has been promised to others and is not in a block yet.
-Outcome<uint256> promised(sql::Database& database, const Person& who) {
+Outcome<uint256> pending_transfer_total(sql::Database& database, const User& caller) {
     TRY(const auto rows, database.run("SELECT amount FROM payments WHERE state = 'sending' AND "
                                       "person = $1 AND kind = 'transfer'",
-                                      {who.id}));
+                                      {caller.id}));
     uint256 out;
     for (const sql::Row& row : rows) {
         out = out + uint256::parse(row.text(0)).value_or(uint256{});
@@ -140,46 +143,45 @@ Outcome<uint256> promised(sql::Database& database, const Person& who) {
     return out;
 }
 
-struct Signed {
+struct SignedCall {
     Bytes raw{};
     int64_t nonce = 0;
 };
 
 /// With the next nonce of whoever signs, which nobody else gets.
-Outcome<Signed> sign_call(sql::Database& database, custody::Signer& signer,
-                          const std::string& owner, Bytes data, uint64_t gas) {
+Outcome<SignedCall> sign_call(sql::Database& database, custody::Signer& signer,
+                              const std::string& owner, Bytes data, uint64_t gas) {
     TRY(const auto rows, database.run("UPDATE people SET nonce = nonce + 1 WHERE id = $1 RETURNING "
                                       "nonce - 1, sealed_key",
                                       {owner}));
     if (rows.empty()) {
-        return Err(Refusal(Refusal::Kind::trouble, "there is no key for this"));
+        return Err(Error(Error::Kind::trouble, "there is no key for this"));
     }
     const int64_t nonce = rows[0].number(0);
     auto raw = signer.sign({.owner = owner,
-                            .kept = rows[0].text(1),
+                            .stored_key = rows[0].text(1),
                             .nonce = static_cast<uint64_t>(nonce),
                             .gas = gas,
                             .data = std::move(data)});
     if (!raw) {
-        return Err(
-            Refusal(raw.error().forbidden ? Refusal::Kind::forbidden : Refusal::Kind::trouble,
-                    raw.error().text));
+        return Err(Error(raw.error().forbidden ? Error::Kind::forbidden : Error::Kind::trouble,
+                         raw.error().text));
     }
-    return Signed{.raw = *std::move(raw), .nonce = nonce};
+    return SignedCall{.raw = *std::move(raw), .nonce = nonce};
 }
 
 /// Tells one wish from another that came with the same key.
-std::string fingerprint(const Wish& wish) {
-    std::string text = fmt::format("{}\n{}\n{}\n{}\n", to_string(wish.kind),
-                                   wish.amount.to_decimal(), wish.category, wish.note);
-    for (const std::string& id : wish.people) {
+std::string request_hash(const PaymentRequest& request) {
+    std::string text = fmt::format("{}\n{}\n{}\n{}\n", to_string(request.kind),
+                                   request.amount.to_decimal(), request.category, request.note);
+    for (const std::string& id : request.users) {
         text += id + "\n";
     }
     return to_hex(crypto::keccak256(bytes_of(text)));
 }
 
 /// Until the transaction ends.
-Outcome<void> lock_person(sql::Database& database, const std::string& id) {
+Outcome<void> lock_user(sql::Database& database, const std::string& id) {
     TRY_VOID(database.run("UPDATE people SET nonce = nonce WHERE id = $1", {id}));
     return {};
 }
@@ -194,66 +196,70 @@ std::string_view to_string(Payment::State state) noexcept {
     return STATES[static_cast<size_t>(state)];
 }
 
-Outcome<Payment> take_wish(sql::Database& database, custody::Signer& signer, const Coin& coin,
-                           const Person& who, const Wish& wish, const uint256& balance) {
-    TRY_VOID(check(who, wish));
+Outcome<Payment> create_payment(sql::Database& database, custody::Signer& signer, const Coin& coin,
+                                const User& caller, const PaymentRequest& request,
+                                const uint256& balance) {
+    TRY_VOID(validate_request(caller, request));
     return sql::transact(database, [&]() -> Outcome<Payment> {
         // One wish of a person after the other, whatever other wallets do with this database.
-        TRY_VOID(lock_person(database, who.id));
-        if (wish.once_for_all) {
-            TRY_VOID(lock_person(database, OFFICE));
+        TRY_VOID(lock_user(database, caller.id));
+        if (request.shared_by_admins) {
+            TRY_VOID(lock_user(database, TREASURY_ID));
         }
-        TRY(const auto before, find_wish(database, who, wish));
+        TRY(const auto before, find_by_idempotency_key(database, caller, request));
         if (before) {
             return *before;
         }
-        TRY(const auto people, addresses_of(database, who, wish));
-        if (wish.kind == Kind::transfer) {
-            TRY(const uint256 gone, promised(database, who));
-            if (gone + wish.amount > balance) {
-                return Err(Refusal(Refusal::Kind::wrong,
-                                   fmt::format("you have {} {}",
-                                               money::format_amount(
-                                                   balance - std::min(gone, balance), coin.places),
-                                               coin.symbol)));
+        TRY(const auto users, recipient_addresses(database, caller, request));
+        if (request.kind == Kind::transfer) {
+            TRY(const uint256 pending, pending_transfer_total(database, caller));
+            if (pending + request.amount > balance) {
+                return Err(Error(
+                    Error::Kind::wrong,
+                    fmt::format(
+                        "you have {} {}",
+                        money::format_amount(balance - std::min(pending, balance), coin.decimals),
+                        coin.symbol)));
             }
         }
         Payment out{.id = new_id(),
-                    .person = who.id,
-                    .kind = wish.kind,
-                    .receiver = wish.people.size() == 1 ? wish.people[0] : "",
-                    .amount = wish.amount,
-                    .category = wish.category,
-                    .note = wish.note,
+                    .user = caller.id,
+                    .kind = request.kind,
+                    .receiver = request.users.size() == 1 ? request.users[0] : "",
+                    .amount = request.amount,
+                    .category = request.category,
+                    .note = request.note,
                     .created_ms = now_ms()};
-        const std::string owner = is_official(wish.kind) ? OFFICE : who.id;
-        TRY(const Signed made, sign_call(database, signer, owner, call_of(wish, people, out.id),
-                                         GAS + GAS_FOR_EACH * people.size()));
+        const std::string owner = requires_admin(request.kind) ? TREASURY_ID : caller.id;
+        TRY(const SignedCall made,
+            sign_call(database, signer, owner, encode_contract_call(request, users, out.id),
+                      BASE_GAS + GAS_PER_RECIPIENT * users.size()));
         out.transaction = crypto::keccak256(made.raw);
         TRY_VOID(database.run(
             "INSERT INTO payments(id, person, once, wish, kind, receiver, amount, category, note, "
             "signer, nonce, raw, tx, state, failure, block, created_ms) VALUES ($1, $2, $3, $4, "
             "$5, "
             "$6, $7, $8, $9, $10, $11, $12, $13, 'sending', '', 0, $14)",
-            {out.id, who.id, wish.once, fingerprint(wish), std::string(to_string(wish.kind)),
-             out.receiver, wish.amount.to_decimal(), wish.category, wish.note, owner, made.nonce,
-             to_hex0x(made.raw), to_hex0x(out.transaction), static_cast<int64_t>(out.created_ms)}));
+            {out.id, caller.id, request.idempotency_key, request_hash(request),
+             std::string(to_string(request.kind)), out.receiver, request.amount.to_decimal(),
+             request.category, request.note, owner, made.nonce, to_hex0x(made.raw),
+             to_hex0x(out.transaction), static_cast<int64_t>(out.created_ms)}));
         return out;
     });
 }
 
-Outcome<std::optional<Payment>> find_wish(sql::Database& database, const Person& who,
-                                          const Wish& wish) {
+Outcome<std::optional<Payment>> find_by_idempotency_key(sql::Database& database, const User& caller,
+                                                        const PaymentRequest& request) {
     TRY(auto rows, database.run("SELECT id, wish FROM payments WHERE person = $1 AND once = $2",
-                                {who.id, wish.once}));
-    if (!rows.empty() && rows[0].text(1) != fingerprint(wish)) {
+                                {caller.id, request.idempotency_key}));
+    if (!rows.empty() && rows[0].text(1) != request_hash(request)) {
         return Err(
-            Refusal(Refusal::Kind::conflict, "this Idempotency-Key was used for another request"));
+            Error(Error::Kind::conflict, "this Idempotency-Key was used for another request"));
     }
-    if (rows.empty() && wish.once_for_all) {
+    if (rows.empty() && request.shared_by_admins) {
         TRY(rows, database.run(
                       "SELECT id FROM payments WHERE signer = 'office' AND once = $1 AND wish = $2",
-                      {wish.once, fingerprint(wish)}));
+                      {request.idempotency_key, request_hash(request)}));
     }
     return rows.empty() ? std::optional<Payment>{} : find_payment(database, rows[0].text(0));
 }
@@ -263,11 +269,11 @@ Outcome<std::optional<Payment>> find_payment(sql::Database& database, const std:
     return rows.empty() ? std::nullopt : std::optional(payment_of(rows[0]));
 }
 
-Outcome<std::vector<OpenPayment>> open_payments(sql::Database& database, int64_t most) {
+Outcome<std::vector<PendingPayment>> pending_payments(sql::Database& database, int64_t limit) {
     TRY(const auto rows, database.run("SELECT id, raw, tx, signer FROM payments WHERE state = "
                                       "'sending' ORDER BY created_ms, nonce LIMIT $1",
-                                      {most}));
-    std::vector<OpenPayment> out;
+                                      {limit}));
+    std::vector<PendingPayment> out;
     for (const sql::Row& row : rows) {
         out.push_back({.id = row.text(0),
                        .raw = row.text(1),
@@ -277,16 +283,16 @@ Outcome<std::vector<OpenPayment>> open_payments(sql::Database& database, int64_t
     return out;
 }
 
-Outcome<void> note_trouble(sql::Database& database, const std::string& id,
-                           const std::string& trouble) {
+Outcome<void> record_send_error(sql::Database& database, const std::string& id,
+                                const std::string& trouble) {
     TRY_VOID(database.run(
         "UPDATE payments SET failure = $2 WHERE id = $1 AND state = 'sending' AND failure <> $2",
         {id, trouble}));
     return {};
 }
 
-Outcome<void> close_payment(sql::Database& database, const std::string& id, uint64_t block,
-                            const std::string& failure) {
+Outcome<void> finish_payment(sql::Database& database, const std::string& id, uint64_t block,
+                             const std::string& failure) {
     TRY_VOID(database.run(
         "UPDATE payments SET state = $2, failure = $3, block = $4 WHERE id = $1 AND state = "
         "'sending'",

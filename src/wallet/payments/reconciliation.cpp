@@ -10,15 +10,15 @@
 namespace otento::payments {
 namespace {
 
-constexpr size_t ASKED_AT_ONCE = 500;
+constexpr size_t BALANCES_PER_BATCH = 500;
 
-Refusal ledger_trouble(std::string text) {
-    return {Refusal::Kind::trouble, std::move(text)};
+Error ledger_trouble(std::string text) {
+    return {Error::Kind::trouble, std::move(text)};
 }
 
 /// The last block whose events are here: balances are compared as they were then.
 Outcome<uint64_t> last_block(sql::Database& database) {
-    TRY(const std::string next, read_mark(database, "events"));
+    TRY(const std::string next, read_metadata(database, "events"));
     uint64_t out = 0;
     std::from_chars(next.data(), next.data() + next.size(), out);
     return out == 0 ? Outcome<uint64_t>(Err(ledger_trouble("the wallet has read nothing yet")))
@@ -27,13 +27,13 @@ Outcome<uint64_t> last_block(sql::Database& database) {
 
 }  // namespace
 
-bool Audit::agrees() const noexcept {
+bool Reconciliation::agrees() const noexcept {
     return supply == counted && std::ranges::all_of(accounts, [](const Account& account) {
-               return account.counted == account.ledger;
+               return account.counted == account.node;
            });
 }
 
-Outcome<Audit> audit(sql::Database& database, coin::Ledger& ledger, const Coin& coin) {
+Outcome<Reconciliation> audit(sql::Database& database, coin::NodeClient& node, const Coin& coin) {
     TRY(const uint64_t block, last_block(database));
     TRY(const auto rows,
         database.run("SELECT sender, receiver, amount FROM entries WHERE kind <> 'bonus' AND block "
@@ -46,8 +46,8 @@ Outcome<Audit> audit(sql::Database& database, coin::Ledger& ledger, const Coin& 
         balances[row.text(1)] = balances[row.text(1)] + amount;
     }
     balances.erase(to_hex0x(Address{}));  // Where coins come from, and go.
-    Audit out;
-    std::vector<Bytes> questions;
+    Reconciliation out;
+    std::vector<Bytes> calls;
     for (const auto& [address, balance] : balances) {
         TRY(const auto owners,
             database.run("SELECT name FROM people WHERE address = $1", {address}));
@@ -55,22 +55,22 @@ Outcome<Audit> audit(sql::Database& database, coin::Ledger& ledger, const Coin& 
                                 .address = fixed_from_hex<20>(address).value_or(Address{}),
                                 .counted = balance});
         out.counted = out.counted + balance;
-        questions.push_back(coin::balance_of(out.accounts.back().address));
+        calls.push_back(coin::balance_of(out.accounts.back().address));
     }
-    for (size_t begin = 0; begin < questions.size(); begin += ASKED_AT_ONCE) {
-        const size_t end = std::min(questions.size(), begin + ASKED_AT_ONCE);
-        const auto answers = ledger.ask(coin.contract,
-                                        {questions.begin() + static_cast<ptrdiff_t>(begin),
-                                         questions.begin() + static_cast<ptrdiff_t>(end)},
-                                        block);
-        if (!answers) {
-            return Err(ledger_trouble(answers.error()));
+    for (size_t begin = 0; begin < calls.size(); begin += BALANCES_PER_BATCH) {
+        const size_t end = std::min(calls.size(), begin + BALANCES_PER_BATCH);
+        const auto results = node.call(coin.contract,
+                                       {calls.begin() + static_cast<ptrdiff_t>(begin),
+                                        calls.begin() + static_cast<ptrdiff_t>(end)},
+                                       block);
+        if (!results) {
+            return Err(ledger_trouble(results.error()));
         }
         for (size_t i = begin; i < end; ++i) {
-            out.accounts[i].ledger = (*answers)[i - begin];
+            out.accounts[i].node = (*results)[i - begin];
         }
     }
-    const auto supply = ledger.ask(coin.contract, {coin::total_supply()}, block);
+    const auto supply = node.call(coin.contract, {coin::total_supply()}, block);
     if (!supply) {
         return Err(ledger_trouble(supply.error()));
     }

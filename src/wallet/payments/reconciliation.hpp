@@ -14,16 +14,17 @@ struct Account {
     std::string owner{};  ///< Empty: nobody of this wallet.
     Address address{};
     uint256 counted{};
-    uint256 ledger{};
+    uint256 node{};
 };
 
-struct Audit {
+struct Reconciliation {
     uint256 supply{};   ///< As the contract says.
     uint256 counted{};  ///< Sum of all accounts.
     std::vector<Account> accounts{};
     [[nodiscard]] bool agrees() const noexcept;
 };
 
-[[nodiscard]] Outcome<Audit> audit(sql::Database& database, coin::Ledger& ledger, const Coin& coin);
+[[nodiscard]] Outcome<Reconciliation> audit(sql::Database& database, coin::NodeClient& node,
+                                            const Coin& coin);
 
 }  // namespace otento::payments

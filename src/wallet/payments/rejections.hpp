@@ -10,18 +10,19 @@
 
 namespace otento::payments {
 
-struct Incident {
+struct Rejection {
     std::string what{};
-    std::string person{};  ///< Name; empty: nobody knows who.
+    std::string user{};  ///< Name; empty: nobody knows who.
     uint64_t count = 0;
     uint64_t last_ms = 0;
 };
 
 /// @param what    One of few sentences of ours.
 /// @param person  Id, if it is known.
-[[nodiscard]] Outcome<void> note_incident(sql::Database& database, std::string_view what,
-                                          const std::string& person);
+[[nodiscard]] Outcome<void> record_rejection(sql::Database& database, std::string_view what,
+                                             const std::string& user);
 /// The newest first.
-[[nodiscard]] Outcome<std::vector<Incident>> list_incidents(sql::Database& database, int64_t most);
+[[nodiscard]] Outcome<std::vector<Rejection>> list_rejections(sql::Database& database,
+                                                              int64_t limit);
 
 }  // namespace otento::payments

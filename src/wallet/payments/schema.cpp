@@ -56,8 +56,8 @@ uint64_t to_number(const std::string& text) {
     return out;
 }
 
-sql::Answer<void> make_tables(sql::Database& database) {
-    return sql::transact(database, [&]() -> sql::Answer<void> {
+sql::DbResult<void> make_tables(sql::Database& database) {
+    return sql::transact(database, [&]() -> sql::DbResult<void> {
         for (const std::string_view table : TABLES) {
             TRY_VOID(database.run(table));
         }
@@ -69,25 +69,25 @@ sql::Answer<void> make_tables(sql::Database& database) {
 
 Outcome<void> prepare_tables(sql::Database& database) {
     auto made = make_tables(database);
-    if (!made && made.error().exists) {
+    if (!made && made.error().already_exists) {
         made = make_tables(database);  // Another wallet made them at the same time.
     }
     TRY_VOID(std::move(made));
-    TRY(const std::string version, read_mark(database, "version"));
+    TRY(const std::string version, read_metadata(database, "version"));
     if (!version.empty() && version != VERSION) {
-        return Err(Refusal(Refusal::Kind::trouble, "the database is that of a later release"));
+        return Err(Error(Error::Kind::trouble, "the database is that of a later release"));
     }
-    return version.empty() ? write_mark(database, "version", std::string(VERSION))
+    return version.empty() ? write_metadata(database, "version", std::string(VERSION))
                            : Outcome<void>{};
 }
 
-Outcome<std::string> read_mark(sql::Database& database, const std::string& name) {
+Outcome<std::string> read_metadata(sql::Database& database, const std::string& name) {
     TRY(const auto rows, database.run("SELECT value FROM marks WHERE name = $1", {name}));
     return rows.empty() ? std::string() : rows[0].text(0);
 }
 
-Outcome<void> write_mark(sql::Database& database, const std::string& name,
-                         const std::string& value) {
+Outcome<void> write_metadata(sql::Database& database, const std::string& name,
+                             const std::string& value) {
     TRY_VOID(
         database.run("INSERT INTO marks(name, value) VALUES ($1, $2) ON CONFLICT (name) DO "
                      "UPDATE SET value = excluded.value",
@@ -95,41 +95,41 @@ Outcome<void> write_mark(sql::Database& database, const std::string& name,
     return {};
 }
 
-Outcome<std::string> keep_mark(sql::Database& database, const std::string& name,
-                               const std::string& value) {
+Outcome<std::string> init_metadata(sql::Database& database, const std::string& name,
+                                   const std::string& value) {
     TRY_VOID(
         database.run("INSERT INTO marks(name, value) VALUES ($1, $2) ON CONFLICT (name) DO NOTHING",
                      {name, value}));
-    return read_mark(database, name);
+    return read_metadata(database, name);
 }
 
 Outcome<Coin> read_coin(sql::Database& database) {
     Coin out;
-    TRY(const std::string contract, read_mark(database, "contract"));
+    TRY(const std::string contract, read_metadata(database, "contract"));
     const auto address = fixed_from_hex<20>(contract);
     if (!address) {
         return Err(
-            Refusal(Refusal::Kind::absent, "there is no coin yet: 'otento-wallet init' makes one"));
+            Error(Error::Kind::absent, "there is no coin yet: 'otento-wallet init' makes one"));
     }
     out.contract = *address;
-    TRY(out.name, read_mark(database, "name"));
-    TRY(out.symbol, read_mark(database, "symbol"));
-    TRY(const std::string places, read_mark(database, "places"));
-    TRY(const std::string chain_id, read_mark(database, "chain"));
-    TRY(const std::string first_block, read_mark(database, "first"));
-    out.places = static_cast<unsigned>(to_number(places));
+    TRY(out.name, read_metadata(database, "name"));
+    TRY(out.symbol, read_metadata(database, "symbol"));
+    TRY(const std::string decimals, read_metadata(database, "places"));
+    TRY(const std::string chain_id, read_metadata(database, "chain"));
+    TRY(const std::string first_block, read_metadata(database, "first"));
+    out.decimals = static_cast<unsigned>(to_number(decimals));
     out.chain_id = to_number(chain_id);
     out.first_block = to_number(first_block);
     return out;
 }
 
 Outcome<void> write_coin(sql::Database& database, const Coin& coin) {
-    TRY_VOID(write_mark(database, "name", coin.name));
-    TRY_VOID(write_mark(database, "symbol", coin.symbol));
-    TRY_VOID(write_mark(database, "places", std::to_string(coin.places)));
-    TRY_VOID(write_mark(database, "chain", std::to_string(coin.chain_id)));
-    TRY_VOID(write_mark(database, "first", std::to_string(coin.first_block)));
-    return write_mark(database, "contract", to_hex0x(coin.contract));
+    TRY_VOID(write_metadata(database, "name", coin.name));
+    TRY_VOID(write_metadata(database, "symbol", coin.symbol));
+    TRY_VOID(write_metadata(database, "places", std::to_string(coin.decimals)));
+    TRY_VOID(write_metadata(database, "chain", std::to_string(coin.chain_id)));
+    TRY_VOID(write_metadata(database, "first", std::to_string(coin.first_block)));
+    return write_metadata(database, "contract", to_hex0x(coin.contract));
 }
 
 uint64_t now_ms() {

@@ -9,18 +9,18 @@ namespace otento::payments {
 /// Makes what is missing. A database of a later release is refused.
 [[nodiscard]] Outcome<void> prepare_tables(sql::Database& database);
 
-[[nodiscard]] Outcome<std::string> read_mark(sql::Database& database, const std::string& name);
-[[nodiscard]] Outcome<void> write_mark(sql::Database& database, const std::string& name,
-                                       const std::string& value);
+[[nodiscard]] Outcome<std::string> read_metadata(sql::Database& database, const std::string& name);
+[[nodiscard]] Outcome<void> write_metadata(sql::Database& database, const std::string& name,
+                                           const std::string& value);
 /// The first value that anybody kept under that name.
-[[nodiscard]] Outcome<std::string> keep_mark(sql::Database& database, const std::string& name,
-                                             const std::string& value);
+[[nodiscard]] Outcome<std::string> init_metadata(sql::Database& database, const std::string& name,
+                                                 const std::string& value);
 
 /// The coin that this wallet is about.
 struct Coin {
     std::string name{};
     std::string symbol{};
-    unsigned places = 2;
+    unsigned decimals = 2;
     Address contract{};
     uint64_t chain_id = 0;
     uint64_t first_block = 0;  ///< Of the contract.

@@ -10,7 +10,7 @@ namespace otento::payments {
 namespace {
 
 constexpr std::string_view SCOPES[] = {"read", "pay", "bonus", "office"};
-constexpr uint64_t LASTS_MS = uint64_t{12} * 3600 * 1000;  // A working day.
+constexpr uint64_t SESSION_LIFETIME_MS = uint64_t{12} * 3600 * 1000;  // A working day.
 
 std::string hash_of_token(std::string_view token) {
     return to_hex(crypto::keccak256(bytes_of(token)));
@@ -18,13 +18,14 @@ std::string hash_of_token(std::string_view token) {
 
 }  // namespace
 
-Outcome<std::string> begin_session(sql::Database& database, const Person& person) {
+Outcome<std::string> begin_session(sql::Database& database, const User& user) {
     std::string token = new_id() + new_id();
     TRY_VOID(database.run("DELETE FROM sessions WHERE expires_ms < $1",
                           {static_cast<int64_t>(now_ms())}));
-    TRY_VOID(database.run(
-        "INSERT INTO sessions(hash, person, csrf, expires_ms) VALUES ($1, $2, $3, $4)",
-        {hash_of_token(token), person.id, new_id(), static_cast<int64_t>(now_ms() + LASTS_MS)}));
+    TRY_VOID(
+        database.run("INSERT INTO sessions(hash, person, csrf, expires_ms) VALUES ($1, $2, $3, $4)",
+                     {hash_of_token(token), user.id, new_id(),
+                      static_cast<int64_t>(now_ms() + SESSION_LIFETIME_MS)}));
     return token;
 }
 
@@ -35,32 +36,31 @@ Outcome<std::optional<Session>> find_session(sql::Database& database, std::strin
     if (token.empty() || rows.empty()) {
         return std::optional<Session>{};
     }
-    TRY(auto person, find_person(database, rows[0].text(0)));
-    return person && person->active
-               ? std::optional(Session{.person = *std::move(person), .csrf = rows[0].text(1)})
+    TRY(auto user, find_user(database, rows[0].text(0)));
+    return user && user->active
+               ? std::optional(Session{.user = *std::move(user), .csrf = rows[0].text(1)})
                : std::nullopt;
 }
 
-Outcome<std::string> make_token(sql::Database& database, const Person& person,
-                                const std::string& name, const std::vector<std::string>& scopes) {
+Outcome<std::string> create_token(sql::Database& database, const User& user,
+                                  const std::string& name, const std::vector<std::string>& scopes) {
     const auto is_scope = [](const std::string& scope) {
         return std::ranges::find(SCOPES, scope) != std::end(SCOPES);
     };
     if (name.empty() || scopes.empty() || !std::ranges::all_of(scopes, is_scope)) {
-        return Err(Refusal(Refusal::Kind::wrong,
-                           "a token needs a name, and scopes out of read, pay, bonus and office"));
+        return Err(Error(Error::Kind::wrong,
+                         "a token needs a name, and scopes out of read, pay, bonus and office"));
     }
-    std::string all;
+    std::string include_disabled;
     for (const std::string& scope : scopes) {
-        all += (all.empty() ? "" : " ") + scope;
+        include_disabled += (include_disabled.empty() ? "" : " ") + scope;
     }
     std::string token = "otento_" + new_id() + new_id();
     const auto made = database.run(
         "INSERT INTO tokens(hash, person, name, scopes, created_ms) VALUES ($1, $2, $3, $4, $5)",
-        {hash_of_token(token), person.id, name, all, static_cast<int64_t>(now_ms())});
-    if (!made && made.error().exists) {
-        return Err(
-            Refusal(Refusal::Kind::conflict, "you have a token of that name: revoke it first"));
+        {hash_of_token(token), user.id, name, include_disabled, static_cast<int64_t>(now_ms())});
+    if (!made && made.error().already_exists) {
+        return Err(Error(Error::Kind::conflict, "you have a token of that name: revoke it first"));
     }
     TRY_VOID(made);
     return token;
@@ -72,11 +72,11 @@ Outcome<std::optional<Session>> find_token(sql::Database& database, std::string_
     if (rows.empty()) {
         return std::optional<Session>{};
     }
-    TRY(auto person, find_person(database, rows[0].text(0)));
-    if (!person || !person->active) {
+    TRY(auto user, find_user(database, rows[0].text(0)));
+    if (!user || !user->active) {
         return std::optional<Session>{};
     }
-    Session out{.person = *std::move(person)};
+    Session out{.user = *std::move(user)};
     const std::string scopes = rows[0].text(1) + " ";
     for (size_t at = 0, end = 0; (end = scopes.find(' ', at)) != std::string::npos; at = end + 1) {
         out.scopes.push_back(scopes.substr(at, end - at));
@@ -84,10 +84,10 @@ Outcome<std::optional<Session>> find_token(sql::Database& database, std::string_
     return std::optional(std::move(out));
 }
 
-Outcome<std::vector<Token>> list_tokens(sql::Database& database, const Person& person) {
+Outcome<std::vector<Token>> list_tokens(sql::Database& database, const User& user) {
     TRY(const auto rows, database.run("SELECT name, scopes, created_ms FROM tokens WHERE person = "
                                       "$1 ORDER BY name",
-                                      {person.id}));
+                                      {user.id}));
     std::vector<Token> out;
     for (const sql::Row& row : rows) {
         out.push_back({.name = row.text(0),
@@ -97,8 +97,8 @@ Outcome<std::vector<Token>> list_tokens(sql::Database& database, const Person& p
     return out;
 }
 
-Outcome<void> revoke_token(sql::Database& database, const Person& person, const std::string& name) {
-    TRY_VOID(database.run("DELETE FROM tokens WHERE person = $1 AND name = $2", {person.id, name}));
+Outcome<void> revoke_token(sql::Database& database, const User& user, const std::string& name) {
+    TRY_VOID(database.run("DELETE FROM tokens WHERE person = $1 AND name = $2", {user.id, name}));
     return {};
 }
 

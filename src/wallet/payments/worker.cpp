@@ -13,55 +13,55 @@
 namespace otento::payments {
 namespace {
 
-constexpr int64_t AT_ONCE = 200;
-constexpr uint64_t BLOCKS_AT_ONCE = 5'000;
+constexpr int64_t PAYMENTS_PER_STEP = 200;
+constexpr uint64_t BLOCKS_PER_QUERY = 5'000;
 constexpr const char* CURSOR = "events";  // The next block to look at.
 constexpr const char* LAST_EVENT = "last event";
 
-Refusal trouble(std::string text) {
-    return {Refusal::Kind::trouble, std::move(text)};
+Error trouble(std::string text) {
+    return {Error::Kind::trouble, std::move(text)};
 }
 
 template <typename T>
-Outcome<T> from_ledger(Result<T, std::string> answer) {
-    if (!answer) {
-        return Err(trouble(std::move(answer).error()));
+Outcome<T> from_node(Result<T, std::string> result) {
+    if (!result) {
+        return Err(trouble(std::move(result).error()));
     }
-    return *std::move(answer);
+    return *std::move(result);
 }
 
 }  // namespace
 
-Outcome<Clerk::Work> Clerk::step() {
-    TRY(Work work, settle());
+Outcome<PaymentWorker::Work> PaymentWorker::step() {
+    TRY(Work work, send_pending());
     TRY(const bool events, copy_events());
     work.changed = work.changed || events;
     return work;
 }
 
-Outcome<Clerk::Work> Clerk::settle() {
-    TRY(const auto open, open_payments(database_, AT_ONCE));
+Outcome<PaymentWorker::Work> PaymentWorker::send_pending() {
+    TRY(const auto open, pending_payments(database_, PAYMENTS_PER_STEP));
     if (open.empty()) {
         return Work{};
     }
     std::vector<std::string> raws;
     std::vector<Hash> hashes;
-    for (const OpenPayment& payment : open) {
+    for (const PendingPayment& payment : open) {
         raws.push_back(payment.raw);
         hashes.push_back(payment.transaction);
     }
-    Work out{.waits = true};
-    TRY(auto receipts, from_ledger(ledger_.receipts(hashes)));
+    Work out{.has_pending = true};
+    TRY(auto receipts, from_node(node_.receipts(hashes)));
     if (std::ranges::any_of(receipts, [](const auto& receipt) { return !receipt; })) {
         // What a node refuses now it may take later, and the bytes stay the same.
-        TRY(const auto refusals, from_ledger(ledger_.send(raws)));
+        TRY(const auto rejections, from_node(node_.send(raws)));
         for (size_t i = 0; i < open.size(); ++i) {
-            if (!refusals[i].empty()) {
-                TRY_VOID(note_trouble(database_, open[i].id,
-                                      "the ledger does not take it yet: " + refusals[i]));
+            if (!rejections[i].empty()) {
+                TRY_VOID(record_send_error(database_, open[i].id,
+                                           "the ledger does not take it yet: " + rejections[i]));
             }
         }
-        TRY(receipts, from_ledger(ledger_.receipts(hashes)));
+        TRY(receipts, from_node(node_.receipts(hashes)));
     }
     for (size_t i = 0; i < open.size(); ++i) {
         if (!receipts[i]) {
@@ -69,48 +69,48 @@ Outcome<Clerk::Work> Clerk::settle() {
         }
         std::string failure;
         if (!receipts[i]->succeeded) {
-            TRY(failure, failure_of(open[i]));
+            TRY(failure, failure_reason(open[i]));
         }
-        TRY_VOID(close_payment(database_, open[i].id, receipts[i]->block, failure));
+        TRY_VOID(finish_payment(database_, open[i].id, receipts[i]->block, failure));
         out.changed = true;
     }
     return out;
 }
 
-Outcome<std::string> Clerk::failure_of(const OpenPayment& payment) {
+Outcome<std::string> PaymentWorker::failure_reason(const PendingPayment& payment) {
     const auto transaction = types::decode_transaction(from_hex(payment.raw).value_or(Bytes{}));
-    TRY(const auto signer, find_person(database_, payment.signer));
+    TRY(const auto signer, find_user(database_, payment.signer));
     if (!transaction || !signer) {
         return std::string("the ledger refused it");
     }
     TRY(const Bytes reason,
-        from_ledger(ledger_.reason(signer->address, coin_.contract, transaction->data)));
-    return coin::read_refusal(reason, coin_.places);
+        from_node(node_.revert_data(signer->address, coin_.contract, transaction->data)));
+    return coin::describe_revert(reason, coin_.decimals);
 }
 
-Outcome<bool> Clerk::copy_events() {
-    TRY(const std::string mark, read_mark(database_, CURSOR));
+Outcome<bool> PaymentWorker::copy_events() {
+    TRY(const std::string stored, read_metadata(database_, CURSOR));
     uint64_t next = coin_.first_block;
-    std::from_chars(mark.data(), mark.data() + mark.size(), next);
-    TRY(const uint64_t head, from_ledger(ledger_.head()));
+    std::from_chars(stored.data(), stored.data() + stored.size(), next);
+    TRY(const uint64_t head, from_node(node_.head()));
     while (next <= head) {
-        const uint64_t last = std::min(head, next + BLOCKS_AT_ONCE - 1);
-        TRY(const auto logs, from_ledger(ledger_.logs(coin_.contract, next, last)));
-        TRY_VOID(keep(logs, last));
+        const uint64_t last = std::min(head, next + BLOCKS_PER_QUERY - 1);
+        TRY(const auto logs, from_node(node_.logs(coin_.contract, next, last)));
+        TRY_VOID(store_events(logs, last));
         next = last + 1;
     }
-    TRY(std::string last, read_mark(database_, LAST_EVENT));
+    TRY(std::string last, read_metadata(database_, LAST_EVENT));
     return std::exchange(last_event_, last) != last;
 }
 
-Outcome<void> Clerk::keep(const std::vector<coin::Log>& logs, uint64_t up_to) {
+Outcome<void> PaymentWorker::store_events(const std::vector<coin::Log>& logs, uint64_t up_to) {
     std::vector<uint64_t> blocks;
     for (const coin::Log& log : logs) {
         if (blocks.empty() || blocks.back() != log.block) {
             blocks.push_back(log.block);
         }
     }
-    TRY(const auto times, from_ledger(ledger_.times(blocks)));
+    TRY(const auto block_times_ms, from_node(node_.block_times_ms(blocks)));
     return sql::transact(database_, [&]() -> Outcome<void> {
         for (const coin::Log& log : logs) {
             const auto event = coin::read_event(log.topics, log.data);
@@ -133,13 +133,13 @@ Outcome<void> Clerk::keep(const std::vector<coin::Log>& logs, uint64_t up_to) {
                 {static_cast<int64_t>(log.block), static_cast<int64_t>(log.position),
                  to_hex0x(log.transaction), std::string(bonus ? "bonus" : "transfer"),
                  to_hex0x(event->from), to_hex0x(event->to), event->value.to_decimal(),
-                 coin::to_text(event->category), static_cast<int64_t>(times[at])}));
+                 coin::to_text(event->category), static_cast<int64_t>(block_times_ms[at])}));
         }
         if (!logs.empty()) {
-            TRY_VOID(write_mark(database_, LAST_EVENT,
-                                fmt::format("{}.{}", logs.back().block, logs.back().position)));
+            TRY_VOID(write_metadata(database_, LAST_EVENT,
+                                    fmt::format("{}.{}", logs.back().block, logs.back().position)));
         }
-        return write_mark(database_, CURSOR, std::to_string(up_to + 1));
+        return write_metadata(database_, CURSOR, std::to_string(up_to + 1));
     });
 }
 

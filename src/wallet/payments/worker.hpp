@@ -11,28 +11,28 @@
 namespace otento::payments {
 
 /// One thread.
-class Clerk {
+class PaymentWorker {
   public:
     /// @param database, ledger  Outlive this.
-    Clerk(sql::Database& database, coin::Ledger& ledger, Coin coin)
-        : database_(database), ledger_(ledger), coin_(std::move(coin)) {}
+    PaymentWorker(sql::Database& database, coin::NodeClient& node, Coin coin)
+        : database_(database), node_(node), coin_(std::move(coin)) {}
 
     struct Work {
-        bool waits = false;    ///< Something is on its way.
-        bool changed = false;  ///< People may look anew.
+        bool has_pending = false;  ///< Something is on its way.
+        bool changed = false;      ///< People may look anew.
     };
     /// One round; the error is a sentence about what does not work now.
     [[nodiscard]] Outcome<Work> step();
 
   private:
-    [[nodiscard]] Outcome<Work> settle();
-    [[nodiscard]] Outcome<std::string> failure_of(const OpenPayment& payment);
+    [[nodiscard]] Outcome<Work> send_pending();
+    [[nodiscard]] Outcome<std::string> failure_reason(const PendingPayment& payment);
     /// True if there were events.
     [[nodiscard]] Outcome<bool> copy_events();
-    [[nodiscard]] Outcome<void> keep(const std::vector<coin::Log>& logs, uint64_t up_to);
+    [[nodiscard]] Outcome<void> store_events(const std::vector<coin::Log>& logs, uint64_t up_to);
 
     sql::Database& database_;
-    coin::Ledger& ledger_;
+    coin::NodeClient& node_;
     const Coin coin_;
     std::string last_event_{};  ///< That we know of; another clerk may have copied a later one.
 };

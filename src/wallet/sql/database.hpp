@@ -29,11 +29,11 @@ class Row {
 
 struct Failure {
     std::string text{};
-    bool exists = false;  ///< A row with that key, or that table, is there already.
+    bool already_exists = false;  ///< A row with that key, or that table, is there already.
 };
 
 template <typename T>
-using Answer = Result<T, Failure>;
+using DbResult = Result<T, Failure>;
 
 /// One connection. One thread at a time.
 class Database {
@@ -44,10 +44,10 @@ class Database {
     virtual ~Database() = default;
 
     /// One statement, with $1, $2, … for the values.
-    [[nodiscard]] virtual Answer<std::vector<Row>> run(std::string_view statement,
-                                                       std::vector<Value> values = {}) = 0;
-    [[nodiscard]] virtual Answer<void> begin() = 0;
-    [[nodiscard]] virtual Answer<void> commit() = 0;
+    [[nodiscard]] virtual DbResult<std::vector<Row>> run(std::string_view statement,
+                                                         std::vector<Value> values = {}) = 0;
+    [[nodiscard]] virtual DbResult<void> begin() = 0;
+    [[nodiscard]] virtual DbResult<void> commit() = 0;
     virtual void roll_back() = 0;
 };
 
@@ -72,6 +72,6 @@ auto transact(Database& database, const Work& work) -> decltype(work()) {
 /// @param place  A file, made if absent, or the URL of a PostgreSQL database. The error is a
 /// sentence.
 [[nodiscard]] Result<std::unique_ptr<Database>, std::string> open_database(
-    const std::string& place);
+    const std::string& location);
 
 }  // namespace otento::sql

@@ -13,8 +13,8 @@ class DatabaseTest : public ::testing::Test {
     DatabaseTest() {
         std::string pattern = std::filesystem::temp_directory_path() / "otento-sql-XXXXXX";
         folder = mkdtemp(pattern.data());
-        place = folder + "/wallet.db";
-        database = *open_database(place);
+        location = folder + "/wallet.db";
+        database = *open_database(location);
         EXPECT_TRUE(database->run("CREATE TABLE sums(name TEXT PRIMARY KEY, sum BIGINT NOT NULL)"));
     }
     ~DatabaseTest() override {
@@ -27,7 +27,7 @@ class DatabaseTest : public ::testing::Test {
     }
 
     std::string folder;
-    std::string place;
+    std::string location;
     std::unique_ptr<Database> database;
 };
 
@@ -39,16 +39,16 @@ TEST_F(DatabaseTest, keeps_values_as_they_are) {
     EXPECT_EQ(sum(hostile), -8) << "values go by their numbers, not by their places";
     const auto again = database->run("INSERT INTO sums VALUES ($1, $2)", {hostile, int64_t{1}});
     ASSERT_FALSE(again);
-    EXPECT_TRUE(again.error().exists);
+    EXPECT_TRUE(again.error().already_exists);
     const auto wrong = database->run("SELECT nothing FROM nowhere");
-    EXPECT_FALSE(wrong.error().exists);
+    EXPECT_FALSE(wrong.error().already_exists);
 }
 
 TEST_F(DatabaseTest, does_all_or_nothing) {
     const auto insert = [&](const char* name, bool fail) {
-        return transact(*database, [&]() -> Answer<void> {
+        return transact(*database, [&]() -> DbResult<void> {
             TRY_VOID(database->run("INSERT INTO sums VALUES ($1, 1)", {std::string(name)}));
-            return fail ? Answer<void>(Err(Failure{.text = "no"})) : Answer<void>{};
+            return fail ? DbResult<void>(Err(Failure{.text = "no"})) : DbResult<void>{};
         });
     };
     EXPECT_FALSE(insert("a", true));
@@ -59,13 +59,13 @@ TEST_F(DatabaseTest, does_all_or_nothing) {
 
 TEST_F(DatabaseTest, lets_many_write_at_once) {
     ASSERT_TRUE(database->run("INSERT INTO sums VALUES ('x', 0)"));
-    Pool pool(place);
+    Pool pool(location);
     std::vector<std::thread> writers;
     for (int i = 0; i < 4; ++i) {
         writers.emplace_back([&] {
             for (int turn = 0; turn < 25; ++turn) {
-                const auto lease = pool.take();
-                EXPECT_TRUE(transact(**lease, [&]() -> Answer<void> {
+                const auto lease = pool.acquire();
+                EXPECT_TRUE(transact(**lease, [&]() -> DbResult<void> {
                     TRY(const auto rows, (*lease)->run("SELECT sum FROM sums WHERE name = 'x'"));
                     TRY_VOID((*lease)->run("UPDATE sums SET sum = $1 WHERE name = 'x'",
                                            {rows[0].number(0) + 1}));

@@ -2,27 +2,27 @@
 
 namespace otento::sql {
 
-Answer<Pool::Lease> Pool::take() {
-    auto database = free_.with([](auto& free) {
+DbResult<Pool::Lease> Pool::acquire() {
+    auto database = idle_.with([](auto& idle) {
         std::unique_ptr<Database> out;
-        if (!free.empty()) {
-            out = std::move(free.back());
-            free.pop_back();
+        if (!idle.empty()) {
+            out = std::move(idle.back());
+            idle.pop_back();
         }
         return out;
     });
     if (database) {
         return Lease(*this, std::move(database));
     }
-    auto opened = open_database(place_);
+    auto opened = open_database(location_);
     if (!opened) {
         return Err(Failure{.text = opened.error()});
     }
     return Lease(*this, *std::move(opened));
 }
 
-void Pool::give_back(std::unique_ptr<Database> database) {
-    free_.with([&](auto& free) { free.push_back(std::move(database)); });
+void Pool::release(std::unique_ptr<Database> database) {
+    idle_.with([&](auto& idle) { idle.push_back(std::move(database)); });
 }
 
 }  // namespace otento::sql

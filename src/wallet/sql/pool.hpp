@@ -12,7 +12,7 @@ namespace otento::sql {
 class Pool {
   public:
     /// @param place  As open_database() takes it.
-    explicit Pool(std::string place) : place_(std::move(place)) {}
+    explicit Pool(std::string location) : location_(std::move(location)) {}
 
     /// A connection for as long as it is held.
     class Lease {
@@ -23,7 +23,7 @@ class Pool {
         Lease& operator=(Lease&&) noexcept = default;
         ~Lease() {
             if (database_) {
-                pool_->give_back(std::move(database_));
+                pool_->release(std::move(database_));
             }
         }
         Database& operator*() const { return *database_; }
@@ -33,13 +33,13 @@ class Pool {
         Pool* pool_;
         std::unique_ptr<Database> database_;
     };
-    [[nodiscard]] Answer<Lease> take();
+    [[nodiscard]] DbResult<Lease> acquire();
 
   private:
-    void give_back(std::unique_ptr<Database> database);
+    void release(std::unique_ptr<Database> database);
 
-    const std::string place_;
-    Guarded<std::vector<std::unique_ptr<Database>>> free_;
+    const std::string location_;
+    Guarded<std::vector<std::unique_ptr<Database>>> idle_;
 };
 
 }  // namespace otento::sql

@@ -13,17 +13,18 @@ namespace {
 
 // unique_violation, duplicate_table, duplicate_object. CREATE TABLE IF NOT EXISTS meets each of
 // them when another connection makes the table at the same time.
-constexpr std::array<std::string_view, 3> EXISTS{"23505", "42P07", "42710"};
-constexpr std::array<Oid, 3> NUMBERS{20, 21, 23};  // int8, int2, int4 in the server's catalogue.
+constexpr std::array<std::string_view, 3> ALREADY_EXISTS_STATES{"23505", "42P07", "42710"};
+constexpr std::array<Oid, 3> INTEGER_TYPES{20, 21,
+                                           23};  // int8, int2, int4 in the server's catalogue.
 
-using Answered = std::unique_ptr<PGresult, decltype(&PQclear)>;
+using PgResult = std::unique_ptr<PGresult, decltype(&PQclear)>;
 
 class Postgres final : public Database {
   public:
     explicit Postgres(PGconn* connection) : connection_(connection) {}
     ~Postgres() override { PQfinish(connection_); }
 
-    Answer<std::vector<Row>> run(std::string_view text, std::vector<Value> values) override {
+    DbResult<std::vector<Row>> run(std::string_view text, std::vector<Value> values) override {
         std::vector<std::string> texts;
         for (const Value& value : values) {
             const auto* number = std::get_if<int64_t>(&value);
@@ -43,28 +44,30 @@ class Postgres final : public Database {
             }
             pointers.push_back(one.c_str());
         }
-        const Answered answer(
+        const PgResult result(
             PQexecParams(connection_, std::string(text).c_str(), static_cast<int>(pointers.size()),
                          nullptr, pointers.data(), nullptr, nullptr, 0),
             PQclear);
-        const ExecStatusType status = PQresultStatus(answer.get());
+        const ExecStatusType status = PQresultStatus(result.get());
         if (status != PGRES_TUPLES_OK && status != PGRES_COMMAND_OK) {
-            const char* const code = PQresultErrorField(answer.get(), PG_DIAG_SQLSTATE);
-            return Err(Failure{.text = fmt::format("the database: {}", PQerrorMessage(connection_)),
-                               .exists = code != nullptr && std::ranges::count(EXISTS, code) != 0});
+            const char* const code = PQresultErrorField(result.get(), PG_DIAG_SQLSTATE);
+            return Err(Failure{
+                .text = fmt::format("the database: {}", PQerrorMessage(connection_)),
+                .already_exists =
+                    code != nullptr && std::ranges::count(ALREADY_EXISTS_STATES, code) != 0});
         }
         std::vector<Row> out;
-        for (int row = 0; row < PQntuples(answer.get()); ++row) {
-            out.push_back(row_of(answer.get(), row));
+        for (int row = 0; row < PQntuples(result.get()); ++row) {
+            out.push_back(row_of(result.get(), row));
         }
         return out;
     }
-    Answer<void> begin() override {
+    DbResult<void> begin() override {
         TRY_VOID(run("BEGIN", {}));
         in_transaction_ = true;
         return {};
     }
-    Answer<void> commit() override {
+    DbResult<void> commit() override {
         TRY_VOID(run("COMMIT", {}));
         in_transaction_ = false;
         return {};
@@ -75,13 +78,13 @@ class Postgres final : public Database {
     }
 
   private:
-    static Row row_of(const PGresult* answer, int row) {
+    static Row row_of(const PGresult* result, int row) {
         std::vector<Value> out;
-        for (int column = 0; column < PQnfields(answer); ++column) {
-            const std::string_view text(PQgetvalue(answer, row, column),
-                                        static_cast<size_t>(PQgetlength(answer, row, column)));
+        for (int column = 0; column < PQnfields(result); ++column) {
+            const std::string_view text(PQgetvalue(result, row, column),
+                                        static_cast<size_t>(PQgetlength(result, row, column)));
             int64_t number = 0;
-            if (std::ranges::find(NUMBERS, PQftype(answer, column)) != NUMBERS.end() &&
+            if (std::ranges::find(INTEGER_TYPES, PQftype(result, column)) != INTEGER_TYPES.end() &&
                 std::from_chars(text.data(), text.data() + text.size(), number).ec == std::errc()) {
                 out.emplace_back(number);
             } else {
@@ -97,17 +100,17 @@ class Postgres final : public Database {
 
 }  // namespace
 
-bool is_postgres(std::string_view place) noexcept {
-    return place.starts_with("postgres://") || place.starts_with("postgresql://");
+bool is_postgres(std::string_view location) noexcept {
+    return location.starts_with("postgres://") || location.starts_with("postgresql://");
 }
 
 Result<std::unique_ptr<Database>, std::string> open_postgres(const std::string& url) {
     PGconn* const connection = PQconnectdb(url.c_str());
     auto out = std::make_unique<Postgres>(connection);
     if (PQstatus(connection) != CONNECTION_OK) {
-        std::string why = PQerrorMessage(connection);
-        std::ranges::replace(why, '\n', ' ');
-        return Err("the database cannot be reached: " + why);
+        std::string reason = PQerrorMessage(connection);
+        std::ranges::replace(reason, '\n', ' ');
+        return Err("the database cannot be reached: " + reason);
     }
     PQsetNoticeProcessor(connection, [](void*, const char*) {}, nullptr);  // "exists, skipping"
     return std::unique_ptr<Database>(std::move(out));

@@ -5,7 +5,7 @@
 
 namespace otento::sql {
 
-[[nodiscard]] bool is_postgres(std::string_view place) noexcept;
+[[nodiscard]] bool is_postgres(std::string_view location) noexcept;
 /// @param url  "postgres://USER@HOST:PORT/DATABASE"
 [[nodiscard]] Result<std::unique_ptr<Database>, std::string> open_postgres(const std::string& url);
 

@@ -11,7 +11,7 @@
 namespace otento::sql {
 namespace {
 
-constexpr int BUSY_MS = 10'000;  // Another connection writes.
+constexpr int BUSY_TIMEOUT_MS = 10'000;  // Another connection writes.
 
 class Sqlite final : public Database {
   public:
@@ -23,7 +23,7 @@ class Sqlite final : public Database {
         sqlite3_close(handle_);
     }
 
-    Answer<std::vector<Row>> run(std::string_view text, std::vector<Value> values) override {
+    DbResult<std::vector<Row>> run(std::string_view text, std::vector<Value> values) override {
         TRY(sqlite3_stmt * statement, prepare(text));
         for (size_t i = 0; i < values.size(); ++i) {
             bind(statement, static_cast<int>(i) + 1, values[i]);
@@ -42,23 +42,24 @@ class Sqlite final : public Database {
         return out;
     }
     // Takes the right to write at once: nobody who has read has to give up later.
-    Answer<void> begin() override { return plain("BEGIN IMMEDIATE"); }
-    Answer<void> commit() override { return plain("COMMIT"); }
-    void roll_back() override { static_cast<void>(plain("ROLLBACK").has_value()); }
+    DbResult<void> begin() override { return execute("BEGIN IMMEDIATE"); }
+    DbResult<void> commit() override { return execute("COMMIT"); }
+    void roll_back() override { static_cast<void>(execute("ROLLBACK").has_value()); }
 
   private:
-    Answer<void> plain(std::string_view text) {
+    DbResult<void> execute(std::string_view text) {
         TRY_VOID(run(text, {}));
         return {};
     }
     Failure failure_of(int code) const {
         const int extended = sqlite3_extended_errcode(handle_);
         return {.text = fmt::format("the database: {}", sqlite3_errmsg(handle_)),
-                .exists = code == SQLITE_CONSTRAINT && (extended == SQLITE_CONSTRAINT_UNIQUE ||
-                                                        extended == SQLITE_CONSTRAINT_PRIMARYKEY)};
+                .already_exists =
+                    code == SQLITE_CONSTRAINT && (extended == SQLITE_CONSTRAINT_UNIQUE ||
+                                                  extended == SQLITE_CONSTRAINT_PRIMARYKEY)};
     }
     /// Kept for the next time.
-    Answer<sqlite3_stmt*> prepare(std::string_view text) {
+    DbResult<sqlite3_stmt*> prepare(std::string_view text) {
         if (const auto known = statements_.find(text); known != statements_.end()) {
             return known->second;
         }
@@ -75,12 +76,12 @@ class Sqlite final : public Database {
         statements_.emplace(text, statement);
         return statement;
     }
-    static void bind(sqlite3_stmt* statement, int place, const Value& value) {
+    static void bind(sqlite3_stmt* statement, int location, const Value& value) {
         if (const auto* text = std::get_if<std::string>(&value)) {
-            sqlite3_bind_text64(statement, place, text->data(), text->size(), SQLITE_TRANSIENT,
+            sqlite3_bind_text64(statement, location, text->data(), text->size(), SQLITE_TRANSIENT,
                                 SQLITE_UTF8);
         } else {
-            sqlite3_bind_int64(statement, place, std::get<int64_t>(value));
+            sqlite3_bind_int64(statement, location, std::get<int64_t>(value));
         }
     }
     static Row row_of(sqlite3_stmt* statement) {
@@ -113,22 +114,22 @@ int64_t Row::number(size_t column) const {
     return number == nullptr ? 0 : *number;
 }
 
-Result<std::unique_ptr<Database>, std::string> open_database(const std::string& place) {
-    if (is_postgres(place)) {
-        return open_postgres(place);
+Result<std::unique_ptr<Database>, std::string> open_database(const std::string& location) {
+    if (is_postgres(location)) {
+        return open_postgres(location);
     }
     sqlite3* handle = nullptr;
-    const int code = sqlite3_open_v2(place.c_str(), &handle,
+    const int code = sqlite3_open_v2(location.c_str(), &handle,
                                      SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, nullptr);
     auto out = std::make_unique<Sqlite>(handle);
     if (code != SQLITE_OK) {
-        return Err(fmt::format("{} cannot be opened: {}", place, sqlite3_errstr(code)));
+        return Err(fmt::format("{} cannot be opened: {}", location, sqlite3_errstr(code)));
     }
-    sqlite3_busy_timeout(handle, BUSY_MS);
+    sqlite3_busy_timeout(handle, BUSY_TIMEOUT_MS);
     // Readers and a writer do not wait for each other, and a commit is on disk when it returns.
     for (const char* setting : {"PRAGMA journal_mode=WAL", "PRAGMA synchronous=FULL"}) {
         if (const auto set = out->run(setting, {}); !set) {
-            return Err(fmt::format("{}: {}", place, set.error().text));
+            return Err(fmt::format("{}: {}", location, set.error().text));
         }
     }
     return std::unique_ptr<Database>(std::move(out));
