@@ -5,8 +5,8 @@ import {AccessControl} from "@openzeppelin/contracts/access/AccessControl.sol";
 import {ERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 import {ERC20Pausable} from "@openzeppelin/contracts/token/ERC20/extensions/ERC20Pausable.sol";
 
-/// A company's coin. Everybody pays with it; who was granted an allowance may also give bonuses, which are coins made for a colleague
-/// with a reason that all can read. Knows no time: periods of allowances begin when an official says so.
+/// A company's ERC-20 coin. An account with a bonus allowance may also give bonuses, which mint coins for a colleague and record
+/// the hash of a public message. The contract never reads the block time: an administrator starts each allowance period.
 contract Coin is ERC20Pausable, AccessControl {
     bytes32 public constant MINTER_ROLE = keccak256("MINTER_ROLE");
     bytes32 public constant BURNER_ROLE = keccak256("BURNER_ROLE");
@@ -18,7 +18,7 @@ contract Coin is ERC20Pausable, AccessControl {
         uint192 left;
     }
 
-    /// Allowances of earlier periods have lapsed.
+    /// The current allowance period. Allowances granted in earlier periods have expired.
     uint64 public period = 1;
     mapping(bytes32 ref => bool) public isUsed;
     mapping(address giver => Allowance) private _allowances;
@@ -47,7 +47,7 @@ contract Coin is ERC20Pausable, AccessControl {
         return _places;
     }
 
-    /// A transfer that happens once, however often it is sent.
+    /// Transfers coins. Each `ref` is accepted only once, so a duplicate reverts.
     function transferWithRef(address to, uint256 value, bytes32 ref) external returns (bool) {
         _use(ref);
         _transfer(msg.sender, to, value);
@@ -63,13 +63,13 @@ contract Coin is ERC20Pausable, AccessControl {
         emit Bonus(msg.sender, to, category, value, messageHash);
     }
 
-    /// What that account may still give away in this period.
+    /// Returns the amount that `giver` may still give as bonuses in the current period.
     function bonusAllowance(address giver) public view returns (uint256) {
         Allowance storage allowance_ = _allowances[giver];
         return allowance_.period == period ? allowance_.left : 0;
     }
 
-    /// Takes the place of what was left.
+    /// Sets each giver's bonus allowance for the current period, replacing any unused remainder.
     function grantAllowances(address[] calldata givers, uint256[] calldata values) external onlyRole(GRANTER_ROLE) {
         if (givers.length != values.length) revert UnequalLists(givers.length, values.length);
         uint64 now_ = period;

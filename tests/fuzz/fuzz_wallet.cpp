@@ -1,5 +1,5 @@
-// Any bytes as what people type and upload, and as what a ledger, a browser, an identity provider
-// and a wallet's own processes send.
+// Feeds arbitrary bytes to the wallet's parsers: amounts, CSV files, contract data, token claims,
+// URL queries, cookies and signer requests.
 #include <wallet/api/routes.hpp>
 #include <wallet/coin/coin.hpp>
 #include <wallet/custody/signer_socket.hpp>
@@ -9,16 +9,16 @@
 
 namespace {
 
-/// Whatever is asked for, it is the owner's name that comes out of the answer.
-class Named final : public otento::custody::Signer {
+/// A fake signer that returns the owner's ID as both the stored key and the signed transaction.
+class EchoSigner final : public otento::custody::Signer {
   public:
     otento::Result<otento::custody::NewKey, std::string> make_key(
         const std::string& owner) override {
         return otento::custody::NewKey{.stored_key = owner, .address = {}};
     }
     otento::Result<otento::Bytes, otento::custody::SignError> sign(
-        const otento::custody::SignRequest& order) override {
-        return otento::to_bytes(otento::bytes_of(order.owner));
+        const otento::custody::SignRequest& request) override {
+        return otento::to_bytes(otento::bytes_of(request.owner));
     }
 };
 
@@ -45,7 +45,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     ASSERT(api::query_value("/?a=" + identity::url_encode(text), "a") == text);
     static_cast<void>(api::query_value(text, "a"));
     static_cast<void>(api::cookie_value(text, "otento_session"));
-    Named signer;
+    EchoSigner signer;
     ASSERT(custody::handle_signer_message(signer, text).starts_with("{\"jsonrpc\":\"2.0\""));
     return 0;
 }

@@ -12,7 +12,7 @@ void append_word(Bytes& out, const uint256& word) {
     append(out, word.to_be());
 }
 
-/// What stands behind the words of the head: length, then content.
+/// Returns the ABI tail of a dynamic argument: its length followed by its content.
 Bytes tail_of(const Argument& argument) {
     Bytes out;
     std::visit(Overloaded{

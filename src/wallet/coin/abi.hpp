@@ -1,4 +1,4 @@
-// Arguments of a contract's call as they lie in its data.
+// Encodes contract calls in the Solidity ABI format.
 // https://docs.soliditylang.org/en/latest/abi-spec.html
 #pragma once
 
@@ -11,19 +11,22 @@
 
 namespace otento::coin {
 
+/// A dynamic array of 32-byte ABI words.
 using Words = std::vector<uint256>;
-/// A number, address or hash as a word; a text; a list of words.
+/// One call argument: a 32-byte word (number, address or hash), a string, or an array of words.
 using Argument = std::variant<uint256, std::string_view, Words>;
 
-/// The first four bytes of the hash of "name(types)".
+/// Returns the function selector: the first four bytes of the Keccak-256 hash of "name(types)".
 [[nodiscard]] Bytes selector_of(std::string_view signature);
-/// Topic of an event.
+/// Returns the first log topic of an event: the Keccak-256 hash of "name(types)".
 [[nodiscard]] Hash topic_of(std::string_view signature);
 
+/// Returns the ABI encoding of `arguments`, without a function selector.
 [[nodiscard]] Bytes encode_arguments(const std::vector<Argument>& arguments);
+/// Returns the call data for a function: its selector followed by the encoded arguments.
 [[nodiscard]] Bytes encode_call(std::string_view signature, const std::vector<Argument>& arguments);
 
-/// Words of an answer or a log; empty where it ends earlier.
+/// Returns the 32-byte word at `index` in ABI-encoded data, or nothing if the data is too short.
 [[nodiscard]] std::optional<uint256> word_at(BytesView data, size_t index);
 
 }  // namespace otento::coin

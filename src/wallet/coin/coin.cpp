@@ -124,29 +124,32 @@ std::string describe_revert(BytesView data, unsigned decimals) {
         return data.size() >= 4 && std::ranges::equal(data.first(4), selector_of(signature));
     };
     if (is("ERC20InsufficientBalance(address,uint256,uint256)")) {
-        return fmt::format("there are {} coins, {} are needed", argument(1), argument(2));
+        return fmt::format("insufficient funds: the balance is {}, but {} is required", argument(1),
+                           argument(2));
     }
     if (is("AllowanceExceeded(address,uint256,uint256)")) {
-        return fmt::format("{} coins are left to give away, {} are needed", argument(1),
+        return fmt::format("bonus allowance exceeded: {} remains, but {} is required", argument(1),
                            argument(2));
     }
     if (is("ReferenceUsed(bytes32)")) {
-        return "this has been done already";
+        return "duplicate payment: the contract has already executed a payment with this ID";
     }
     if (is("BonusToOneself(address)")) {
-        return "a bonus is for somebody else";
+        return "you cannot give a bonus to yourself";
     }
     if (is("EnforcedPause()")) {
-        return "the coin is paused: nothing moves until an official lets it";
+        return "the coin is paused: payments fail until an administrator resumes it";
     }
     if (is("ExpectedPause()")) {
-        return "the coin is not paused";
+        return "cannot resume the coin because it is not paused";
     }
     if (is("AccessControlUnauthorizedAccount(address,bytes32)")) {
-        return "the official's key has no right to this";
+        return "the treasury key lacks the contract role that this operation requires";
     }
-    return data.empty() ? "the ledger refused it without a reason"
-                        : fmt::format("the contract refused it: {}", to_hex0x(data));
+    return data.empty()
+               ? "the transaction reverted without giving a reason"
+               : fmt::format("the transaction reverted with an unrecognized contract error: {}",
+                             to_hex0x(data));
 }
 
 }  // namespace otento::coin

@@ -12,8 +12,8 @@ using namespace literals;
 
 constexpr auto hex = [](const Bytes& data) { return to_hex(data); };
 
-// Words and selectors as ethers.js 6 encodes them.
-TEST(Abi, encodes_as_others_do) {
+// The expected values were produced by ethers.js 6.
+TEST(Abi, matches_ethers) {
     const Address account = "0x1111111111111111111111111111111111111111"_address;
     EXPECT_EQ(hex(balance_of(account)),
               "70a082310000000000000000000000001111111111111111111111111111111111111111");
@@ -36,7 +36,7 @@ TEST(Coin, is_compiled) {
     EXPECT_NE(abi_json().find("giveBonus"), std::string_view::npos);
 }
 
-TEST(Coin, reads_what_moved) {
+TEST(Coin, decodes_transfer_and_bonus_events) {
     const Hash from = "0x0000000000000000000000001111111111111111111111111111111111111111"_hash;
     const Hash to = "0x0000000000000000000000002222222222222222222222222222222222222222"_hash;
     const Bytes five = encode_arguments({uint256(5), uint256(9)});
@@ -56,14 +56,16 @@ TEST(Coin, reads_what_moved) {
     EXPECT_FALSE(read_event({}, {}));
 }
 
-TEST(Coin, says_why_it_refuses) {
+TEST(Coin, describes_revert_reasons) {
     const Bytes insufficient = encode_call("ERC20InsufficientBalance(address,uint256,uint256)",
                                            {uint256(1), uint256(150), uint256(20'000)});
-    EXPECT_EQ(describe_revert(insufficient, 2), "there are 1.50 coins, 200.00 are needed");
+    EXPECT_EQ(describe_revert(insufficient, 2),
+              "insufficient funds: the balance is 1.50, but 200.00 is required");
     EXPECT_EQ(describe_revert(encode_call("EnforcedPause()", {}), 2),
-              "the coin is paused: nothing moves until an official lets it");
-    EXPECT_EQ(describe_revert({}, 2), "the ledger refused it without a reason");
-    EXPECT_EQ(describe_revert(Bytes{1, 2}, 2), "the contract refused it: 0x0102");
+              "the coin is paused: payments fail until an administrator resumes it");
+    EXPECT_EQ(describe_revert({}, 2), "the transaction reverted without giving a reason");
+    EXPECT_EQ(describe_revert(Bytes{1, 2}, 2),
+              "the transaction reverted with an unrecognized contract error: 0x0102");
     EXPECT_NE(describe_revert(selector_of("AllowanceExceeded(address,uint256,uint256)"), 2), "");
 }
 

@@ -25,10 +25,12 @@ Hash hash_of(std::string_view text) {
     return fixed_from_hex<32>(text).value_or(Hash{});
 }
 
+/// Builds a JSON-RPC batch whose requests have the IDs 0, 1, 2 and so on.
 class Batch {
   public:
     Batch() { out_.begin_array(); }
-    /// Opens the parameters, which the caller writes; then end().
+    /// Starts a request and opens its parameter array. The caller writes the parameters and then
+    /// calls end().
     jsonrpc::Writer& begin(std::string_view method) {
         out_.begin_object().key("jsonrpc").string("2.0").key("id").number(count_++);
         return out_.key("method").string(method).key("params").begin_array();
@@ -63,7 +65,7 @@ void add_call(Batch& batch, const Address& contract, const Bytes& data, const Ad
 }  // namespace
 
 Result<std::string, std::string> NodeClient::exchange(std::string_view calls) {
-    std::string last_error = "no node is named";
+    std::string last_error = "--nodes lists no URL";
     for (size_t attempt = 0; attempt < urls_.size(); ++attempt) {
         if (!transport_) {
             auto opened = client::open_transport(
@@ -81,19 +83,20 @@ Result<std::string, std::string> NodeClient::exchange(std::string_view calls) {
         transport_.reset();
         current_ = (current_ + 1) % urls_.size();
     }
-    return Err(fmt::format("the ledger does not answer: {}", last_error));
+    return Err(fmt::format("no blockchain node is responding: {}", last_error));
 }
 
 namespace {
 
-/// An answer to a batch, which owns its text.
+/// Parses the response to a batch, or passes on the transport error.
 Result<jsonrpc::Document, std::string> parse_response(Result<std::string, std::string> response) {
     if (!response) {
         return Err(std::string(response.error()));
     }
     auto document = jsonrpc::parse(*std::move(response));
     if (!document) {
-        return Err(std::string("the ledger's answer is no JSON"));
+        return Err(std::string(
+            "the node's response is not valid JSON; check that --nodes lists JSON-RPC endpoints"));
     }
     return *std::move(document);
 }
@@ -142,13 +145,14 @@ Result<std::vector<uint256>, std::string> NodeClient::call(const Address& contra
     for (size_t i = 0; i < calls.size(); ++i) {
         const auto result = jsonrpc::result_of(document.root(), std::to_string(i));
         if (!result) {
-            return Err("the ledger says: " + result.error());
+            return Err("the node could not read the coin contract: " + result.error());
         }
         const auto number = word_at(from_hex(result->text()).value_or(Bytes{}), 0);
         if (!number) {
-            return Err(fmt::format(
-                "the ledger has no coin at {}: is it the one on which the coin was made?",
-                to_hex0x(contract)));
+            return Err(
+                fmt::format("the chain has no coin contract at {}; check that --nodes points to "
+                            "the chain on which the coin was deployed",
+                            to_hex0x(contract)));
         }
         out.push_back(*number);
     }
@@ -156,7 +160,7 @@ Result<std::vector<uint256>, std::string> NodeClient::call(const Address& contra
 }
 
 Result<Bytes, std::string> NodeClient::revert_data(const Address& from, const Address& contract,
-                                              const Bytes& data) {
+                                                   const Bytes& data) {
     Batch batch;
     add_call(batch, contract, data, &from);
     TRY(const auto document, parse_response(exchange(batch.take())));
@@ -239,7 +243,8 @@ Result<std::vector<Log>, std::string> NodeClient::logs(const Address& contract, 
 
 Result<std::vector<uint64_t>, std::string> NodeClient::block_times_ms(
     std::span<const uint64_t> blocks) {
-    constexpr uint64_t NANOSECONDS_FROM = 100'000'000'000'000;  // On chains that GoQuorum began.
+    // Chains that started on GoQuorum have timestamps in nanoseconds, which exceed this value.
+    constexpr uint64_t NANOSECONDS_FROM = 100'000'000'000'000;
     Batch batch;
     for (const uint64_t block : blocks) {
         batch.begin("eth_getBlockByNumber").quantity(block).boolean(false);

@@ -1,4 +1,4 @@
-// What a wallet asks of the ledger's nodes, over JSON-RPC.
+// The JSON-RPC client through which the wallet reads the chain and sends transactions.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -13,55 +13,66 @@
 
 namespace otento::coin {
 
+/// The parts of a transaction receipt that the wallet uses.
 struct Receipt {
     uint64_t block = 0;
     bool succeeded = false;
-    Address contract{};  ///< That it made.
+    Address contract{};  ///< The deployed contract, or the zero address if there is none.
 };
 
+/// An event log entry that a contract emitted.
 struct Log {
     uint64_t block = 0;
-    uint64_t position = 0;  ///< In the block.
+    uint64_t position = 0;  ///< The index of the log within its block.
     Hash transaction{};
     std::vector<Hash> topics{};
     Bytes data{};
 };
 
-/// One thread. A question that a node does not answer goes to the next one.
+/// Sends JSON-RPC requests to a list of nodes, and fails over to the next node when one does not
+/// respond. Not thread-safe.
 class NodeClient {
   public:
     explicit NodeClient(std::vector<std::string> urls) : urls_(std::move(urls)) {}
 
+    /// Returns the chain ID.
     [[nodiscard]] Result<uint64_t, std::string> chain_id();
+    /// Returns the number of the latest block.
     [[nodiscard]] Result<uint64_t, std::string> head();
+    /// Returns the number of transactions from `account` that are included in blocks.
     [[nodiscard]] Result<uint64_t, std::string> next_nonce(const Address& account);
-    /// The number that a contract answers to each question. An error if any has none.
-    /// @param block  As it was after that one; empty: as it is.
+    /// Runs each read-only call against `contract` and returns the first word of each result. Fails
+    /// if any call fails or returns no data.
+    /// @param block  The block whose state is read. Empty means the latest block.
     [[nodiscard]] Result<std::vector<uint256>, std::string> call(
         const Address& contract, const std::vector<Bytes>& calls,
         std::optional<uint64_t> block = {});
-    /// What a call that would be refused gives for a reason.
-    [[nodiscard]] Result<Bytes, std::string> revert_data(const Address& from, const Address& contract,
-                                                    const Bytes& data);
+    /// Simulates a call on the latest state and returns its revert data, which is empty if the call
+    /// succeeds.
+    [[nodiscard]] Result<Bytes, std::string> revert_data(const Address& from,
+                                                         const Address& contract,
+                                                         const Bytes& data);
 
-    /// Hands over signed transactions, in their order. What a node says against each; empty: it has
-    /// it now, or had it.
+    /// Sends signed transactions in order and returns one string for each: the node's rejection
+    /// message, or an empty string if the node accepted the transaction or already had it.
     [[nodiscard]] Result<std::vector<std::string>, std::string> send(
         std::span<const std::string> raw_hex);
+    /// Returns the receipt of each transaction, or nothing for one that is not in a block yet.
     [[nodiscard]] Result<std::vector<std::optional<Receipt>>, std::string> receipts(
         std::span<const Hash> transactions);
+    /// Returns the logs that `contract` emitted in blocks `from` to `to`, inclusive.
     [[nodiscard]] Result<std::vector<Log>, std::string> logs(const Address& contract, uint64_t from,
                                                              uint64_t to);
-    /// When these blocks were made, in milliseconds of Unix time.
+    /// Returns the timestamp of each block in Unix milliseconds.
     [[nodiscard]] Result<std::vector<uint64_t>, std::string> block_times_ms(
         std::span<const uint64_t> blocks);
 
   private:
-    /// @param calls  A JSON-RPC batch with the ids 0, 1, …
+    /// Sends a JSON-RPC batch and returns the response text. Tries each node at most once.
     [[nodiscard]] Result<std::string, std::string> exchange(std::string_view calls);
 
     std::vector<std::string> urls_;
-    size_t current_ = 0;  ///< Who answered last.
+    size_t current_ = 0;  ///< The index in `urls_` of the node in use.
     std::unique_ptr<client::Transport> transport_;
 };
 

@@ -10,8 +10,8 @@ bool is_device_key(std::string_view name) noexcept {
 
 Result<std::unique_ptr<DeviceKey>, std::string> open_device_key(const std::string& name) {
     if (!is_device_key(name)) {
-        return Err(
-            fmt::format("{} is no key: want kms:KEY, or pkcs11:token=TOKEN;object=KEY", name));
+        return Err(fmt::format(
+            "{} is not a valid key name: expected kms:KEY or pkcs11:token=TOKEN;object=KEY", name));
     }
     return name.starts_with("kms:") ? open_kms_key(name) : open_pkcs11_key(name);
 }
@@ -29,7 +29,8 @@ Result<crypto::Signature, std::string> finish_signature(const uint256& r, const 
             return out;
         }
     }
-    return Err(std::string("the signature that came back is not by that key"));
+    return Err(std::string(
+        "the KMS or PKCS#11 device returned a signature that does not match the key's public key"));
 }
 
 }  // namespace otento::custody

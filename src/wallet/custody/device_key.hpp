@@ -1,5 +1,5 @@
-// A key that stays where it is kept and works there: in AWS KMS ("kms:KEY"), or on a PKCS#11 token
-// ("pkcs11:token=…;object=…", RFC 7512).
+// Keys that never leave the device that holds them: AWS KMS ("kms:KEY") or a PKCS#11 token
+// ("pkcs11:token=...;object=...", RFC 7512).
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -12,12 +12,12 @@
 
 namespace otento::custody {
 
-/// One thread. Errors are sentences.
+/// A key in AWS KMS or on a PKCS#11 token, which signs or encrypts on request. Not thread-safe.
 class DeviceKey {
   public:
     enum class Use {
-        sign,  ///< A pair on the curve secp256k1.
-        seal,  ///< A symmetric one.
+        sign,  ///< A secp256k1 key pair for signing.
+        seal,  ///< A symmetric key for encryption.
     };
 
     DeviceKey() = default;
@@ -25,35 +25,43 @@ class DeviceKey {
     DeviceKey& operator=(const DeviceKey&) = delete;
     virtual ~DeviceKey() = default;
 
-    /// Makes it if it is missing and the place lets us.
+    /// Creates the key on a PKCS#11 token if it does not exist. Does nothing for KMS keys.
     [[nodiscard]] virtual Result<void, std::string> prepare(Use use) = 0;
 
+    /// Returns the public half of a signing key.
     [[nodiscard]] virtual Result<crypto::PublicKey, std::string> public_key() = 0;
+    /// Signs a 32-byte digest on the device.
     [[nodiscard]] virtual Result<crypto::Signature, std::string> sign(const Hash& digest) = 0;
 
+    /// Encrypts data with a symmetric key.
     [[nodiscard]] virtual Result<Bytes, std::string> seal(BytesView plain) = 0;
+    /// Decrypts data that seal() produced.
     [[nodiscard]] virtual Result<Bytes, std::string> open(BytesView sealed) = 0;
 };
 
+/// Returns true if `name` starts with "kms:" or "pkcs11:".
 [[nodiscard]] bool is_device_key(std::string_view name) noexcept;
+/// Opens the KMS or PKCS#11 key that `name` identifies.
 [[nodiscard]] Result<std::unique_ptr<DeviceKey>, std::string> open_device_key(
     const std::string& name);
 
-// The kinds, for open_device_key.
+/// Opens an AWS KMS key. `name` has the form "kms:KEY".
 [[nodiscard]] Result<std::unique_ptr<DeviceKey>, std::string> open_kms_key(const std::string& name);
+/// Logs in to a PKCS#11 token and opens the key that the URI `name` identifies.
 [[nodiscard]] Result<std::unique_ptr<DeviceKey>, std::string> open_pkcs11_key(
     const std::string& name);
 
-/// What devices leave to us: the low one of the two values of s, which alone ledgers take (EIP-2),
-/// and the parity by which the signature leads back to the key.
+/// Turns a device's ECDSA pair (r, s) into an Ethereum signature. Normalizes s to the lower half of
+/// the curve order (EIP-2) and finds the parity that recovers `key`. Fails if neither parity does.
 [[nodiscard]] Result<crypto::Signature, std::string> finish_signature(const uint256& r,
                                                                       const uint256& s,
                                                                       const Hash& digest,
                                                                       const crypto::PublicKey& key);
 
-/// What KMS gives for a signature and for a key, in DER.
+/// Decodes a DER signature from KMS and converts it to an Ethereum signature of `digest` by `key`.
 [[nodiscard]] Result<crypto::Signature, std::string> read_kms_signature(
     BytesView der, const Hash& digest, const crypto::PublicKey& key);
+/// Decodes a DER public key from KMS. Fails unless it is a secp256k1 key.
 [[nodiscard]] Result<crypto::PublicKey, std::string> read_kms_key(BytesView der);
 
 }  // namespace otento::custody

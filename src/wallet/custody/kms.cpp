@@ -1,3 +1,4 @@
+// Keys in AWS KMS.
 // https://docs.aws.amazon.com/kms/latest/APIReference/API_Operations.html
 #include <wallet/custody/device_key.hpp>
 
@@ -20,7 +21,7 @@ namespace otento::custody {
 namespace {
 
 constexpr aws::ServiceName KMS{"kms", "KMS", "TrentService"};
-/// SubjectPublicKeyInfo of a point on secp256k1 (RFC 5480), up to the point itself.
+/// The DER bytes that precede the curve point in a secp256k1 SubjectPublicKeyInfo (RFC 5480).
 constexpr std::array<uint8_t, 24> KEY_PREFIX{0x30, 0x56, 0x30, 0x10, 0x06, 0x07, 0x2a, 0x86,
                                              0x48, 0xce, 0x3d, 0x02, 0x01, 0x06, 0x05, 0x2b,
                                              0x81, 0x04, 0x00, 0x0a, 0x03, 0x42, 0x00, 0x04};
@@ -48,7 +49,7 @@ class KmsKey final : public DeviceKey {
                         }},
                    credentials_, *http_, clock_) {}
 
-    /// Who may make keys in KMS is not for a wallet to say.
+    /// Does nothing: the operator creates KMS keys, not the wallet.
     Result<void, std::string> prepare(Use) override { return {}; }
 
     Result<crypto::PublicKey, std::string> public_key() override {
@@ -77,6 +78,7 @@ class KmsKey final : public DeviceKey {
     }
 
   private:
+    /// Calls a KMS operation on this key and returns the base64-decoded response field `wanted`.
     Result<Bytes, std::string> call_kms(std::string_view operation, const aws::Pairs& members,
                                         std::string_view wanted) {
         jsonrpc::Writer body;
@@ -109,9 +111,11 @@ Result<std::unique_ptr<DeviceKey>, std::string> open_kms_key(const std::string& 
 Result<crypto::PublicKey, std::string> read_kms_key(BytesView der) {
     const bool is_secp256k1 = der.size() == KEY_PREFIX.size() + crypto::PublicKey::SIZE &&
                               std::ranges::equal(der.first(KEY_PREFIX.size()), KEY_PREFIX);
-    return is_secp256k1 ? Result<crypto::PublicKey, std::string>(
-                              crypto::PublicKey::from(der.subspan(KEY_PREFIX.size())))
-                        : Err(std::string("that key in KMS is not of the kind ECC_SECG_P256K1"));
+    return is_secp256k1
+               ? Result<crypto::PublicKey, std::string>(
+                     crypto::PublicKey::from(der.subspan(KEY_PREFIX.size())))
+               : Err(std::string(
+                     "the KMS key cannot sign transactions: its key spec must be ECC_SECG_P256K1"));
 }
 
 Result<crypto::Signature, std::string> read_kms_signature(BytesView der, const Hash& digest,
@@ -121,7 +125,7 @@ Result<crypto::Signature, std::string> read_kms_signature(BytesView der, const H
         d2i_ECDSA_SIG(nullptr, &at, static_cast<long>(der.size())), ECDSA_SIG_free);
     return pair ? finish_signature(number_of_bignum(ECDSA_SIG_get0_r(pair.get())),
                                    number_of_bignum(ECDSA_SIG_get0_s(pair.get())), digest, key)
-                : Err(std::string("KMS answers with something that is no signature"));
+                : Err(std::string("KMS returned a signature that is not valid DER"));
 }
 
 }  // namespace otento::custody

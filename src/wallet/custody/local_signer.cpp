@@ -47,21 +47,24 @@ Result<crypto::Signature, std::string> LocalSigner::sign_digest(const std::strin
     const std::string& device = policy_.options().treasury_key;
     if (is_device_key(stored_key)) {
         if (owner != TREASURY_ID || stored_key != device) {
-            return Err(std::string("the signer was not told of that key"));
+            return Err(
+                std::string("the requested KMS or PKCS#11 key is not the treasury key of this "
+                            "signer; check --treasury-key"));
         }
         if (!treasury_device_) {
             TRY(treasury_device_, open_device_key(device));
         }
         auto out = treasury_device_->sign(digest);
         if (!out) {
-            treasury_device_.reset();  // A device that was away is looked for anew.
+            treasury_device_.reset();  // Reconnect to the device on the next request.
         }
         return out;
     }
     TRY(const Hash key, vault_.open(stored_key, owner));
     const auto signature = crypto::sign(digest, key);
     return signature ? Result<crypto::Signature, std::string>(*signature)
-                     : Err(std::string("the key does not sign"));
+                     : Err(std::string(
+                           "signing failed: the stored key is not a valid secp256k1 private key"));
 }
 
 }  // namespace otento::custody

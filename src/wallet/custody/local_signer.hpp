@@ -1,4 +1,4 @@
-// A signer that has the keys itself.
+// The signer implementation that decrypts and uses private keys in this process.
 #pragma once
 
 #include <ledger/types/transaction.hpp>
@@ -8,18 +8,20 @@
 
 namespace otento::custody {
 
-/// One thread.
+/// Signs transactions that the policy allows, using keys that the master key decrypts or the
+/// treasury key on a device. Not thread-safe.
 class LocalSigner final : public Signer {
   public:
-    /// @param master  Of the vault.
-    /// @param clock   Outlives this.
+    /// @param master  The key that encrypts all stored account keys.
+    /// @param clock   Must outlive this object.
     LocalSigner(const Hash& master, PolicyOptions policy, const Clock& clock)
         : vault_(master), policy_(std::move(policy), clock) {}
 
     [[nodiscard]] Result<NewKey, std::string> make_key(const std::string& owner) override;
     [[nodiscard]] Result<Bytes, SignError> sign(const SignRequest& request) override;
 
-    /// Whatever it is: for the contract itself, before there is one that a policy could name.
+    /// Signs any transaction with the owner's key, bypassing the policy. This is needed to deploy
+    /// the contract, whose address the policy cannot know yet.
     [[nodiscard]] Result<Bytes, std::string> sign_unchecked(const std::string& owner,
                                                             const std::string& stored_key,
                                                             types::Transaction transaction);
@@ -31,7 +33,7 @@ class LocalSigner final : public Signer {
 
     const Vault vault_;
     Policy policy_;
-    std::unique_ptr<DeviceKey> treasury_device_;  ///< Opened when it is first needed.
+    std::unique_ptr<DeviceKey> treasury_device_;  ///< Opened on first use.
 };
 
 }  // namespace otento::custody

@@ -42,7 +42,7 @@ class LocalSignerTest : public ::testing::Test {
     const NewKey taro = *signer.make_key("taro");
 };
 
-TEST_F(LocalSignerTest, sign_for_one_contract_on_one_chain) {
+TEST_F(LocalSignerTest, signs_for_the_configured_contract_and_chain) {
     const auto raw = signer.sign(pay(hanako, "hanako", 10));
     ASSERT_TRUE(raw) << raw.error().text;
     const auto transaction = types::decode_transaction(*raw);
@@ -52,42 +52,47 @@ TEST_F(LocalSignerTest, sign_for_one_contract_on_one_chain) {
     EXPECT_EQ(transaction->chain_id, 1337u);
     EXPECT_EQ(transaction->nonce, 7u);
     EXPECT_TRUE(transaction->value.is_zero());
-    EXPECT_FALSE(signer.sign(pay(hanako, "taro", 10))) << "with somebody else's key";
+    EXPECT_FALSE(signer.sign(pay(hanako, "taro", 10))) << "the key belongs to another user";
 }
 
-TEST_F(LocalSignerTest, refuse_what_is_not_theirs_to_sign) {
+TEST_F(LocalSignerTest, rejects_calls_outside_the_policy) {
     const auto rejection = [&](const std::string& owner, Bytes data) {
         const auto raw =
             signer.sign({.owner = owner, .stored_key = hanako.stored_key, .data = std::move(data)});
         return raw ? std::string() : raw.error().text;
     };
-    constexpr const char* NO = "the signer does not sign this for them";
-    EXPECT_EQ(rejection("hanako", coin::mint(to, 1, {})), NO);
-    EXPECT_EQ(rejection(TREASURY_ID, coin::transfer(to, 1, {})), NO);
+    constexpr const char* NOT_ALLOWED =
+        "the signing policy does not allow this account to call this contract function";
+    EXPECT_EQ(rejection("hanako", coin::mint(to, 1, {})), NOT_ALLOWED);
+    EXPECT_EQ(rejection(TREASURY_ID, coin::transfer(to, 1, {})), NOT_ALLOWED);
     EXPECT_EQ(rejection("hanako",
                         coin::encode_call("approve(address,uint256)", {uint256(1), uint256(1)})),
-              NO);
-    EXPECT_EQ(rejection("hanako", {}), NO);
+              NOT_ALLOWED);
+    EXPECT_EQ(rejection("hanako", {}), NOT_ALLOWED);
     EXPECT_EQ(rejection("hanako", coin::selector_of("transferWithRef(address,uint256,bytes32)")),
-              "the signer misses an amount");
+              "the signer rejected the contract call because its amount argument is missing");
     const auto by_device =
         signer.sign({.owner = TREASURY_ID, .stored_key = "kms:x", .data = coin::pause(true)});
-    EXPECT_EQ(by_device.error().text, "the signer was not told of that key");
+    EXPECT_EQ(by_device.error().text,
+              "the requested KMS or PKCS#11 key is not the treasury key of this signer; check "
+              "--treasury-key");
 }
 
-TEST_F(LocalSignerTest, stop_at_what_a_day_allows) {
+TEST_F(LocalSignerTest, enforces_daily_limits) {
     EXPECT_TRUE(signer.sign(pay(hanako, "hanako", 1'000)));
-    EXPECT_EQ(signer.sign(pay(hanako, "hanako", 1)).error().text,
-              "one person may pay 10.00 a day: that would be more. Tomorrow it goes on");
+    EXPECT_EQ(
+        signer.sign(pay(hanako, "hanako", 1)).error().text,
+        "the per-user daily limit of 10.00 would be exceeded; the limit resets at midnight UTC");
     EXPECT_TRUE(signer.sign(pay(taro, "taro", 500)));
     EXPECT_EQ(signer.sign(pay(taro, "taro", 1)).error().text,
-              "all together may pay 15.00 a day: that would be more. Tomorrow it goes on");
+              "the company-wide daily limit of 15.00 would be exceeded; the limit resets at "
+              "midnight UTC");
     EXPECT_FALSE(signer.sign(pay(taro, "taro", UINT64_MAX)));
     clock.now = 24 * 3'600 * NS_PER_SECOND;
     EXPECT_TRUE(signer.sign(pay(taro, "taro", 1)));
 }
 
-TEST_F(LocalSignerTest, answer_through_a_socket_as_at_hand) {
+TEST_F(LocalSignerTest, behaves_the_same_through_a_socket) {
     std::string pattern = std::filesystem::temp_directory_path() / "otento-keys-XXXXXX";
     const std::string folder = mkdtemp(pattern.data());
     auto server = serve_signer(folder + "/signer", signer);
@@ -100,10 +105,11 @@ TEST_F(LocalSignerTest, answer_through_a_socket_as_at_hand) {
     EXPECT_EQ(types::recover_sender(*types::decode_transaction(*raw)), key->address);
     const auto rejected = link.sign({.owner = "jun"});
     ASSERT_FALSE(rejected);
-    EXPECT_EQ(rejected.error().text, "the signer does not sign this for them");
+    EXPECT_EQ(rejected.error().text,
+              "the signing policy does not allow this account to call this contract function");
     EXPECT_TRUE(rejected.error().forbidden);
     (*server)->stop(100);
-    EXPECT_TRUE(link.make_key("jun").error().starts_with("the signer does not answer"));
+    EXPECT_TRUE(link.make_key("jun").error().starts_with("the signer process is not responding"));
     std::filesystem::remove_all(folder);
     for (const char* text :
          {"", "[]", "{}", R"({"params":[1]})", R"({"params":[{}],"method":1})"}) {
@@ -111,7 +117,7 @@ TEST_F(LocalSignerTest, answer_through_a_socket_as_at_hand) {
     }
 }
 
-TEST(MasterKey, is_a_line_in_a_file) {
+TEST(MasterKey, is_read_from_a_one_line_file) {
     std::string pattern = std::filesystem::temp_directory_path() / "otento-master-XXXXXX";
     const std::string folder = mkdtemp(pattern.data());
     const std::string path = folder + "/master.key";
@@ -126,10 +132,10 @@ TEST(MasterKey, is_a_line_in_a_file) {
     EXPECT_FALSE(read_master_key(path));
     EXPECT_FALSE(make_master_key("sesame"));
     EXPECT_EQ(make_master_key("pkcs11:token=x").error(),
-              "the key's name needs object=NAME, its name on the token");
+              "the PKCS#11 URI must name a key: add object=NAME");
     EXPECT_TRUE(make_master_key("pkcs11:token=x;object=y?module-path=/nowhere")
                     .error()
-                    .starts_with("there is no such token"));
+                    .starts_with("no PKCS#11 token matches"));
     std::filesystem::remove_all(folder);
 }
 

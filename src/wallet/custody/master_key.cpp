@@ -35,14 +35,16 @@ Result<Hash, std::string> read_master_key(const std::string& path) {
                             : from_hex(std::string_view(*line).substr(space + 1));
     if (!sealed) {
         return Err(
-            fmt::format("{} must hold 64 hexadecimal digits, or the name of a device's key "
-                        "and what that has sealed",
+            fmt::format("the master key file {} is invalid: expected 64 hexadecimal digits, or a "
+                        "KMS or PKCS#11 key name followed by the encrypted key",
                         path));
     }
     TRY(const auto device, open_device_key(line->substr(0, space)));
     TRY(const Bytes key, device->open(*sealed));
-    return key.size() == Hash::SIZE ? Result<Hash, std::string>(Hash::from(key))
-                                    : Err(fmt::format("{} is damaged", path));
+    return key.size() == Hash::SIZE
+               ? Result<Hash, std::string>(Hash::from(key))
+               : Err(fmt::format("the master key file {} is corrupt; restore it from a backup",
+                                 path));
 }
 
 }  // namespace otento::custody

@@ -1,5 +1,5 @@
-// The key under which all others are sealed. It lies in a file, in one line: as it is, or sealed by
-// a key that stays on its device.
+// The master key, which encrypts all account keys. Its file has one line: the key in hexadecimal,
+// or the name of a KMS or PKCS#11 key followed by the master key encrypted with it.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -9,10 +9,11 @@
 
 namespace otento::custody {
 
-/// @param guard  Name of a device's key (device_key.hpp) that seals it; empty: nobody does.
-/// @return       The line.
+/// Generates a master key and returns the line to store in the master key file.
+/// @param wrapping_key  The KMS or PKCS#11 key that encrypts it. Empty leaves it unencrypted.
 [[nodiscard]] Result<std::string, std::string> make_master_key(const std::string& wrapping_key);
-/// Of a file.
+/// Reads the master key from a file, and decrypts it with the device key that the file names, if
+/// any.
 [[nodiscard]] Result<Hash, std::string> read_master_key(const std::string& path);
 
 }  // namespace otento::custody

@@ -30,10 +30,10 @@ CK_ATTRIBUTE attribute(CK_ATTRIBUTE_TYPE type, T& value) {
 }
 
 std::string token_error(std::string_view what, CK_RV code) {
-    return fmt::format("the token does not {}: {}", what, p11_kit_strerror(code));
+    return fmt::format("the PKCS#11 token failed to {}: {}", what, p11_kit_strerror(code));
 }
 
-/// Those that are installed for this machine, or the one that the URI names.
+/// Loads the PKCS#11 module that the URI names, or else all modules installed on this machine.
 std::vector<Module> find_modules(const P11KitUri* uri) {
     std::vector<Module> out;
     if (const char* const path = p11_kit_uri_get_module_path(uri)) {
@@ -43,7 +43,7 @@ std::vector<Module> find_modules(const P11KitUri* uri) {
         }
         return out;
     }
-    // Loaded once and for as long as the process lives: keys stay open.
+    // The modules stay loaded until the process exits, because open keys refer to them.
     static Module* const installed = p11_kit_modules_load_and_initialize(0);
     for (Module* module = installed; module != nullptr && *module != nullptr; ++module) {
         out.push_back(*module);
@@ -64,7 +64,8 @@ Result<std::string, std::string> pin_of(const P11KitUri* uri) {
     const char* const source = p11_kit_uri_get_pin_source(uri);
     if (source == nullptr) {
         return Err(
-            std::string("the key's name needs ?pin-source=FILE, a file with the token's PIN"));
+            std::string("the PKCS#11 URI has no PIN: add ?pin-source=FILE, where FILE contains the "
+                        "token's PIN"));
     }
     std::string_view path(source);
     path.remove_prefix(path.starts_with("file:") ? 5 : 0);
@@ -96,7 +97,7 @@ class Pkcs11Key final : public DeviceKey {
                 seen += (seen.empty() ? "" : ", ") + trim_padding(info.label, sizeof(info.label));
             }
         }
-        return Err(fmt::format("there is no such token; this machine has {}",
+        return Err(fmt::format("no PKCS#11 token matches the URI; available tokens: {}",
                                seen.empty() ? "none" : seen));
     }
 
@@ -140,7 +141,8 @@ class Pkcs11Key final : public DeviceKey {
     }
     Result<Bytes, std::string> open(BytesView sealed) override {
         if (sealed.size() < TOKEN_IV_BYTES) {
-            return Err(std::string("what the token sealed is damaged"));
+            return Err(std::string(
+                "cannot decrypt with the PKCS#11 token: the encrypted data is truncated"));
         }
         return crypt(to_bytes(sealed.first(TOKEN_IV_BYTES)), sealed.subspan(TOKEN_IV_BYTES), false);
     }
@@ -164,17 +166,17 @@ class Pkcs11Key final : public DeviceKey {
         CK_RV code = module->C_OpenSession(slot, CKF_SERIAL_SESSION | CKF_RW_SESSION, nullptr,
                                            nullptr, &session_);
         if (code != CKR_OK) {
-            return Err(token_error("open", code));
+            return Err(token_error("open a session", code));
         }
         module_ = module;
         code = module->C_Login(session_, CKU_USER, reinterpret_cast<unsigned char*>(pin.data()),
                                pin.size());
         return code == CKR_OK || code == CKR_USER_ALREADY_LOGGED_IN
                    ? Result<void, std::string>{}
-                   : Err(token_error("let us in", code));
+                   : Err(token_error("log in with the PIN", code));
     }
 
-    /// The URI's label and id, by which an object is found and made.
+    /// Returns the URI's label and ID attributes, which identify the key on the token.
     std::vector<CK_ATTRIBUTE> key_identifiers() const {
         std::vector<CK_ATTRIBUTE> out;
         for (const CK_ATTRIBUTE_TYPE type : {CKA_LABEL, CKA_ID}) {
@@ -190,16 +192,16 @@ class Pkcs11Key final : public DeviceKey {
         std::array<uint8_t, 128> point{};
         CK_ATTRIBUTE wanted{CKA_EC_POINT, point.data(), point.size()};
         const CK_RV code = module_->C_GetAttributeValue(session_, key, &wanted, 1);
-        // With or without the head of a DER string; the point itself begins with 4.
+        // The point starts with the byte 0x04, and may be preceded by a two-byte DER header.
         const size_t size = code == CKR_OK ? wanted.ulValueLen : 0;
         if (size != crypto::PublicKey::SIZE + 1 && size != crypto::PublicKey::SIZE + 3) {
-            return Err(std::string("the key on the token is not on the curve secp256k1"));
+            return Err(std::string("the key on the PKCS#11 token is not a secp256k1 key"));
         }
         return crypto::PublicKey::from(
             BytesView(point).subspan(size - crypto::PublicKey::SIZE, crypto::PublicKey::SIZE));
     }
 
-    /// 0: there is none.
+    /// Returns the handle of the key object of this class, or 0 if the token has none.
     Result<CK_OBJECT_HANDLE, std::string> find(CK_OBJECT_CLASS kind) {
         std::vector<CK_ATTRIBUTE> wanted = key_identifiers();
         wanted.push_back(attribute(CKA_CLASS, kind));
@@ -211,12 +213,14 @@ class Pkcs11Key final : public DeviceKey {
             module_->C_FindObjectsFinal(session_);
         }
         return code == CKR_OK ? Result<CK_OBJECT_HANDLE, std::string>(count == 0 ? 0 : out)
-                              : Err(token_error("look for keys", code));
+                              : Err(token_error("search for keys", code));
     }
     Result<CK_OBJECT_HANDLE, std::string> require_key(CK_OBJECT_CLASS kind) {
         TRY(const CK_OBJECT_HANDLE key, find(kind));
-        return key != 0 ? Result<CK_OBJECT_HANDLE, std::string>(key)
-                        : Err(std::string("the token has no key of that name"));
+        return key != 0
+                   ? Result<CK_OBJECT_HANDLE, std::string>(key)
+                   : Err(std::string(
+                         "the PKCS#11 token has no key with the label or ID given in the URI"));
     }
 
     Result<void, std::string> make_pair() {
@@ -238,7 +242,7 @@ class Pkcs11Key final : public DeviceKey {
             session_, &mechanism, public_template.data(), public_template.size(),
             private_template.data(), private_template.size(), &created[0], &created[1]);
         return code == CKR_OK ? Result<void, std::string>{}
-                              : Err(token_error("make a key on secp256k1", code));
+                              : Err(token_error("generate a secp256k1 key", code));
     }
 
     Result<void, std::string> make_secret() {
@@ -255,7 +259,7 @@ class Pkcs11Key final : public DeviceKey {
         const CK_RV code =
             module_->C_GenerateKey(session_, &mechanism, wanted.data(), wanted.size(), &created);
         return code == CKR_OK ? Result<void, std::string>{}
-                              : Err(token_error("make an AES key", code));
+                              : Err(token_error("generate an AES key", code));
     }
 
     Result<Bytes, std::string> crypt(Bytes iv, BytesView in, bool encrypt) {
@@ -273,7 +277,7 @@ class Pkcs11Key final : public DeviceKey {
                        : module_->C_Decrypt(session_, from.data(), from.size(), out.data(), &size);
         }
         if (code != CKR_OK) {
-            return Err(token_error(encrypt ? "seal" : "open what it sealed", code));
+            return Err(token_error(encrypt ? "encrypt" : "decrypt", code));
         }
         out.resize(size);
         return out;
@@ -290,11 +294,11 @@ class Pkcs11Key final : public DeviceKey {
 Result<std::unique_ptr<DeviceKey>, std::string> open_pkcs11_key(const std::string& name) {
     Uri uri(p11_kit_uri_new(), p11_kit_uri_free);
     if (p11_kit_uri_parse(name.c_str(), P11_KIT_URI_FOR_ANY, uri.get()) != P11_KIT_URI_OK) {
-        return Err(fmt::format("{} is no PKCS#11 URI (RFC 7512)", name));
+        return Err(fmt::format("{} is not a valid PKCS#11 URI (RFC 7512)", name));
     }
     if (p11_kit_uri_get_attribute(uri.get(), CKA_LABEL) == nullptr &&
         p11_kit_uri_get_attribute(uri.get(), CKA_ID) == nullptr) {
-        return Err(std::string("the key's name needs object=NAME, its name on the token"));
+        return Err(std::string("the PKCS#11 URI must name a key: add object=NAME"));
     }
     auto out = std::make_unique<Pkcs11Key>(std::move(uri));
     TRY_VOID(out->connect());

@@ -12,10 +12,12 @@ namespace {
 
 constexpr uint64_t DAY_NS = 24 * 3'600 * NS_PER_SECOND;
 
+/// A contract function that the signer may sign calls to.
 struct Function {
     std::string_view signature;
     bool treasury_only;
-    bool counts_toward_limit;  ///< Its second argument is an amount that counts.
+    /// True if the second argument is an amount that counts toward the daily limits.
+    bool counts_toward_limit;
 };
 constexpr Function FUNCTIONS[] = {
     {"transferWithRef(address,uint256,bytes32)", false, true},
@@ -42,14 +44,16 @@ Result<void, std::string> Policy::authorize(const SignRequest& request) {
     const Function* const function = function_of(request.data);
     const bool is_treasury = request.owner == TREASURY_ID;
     if (function == nullptr || function->treasury_only != is_treasury) {
-        return Err(std::string("the signer does not sign this for them"));
+        return Err(std::string(
+            "the signing policy does not allow this account to call this contract function"));
     }
     if (!function->counts_toward_limit) {
         return {};
     }
     const auto amount = coin::word_at(BytesView(request.data).subspan(4), 1);
     if (!amount) {
-        return Err(std::string("the signer misses an amount"));
+        return Err(std::string(
+            "the signer rejected the contract call because its amount argument is missing"));
     }
     if (const uint64_t today = clock_.unix_ns() / DAY_NS; today != day_) {
         day_ = today;
@@ -60,15 +64,16 @@ Result<void, std::string> Policy::authorize(const SignRequest& request) {
         return !limit.is_zero() && (*amount > limit || before > limit - *amount);
     };
     uint256& user_total = user_totals_[request.owner];
-    const auto rejection = [&](std::string_view who, const uint256& limit) {
-        return Err(fmt::format("{} may pay {} a day: that would be more. Tomorrow it goes on", who,
-                               money::format_amount(limit, options_.decimals)));
+    const auto rejection = [&](std::string_view scope, const uint256& limit) {
+        return Err(fmt::format(
+            "the {} daily limit of {} would be exceeded; the limit resets at midnight UTC", scope,
+            money::format_amount(limit, options_.decimals)));
     };
     if (!is_treasury && exceeds(user_total, options_.user_daily_limit)) {
-        return rejection("one person", options_.user_daily_limit);
+        return rejection("per-user", options_.user_daily_limit);
     }
     if (exceeds(total_, options_.total_daily_limit)) {
-        return rejection("all together", options_.total_daily_limit);
+        return rejection("company-wide", options_.total_daily_limit);
     }
     user_total = user_total + *amount;
     total_ = total_ + *amount;

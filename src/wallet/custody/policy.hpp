@@ -1,4 +1,4 @@
-// What a signer signs: calls of one contract, by whom they are meant for, up to a sum a day.
+// The signing policy: which contract functions each key may call, and the daily amount limits.
 #pragma once
 
 #include <common/base/clock.hpp>
@@ -9,24 +9,31 @@
 
 namespace otento::custody {
 
+/// The settings that restrict what a signer signs.
 struct PolicyOptions {
-    Address contract{};
+    Address contract{};  ///< The coin contract, the only destination of signed transactions.
     uint64_t chain_id = 0;
-    std::string treasury_key{};  ///< Of a device; empty: the office's is sealed like all others.
-    unsigned decimals = 2;       ///< Of the coin, for sentences.
-    // In a day of UTC; zero: no limit.
-    uint256 user_daily_limit{};   ///< What one person pays and gives.
-    uint256 total_daily_limit{};  ///< What all pay and give, and the office makes.
+    /// The name of the treasury key in KMS or on a PKCS#11 token. Empty if that key is stored
+    /// encrypted in the database like the users' keys.
+    std::string treasury_key{};
+    unsigned decimals = 2;  ///< The coin's decimal places, used in error messages.
+    /// The most that one user may transfer and give as bonuses per UTC day, in the coin's smallest
+    /// unit. Zero means no limit.
+    uint256 user_daily_limit{};
+    /// The most that all transfers, bonuses and mints may total per UTC day, in the coin's smallest
+    /// unit. Zero means no limit.
+    uint256 total_daily_limit{};
 };
 
-/// One thread.
+/// Checks signing requests against the policy. Daily totals are kept in memory. Not thread-safe.
 class Policy {
   public:
-    /// @param clock  Outlives this.
+    /// @param clock  Must outlive this object.
     Policy(PolicyOptions options, const Clock& clock)
         : options_(std::move(options)), clock_(clock) {}
 
-    /// Counts what it admits. The error is a sentence for whoever asked.
+    /// Checks a request and, if it is allowed, adds its amount to the daily totals. The error
+    /// message can be shown to the user.
     [[nodiscard]] Result<void, std::string> authorize(const SignRequest& request);
     [[nodiscard]] const PolicyOptions& options() const noexcept { return options_; }
 
@@ -34,7 +41,8 @@ class Policy {
     const PolicyOptions options_;
     const Clock& clock_;
     uint64_t day_ = 0;
-    std::map<std::string, uint256, std::less<>> user_totals_;  ///< By owner, today.
+    std::map<std::string, uint256, std::less<>>
+        user_totals_;  ///< Today's total for each key owner.
     uint256 total_;
 };
 

@@ -1,4 +1,5 @@
-// Who signs: keys are made and used behind this, and never come out.
+// The interface for creating keys and signing transactions. Private keys never cross it
+// unencrypted.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -8,28 +9,33 @@
 
 namespace otento::custody {
 
-/// Owner of the key that the contract obeys; all other owners are people.
+/// The owner ID of the treasury key, which holds the contract's administrative roles. All other key
+/// owners are users. The value is stored in the database and must not change.
 inline constexpr const char* TREASURY_ID = "office";
 
+/// A newly created account key.
 struct NewKey {
-    std::string stored_key{};  ///< For the database.
+    /// The value to store in the database: the encrypted key, or the name of a device key.
+    std::string stored_key{};
     Address address{};
 };
 
-/// A call of the coin's contract, which somebody's key has to sign.
+/// A request to sign one call to the coin contract.
 struct SignRequest {
-    std::string owner{};
-    std::string stored_key{};  ///< What the database has for the owner's key.
+    std::string owner{};       ///< The ID of the user whose key signs, or TREASURY_ID.
+    std::string stored_key{};  ///< The owner's encrypted key or device key name.
     uint64_t nonce = 0;
-    uint64_t gas = 0;
-    Bytes data{};
+    uint64_t gas = 0;  ///< The transaction's gas limit.
+    Bytes data{};      ///< The ABI-encoded call.
 };
 
+/// The reason why a request was not signed.
 struct SignError {
-    std::string text{};      ///< A sentence.
-    bool forbidden = false;  ///< By the policy: asked again it says the same.
+    std::string text{};      ///< The error message.
+    bool forbidden = false;  ///< True if the policy rejected the request, so a retry fails too.
 };
 
+/// Creates account keys and signs transactions with them.
 class Signer {
   public:
     Signer() = default;
@@ -37,8 +43,9 @@ class Signer {
     Signer& operator=(const Signer&) = delete;
     virtual ~Signer() = default;
 
+    /// Creates a key that can only be used for `owner`.
     [[nodiscard]] virtual Result<NewKey, std::string> make_key(const std::string& owner) = 0;
-    /// @return  The signed transaction as nodes take it.
+    /// Returns the signed transaction, encoded for eth_sendRawTransaction.
     [[nodiscard]] virtual Result<Bytes, SignError> sign(const SignRequest& request) = 0;
 };
 

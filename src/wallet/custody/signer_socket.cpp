@@ -11,8 +11,10 @@ namespace {
 
 using jsonrpc::text_of;
 
-constexpr uint32_t SIGN_TIMEOUT_MS = 20'000;  // Devices take their time.
+constexpr uint32_t SIGN_TIMEOUT_MS = 20'000;  // KMS and PKCS#11 devices can be slow.
 constexpr int64_t POLICY_VIOLATION_CODE = -32001;
+/// The name of the JSON field that carries a stored key in signer messages.
+constexpr std::string_view STORED_KEY_FIELD = "kept";
 constexpr size_t MESSAGE_BYTES_MAX = size_t{4} << 20;
 
 jsonrpc::Writer begin_message() {
@@ -21,7 +23,7 @@ jsonrpc::Writer begin_message() {
     return out;
 }
 
-std::string rejection(const SignError& error) {
+std::string error_response(const SignError& error) {
     jsonrpc::Writer out = begin_message();
     out.key("error").begin_object();
     out.key("code").raw(std::to_string(error.forbidden ? POLICY_VIOLATION_CODE : -32000));
@@ -31,7 +33,7 @@ std::string rejection(const SignError& error) {
 
 SignRequest read_sign_request(jsonrpc::Value call) {
     return {.owner = std::string(text_of(call, "owner")),
-            .stored_key = std::string(text_of(call, "kept")),
+            .stored_key = std::string(text_of(call, STORED_KEY_FIELD)),
             .nonce = jsonrpc::number_of<uint64_t>(call, "nonce"),
             .gas = jsonrpc::number_of<uint64_t>(call, "gas"),
             .data = from_hex(text_of(call, "data")).value_or(Bytes{})};
@@ -50,28 +52,29 @@ std::string handle_signer_message(Signer& signer, const std::string& message) {
     const auto parameters =
         document ? jsonrpc::elements_of(document->root(), "params") : std::vector<jsonrpc::Value>{};
     if (parameters.size() != 1) {
-        return rejection({"a signer takes JSON-RPC calls with one object"});
+        return error_response(
+            {"invalid signer request: expected JSON-RPC with exactly one object in params"});
     }
     const std::string_view method = text_of(document->root(), "method");
     if (method == "signer_makeKey") {
         const auto key = signer.make_key(std::string(text_of(parameters[0], "owner")));
         if (!key) {
-            return rejection({key.error()});
+            return error_response({key.error()});
         }
         jsonrpc::Writer out = begin_message();
         out.key("result").begin_object();
-        out.key("kept").string(key->stored_key).key("address").data(key->address);
+        out.key(STORED_KEY_FIELD).string(key->stored_key).key("address").data(key->address);
         return out.end_object().end_object().take();
     }
     if (method == "signer_sign") {
         const auto raw = signer.sign(read_sign_request(parameters[0]));
         if (!raw) {
-            return rejection(raw.error());
+            return error_response(raw.error());
         }
         jsonrpc::Writer out = begin_message();
         return out.key("result").data(*raw).end_object().take();
     }
-    return rejection({"a signer knows signer_makeKey and signer_sign"});
+    return error_response({"unknown method: the signer supports signer_makeKey and signer_sign"});
 }
 
 Result<std::unique_ptr<net::IpcServer>, std::string> serve_signer(const std::string& path,
@@ -83,7 +86,7 @@ Result<std::unique_ptr<net::IpcServer>, std::string> serve_signer(const std::str
             respond(handle_signer_message(signer, message));
         });
     if (!server) {
-        return Err(fmt::format("the signer's socket {} cannot be made: {}", path,
+        return Err(fmt::format("cannot create the signer's socket {}: {}", path,
                                net::to_string(server.error())));
     }
     return *std::move(server);
@@ -99,22 +102,24 @@ Result<NewKey, std::string> RemoteSigner::make_key(const std::string& owner) {
     const auto result = response->root().find("result");
     const auto address =
         result ? fixed_from_hex<20>(text_of(*result, "address")) : std::optional<Address>{};
-    return address ? Result<NewKey, std::string>(NewKey{
-                         .stored_key = std::string(text_of(*result, "kept")), .address = *address})
-                   : Err(std::string("the signer made no key"));
+    return address ? Result<NewKey, std::string>(
+                         NewKey{.stored_key = std::string(text_of(*result, STORED_KEY_FIELD)),
+                                .address = *address})
+                   : Err(std::string("the signer's response does not contain the new key"));
 }
 
 Result<Bytes, SignError> RemoteSigner::sign(const SignRequest& request) {
     jsonrpc::Writer call = begin_request("signer_sign");
     call.key("owner").string(request.owner);
-    call.key("kept").string(request.stored_key);
+    call.key(STORED_KEY_FIELD).string(request.stored_key);
     call.key("nonce").number(request.nonce);
     call.key("gas").number(request.gas);
     call.key("data").data(request.data);
     TRY(const auto response, exchange(call.end_object().end_array().end_object().take()));
     auto raw = from_hex(text_of(response.root(), "result"));
-    return raw && !raw->empty() ? Result<Bytes, SignError>(*std::move(raw))
-                                : Err(SignError{"the signer signed nothing"});
+    return raw && !raw->empty()
+               ? Result<Bytes, SignError>(*std::move(raw))
+               : Err(SignError{"the signer's response does not contain a signed transaction"});
 }
 
 Result<jsonrpc::Document, SignError> RemoteSigner::exchange(const std::string& call) {
@@ -131,12 +136,12 @@ Result<jsonrpc::Document, SignError> RemoteSigner::exchange(const std::string& c
     }
     auto response = transport->exchange(call);
     if (!response) {
-        return Err(SignError{"the signer does not answer: " + response.error().detail});
+        return Err(SignError{"the signer process is not responding: " + response.error().detail});
     }
     idle_transports_.with([&](auto& idle) { idle.push_back(std::move(transport)); });
     auto document = jsonrpc::parse(*std::move(response));
     if (!document) {
-        return Err(SignError{"the signer answers with something that is no JSON"});
+        return Err(SignError{"the signer's response is not valid JSON"});
     }
     const auto error = document->root().find("error");
     if (error) {

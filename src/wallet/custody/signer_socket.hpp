@@ -1,5 +1,5 @@
-// A signer in a process of its own, over a local socket that only its user may open: JSON-RPC with
-// the methods signer_makeKey and signer_sign.
+// The server and client for a signer that runs in a separate process. They use JSON-RPC
+// (signer_makeKey and signer_sign) over a Unix socket that only its owner may open.
 #pragma once
 
 #include <common/base/inbox.hpp>
@@ -13,13 +13,14 @@
 
 namespace otento::custody {
 
-/// @param signer  Outlives the server, on whose thread it works.
+/// Starts serving `signer` on the Unix socket at `path`. The signer is called on the server's
+/// thread and must outlive the server.
 [[nodiscard]] Result<std::unique_ptr<net::IpcServer>, std::string> serve_signer(
     const std::string& path, Signer& signer);
-/// What the server answers to a message.
+/// Executes one JSON-RPC request against `signer` and returns the response text.
 [[nodiscard]] std::string handle_signer_message(Signer& signer, const std::string& message);
 
-/// The other side. Thread-safe.
+/// A signer that forwards each request to a signer process over a Unix socket. Thread-safe.
 class RemoteSigner final : public Signer {
   public:
     explicit RemoteSigner(std::string path) : path_(std::move(path)) {}
@@ -28,12 +29,11 @@ class RemoteSigner final : public Signer {
     [[nodiscard]] Result<Bytes, SignError> sign(const SignRequest& request) override;
 
   private:
-    /// @return  An answer without error.
+    /// Sends a request and returns the parsed response. A JSON-RPC error becomes a SignError.
     [[nodiscard]] Result<jsonrpc::Document, SignError> exchange(const std::string& call);
 
     const std::string path_;
-    Guarded<std::vector<std::unique_ptr<client::Transport>>>
-        idle_transports_;  ///< Between two calls.
+    Guarded<std::vector<std::unique_ptr<client::Transport>>> idle_transports_;
 };
 
 }  // namespace otento::custody

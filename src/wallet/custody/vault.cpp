@@ -50,7 +50,9 @@ Result<Hash, std::string> Vault::open(std::string_view sealed, std::string_view 
     auto bytes = from_hex(sealed);
     Hash key;
     if (!bytes || bytes->size() != IV_BYTES + key.size() + TAG_BYTES) {
-        return Err(std::string("a key in the database is damaged"));
+        return Err(
+            std::string("an encrypted account key in the database is corrupt; restore the database "
+                        "from a backup"));
     }
     const BytesView all(*bytes);
     const Context context = begin(master_, all.first(IV_BYTES), owner, 0);
@@ -62,8 +64,8 @@ Result<Hash, std::string> Vault::open(std::string_view sealed, std::string_view 
                             bytes->data() + IV_BYTES + key.size()) == 1 &&
         EVP_CipherFinal_ex(context.get(), key.data() + key.size(), &size) == 1;
     return opened ? Result<Hash, std::string>(key)
-                  : Err(std::string("a key in the database does not open: the master key is "
-                                    "another one, or the key belongs to somebody else"));
+                  : Err(std::string("cannot decrypt an account key: master.key does not belong to "
+                                    "this database, or the key belongs to another account"));
 }
 
 }  // namespace otento::custody

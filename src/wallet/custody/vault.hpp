@@ -1,5 +1,4 @@
-// Keys of accounts as they lie in the database: sealed by AES-256-GCM under a master key, each
-// bound to its owner.
+// Encrypts account keys for storage in the database.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -10,12 +9,15 @@
 
 namespace otento::custody {
 
+/// Encrypts private keys with AES-256-GCM under the master key. The owner's ID is authenticated
+/// with each key, so a key cannot be moved to another account.
 class Vault {
   public:
     explicit Vault(const Hash& master) : master_(master) {}
 
-    /// @param owner  Without the same one it does not open again.
+    /// Encrypts `key` for `owner` and returns the IV, ciphertext and tag in hexadecimal.
     [[nodiscard]] std::string seal(const Hash& key, std::string_view owner) const;
+    /// Decrypts a key that seal() encrypted. Fails if the owner or the master key differs.
     [[nodiscard]] Result<Hash, std::string> open(std::string_view sealed,
                                                  std::string_view owner) const;
 

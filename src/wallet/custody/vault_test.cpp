@@ -5,7 +5,7 @@
 namespace otento::custody {
 namespace {
 
-TEST(Vault, opens_for_the_owner_and_nobody_else) {
+TEST(Vault, decrypts_only_for_the_same_owner_and_master_key) {
     Hash master;
     master.bytes.fill(7);
     Hash key;
@@ -13,7 +13,7 @@ TEST(Vault, opens_for_the_owner_and_nobody_else) {
     const Vault vault(master);
     const std::string sealed = vault.seal(key, "hanako");
     EXPECT_EQ(*vault.open(sealed, "hanako"), key);
-    EXPECT_NE(vault.seal(key, "hanako"), sealed) << "the same twice tells nothing";
+    EXPECT_NE(vault.seal(key, "hanako"), sealed) << "each encryption uses a new IV";
     EXPECT_FALSE(vault.open(sealed, "taro"));
     EXPECT_FALSE(Vault(key).open(sealed, "hanako"));
     for (size_t i = 0; i < sealed.size(); ++i) {

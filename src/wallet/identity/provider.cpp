@@ -22,7 +22,7 @@ std::string derive_value(const std::string& secret, std::string_view use) {
     return to_base64url(jwt::hmac_sha256(bytes_of(secret), bytes_of(use)));
 }
 
-/// What a provider gives back for the code proves itself by this (RFC 7636).
+/// Returns the PKCE code verifier, which proves that this client started the login (RFC 7636).
 std::string verifier_of(const std::string& secret) {
     return derive_value(secret, "verifier");
 }
@@ -32,7 +32,7 @@ std::string challenge_of(const std::string& secret) {
     SHA256(reinterpret_cast<const unsigned char*>(verifier.data()), verifier.size(), hash.data());
     return to_base64url(hash);
 }
-/// Binds an ID token to one log-in.
+/// Returns the nonce that binds an ID token to one login attempt.
 std::string nonce_of(const std::string& secret) {
     return derive_value(secret, "nonce");
 }
@@ -54,7 +54,8 @@ Result<Identity, std::string> read_identity_claims(const std::string& payload,
                                                    const std::string& groups_claim) {
     const auto claims = jsonrpc::parse(payload);
     if (!claims || text_of(claims->root(), "sub").empty()) {
-        return Err(std::string("the ID token names nobody"));
+        return Err(std::string(
+            "the identity provider's token does not identify a user: it has no 'sub' claim"));
     }
     const Value root = claims->root();
     Identity out{.issuer = std::string(text_of(root, "iss")),
@@ -85,12 +86,14 @@ Result<std::shared_ptr<Provider::Metadata>, std::string> Provider::metadata() {
                                              : options.discovery));
     const auto document = jsonrpc::parse(std::move(text));
     if (!document || text_of(document->root(), "issuer") != options.issuer) {
-        return Err(fmt::format("{} names itself {}: use that name", options.issuer,
-                               document ? text_of(document->root(), "issuer") : "nothing"));
+        return Err(fmt::format(
+            "--issuer is {}, but the provider's discovery document gives the issuer {}; the two "
+            "must match exactly",
+            options.issuer, document ? text_of(document->root(), "issuer") : "(invalid JSON)"));
     }
     auto out = std::make_shared<Metadata>();
     out->authorization_endpoint = text_of(document->root(), "authorization_endpoint");
-    out->token = text_of(document->root(), "token_endpoint");
+    out->token_endpoint = text_of(document->root(), "token_endpoint");
     out->userinfo_endpoint = text_of(document->root(), "userinfo_endpoint");
     const std::string keys(text_of(document->root(), "jwks_uri"));
     out->authorizer = std::make_unique<jwt::Authorizer>(
@@ -110,8 +113,8 @@ Result<std::string, std::string> Provider::login_url(const std::string& state,
                                                      const std::string& secret) {
     TRY(const auto provider, metadata());
     return fmt::format(
-        "{}{}response_type=code&client_id={}&redirect_uri={}&scope={}&state={}&nonce={}&"
-        "code_challenge={}&code_challenge_method=S256",
+        "{}{}response_type=code&client_id={}&redirect_uri={}&scope={}&state={}&nonce={}&code_"
+        "challenge={}&code_challenge_method=S256",
         provider->authorization_endpoint,
         provider->authorization_endpoint.find('?') == std::string::npos ? "?" : "&",
         url_encode(options.client), url_encode(options.public_url + "/callback"),
@@ -128,7 +131,7 @@ Result<Identity, std::string> Provider::redeem(const std::string& code, const st
     if (!options.secret.empty()) {
         form += "&client_secret=" + url_encode(options.secret);
     }
-    TRY(std::string response, net::fetch(provider->token, {.form = std::move(form)}));
+    TRY(std::string response, net::fetch(provider->token_endpoint, {.form = std::move(form)}));
     const auto document = jsonrpc::parse(std::move(response));
     const std::string token =
         document ? std::string(text_of(document->root(), "id_token")) : std::string();
@@ -139,7 +142,8 @@ Result<Identity, std::string> Provider::redeem(const std::string& code, const st
     TRY(const jwt::Token read, jwt::read_token(token));
     const auto claims = jsonrpc::parse(read.payload);
     if (!claims || text_of(claims->root(), "nonce") != nonce_of(secret)) {
-        return Err(std::string("the ID token is of another log-in"));
+        return Err(std::string(
+            "the ID token belongs to a different login attempt (nonce mismatch); log in again"));
     }
     TRY(Identity user, read_identity_claims(read.payload, options.groups_claim));
     if (user.email.empty() && !provider->userinfo_endpoint.empty()) {
@@ -163,7 +167,9 @@ Result<void, std::string> Provider::add_user_info(Identity& user, const std::str
     TRY(const std::string response, net::fetch(url, {.bearer = access_token}));
     TRY(Identity more, read_identity_claims(response, options.groups_claim));
     if (more.subject != user.subject) {
-        return Err(std::string("the provider tells of somebody else"));
+        return Err(
+            std::string("the identity provider's UserInfo response describes a different user than "
+                        "the ID token"));
     }
     more.issuer = user.issuer;
     more.groups = more.groups.empty() ? user.groups : more.groups;

@@ -1,4 +1,5 @@
-// An OpenID Connect provider, from the side of an application (OpenID Connect Core 1.0, RFC 7636).
+// An OpenID Connect client that uses the authorization code flow with PKCE (OpenID Connect
+// Core 1.0, RFC 7636).
 #pragma once
 
 #include <common/base/clock.hpp>
@@ -12,55 +13,69 @@
 
 namespace otento::identity {
 
+/// Describes the identity provider and the wallet's client registration there.
 struct ProviderOptions {
-    std::string issuer{};      ///< Its URL, exactly as it names itself.
-    std::string client{};      ///< What it calls us.
-    std::string secret{};      ///< Empty: PKCE alone proves that a code is ours.
-    std::string public_url{};  ///< URL by which people reach us; they come back to /callback.
+    /// The provider's issuer URL. It must equal the `issuer` in the discovery document.
+    std::string issuer{};
+    /// The wallet's OAuth client ID.
+    std::string client{};
+    /// The OAuth client secret. Empty for a public client, which relies on PKCE alone.
+    std::string secret{};
+    /// The wallet's public base URL. The provider redirects users to its path /callback.
+    std::string public_url{};
+    /// The name of the token claim that lists a user's groups.
     std::string groups_claim = "groups";
-    /// Where its description is, if that cannot be reached below its name.
+    /// The URL of the discovery document. Empty means the well-known path below `issuer`.
     std::string discovery{};
 };
 
+/// A user as the identity provider describes them.
 struct Identity {
     std::string issuer{};
-    std::string subject{};
+    std::string subject{};  ///< The provider's unique ID for the user.
     std::string name{};
     std::string email{};
-    bool email_verified = false;
+    bool email_verified = false;  ///< True if the provider has verified `email`.
     std::vector<std::string> groups{};
 };
-/// What an ID token says of somebody; the name falls back on the address, then on the subject.
+/// Reads a user's identity from the JSON claims of a token. If there is no name claim, the email
+/// address or else the subject is used as the name.
 [[nodiscard]] Result<Identity, std::string> read_identity_claims(const std::string& payload,
                                                                  const std::string& groups_claim);
 
-/// Thread-safe. Asks the provider when it is first needed, so that it may start later than we do.
+/// The client of one identity provider. Thread-safe. It fetches the discovery document on first
+/// use, so the provider may start after the wallet.
 class Provider {
   public:
     Provider(ProviderOptions given, const Clock& clock)
         : options(std::move(given)), clock_(clock) {}
 
-    /// Where to send a browser. `state` comes back with it, and nobody else may know `secret`.
+    /// Returns the provider URL to which a browser is redirected for login.
+    /// @param state   An opaque value that the provider returns to the callback.
+    /// @param secret  A private value from which the PKCE verifier and the nonce are derived.
     [[nodiscard]] Result<std::string, std::string> login_url(const std::string& state,
                                                              const std::string& secret);
-    /// @param secret  The same.
+    /// Exchanges an authorization code for an ID token, verifies the token and returns its user.
+    /// @param secret  The value that was passed to login_url() for this login.
     [[nodiscard]] Result<Identity, std::string> redeem(const std::string& code,
                                                        const std::string& secret);
 
-    /// Whoever brings a token that the provider gave them for us, without logging in here.
+    /// Verifies a bearer token that the provider issued for this client and returns its user.
     [[nodiscard]] Result<Identity, std::string> identify(const std::string& token);
 
     const ProviderOptions options;
 
   private:
+    /// The endpoints and the token verifier that come from the discovery document.
     struct Metadata {
         std::string authorization_endpoint{};
-        std::string token{};
+        std::string token_endpoint{};
         std::string userinfo_endpoint{};
         std::unique_ptr<jwt::Authorizer> authorizer{};
     };
     [[nodiscard]] Result<std::shared_ptr<Metadata>, std::string> metadata();
-    /// What the ID token leaves to another endpoint, as the standard has it (Core, 5.4).
+    /// Completes `user` with claims from the UserInfo endpoint, because an ID token may omit them
+    /// (OpenID Connect Core, 5.4).
     [[nodiscard]] Result<void, std::string> add_user_info(Identity& user, const std::string& url,
                                                           const std::string& access_token) const;
 
@@ -68,7 +83,7 @@ class Provider {
     Guarded<std::shared_ptr<Metadata>> metadata_;
 };
 
-/// For the query of a URL, and for forms.
+/// Percent-encodes text for use in a URL query or a form body.
 [[nodiscard]] std::string url_encode(std::string_view text);
 
 }  // namespace otento::identity

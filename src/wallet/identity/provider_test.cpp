@@ -5,7 +5,7 @@
 namespace otento::identity {
 namespace {
 
-TEST(Identity, is_what_the_token_says) {
+TEST(Identity, is_read_from_token_claims) {
     // The claims of a Cognito user pool's token, shortened.
     const auto user = read_identity_claims(
         R"({"sub":"aaaa-bbbb","cognito:groups":["office","x"],"email_verified":true,)"
@@ -22,11 +22,11 @@ TEST(Identity, is_what_the_token_says) {
     }
 }
 
-TEST(Identity, is_escaped_for_urls) {
+TEST(Identity, url_encodes_text) {
     EXPECT_EQ(url_encode("a b&c=山~"), "a%20b%26c%3D%E5%B1%B1~");
 }
 
-TEST(Provider, says_when_it_is_not_there) {
+TEST(Provider, names_an_unreachable_provider) {
     const SystemClock clock;
     Provider provider({.issuer = "http://127.0.0.1:1", .client = "wallet"}, clock);
     const auto url = provider.login_url("s", "x");

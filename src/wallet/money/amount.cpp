@@ -11,7 +11,8 @@ namespace {
 
 constexpr size_t INPUT_BYTES_MAX = 200;
 
-/// One character as ASCII; 0: it means nothing in a number. Spaces of all kinds are ' '.
+/// Maps a character of a number to its ASCII equivalent, and every kind of space to ' '. Returns 0
+/// for other non-ASCII characters.
 char normalize_character(char32_t code) {
     if (code >= U'０' && code <= U'９') {
         return static_cast<char>('0' + (code - U'０'));
@@ -42,6 +43,8 @@ char normalize_character(char32_t code) {
     }
 }
 
+/// Converts a typed number to ASCII and trims spaces. Returns an empty string if a character has no
+/// ASCII equivalent.
 std::string to_ascii(std::string_view input) {
     std::string out;
     while (!input.empty()) {
@@ -62,14 +65,15 @@ bool is_digits(std::string_view text) {
     return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
 }
 
-/// "1,234,567" without its separators; empty unless all groups but the first have three digits.
+/// Removes the thousands separators from text such as "1,234,567". Returns an empty string unless
+/// every group after the first has three digits.
 std::string remove_separators(std::string_view text, char separator) {
     std::string out;
     for (bool first = true;; first = false) {
         const size_t end = text.find(separator);
         const std::string_view group = text.substr(0, end);
-        const bool integer = end == std::string_view::npos && first;
-        if (!is_digits(group) || (!integer && (first ? group.size() > 3 : group.size() != 3))) {
+        const bool only_group = end == std::string_view::npos && first;
+        if (!is_digits(group) || (!only_group && (first ? group.size() > 3 : group.size() != 3))) {
             return {};
         }
         out += group;
@@ -85,12 +89,14 @@ struct DecimalParts {
     std::string fraction{};
 };
 
+/// Splits the ASCII number `text` into integer and fraction digits. `input` is the original text,
+/// which error messages quote.
 Result<DecimalParts, std::string> split(const std::string& text, std::string_view input,
                                         unsigned decimals) {
     const auto count = [&](char c) { return std::ranges::count(text, c); };
     const size_t last_point = text.rfind('.');
     const size_t last_comma = text.rfind(',');
-    const auto unreadable = [&] { return Err(fmt::format("\"{}\" is no amount", input)); };
+    const auto unreadable = [&] { return Err(fmt::format("\"{}\" is not a valid amount", input)); };
     size_t decimal = std::string::npos;
     if (last_point != std::string::npos && last_comma != std::string::npos) {
         decimal = std::max(last_point, last_comma);
@@ -100,10 +106,11 @@ Result<DecimalParts, std::string> split(const std::string& text, std::string_vie
         const bool could_be_thousands = three && decimal <= 3 && text[0] != '0';
         if (could_be_thousands && (text[decimal] == '.' || decimals >= 3)) {
             return Err(fmt::format(
-                "\"{}\" can be read in two ways: write it without a thousands separator", input));
+                "\"{}\" is an ambiguous amount: write it without a thousands separator", input));
         }
         if (could_be_thousands) {
-            decimal = std::string::npos;  // No coin of ours has three places then.
+            // The coin has fewer than three decimals, so the comma must separate thousands.
+            decimal = std::string::npos;
         }
     }
     DecimalParts out;
@@ -134,21 +141,24 @@ Result<uint256, std::string> parse_amount(std::string_view input, unsigned decim
         text.erase(0, 1);
     }
     if (text.empty()) {
-        return Err(input.empty() ? std::string("say how much")
-                                 : fmt::format("\"{}\" is no amount", input.substr(0, 60)));
+        return Err(input.empty()
+                       ? std::string("an amount is required")
+                       : fmt::format("\"{}\" is not a valid amount", input.substr(0, 60)));
     }
     TRY(DecimalParts parts, split(text, input, decimals));
     while (parts.fraction.size() > decimals && parts.fraction.ends_with('0')) {
         parts.fraction.pop_back();
     }
     if (parts.fraction.size() > decimals) {
-        return Err(decimals == 0 ? std::string("the coin has no fractions")
-                                 : fmt::format("the coin has {} decimal places", decimals));
+        return Err(
+            decimals == 0
+                ? std::string("the amount must be a whole number: this coin has no decimal places")
+                : fmt::format("the amount may have at most {} decimal places", decimals));
     }
     parts.fraction.resize(decimals, '0');
     const auto amount = uint256::parse(parts.integer + parts.fraction);
     if (!amount) {
-        return Err(fmt::format("{} is more than there can be", parts.integer));
+        return Err(fmt::format("the amount {} is too large", parts.integer));
     }
     return *amount;
 }

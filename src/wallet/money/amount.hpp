@@ -1,4 +1,5 @@
-// Amounts of a coin as people type them: full-width digits, thousands separators, decimal commas.
+// Parses and formats coin amounts. Input may use full-width digits, thousands separators and
+// decimal commas.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -9,11 +10,13 @@
 
 namespace otento::money {
 
-/// In the coin's smallest unit. The error is a sentence for whoever typed it.
-/// @param places  Decimal places that the coin has.
+/// Parses an amount that a user typed and returns it in the coin's smallest unit. Rejects ambiguous
+/// input such as "1.000". The error message can be shown to the user.
+/// @param decimals  The coin's number of decimal places.
 [[nodiscard]] Result<uint256, std::string> parse_amount(std::string_view input, unsigned decimals);
 
-/// "1234.50": plain, with all places, as programs read it.
+/// Formats an amount given in the smallest unit, with all decimal places and no thousands
+/// separators, such as "1234.50".
 [[nodiscard]] std::string format_amount(const uint256& amount, unsigned decimals);
 
 }  // namespace otento::money

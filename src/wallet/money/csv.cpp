@@ -13,7 +13,7 @@ namespace {
 constexpr size_t CSV_BYTES_MAX = size_t{16} << 20;
 constexpr std::string_view UTF8_BOM = "\xef\xbb\xbf";
 
-/// Empty if it is no Shift_JIS, in Microsoft's form.
+/// Converts Microsoft's Shift_JIS (CP932) to UTF-8. Returns an empty string for invalid input.
 std::string from_shift_jis(std::string_view bytes) {
     const iconv_t converter = iconv_open("UTF-8", "CP932");
     std::string in(bytes);
@@ -31,7 +31,7 @@ std::string from_shift_jis(std::string_view bytes) {
     return out;
 }
 
-/// What stands between cells: that of these which the first line has most often.
+/// Detects the cell separator: the most frequent of comma, semicolon and tab in the first line.
 char separator_of(std::string_view text) {
     const std::string_view line = text.substr(0, text.find('\n'));
     char best = ',';
@@ -52,7 +52,7 @@ class Reader {
         while (offset_ < text_.size()) {
             TRY(row.emplace_back(), cell());
             const bool more = offset_ < text_.size() && text_[offset_] == separator_;
-            ++offset_;  // Behind the separator, or the line's end.
+            ++offset_;  // Skip the separator or the newline.
             if (!more) {
                 ++line_;
                 if (row.size() > 1 || !row[0].empty()) {
@@ -89,12 +89,13 @@ class Reader {
                 ++offset_;
                 if (offset_ < text_.size() && text_[offset_] != separator_ &&
                     text_[offset_] != '\n') {
-                    return Err(fmt::format("line {}: text behind a closing quotation mark", line_));
+                    return Err(fmt::format(
+                        "CSV line {}: unexpected text after a closing quotation mark", line_));
                 }
                 return out;
             }
         }
-        return Err(fmt::format("line {}: a quotation mark is never closed", first_line));
+        return Err(fmt::format("CSV line {}: a quotation mark is never closed", first_line));
     }
 
     std::string_view text_;
@@ -107,9 +108,10 @@ class Reader {
 
 Result<Table, std::string> read_csv(std::string_view bytes) {
     if (bytes.size() > CSV_BYTES_MAX) {
-        return Err(fmt::format("the table is larger than {} MB", CSV_BYTES_MAX >> 20));
+        return Err(fmt::format("the CSV file is larger than {} MB; split it into smaller files",
+                               CSV_BYTES_MAX >> 20));
     }
-    const auto decoded = text::decode_text(bytes, "the table");
+    const auto decoded = text::decode_text(bytes, "the CSV file");
     std::string text = decoded ? *decoded : from_shift_jis(bytes);
     if (text.empty() && !bytes.empty() && !decoded) {
         return Err(decoded.error().message);

@@ -1,4 +1,4 @@
-// Tables as spreadsheets save and open them (RFC 4180, and what is done besides).
+// Reads and writes CSV files (RFC 4180), including the variants that spreadsheets produce.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -9,14 +9,15 @@
 
 namespace otento::money {
 
+/// The rows of a CSV file, each a list of cells.
 using Table = std::vector<std::vector<std::string>>;
 
-/// The rows of a file in UTF-8, UTF-16 or Shift_JIS, with commas, semicolons or tabs between the
-/// cells. Empty rows are left out. The error is a sentence that names the line.
+/// Parses a CSV file of up to 16 MiB in UTF-8, UTF-16 or Shift_JIS. Cells may be separated by
+/// commas, semicolons or tabs. Skips empty rows. A syntax error names the line.
 [[nodiscard]] Result<Table, std::string> read_csv(std::string_view bytes);
 
-/// With a mark by which Excel knows UTF-8. A cell that a spreadsheet would take for a formula gets
-/// an apostrophe before it, which it shows as text.
+/// Returns the table as CSV in UTF-8, with a byte order mark so that Excel detects the encoding.
+/// Prefixes an apostrophe to any cell that a spreadsheet would evaluate as a formula.
 [[nodiscard]] std::string write_csv(const Table& table);
 
 }  // namespace otento::money

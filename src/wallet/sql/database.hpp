@@ -1,4 +1,4 @@
-// A database behind SQL that SQLite and PostgreSQL understand alike.
+// A common interface to SQLite and PostgreSQL, for statements that both accept.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -13,29 +13,35 @@
 
 namespace otento::sql {
 
+/// A statement parameter or a column value: text or a 64-bit integer.
 using Value = std::variant<std::string, int64_t>;
 
+/// One row of a query result.
 class Row {
   public:
     explicit Row(std::vector<Value> values) : values_(std::move(values)) {}
 
-    /// Of a column by its place in the statement; null reads as empty or 0.
+    /// Returns the column with this zero-based index as text. NULL is returned as an empty string.
     [[nodiscard]] std::string text(size_t column) const;
+    /// Returns the column with this zero-based index as an integer. NULL and text are returned as
+    /// 0.
     [[nodiscard]] int64_t number(size_t column) const;
 
   private:
     std::vector<Value> values_;
 };
 
+/// An error reported by the database.
 struct Failure {
-    std::string text{};
-    bool already_exists = false;  ///< A row with that key, or that table, is there already.
+    std::string text{};  ///< The error message.
+    /// True if the statement failed because the unique key or the table already exists.
+    bool already_exists = false;
 };
 
 template <typename T>
 using DbResult = Result<T, Failure>;
 
-/// One connection. One thread at a time.
+/// One database connection. Only one thread may use it at a time.
 class Database {
   public:
     Database() = default;
@@ -43,15 +49,19 @@ class Database {
     Database& operator=(const Database&) = delete;
     virtual ~Database() = default;
 
-    /// One statement, with $1, $2, … for the values.
+    /// Executes one statement and returns its rows. `values` are bound to $1, $2 and so on.
     [[nodiscard]] virtual DbResult<std::vector<Row>> run(std::string_view statement,
                                                          std::vector<Value> values = {}) = 0;
+    /// Starts a transaction.
     [[nodiscard]] virtual DbResult<void> begin() = 0;
+    /// Commits the current transaction. Its changes are on disk when the call returns.
     [[nodiscard]] virtual DbResult<void> commit() = 0;
+    /// Discards the changes of the current transaction.
     virtual void roll_back() = 0;
 };
 
-/// Does all that `work` does, or nothing: also when it gives an error.
+/// Runs `work` in a transaction and returns its result. Commits if `work` succeeds, and rolls back
+/// if it returns an error.
 template <typename Work>
 auto transact(Database& database, const Work& work) -> decltype(work()) {
     if (auto begun = database.begin(); !begun) {
@@ -69,8 +79,8 @@ auto transact(Database& database, const Work& work) -> decltype(work()) {
     return out;
 }
 
-/// @param place  A file, made if absent, or the URL of a PostgreSQL database. The error is a
-/// sentence.
+/// Opens a database connection. `location` is a PostgreSQL URL or the path of a SQLite file, which
+/// is created if it does not exist.
 [[nodiscard]] Result<std::unique_ptr<Database>, std::string> open_database(
     const std::string& location);
 

@@ -31,12 +31,12 @@ class DatabaseTest : public ::testing::Test {
     std::unique_ptr<Database> database;
 };
 
-TEST_F(DatabaseTest, keeps_values_as_they_are) {
+TEST_F(DatabaseTest, stores_parameters_verbatim) {
     const std::string hostile = "'); DROP TABLE sums; -- 山田\n\0x";
     ASSERT_TRUE(database->run("INSERT INTO sums VALUES ($1, $2)", {hostile, int64_t{-7}}));
     EXPECT_EQ(sum(hostile), -7);
     ASSERT_TRUE(database->run("UPDATE sums SET sum = $2 WHERE name = $1", {hostile, int64_t{-8}}));
-    EXPECT_EQ(sum(hostile), -8) << "values go by their numbers, not by their places";
+    EXPECT_EQ(sum(hostile), -8) << "parameters are bound by number, not by order of appearance";
     const auto again = database->run("INSERT INTO sums VALUES ($1, $2)", {hostile, int64_t{1}});
     ASSERT_FALSE(again);
     EXPECT_TRUE(again.error().already_exists);
@@ -44,7 +44,7 @@ TEST_F(DatabaseTest, keeps_values_as_they_are) {
     EXPECT_FALSE(wrong.error().already_exists);
 }
 
-TEST_F(DatabaseTest, does_all_or_nothing) {
+TEST_F(DatabaseTest, commits_or_rolls_back_a_transaction) {
     const auto insert = [&](const char* name, bool fail) {
         return transact(*database, [&]() -> DbResult<void> {
             TRY_VOID(database->run("INSERT INTO sums VALUES ($1, 1)", {std::string(name)}));
@@ -57,7 +57,7 @@ TEST_F(DatabaseTest, does_all_or_nothing) {
     EXPECT_EQ(sum("b"), 1);
 }
 
-TEST_F(DatabaseTest, lets_many_write_at_once) {
+TEST_F(DatabaseTest, serializes_concurrent_writers) {
     ASSERT_TRUE(database->run("INSERT INTO sums VALUES ('x', 0)"));
     Pool pool(location);
     std::vector<std::thread> writers;
@@ -80,7 +80,7 @@ TEST_F(DatabaseTest, lets_many_write_at_once) {
     EXPECT_EQ(sum("x"), 100);
 }
 
-TEST_F(DatabaseTest, says_what_cannot_be_opened) {
+TEST_F(DatabaseTest, names_the_file_that_cannot_be_opened) {
     EXPECT_NE(open_database("/no/such/folder/x.db").error().find("/no/such/folder/x.db"),
               std::string::npos);
 }

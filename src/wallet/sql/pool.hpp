@@ -1,4 +1,4 @@
-// Connections for threads that come and go.
+// A pool of database connections that request threads share.
 #pragma once
 
 #include <common/base/inbox.hpp>
@@ -8,13 +8,13 @@
 
 namespace otento::sql {
 
-/// Thread-safe.
+/// Reuses idle database connections and opens new ones on demand. Thread-safe.
 class Pool {
   public:
-    /// @param place  As open_database() takes it.
+    /// @param location  A PostgreSQL URL or the path of a SQLite file.
     explicit Pool(std::string location) : location_(std::move(location)) {}
 
-    /// A connection for as long as it is held.
+    /// Gives exclusive use of one connection, and returns it to the pool on destruction.
     class Lease {
       public:
         Lease(Pool& pool, std::unique_ptr<Database> database)
@@ -33,6 +33,7 @@ class Pool {
         Pool* pool_;
         std::unique_ptr<Database> database_;
     };
+    /// Returns an idle connection, or opens a new one if none is idle.
     [[nodiscard]] DbResult<Lease> acquire();
 
   private:

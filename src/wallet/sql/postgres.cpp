@@ -1,4 +1,4 @@
-// The only file that includes libpq.
+// The PostgreSQL backend. This is the only file that includes libpq.
 #include <wallet/sql/postgres.hpp>
 
 #include <fmt/format.h>
@@ -11,11 +11,11 @@
 namespace otento::sql {
 namespace {
 
-// unique_violation, duplicate_table, duplicate_object. CREATE TABLE IF NOT EXISTS meets each of
-// them when another connection makes the table at the same time.
+// The SQLSTATE codes unique_violation, duplicate_table and duplicate_object. CREATE TABLE IF NOT
+// EXISTS can fail with any of them when another connection creates the table concurrently.
 constexpr std::array<std::string_view, 3> ALREADY_EXISTS_STATES{"23505", "42P07", "42710"};
-constexpr std::array<Oid, 3> INTEGER_TYPES{20, 21,
-                                           23};  // int8, int2, int4 in the server's catalogue.
+/// The PostgreSQL type OIDs of int8, int2 and int4.
+constexpr std::array<Oid, 3> INTEGER_TYPES{20, 21, 23};
 
 using PgResult = std::unique_ptr<PGresult, decltype(&PQclear)>;
 
@@ -31,16 +31,17 @@ class Postgres final : public Database {
             texts.push_back(number == nullptr ? std::get<std::string>(value)
                                               : std::to_string(*number));
         }
-        // A server may have been started anew since the last time; what a transaction had done then
-        // is gone, and so is the transaction.
+        // Reconnect if the server has restarted. Never reconnect inside a transaction: its earlier
+        // statements are lost, so it must fail.
         if (!in_transaction_ && PQstatus(connection_) != CONNECTION_OK) {
             PQreset(connection_);
         }
         std::vector<const char*> pointers;
         for (const std::string& one : texts) {
-            // A text ends at its first zero there, and no other text may pass for it.
+            // libpq truncates a string at its first NUL byte, so it could match a different value.
             if (one.find('\0') != std::string::npos) {
-                return Err(Failure{.text = "the database takes no text with a zero byte"});
+                return Err(Failure{.text = "PostgreSQL cannot store text that contains a NUL byte; "
+                                           "remove it from the input"});
             }
             pointers.push_back(one.c_str());
         }
@@ -52,7 +53,7 @@ class Postgres final : public Database {
         if (status != PGRES_TUPLES_OK && status != PGRES_COMMAND_OK) {
             const char* const code = PQresultErrorField(result.get(), PG_DIAG_SQLSTATE);
             return Err(Failure{
-                .text = fmt::format("the database: {}", PQerrorMessage(connection_)),
+                .text = fmt::format("database error: {}", PQerrorMessage(connection_)),
                 .already_exists =
                     code != nullptr && std::ranges::count(ALREADY_EXISTS_STATES, code) != 0});
         }
@@ -110,9 +111,10 @@ Result<std::unique_ptr<Database>, std::string> open_postgres(const std::string& 
     if (PQstatus(connection) != CONNECTION_OK) {
         std::string reason = PQerrorMessage(connection);
         std::ranges::replace(reason, '\n', ' ');
-        return Err("the database cannot be reached: " + reason);
+        return Err("cannot connect to PostgreSQL: " + reason);
     }
-    PQsetNoticeProcessor(connection, [](void*, const char*) {}, nullptr);  // "exists, skipping"
+    // Suppress notices such as "relation already exists, skipping".
+    PQsetNoticeProcessor(connection, [](void*, const char*) {}, nullptr);
     return std::unique_ptr<Database>(std::move(out));
 }
 

@@ -1,4 +1,4 @@
-// The only file that includes SQLite.
+// The SQLite backend. This is the only file that includes SQLite.
 #include <wallet/sql/database.hpp>
 #include <wallet/sql/postgres.hpp>
 
@@ -11,7 +11,8 @@
 namespace otento::sql {
 namespace {
 
-constexpr int BUSY_TIMEOUT_MS = 10'000;  // Another connection writes.
+/// How long a statement waits for another connection's write lock.
+constexpr int BUSY_TIMEOUT_MS = 10'000;
 
 class Sqlite final : public Database {
   public:
@@ -41,7 +42,8 @@ class Sqlite final : public Database {
         }
         return out;
     }
-    // Takes the right to write at once: nobody who has read has to give up later.
+    // IMMEDIATE takes the write lock at the start, so a transaction that has already read cannot
+    // fail later when it first writes.
     DbResult<void> begin() override { return execute("BEGIN IMMEDIATE"); }
     DbResult<void> commit() override { return execute("COMMIT"); }
     void roll_back() override { static_cast<void>(execute("ROLLBACK").has_value()); }
@@ -53,17 +55,18 @@ class Sqlite final : public Database {
     }
     Failure failure_of(int code) const {
         const int extended = sqlite3_extended_errcode(handle_);
-        return {.text = fmt::format("the database: {}", sqlite3_errmsg(handle_)),
+        return {.text = fmt::format("database error: {}", sqlite3_errmsg(handle_)),
                 .already_exists =
                     code == SQLITE_CONSTRAINT && (extended == SQLITE_CONSTRAINT_UNIQUE ||
                                                   extended == SQLITE_CONSTRAINT_PRIMARYKEY)};
     }
-    /// Kept for the next time.
+    /// Returns the prepared statement for `text`, which is cached for later calls.
     DbResult<sqlite3_stmt*> prepare(std::string_view text) {
         if (const auto known = statements_.find(text); known != statements_.end()) {
             return known->second;
         }
-        // "$2" is a name here, counted by where it first stands; "?2" is the second value.
+        // SQLite treats "$2" as a name and numbers it by first appearance. "?2" always means the
+        // second value.
         std::string numbered(text);
         std::ranges::replace(numbered, '$', '?');
         sqlite3_stmt* statement = nullptr;
@@ -76,12 +79,12 @@ class Sqlite final : public Database {
         statements_.emplace(text, statement);
         return statement;
     }
-    static void bind(sqlite3_stmt* statement, int location, const Value& value) {
+    static void bind(sqlite3_stmt* statement, int index, const Value& value) {
         if (const auto* text = std::get_if<std::string>(&value)) {
-            sqlite3_bind_text64(statement, location, text->data(), text->size(), SQLITE_TRANSIENT,
+            sqlite3_bind_text64(statement, index, text->data(), text->size(), SQLITE_TRANSIENT,
                                 SQLITE_UTF8);
         } else {
-            sqlite3_bind_int64(statement, location, std::get<int64_t>(value));
+            sqlite3_bind_int64(statement, index, std::get<int64_t>(value));
         }
     }
     static Row row_of(sqlite3_stmt* statement) {
@@ -123,13 +126,16 @@ Result<std::unique_ptr<Database>, std::string> open_database(const std::string& 
                                      SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, nullptr);
     auto out = std::make_unique<Sqlite>(handle);
     if (code != SQLITE_OK) {
-        return Err(fmt::format("{} cannot be opened: {}", location, sqlite3_errstr(code)));
+        return Err(
+            fmt::format("cannot open the SQLite database {}: {}", location, sqlite3_errstr(code)));
     }
     sqlite3_busy_timeout(handle, BUSY_TIMEOUT_MS);
-    // Readers and a writer do not wait for each other, and a commit is on disk when it returns.
+    // WAL mode keeps readers and the writer from blocking each other. FULL syncs every commit to
+    // disk.
     for (const char* setting : {"PRAGMA journal_mode=WAL", "PRAGMA synchronous=FULL"}) {
         if (const auto set = out->run(setting, {}); !set) {
-            return Err(fmt::format("{}: {}", location, set.error().text));
+            return Err(fmt::format("cannot configure the SQLite database {}: {}", location,
+                                   set.error().text));
         }
     }
     return std::unique_ptr<Database>(std::move(out));
