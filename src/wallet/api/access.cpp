@@ -1,7 +1,6 @@
-// Who asks, and whether they may.
-#include <wallet/api/routes.hpp>
+#include <wallet/api/access.hpp>
 
-#include <wallet/payments/rejections.hpp>
+#include <wallet/api/login.hpp>
 
 #include <fmt/format.h>
 
@@ -12,11 +11,14 @@ namespace {
 
 using payments::Error;
 using payments::Outcome;
+using payments::RejectionReason;
+using payments::Role;
 using payments::Session;
 
-constexpr uint64_t NOTES_APART_MS = 100;  // Or whoever tries a lot keeps the database busy.
+/// The minimum gap between logged rejections, so that bad requests cannot overload the database.
+constexpr uint64_t REJECTION_GAP_MS = 100;
 
-/// What a program's token must have; empty: no program may do it.
+/// Returns the scope that an API token needs for a route. Empty if API tokens may not use it.
 std::string_view required_scope(const Route& route) {
     return route.path.starts_with("/api/admin/")  ? "office"
            : route.path.starts_with("/api/token") ? ""
@@ -26,46 +28,66 @@ std::string_view required_scope(const Route& route) {
                                                   : "";
 }
 
-/// By what their provider gave them, as apps and AppSync pass it on.
+Role role_for_groups(const Settings& settings, const std::vector<std::string>& groups) {
+    const auto is_member = [&](const std::string& group) {
+        return !group.empty() && std::ranges::find(groups, group) != groups.end();
+    };
+    return is_member(settings.admin_group)     ? Role::admin
+           : is_member(settings.auditor_group) ? Role::auditor
+                                               : Role::user;
+}
+
+/// Authenticates a JWT from the identity provider, which mobile apps and AWS AppSync forward.
 Outcome<std::optional<Session>> authenticate_provider_token(Context& context,
                                                             sql::Database& database,
                                                             const std::string& token) {
-    const auto caller = context.settings.provider->identify(token);
-    if (!caller) {
-        report_rejection(context, database, "a token of the provider that is not good here");
-        return Err(Error(Error::Kind::forbidden, caller.error()));
+    const auto identity = context.settings.provider->identify(token);
+    if (!identity) {
+        report_rejection(context, database, RejectionReason::invalid_provider_token);
+        return Err(Error(payments::INVALID_PROVIDER_TOKEN, identity.error()));
     }
-    TRY(auto user, user_for_identity(context, database, *caller));
+    TRY(auto user, user_for_identity(context, database, *identity));
     if (!user.active) {
-        report_rejection(context, database, "a log-in by somebody who is switched off", user.id);
-        return Err(Error(Error::Kind::forbidden, "this account is switched off"));
+        report_rejection(context, database, RejectionReason::disabled_user_login, user.id);
+        return Err(Error(payments::ACCOUNT_DISABLED,
+                         "your account is disabled; contact an administrator"));
     }
-    // Nothing but a page of ours carries a cookie by itself, so there is nothing to prove.
+    // Browsers do not attach bearer tokens automatically, so no CSRF token is needed.
     return std::optional(Session{.user = std::move(user)});
 }
 
 }  // namespace
 
-void report_rejection(Context& context, sql::Database& database, std::string_view what,
-                      const std::string& user) {
+void report_rejection(Context& context, sql::Database& database, RejectionReason reason,
+                      const std::string& user_id) {
     const uint64_t now = payments::now_ms();
-    const uint64_t before = context.noted_ms.with(
-        [&](auto& noted) { return std::exchange(noted[std::string(what)], now); });
-    if (now >= before + NOTES_APART_MS) {
-        // A refusal stands, whether it can be told or not.
-        static_cast<void>(payments::record_rejection(database, what, user).has_value());
+    const uint64_t previous = context.last_rejection_ms.with(
+        [&](auto& times) { return std::exchange(times[reason], now); });
+    if (now >= previous + REJECTION_GAP_MS) {
+        // The request is rejected even if the rejection cannot be logged.
+        static_cast<void>(payments::record_rejection(database, reason, user_id).has_value());
     }
+}
+
+Outcome<payments::User> user_for_identity(Context& context, sql::Database& database,
+                                          const identity::Identity& identity) {
+    return payments::sync_provider_user(database, context.signer(),
+                                        {.issuer = identity.issuer,
+                                         .subject = identity.subject,
+                                         .name = identity.name,
+                                         .email = identity.email,
+                                         .role = role_for_groups(context.settings, identity.groups),
+                                         .email_verified = identity.email_verified});
 }
 
 Outcome<std::optional<Session>> authenticate(Context& context, sql::Database& database,
                                              const net::HttpRequest& http) {
     constexpr std::string_view BEARER = "Bearer ";
     if (!http.authorization.starts_with(BEARER)) {
-        const std::string cookie = cookie_value(http.cookie, "otento_session");
+        const std::string cookie = cookie_value(http.cookie, SESSION_COOKIE);
         TRY(auto session, payments::find_session(database, cookie));
         if (!session && !cookie.empty()) {
-            report_rejection(context, database,
-                             "a session that has ended, or of somebody who is switched off");
+            report_rejection(context, database, RejectionReason::invalid_session);
         }
         return session;
     }
@@ -75,7 +97,7 @@ Outcome<std::optional<Session>> authenticate(Context& context, sql::Database& da
     }
     TRY(auto session, payments::find_token(database, token));
     if (!session) {
-        report_rejection(context, database, "a program's token that was revoked, or never made");
+        report_rejection(context, database, RejectionReason::invalid_api_token);
     }
     return session;
 }
@@ -85,34 +107,35 @@ Outcome<void> authorize(const Route& route, const Request& request) {
         return {};
     }
     if (!request.session) {
-        return Err(Error(Error::Kind::forbidden, "log in first"));
+        return Err(Error(payments::AUTHENTICATION_REQUIRED,
+                         "authentication required: log in first, or send a valid API token"));
     }
-    const payments::Role role = request.caller().role;
-    const bool may = route.access == Access::user || role == payments::Role::admin ||
-                     (route.access == Access::auditor && role == payments::Role::auditor);
-    if (!may) {
-        report_rejection(request.context, request.database, "a call that the role does not allow",
-                         request.caller().id);
-        return Err(Error(Error::Kind::forbidden, "your role does not allow this"));
+    const auto reject = [&](RejectionReason reason, const ErrorCode& code, std::string message) {
+        report_rejection(request.context, request.database, reason, request.caller().id);
+        return Err(Error(code, std::move(message)));
+    };
+    const Role role = request.caller().role;
+    const bool role_allowed = route.access == Access::user || role == Role::admin ||
+                              (route.access == Access::auditor && role == Role::auditor);
+    if (!role_allowed) {
+        return reject(RejectionReason::role_not_allowed, payments::PERMISSION_DENIED,
+                      "permission denied: your role does not allow this operation");
     }
-    if (!request.session->scopes.empty()) {
+    const std::vector<std::string>& scopes = request.session->scopes;
+    if (!scopes.empty()) {
         const std::string_view scope = required_scope(route);
-        if (std::ranges::find(request.session->scopes, scope) != request.session->scopes.end()) {
+        if (std::ranges::find(scopes, scope) != scopes.end()) {
             return {};
         }
-        report_rejection(request.context, request.database,
-                         "a call that a program's token does not allow", request.caller().id);
-        return Err(Error(Error::Kind::forbidden,
-                         scope.empty()
-                             ? std::string("programs cannot do this: log in with a browser")
-                             : fmt::format("this token lacks the scope {}", scope)));
+        return reject(RejectionReason::scope_not_allowed, payments::INSUFFICIENT_SCOPE,
+                      scope.empty()
+                          ? std::string("API tokens cannot use this route; log in with a browser")
+                          : fmt::format("this API token lacks the scope {}", scope));
     }
     if (route.method != "GET" && request.header("csrf") != request.session->csrf) {
-        report_rejection(request.context, request.database, "a call without the page's own header",
-                         request.caller().id);
-        return Err(Error(Error::Kind::forbidden,
-                         "the header Otento-Csrf is missing, or that of another session: /api/me "
-                         "has it"));
+        return reject(
+            RejectionReason::invalid_csrf_token, payments::INVALID_CSRF_TOKEN,
+            "the Otento-Csrf header is missing or wrong; send the csrf value from /api/me");
     }
     return {};
 }

@@ -1,21 +1,19 @@
-// What administrators do: people, coins, allowances.
-#include <wallet/api/approval_handlers.hpp>
+// Handlers with which administrators manage users, the coin supply and bonus allowances.
+#include <wallet/api/routes.hpp>
 
-#include <wallet/money/amount.hpp>
-
-#include <fmt/format.h>
-
-#include <algorithm>
+#include <wallet/payments/admin.hpp>
 
 namespace otento::api {
 namespace {
 
-using payments::Error;
+constexpr int64_t ADMIN_USERS_MAX = 1'000;
+constexpr std::string_view SUPPLY_RESPONSE =
+    "The payment or, if the amount is above the approval limit, a proposal with the state "
+    "proposed. Send an Idempotency-Key header so that a retry has no further effect.";
 
-constexpr int64_t LISTED_MAX = 1'000;
-HandlerResult list_people(Request& request) {
+HandlerResult get_all_users(Request& request) {
     TRY(const auto users,
-        payments::search_users(request.database, request.value("find"), true, LISTED_MAX));
+        payments::search_users(request.database, request.value("find"), true, ADMIN_USERS_MAX));
     jsonrpc::Writer out;
     out.begin_array();
     for (const payments::User& user : users) {
@@ -24,169 +22,106 @@ HandlerResult list_people(Request& request) {
     return json(out.end_array().take());
 }
 
-HandlerResult update_user(Request& request) {
+HandlerResult post_user_change(Request& request) {
     payments::UserUpdate change;
     if (const std::string role = request.value("role"); !role.empty()) {
         change.role = payments::role_from(role);
         if (!change.role) {
-            return Err(Error(Error::Kind::wrong, "a role is user, auditor or admin"));
+            return Err(payments::Error(payments::INVALID_REQUEST,
+                                       "the role must be user, auditor or admin"));
         }
     }
     if (const std::string active = request.value("active"); !active.empty()) {
         change.active = active == "true";
     }
     TRY(const payments::User user,
-        payments::update_user(request.database, request.value("person"), change));
-    TRY_VOID(note_deed(request, fmt::format("{}: role {}, active {}", user.id, to_string(user.role),
-                                            user.active)));
+        payments::change_user(request.admin_context(), request.value("person"), change));
     jsonrpc::Writer out;
     write_user(out, user);
     return json(out.take());
 }
 
-HandlerResult list_deeds(Request& request) {
-    TRY(const auto rows,
-        request.database.run("SELECT p.name, d.deed, d.at_ms FROM deeds d LEFT JOIN "
-                                 "people p ON p.id = d.person ORDER BY d.at_ms DESC "
-                                 "LIMIT 500"));
-    jsonrpc::Writer out;
-    out.begin_array();
-    for (const sql::Row& row : rows) {
-        out.begin_object();
-        out.key("by").string(row.text(0));
-        out.key("deed").string(row.text(1));
-        out.key("atMs").number(static_cast<uint64_t>(row.number(2)));
-        out.end_object();
-    }
-    return json(out.end_array().take());
+template <payments::Kind KIND>
+HandlerResult post_supply_change(Request& request) {
+    TRY(const auto submission,
+        payments::change_supply(request.admin_context(), KIND, request.value("person"),
+                                request.value("amount")));
+    return respond_to_submission(request, submission);
 }
 
 template <payments::Kind KIND>
-HandlerResult official(Request& request) {
-    TRY_VOID(note_deed(request, fmt::format("{} {} {}", to_string(KIND), request.value("person"),
-                                            request.value("amount"))));
-    TRY(const bool two, needs_two(request, KIND));
-    if (two) {
-        return propose(request, KIND);
-    }
-    std::vector<std::string> users = request.list;
-    if (request.values.contains("person")) {
-        users = {request.value("person")};
-    }
-    return order(request, KIND, std::move(users));
+HandlerResult post_coin_control(Request& request) {
+    TRY(const auto submission, payments::control_coin(request.admin_context(), KIND));
+    return respond_to_submission(request, submission);
 }
 
-payments::Outcome<std::vector<std::string>> everybody(sql::Database& database) {
-    // In an order that whoever comes now does not change.
-    TRY(const auto rows,
-        database.run("SELECT id FROM people WHERE active = 1 AND id <> 'office' ORDER BY "
-                         "created_ms, id"));
-    std::vector<std::string> out;
-    for (const sql::Row& row : rows) {
-        out.push_back(row.text(0));
-    }
-    return out;
-}
-
-/// One transaction holds some of them. Each is named by whom it is for, so that the same request
-/// sent again grants nothing twice.
-HandlerResult grant(Request& request) {
-    const auto amount = money::parse_amount(request.value("amount"), request.context.coin.decimals);
-    const std::string idempotency_key = request.header("idempotency-key");
-    if (!amount || idempotency_key.empty()) {
-        return Err(Error(Error::Kind::wrong,
-                         amount ? "this needs an Idempotency-Key" : std::string(amount.error())));
-    }
-    std::vector<std::string> users = request.list;
-    if (!request.values.contains("people")) {
-        TRY(users, everybody(request.database));
-    }
-    if (users.empty()) {
-        return Err(Error(Error::Kind::wrong, "say who"));
-    }
-    TRY_VOID(note_deed(
-        request, fmt::format("grant {} to {} people", request.value("amount"), users.size())));
-    std::vector<payments::PaymentRequest> wishes;
-    for (auto at = users.begin(); at != users.end();) {
-        const auto end = at + std::min<ptrdiff_t>(users.end() - at, payments::RECIPIENTS_MAX);
-        wishes.push_back({.kind = payments::Kind::grant,
-                          .users = {at, end},
-                          .amount = *amount,
-                          .idempotency_key = fmt::format("{} {}", idempotency_key, *at)});
-        at = end;
-    }
-    return order_all(request, wishes);
+HandlerResult post_allowances(Request& request) {
+    const auto user_ids =
+        request.values.contains("people") ? std::optional(request.list) : std::nullopt;
+    TRY(const auto submission,
+        payments::grant_allowances(request.admin_context(), user_ids, request.value("amount")));
+    return respond_to_submission(request, submission);
 }
 
 }  // namespace
 
-payments::Outcome<void> note_deed(const Request& request, const std::string& deed) {
-    TRY_VOID(request.database.run(
-        "INSERT INTO deeds(id, person, deed, at_ms) VALUES ($1, $2, $3, $4)",
-        {payments::new_id(), request.caller().id, deed, static_cast<int64_t>(payments::now_ms())}));
-    return {};
-}
-
 void add_admin_routes(std::vector<Route>& out) {
-    constexpr std::string_view PAYMENT = "what became of it, as a payment";
-    const std::vector<Field> coins{{"person", "Id"}, {"amount", "As people write amounts"}};
-    out.push_back({"GET",
-                   "/api/admin/people",
-                   Access::admin,
-                   "Everybody, also who is switched off",
-                   {{"find", "A part of a name or an email address", false}},
-                   "people",
-                   list_people});
-    out.push_back({"POST",
-                   "/api/admin/person",
-                   Access::admin,
-                   "Give somebody another role, or switch an account off or on",
-                   {{"person", "Id"},
-                    {"role", "user, auditor or admin", false},
-                    {"active", "true or false", false}},
-                   "the person",
-                   update_user});
-    out.push_back({"GET",
-                   "/api/audit/deeds",
-                   Access::auditor,
-                   "What administrators did",
-                   {},
-                   "who, what and when, the newest first",
-                   list_deeds});
-    add_approval_routes(out);
-    out.push_back({"POST", "/api/admin/mint", Access::admin, "Make coins for somebody", coins,
-                   PAYMENT, official<payments::Kind::mint>});
-    out.push_back({"POST", "/api/admin/burn", Access::admin, "Take coins away for good", coins,
-                   PAYMENT, official<payments::Kind::burn>});
-    out.push_back(
-        {"POST",
-         "/api/admin/allowances",
-         Access::admin,
-         "Say what people may give away as bonuses in this period",
-         {{"people", "Ids; without them everybody", false, true}, {"amount", "For each of them"}},
-         PAYMENT,
-         grant});
-    out.push_back({"POST",
-                   "/api/admin/period",
-                   Access::admin,
-                   "Begin a new period: what was not given away lapses",
-                   {},
-                   PAYMENT,
-                   official<payments::Kind::period>});
-    out.push_back({"POST",
-                   "/api/admin/pause",
-                   Access::admin,
-                   "Let nothing move",
-                   {},
-                   PAYMENT,
-                   official<payments::Kind::pause>});
-    out.push_back({"POST",
-                   "/api/admin/resume",
-                   Access::admin,
-                   "Let coins move again",
-                   {},
-                   PAYMENT,
-                   official<payments::Kind::resume>});
+    out.push_back({.method = "GET",
+                   .path = "/api/admin/people",
+                   .access = Access::admin,
+                   .description = "List all users, including disabled ones",
+                   .fields = {{"find", "Part of a name or an email address", false}},
+                   .response_description = "Up to 1,000 users, sorted by name.",
+                   .handler = get_all_users});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/person",
+                   .access = Access::admin,
+                   .description = "Change a user's role, or enable or disable the account",
+                   .fields = {{"person", "The user's ID"},
+                              {"role", "The new role: user, auditor or admin", false},
+                              {"active", "true enables the account, false disables it", false}},
+                   .response_description = "The updated user.",
+                   .handler = post_user_change});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/mint",
+                   .access = Access::admin,
+                   .description = "Mint new coins into a user's account",
+                   .fields = {{"person", "The user's ID"}, {"amount", AMOUNT_FIELD}},
+                   .response_description = SUPPLY_RESPONSE,
+                   .handler = post_supply_change<payments::Kind::mint>});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/burn",
+                   .access = Access::admin,
+                   .description = "Burn coins from a user's account permanently",
+                   .fields = {{"person", "The user's ID"}, {"amount", AMOUNT_FIELD}},
+                   .response_description = SUPPLY_RESPONSE,
+                   .handler = post_supply_change<payments::Kind::burn>});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/allowances",
+                   .access = Access::admin,
+                   .description = "Set how much users may give as bonuses in this period",
+                   .fields = {{"people", "The user IDs. If omitted, all active users", false, true},
+                              {"amount", "The allowance for each user, as a decimal string"}},
+                   .response_description = PAYMENT_RESPONSE,
+                   .handler = post_allowances});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/period",
+                   .access = Access::admin,
+                   .description = "Start a new bonus period, expiring all unused allowances",
+                   .response_description = PAYMENT_RESPONSE,
+                   .handler = post_coin_control<payments::Kind::period>});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/pause",
+                   .access = Access::admin,
+                   .description = "Pause all transfers, bonuses, mints and burns",
+                   .response_description = PAYMENT_RESPONSE,
+                   .handler = post_coin_control<payments::Kind::pause>});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/resume",
+                   .access = Access::admin,
+                   .description = "Resume payments after a pause",
+                   .response_description = PAYMENT_RESPONSE,
+                   .handler = post_coin_control<payments::Kind::resume>});
 }
 
 }  // namespace otento::api

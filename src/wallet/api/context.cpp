@@ -3,40 +3,41 @@
 namespace otento::api {
 namespace {
 
-constexpr uint64_t LOOKS_APART_MS = 250;
+constexpr uint64_t POLL_INTERVAL_MS = 250;
 
 }  // namespace
 
 void Context::wait_for_work(uint32_t ms) {
-    static_cast<void>(bell_.wait_for(std::chrono::milliseconds(ms)));
+    static_cast<void>(wakeup_.wait_for(std::chrono::milliseconds(ms)));
 }
 
-void Context::defer(uint64_t within_ms, PollFunction poll) {
-    waiting_.with([&](auto& waiting) {
-        waiting.push_back({.until_ms = payments::now_ms() + within_ms, .poll = std::move(poll)});
+void Context::defer(uint64_t timeout_ms, PollFunction poll) {
+    waiters_.with([&](auto& waiters) {
+        waiters.push_back(
+            {.deadline_ms = payments::now_ms() + timeout_ms, .poll = std::move(poll)});
     });
-    static_cast<void>(bell_.try_push(true));  // Full: it rings already.
+    static_cast<void>(wakeup_.try_push(true));  // If full, a wakeup is already pending.
 }
 
 void Context::poll_waiters(sql::Database& database, bool changed) {
     if (changed) {
         ++change_count;
     }
-    // They look without the lock: new ones may come meanwhile.
-    std::vector<Waiting> all =
-        waiting_.with([](auto& waiting) { return std::exchange(waiting, {}); });
+    // Poll without holding the lock, so that handlers can add waiters meanwhile.
+    std::vector<Waiter> polled =
+        waiters_.with([](auto& waiters) { return std::exchange(waiters, {}); });
     const uint64_t now = payments::now_ms();
-    std::erase_if(all, [&](Waiting& one) {
-        const bool last = now >= one.until_ms;
-        if (!changed && !last && now < one.look_ms) {
+    std::erase_if(polled, [&](Waiter& waiter) {
+        const bool timed_out = now >= waiter.deadline_ms;
+        if (!changed && !timed_out && now < waiter.next_poll_ms) {
             return false;
         }
-        one.look_ms = now + LOOKS_APART_MS;
-        return one.poll(database, last) || last;
+        waiter.next_poll_ms = now + POLL_INTERVAL_MS;
+        return waiter.poll(database, timed_out) || timed_out;
     });
-    waiting_.with([&](auto& waiting) {
-        waiting.insert(waiting.end(), std::make_move_iterator(all.begin()),
-                       std::make_move_iterator(all.end()));
+    waiters_.with([&](auto& waiters) {
+        waiters.insert(waiters.end(), std::make_move_iterator(polled.begin()),
+                       std::make_move_iterator(polled.end()));
     });
 }
 

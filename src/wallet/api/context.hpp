@@ -1,4 +1,4 @@
-// What all calls of the API share, and whoever waits for something to happen.
+// The state that all API handlers share, including responses that wait for a change.
 #pragma once
 
 #include <common/base/inbox.hpp>
@@ -7,6 +7,7 @@
 #include <wallet/custody/signer.hpp>
 #include <wallet/identity/provider.hpp>
 #include <wallet/payments/payments.hpp>
+#include <wallet/payments/rejections.hpp>
 #include <wallet/sql/pool.hpp>
 
 #include <atomic>
@@ -16,50 +17,59 @@
 
 namespace otento::api {
 
+/// The configuration of the API server.
 struct Settings {
-    std::string database{};
-    std::vector<std::string> nodes{};           ///< URLs.
-    std::shared_ptr<custody::Signer> signer{};  ///< Thread-safe.
-    bool demo = false;                          ///< Everybody may log in as anybody.
-    std::string chat_secret{};                  ///< Of the chat service; empty: there is none.
-    std::string admins{};                       ///< The provider's groups for them.
-    std::string auditors{};
-    std::shared_ptr<identity::Provider> provider{};  ///< Null: nobody logs in by OpenID Connect.
-    std::string secret{};  ///< Known to all wallets on a database, and to nobody else.
+    std::string database{};                     ///< A PostgreSQL URL or the path of a SQLite file.
+    std::vector<std::string> nodes{};           ///< The JSON-RPC URLs of the blockchain nodes.
+    std::shared_ptr<custody::Signer> signer{};  ///< Must be thread-safe.
+    bool demo = false;  ///< If true, any visitor may log in as any user without a password.
+    /// The secret with which the chat service signs commands. Empty disables chat commands.
+    std::string chat_secret{};
+    std::string admin_group{};    ///< The identity provider group whose members are administrators.
+    std::string auditor_group{};  ///< The identity provider group whose members are auditors.
+    /// The OpenID Connect provider. Null if none is configured.
+    std::shared_ptr<identity::Provider> provider{};
+    /// The HMAC secret that all wallet instances on the database share. Server::open() sets it.
+    std::string shared_secret{};
 };
 
-/// Thread-safe.
+/// Holds the settings, connection pools and deferred responses of the API server. Thread-safe.
 class Context {
   public:
-    Context(Settings result, payments::Coin of)
-        : settings(std::move(result)), coin(std::move(of)), database_pool(settings.database) {}
+    Context(Settings server_settings, payments::Coin deployed_coin)
+        : settings(std::move(server_settings)),
+          coin(std::move(deployed_coin)),
+          database_pool(settings.database) {}
 
-    /// Calls `look` now and after each change, until it says that it has answered, or for the last
-    /// time when `within_ms` are over.
-    using PollFunction = std::function<bool(sql::Database& database, bool last)>;
-    void defer(uint64_t within_ms, PollFunction poll);
-    /// By the clerk: something has changed, or time has passed.
+    /// Checks whether a deferred response is ready, and returns true if it has sent it. It must
+    /// send the response when `timed_out` is true, because it is not called again.
+    using PollFunction = std::function<bool(sql::Database& database, bool timed_out)>;
+    /// Defers a response. The worker thread calls `poll` soon, then after every change and
+    /// periodically, until it returns true or `timeout_ms` has passed.
+    void defer(uint64_t timeout_ms, PollFunction poll);
+    /// Polls the deferred responses that are due, or all of them if `changed` is true. The worker
+    /// thread calls this after each step.
     void poll_waiters(sql::Database& database, bool changed);
-    /// Lets time pass, until somebody new waits.
+    /// Blocks the worker thread for `ms` milliseconds, or until a response is deferred.
     void wait_for_work(uint32_t ms);
 
-    /// Asks the ledger over a connection that stays open.
-    template <typename Ask>
-    auto with_node(const Ask& call) {
-        auto node = ledgers_.with([](auto& free) {
+    /// Calls `action` with a node client from a pool of open connections, and returns its result.
+    template <typename Action>
+    auto with_node(const Action& action) {
+        auto node = idle_nodes_.with([](auto& idle) {
             std::unique_ptr<coin::NodeClient> out;
-            if (!free.empty()) {
-                out = std::move(free.back());
-                free.pop_back();
+            if (!idle.empty()) {
+                out = std::move(idle.back());
+                idle.pop_back();
             }
             return out;
         });
         if (!node) {
             node = std::make_unique<coin::NodeClient>(settings.nodes);
         }
-        auto answer = call(*node);
-        ledgers_.with([&](auto& free) { free.push_back(std::move(node)); });
-        return answer;
+        auto result = action(*node);
+        idle_nodes_.with([&](auto& idle) { idle.push_back(std::move(node)); });
+        return result;
     }
 
     const Settings settings;
@@ -67,20 +77,22 @@ class Context {
     [[nodiscard]] custody::Signer& signer() const noexcept { return *settings.signer; }
 
     sql::Pool database_pool;
-    /// When each kind of refusal was last told to auditors; see note() in routes.hpp.
-    Guarded<std::map<std::string, uint64_t, std::less<>>> noted_ms;
-    std::atomic<uint64_t> change_count = 1;  ///< Counts them.
+    /// The time of the latest rejection for each reason, used to rate-limit the rejection log.
+    Guarded<std::map<payments::RejectionReason, uint64_t>> last_rejection_ms;
+    /// A counter that increases whenever a payment finishes or new events are copied.
+    std::atomic<uint64_t> change_count = 1;
 
   private:
-    struct Waiting {
-        uint64_t until_ms = 0;
+    /// A deferred response.
+    struct Waiter {
+        uint64_t deadline_ms = 0;
         PollFunction poll{};
-        uint64_t look_ms =
-            0;  ///< Then it looks, whatever we know of: another wallet may have done it.
+        /// When to poll even without a known change, which another instance may have made.
+        uint64_t next_poll_ms = 0;
     };
-    Guarded<std::vector<Waiting>> waiting_;
-    Guarded<std::vector<std::unique_ptr<coin::NodeClient>>> ledgers_;
-    Inbox<bool> bell_{1};
+    Guarded<std::vector<Waiter>> waiters_;
+    Guarded<std::vector<std::unique_ptr<coin::NodeClient>>> idle_nodes_;
+    Inbox<bool> wakeup_{1};
 };
 
 }  // namespace otento::api

@@ -1,43 +1,43 @@
-// History, the feed of bonuses, and the proof of every balance.
+// Handlers for a user's payment history and the public feed of bonuses.
 #include <wallet/api/routes.hpp>
 
 #include <common/base/utc_time.hpp>
 #include <wallet/money/amount.hpp>
 #include <wallet/money/csv.hpp>
 #include <wallet/payments/history.hpp>
-#include <wallet/payments/reconciliation.hpp>
-#include <wallet/payments/rejections.hpp>
+
+#include <fmt/format.h>
 
 #include <charconv>
 
 namespace otento::api {
 namespace {
 
-constexpr int64_t PAGE = 50;
+constexpr int64_t HISTORY_PAGE_SIZE = 50;
 constexpr int64_t EXPORTED_MAX = 100'000;
-constexpr int64_t INCIDENTS_MAX = 500;
 
-const std::vector<Field> PERIOD{
-    {"before", "The cursor of an entry: only older ones", false},
-    {"from", "Milliseconds of Unix time", false},
-    {"to", "Milliseconds of Unix time", false},
+const std::vector<Field> HISTORY_FIELDS{
+    {"before", "Return only entries older than the entry with this cursor", false},
+    {"from", "The start of the time range in Unix milliseconds, inclusive", false},
+    {"to", "The end of the time range in Unix milliseconds, exclusive", false},
 };
 
-payments::Outcome<payments::Period> period_of(const Request& request) {
-    payments::Period out{.before = request.value("before")};
+payments::Outcome<payments::HistoryFilter> read_history_filter(const Request& request) {
+    payments::HistoryFilter out{.before = request.value("before")};
     for (const auto& [name, time] :
          {std::pair("from", &out.from_ms), std::pair("to", &out.to_ms)}) {
         const std::string text = request.value(name);
         const char* const end = text.data() + text.size();
         if (!text.empty() && std::from_chars(text.data(), end, *time).ptr != end) {
-            return Err(payments::Error(payments::Error::Kind::wrong,
-                                       std::string(name) + " must be milliseconds of Unix time"));
+            return Err(payments::Error(
+                payments::INVALID_REQUEST,
+                fmt::format("the field '{}' must be a time in Unix milliseconds", name)));
         }
     }
     return out;
 }
 
-std::string entries_text(const std::vector<payments::Entry>& entries, unsigned decimals) {
+std::string entries_json(const std::vector<payments::Entry>& entries, unsigned decimals) {
     jsonrpc::Writer out;
     out.begin_array();
     for (const payments::Entry& entry : entries) {
@@ -57,22 +57,22 @@ std::string entries_text(const std::vector<payments::Entry>& entries, unsigned d
 }
 
 HandlerResult get_feed(Request& request) {
-    TRY(const payments::Period period, period_of(request));
-    TRY(const auto entries, payments::read_feed(request.database, period, PAGE));
-    return json(entries_text(entries, request.context.coin.decimals));
+    TRY(const payments::HistoryFilter filter, read_history_filter(request));
+    TRY(const auto entries, payments::read_feed(request.database, filter, HISTORY_PAGE_SIZE));
+    return json(entries_json(entries, request.context.coin.decimals));
 }
 
 HandlerResult get_history(Request& request) {
-    TRY(const payments::Period period, period_of(request));
+    TRY(const payments::HistoryFilter filter, read_history_filter(request));
     TRY(const auto entries,
-        payments::read_history(request.database, request.caller(), period, PAGE));
-    return json(entries_text(entries, request.context.coin.decimals));
+        payments::read_history(request.database, request.caller(), filter, HISTORY_PAGE_SIZE));
+    return json(entries_json(entries, request.context.coin.decimals));
 }
 
-HandlerResult get_history_table(Request& request) {
-    TRY(const payments::Period period, period_of(request));
+HandlerResult get_history_csv(Request& request) {
+    TRY(const payments::HistoryFilter filter, read_history_filter(request));
     TRY(const auto entries,
-        payments::read_history(request.database, request.caller(), period, EXPORTED_MAX));
+        payments::read_history(request.database, request.caller(), filter, EXPORTED_MAX));
     money::Table table{{"time", "kind", "from", "to", "received", "sent", "category", "message"}};
     for (const payments::Entry& entry : entries) {
         const std::string amount =
@@ -87,71 +87,31 @@ HandlerResult get_history_table(Request& request) {
     return out;
 }
 
-HandlerResult get_audit(Request& request) {
-    TRY(const payments::Reconciliation audit,
-        request.context.with_node([&](coin::NodeClient& node) {
-            return payments::audit(request.database, node, request.context.coin);
-        }));
-    const auto amount = [&](const uint256& value) {
-        return money::format_amount(value, request.context.coin.decimals);
-    };
-    jsonrpc::Writer out;
-    out.begin_object();
-    out.key("agrees").boolean(audit.agrees());
-    out.key("supply").string(amount(audit.supply));
-    out.key("counted").string(amount(audit.counted));
-    out.key("accounts").begin_array();
-    for (const payments::Account& account : audit.accounts) {
-        out.begin_object();
-        out.key("owner").string(account.owner);
-        out.key("address").data(account.address);
-        out.key("counted").string(amount(account.counted));
-        out.key("ledger").string(amount(account.node));
-        out.end_object();
-    }
-    return json(out.end_array().end_object().take());
-}
-
-HandlerResult get_refusals(Request& request) {
-    TRY(const auto incidents, payments::list_rejections(request.database, INCIDENTS_MAX));
-    jsonrpc::Writer out;
-    out.begin_array();
-    for (const payments::Rejection& incident : incidents) {
-        out.begin_object();
-        out.key("what").string(incident.what);
-        out.key("by").string(incident.user);
-        out.key("count").number(incident.count);
-        out.key("atMs").number(incident.last_ms);
-        out.end_object();
-    }
-    return json(out.end_array().take());
-}
-
 }  // namespace
 
 void add_history_routes(std::vector<Route>& out) {
-    constexpr std::string_view ENTRIES = "up to 50 entries, the newest first";
-    out.push_back(
-        {"GET", "/api/feed", Access::user, "Bonuses that were given", PERIOD, ENTRIES, get_feed});
-    out.push_back({"GET", "/api/history", Access::user, "What came to you and went from you",
-                   PERIOD, ENTRIES, get_history});
-    out.push_back({"GET", "/api/history.csv", Access::user, "The same for a spreadsheet", PERIOD,
-                   "a table in UTF-8", get_history_table, "text/csv"});
-    out.push_back({"GET",
-                   "/api/audit",
-                   Access::auditor,
-                   "Every balance, counted from the contract's events",
-                   {},
-                   "supply, the sum of all accounts, each account, and whether all agree with the "
-                   "ledger",
-                   get_audit});
-    out.push_back({"GET",
-                   "/api/audit/refusals",
-                   Access::auditor,
-                   "What was tried and refused, by the hour",
-                   {},
-                   "what, by whom if that is known, how often at least, and when last",
-                   get_refusals});
+    out.push_back({.method = "GET",
+                   .path = "/api/feed",
+                   .access = Access::user,
+                   .description = "List the bonuses that users have given",
+                   .fields = HISTORY_FIELDS,
+                   .response_description = "Up to 50 entries, newest first.",
+                   .handler = get_feed});
+    out.push_back({.method = "GET",
+                   .path = "/api/history",
+                   .access = Access::user,
+                   .description = "List the payments that you sent or received",
+                   .fields = HISTORY_FIELDS,
+                   .response_description = "Up to 50 entries, newest first.",
+                   .handler = get_history});
+    out.push_back({.method = "GET",
+                   .path = "/api/history.csv",
+                   .access = Access::user,
+                   .description = "Export your payment history as CSV",
+                   .fields = HISTORY_FIELDS,
+                   .response_description = "A UTF-8 CSV file with up to 100,000 entries.",
+                   .handler = get_history_csv,
+                   .content_type = "text/csv"});
 }
 
 }  // namespace otento::api

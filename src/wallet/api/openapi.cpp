@@ -12,8 +12,10 @@ namespace {
 
 using jsonrpc::Writer;
 
-constexpr std::string_view WHO[] = {"", "For everybody who is logged in. ", "For auditors. ",
-                                    "For administrators. "};
+/// The sentence that states each Access level, in the order of that enum.
+constexpr std::string_view ACCESS_TEXT[] = {"Requires no login.", "Requires a logged-in user.",
+                                            "Requires the auditor or admin role.",
+                                            "Requires the admin role."};
 
 void write_schema(Writer& out, const Field& field) {
     out.begin_object();
@@ -64,17 +66,37 @@ void write_operation(Writer& out, const Route& route) {
     std::ranges::transform(method, method.begin(), lower);
     out.key(method).begin_object();
     out.key("summary").string(route.description);
-    out.key("description")
-        .string(fmt::format("{}Answers with {}.", WHO[static_cast<size_t>(route.access)],
-                            route.response_description));
+    out.key("description").string(ACCESS_TEXT[static_cast<size_t>(route.access)]);
     route.method == "GET" ? write_parameters(out, route) : write_body(out, route);
     out.key("responses").begin_object();
     out.key("200").begin_object().key("description").string(route.response_description);
     out.key("content").begin_object().key(route.content_type).begin_object().end_object();
     out.end_object().end_object();
     out.key("default").begin_object();
-    out.key("description").string("Why not, as a sentence in the member error").end_object();
+    out.key("description").string("An error, with a message and a stable code.");
+    out.key("content").begin_object().key("application/json").begin_object();
+    out.key("schema").begin_object().key("$ref").string("#/components/schemas/Error").end_object();
+    out.end_object().end_object().end_object();
     out.end_object().end_object();
+}
+
+/// Writes the schema of error responses, which lists every code with its status and meaning.
+void write_error_schema(Writer& out) {
+    out.begin_object().key("type").string("object");
+    out.key("required").begin_array().string("error").string("code").end_array();
+    out.key("properties").begin_object();
+    out.key("error");
+    write_schema(out, {"error", "A message for users. Its wording may change between releases."});
+    out.key("code").begin_object().key("type").string("string");
+    std::string description = "A stable code for programs. Later releases may add codes.\n";
+    out.key("enum").begin_array();
+    for (const auto& [code, status] : error_statuses()) {
+        out.string(code.name);
+        description +=
+            fmt::format("\n- `{}` (HTTP {}): {} {}", code.name, status, code.meaning, code.remedy);
+    }
+    out.end_array().key("description").string(description);
+    out.end_object().end_object().end_object();
 }
 
 }  // namespace
@@ -87,12 +109,15 @@ std::string openapi_document() {
     out.key("title").string("Otento wallet");
     out.key("version").string("1");
     out.end_object();
+    out.key("components").begin_object().key("schemas").begin_object().key("Error");
+    write_error_schema(out);
+    out.end_object().end_object();
     out.key("paths").begin_object();
     const std::span<const Route> all = routes();
     for (size_t i = 0; i < all.size(); ++i) {
         const auto same = [&](const Route& other) { return other.path == all[i].path; };
         if (std::ranges::any_of(all.first(i), same)) {
-            continue;  // It stands with the first one.
+            continue;  // This path was written together with its first route.
         }
         out.key(all[i].path).begin_object();
         for (const Route& route : all) {

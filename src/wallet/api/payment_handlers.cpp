@@ -1,7 +1,8 @@
-// Paying, and hearing what became of it.
+// Handlers that create payments and bonuses, report their state and stream changes.
 #include <wallet/api/routes.hpp>
 
 #include <common/base/hex.hpp>
+#include <wallet/api/access.hpp>
 #include <wallet/coin/coin.hpp>
 #include <wallet/coin/node_client.hpp>
 #include <wallet/money/amount.hpp>
@@ -16,10 +17,12 @@ namespace {
 using payments::Error;
 using payments::Payment;
 
-constexpr uint64_t ANSWER_WITHIN_MS = 5'000;  // With what is known by then.
-constexpr uint64_t NEWS_WITHIN_MS = 20'000;   // Proxies cut what is silent for longer.
+/// How long a request waits for its payment to finish before it reports the state `sending`.
+constexpr uint64_t PAYMENT_WAIT_MS = 5'000;
+/// How long an event stream waits for a change. Proxies close connections that idle for longer.
+constexpr uint64_t STREAM_WAIT_MS = 20'000;
 
-std::string payment_text(const Payment& payment, unsigned decimals) {
+std::string payment_json(const Payment& payment, unsigned decimals) {
     jsonrpc::Writer out;
     out.begin_object();
     out.key("id").string(payment.id);
@@ -37,40 +40,34 @@ std::string payment_text(const Payment& payment, unsigned decimals) {
 }
 
 payments::Outcome<uint256> balance_of(const Request& request) {
-    const auto answer = request.context.with_node([&](coin::NodeClient& node) {
+    const auto words = request.context.with_node([&](coin::NodeClient& node) {
         return node.call(request.context.coin.contract,
                          {coin::balance_of(request.caller().address)});
     });
-    if (!answer) {
-        return Err(Error(Error::Kind::error, answer.error()));
+    if (!words) {
+        return Err(Error(payments::CHAIN_UNAVAILABLE, words.error()));
     }
-    return answer->front();
-}
-
-HandlerResult pay(Request& request) {
-    return order(request, payments::Kind::transfer, {request.value("to")});
-}
-
-HandlerResult give_bonus(Request& request) {
-    return order(request, payments::Kind::bonus, {request.value("to")});
+    return words->front();
 }
 
 HandlerResult get_payment(Request& request) {
     TRY(const auto payment, payments::find_payment(request.database, request.value("id")));
-    const bool mine = payment && (payment->user == request.caller().id ||
-                                  payment->receiver == request.caller().id);
-    if (payment && !mine) {
-        report_rejection(request.context, request.database, "a look at somebody else's payment",
-                         request.caller().id);
+    const bool is_party = payment && (payment->user == request.caller().id ||
+                                      payment->receiver == request.caller().id);
+    if (payment && !is_party) {
+        report_rejection(request.context, request.database,
+                         payments::RejectionReason::foreign_payment, request.caller().id);
     }
-    if (!mine) {
-        return Err(Error(Error::Kind::absent, "you have no such payment"));
+    if (!is_party) {
+        return Err(Error(payments::PAYMENT_NOT_FOUND,
+                         "you have not sent or received a payment with this ID"));
     }
-    return json(payment_text(*payment, request.context.coin.decimals));
+    return json(payment_json(*payment, request.context.coin.decimals));
 }
 
-/// A stream of one event, after which the browser asks again (WHATWG HTML, 9.2).
-net::HttpResponse news(uint64_t number, bool changed) {
+/// Returns a server-sent event stream with at most one event. The browser then reconnects and sends
+/// `number` as Last-Event-ID (WHATWG HTML, 9.2).
+net::HttpResponse event_stream(uint64_t number, bool changed) {
     return {.content_type = "text/event-stream",
             .body = changed ? fmt::format("retry: 50\nid: {}\ndata: changed\n\n", number)
                             : fmt::format("retry: 50\nid: {}\n\n", number),
@@ -82,124 +79,137 @@ HandlerResult get_live(Request& request) {
     last = last.empty() ? request.value("since") : last;
     uint64_t known = request.context.change_count;
     std::from_chars(last.data(), last.data() + last.size(), known);
-    request.context.defer(NEWS_WITHIN_MS,
+    request.context.defer(STREAM_WAIT_MS,
                           [&context = request.context, known, respond = request.respond](
                               sql::Database&, bool timed_out) {
                               const uint64_t now = context.change_count;
                               if (now == known && !timed_out) {
                                   return false;
                               }
-                              respond(news(now, now != known));
+                              respond(event_stream(now, now != known));
                               return true;
                           });
     return std::optional<net::HttpResponse>{};
 }
 
-/// Of the last one, or of the first that has failed; with status 202 while one is on its way.
-payments::Outcome<net::HttpResponse> outcome_of(sql::Database& database,
-                                                const std::vector<std::string>& ids,
-                                                unsigned decimals) {
-    std::optional<Payment> last_error;
+/// Returns the response for a group of payments: the first that failed, or else the last. The
+/// status is 202 while any of them is still sending.
+payments::Outcome<net::HttpResponse> payments_response(sql::Database& database,
+                                                       const std::vector<std::string>& ids,
+                                                       unsigned decimals) {
+    std::optional<Payment> reported;
     bool sending = false;
     for (const std::string& id : ids) {
         TRY(auto payment, payments::find_payment(database, id));
         if (!payment) {
-            return Err(Error(Error::Kind::error, "the payment is lost"));
+            return Err(Error(
+                payments::INTERNAL_ERROR,
+                "the payment is missing from the database; retry with the same Idempotency-Key"));
         }
         sending = sending || payment->state == Payment::State::sending;
-        if (!last_error || last_error->state != Payment::State::failed) {
-            last_error = std::move(payment);
+        if (!reported || reported->state != Payment::State::failed) {
+            reported = std::move(payment);
         }
     }
-    net::HttpResponse out = json(payment_text(*last_error, decimals));
+    net::HttpResponse out = json(payment_json(*reported, decimals));
     out.status = sending ? 202 : 200;
     return out;
 }
 
-const std::vector<Field> PAYS{{"to", "Id of whom you pay"},
-                              {"amount", "As people write amounts: \"12.50\", \"1,000\""}};
+/// Defers the response until all the payments have finished or PAYMENT_WAIT_MS has passed.
+HandlerResult await_payments(Request& request, const std::vector<std::string>& ids) {
+    auto poll = [ids, decimals = request.context.coin.decimals, respond = request.respond](
+                    sql::Database& database, bool timed_out) {
+        auto response = payments_response(database, ids, decimals);
+        if (response && response->status == 202 && !timed_out) {
+            return false;
+        }
+        respond(response ? *std::move(response) : error_response(response.error()));
+        return true;
+    };
+    request.context.defer(PAYMENT_WAIT_MS, std::move(poll));
+    return std::optional<net::HttpResponse>{};
+}
 
-std::vector<Field> with(std::vector<Field> more) {
-    std::vector<Field> out = PAYS;
-    out.insert(out.end(), more.begin(), more.end());
-    return out;
+/// Handles a transfer or a bonus from the caller to another user.
+template <payments::Kind KIND>
+HandlerResult post_payment(Request& request) {
+    TRY(const uint256 amount,
+        payments::parse_coin_amount(request.context.coin, request.value("amount")));
+    uint256 balance;
+    if (KIND == payments::Kind::transfer) {
+        TRY(balance, balance_of(request));
+    }
+    const payments::PaymentRequest details{.kind = KIND,
+                                           .users = {request.value("to")},
+                                           .amount = amount,
+                                           .category = request.value("category"),
+                                           .note = request.value("message"),
+                                           .idempotency_key = request.header("idempotency-key")};
+    TRY(const Payment payment,
+        payments::create_payment(request.database, request.context.signer(), request.context.coin,
+                                 request.caller(), details, balance));
+    return await_payments(request, {payment.id});
 }
 
 }  // namespace
 
-HandlerResult order(Request& request, payments::Kind kind, std::vector<std::string> users) {
-    payments::PaymentRequest wish{.kind = kind,
-                                  .users = std::move(users),
-                                  .category = request.value("category"),
-                                  .report_rejection = request.value("message"),
-                                  .idempotency_key = request.header("idempotency-key")};
-    if (request.values.contains("amount")) {
-        const auto amount =
-            money::parse_amount(request.value("amount"), request.context.coin.decimals);
-        if (!amount) {
-            return Err(Error(Error::Kind::wrong, amount.error()));
-        }
-        wish.amount = *amount;
+HandlerResult respond_to_submission(Request& request, const payments::Submission& submission) {
+    if (!submission.payment_ids.empty()) {
+        return await_payments(request, submission.payment_ids);
     }
-    return order_wish(request, wish);
-}
-
-HandlerResult order_wish(Request& request, const payments::PaymentRequest& wish) {
-    return order_all(request, {wish});
-}
-
-HandlerResult order_all(Request& request, const std::vector<payments::PaymentRequest>& wishes) {
-    std::vector<std::string> ids;
-    for (const payments::PaymentRequest& wish : wishes) {
-        uint256 balance;
-        if (wish.kind == payments::Kind::transfer) {
-            TRY(balance, balance_of(request));
-        }
-        TRY(const Payment payment,
-            payments::create_payment(request.database, request.context.signer(),
-                                     request.context.coin, request.caller(), wish, balance));
-        ids.push_back(payment.id);
+    if (submission.proposal_id.empty()) {
+        return json(R"({"state":"done"})");
     }
-    request.context.defer(ANSWER_WITHIN_MS,
-                          [ids = std::move(ids), decimals = request.context.coin.decimals,
-                           respond = request.respond](sql::Database& database, bool timed_out) {
-                              auto out = outcome_of(database, ids, decimals);
-                              if (out && out->status == 202 && !timed_out) {
-                                  return false;
-                              }
-                              respond(out ? *std::move(out) : error_response(out.error()));
-                              return true;
-                          });
-    return std::optional<net::HttpResponse>{};
+    jsonrpc::Writer out;
+    out.begin_object();
+    out.key("id").string(submission.proposal_id);
+    out.key("state").string("proposed");
+    out.key("failure").string(
+        "the amount exceeds the approval limit; a second administrator must approve it");
+    net::HttpResponse response = json(out.end_object().take());
+    response.status = 202;
+    return response;
 }
 
 void add_payment_routes(std::vector<Route>& out) {
-    constexpr std::string_view GIVES =
-        "the payment: state is sending, done or failed. Needs the header Idempotency-Key: a "
-        "request "
-        "that comes again with it pays nothing more";
-    out.push_back({"POST", "/api/payments", Access::user, "Pay somebody",
-                   with({{"message", "What for; you two can read it", false}}), GIVES, pay});
-    out.push_back({"POST", "/api/bonuses", Access::user,
-                   "Give somebody a bonus out of your allowance",
-                   with({{"message", "What for; everybody can read it"},
-                         {"category", "A word for the kind of merit", false}}),
-                   GIVES, give_bonus});
-    out.push_back({"GET",
-                   "/api/payment",
-                   Access::user,
-                   "What became of a payment",
-                   {{"id", "Of the payment"}},
-                   "the payment",
-                   get_payment});
-    out.push_back({"GET",
-                   "/api/live",
-                   Access::user,
-                   "Hear when something has changed",
-                   {{"since", "changes of /api/me: what has happened since then counts", false}},
-                   "an event for each change, as an EventSource reads it",
-                   get_live,
-                   "text/event-stream"});
+    out.push_back({.method = "POST",
+                   .path = "/api/payments",
+                   .access = Access::user,
+                   .description = "Pay another user",
+                   .fields = {{"to", "The recipient's user ID"},
+                              {"amount", AMOUNT_FIELD},
+                              {"message", "A private message to the recipient", false}},
+                   .response_description = PAYMENT_RESPONSE,
+                   .handler = post_payment<payments::Kind::transfer>});
+    out.push_back({.method = "POST",
+                   .path = "/api/bonuses",
+                   .access = Access::user,
+                   .description = "Give another user a bonus from your allowance",
+                   .fields = {{"to", "The recipient's user ID"},
+                              {"amount", AMOUNT_FIELD},
+                              {"message", "The reason for the bonus, which all users can read"},
+                              {"category", "A label of up to 32 bytes, such as teamwork", false}},
+                   .response_description = PAYMENT_RESPONSE,
+                   .handler = post_payment<payments::Kind::bonus>});
+    out.push_back({.method = "GET",
+                   .path = "/api/payment",
+                   .access = Access::user,
+                   .description = "Get a payment that you sent or received",
+                   .fields = {{"id", "The payment's ID"}},
+                   .response_description = "The payment, whose state is sending, done or failed.",
+                   .handler = get_payment});
+    out.push_back(
+        {.method = "GET",
+         .path = "/api/live",
+         .access = Access::user,
+         .description = "Subscribe to changes of payments and balances",
+         .fields = {{"since", "The changes counter from /api/me; later changes are reported",
+                     false}},
+         .response_description =
+             "A server-sent event stream for an EventSource, with an event after each change.",
+         .handler = get_live,
+         .content_type = "text/event-stream"});
 }
 
 }  // namespace otento::api

@@ -15,13 +15,23 @@ std::string Request::header(std::string_view name) const {
     return found == http.own_headers.end() ? std::string() : found->second;
 }
 
+payments::AdminContext Request::admin_context() const {
+    return {.database = database,
+            .signer = context.signer(),
+            .coin = context.coin,
+            .admin = caller(),
+            .idempotency_key = header("idempotency-key")};
+}
+
 std::span<const Route> routes() {
     static const std::vector<Route> ALL = [] {
         std::vector<Route> out;
         add_user_routes(out);
         add_payment_routes(out);
         add_history_routes(out);
+        add_audit_routes(out);
         add_admin_routes(out);
+        add_approval_routes(out);
         add_csv_routes(out);
         add_token_routes(out);
         add_status_routes(out);
@@ -33,19 +43,6 @@ std::span<const Route> routes() {
 
 net::HttpResponse json(std::string body) {
     return {.body = std::move(body), .headers = {{"Cache-Control", "no-store"}}};
-}
-
-net::HttpResponse error_response(const payments::Error& refusal) {
-    using Kind = payments::Error::Kind;
-    jsonrpc::Writer out;
-    out.begin_object().key("error").string(refusal.text).end_object();
-    net::HttpResponse answer = json(out.take());
-    answer.status = refusal.kind == Kind::wrong       ? 400
-                    : refusal.kind == Kind::forbidden ? 403
-                    : refusal.kind == Kind::absent    ? 404
-                    : refusal.kind == Kind::conflict  ? 409
-                                                      : 503;
-    return answer;
 }
 
 }  // namespace otento::api

@@ -1,8 +1,10 @@
-// The calls of the wallet's API.
+// The route table of the wallet API, and the helpers that its handlers share.
 #pragma once
 
 #include <common/jsonrpc/writer.hpp>
 #include <wallet/api/context.hpp>
+#include <wallet/api/errors.hpp>
+#include <wallet/payments/admin_context.hpp>
 #include <wallet/payments/sessions.hpp>
 
 #include <map>
@@ -12,94 +14,85 @@
 
 namespace otento::api {
 
+/// The minimum role that may use a route. `anonymous` routes need no login.
 enum class Access { anonymous, user, auditor, admin };
 
-/// What a call takes: in the JSON object of its body, or in the query of a GET.
+/// One input of a route: a query parameter of a GET, or a member of the JSON body of a POST.
 struct Field {
     std::string_view name;
     std::string_view description;
     bool required = true;
-    bool is_list = false;
+    bool is_list = false;  ///< True for an array of strings. A route has at most one such field.
 };
 
-/// One request, after everything that is the same for all of them.
+/// A request as a handler receives it: authenticated, authorized and with its fields parsed.
 struct Request {
     const net::HttpRequest& http;
     Context& context;
     sql::Database& database;
-    const std::optional<payments::Session>& session;
-    std::map<std::string, std::string, std::less<>> values{};  ///< Of the fields that came.
-    std::vector<std::string> list{};                           ///< Of the field that is one.
-    net::HttpRespond respond{};
+    const std::optional<payments::Session>& session;  ///< Empty if the caller is not logged in.
+    std::map<std::string, std::string, std::less<>>
+        values{};                     ///< The fields that were sent, by name.
+    std::vector<std::string> list{};  ///< The elements of the route's list field.
+    net::HttpRespond respond{};       ///< Sends the response of a handler that defers it.
 
+    /// Returns the logged-in user. Must not be called for an anonymous route.
     [[nodiscard]] const payments::User& caller() const { return session->user; }
+    /// Returns the value of a field, or an empty string if it was not sent.
     [[nodiscard]] std::string value(std::string_view name) const;
+    /// Returns a header by its lowercase name without any "otento-" prefix, or an empty string if
+    /// it was not sent.
     [[nodiscard]] std::string header(std::string_view name) const;
+    /// Returns the context for an administrator operation by the caller.
+    [[nodiscard]] payments::AdminContext admin_context() const;
 };
 
-/// An answer, or nothing: then the call answers by `respond` later.
+/// The result of a handler. No response means that it will call `Request::respond` later.
 using HandlerResult = payments::Outcome<std::optional<net::HttpResponse>>;
 
+/// One API operation. Both request dispatch and the OpenAPI document are driven by these.
 struct Route {
     std::string_view method;
     std::string_view path;
     Access access;
-    std::string_view description;
-    std::vector<Field> fields;
-    /// A sentence about the answer.
-    std::string_view response_description;
+    std::string_view description;  ///< The summary of the operation in the OpenAPI document.
+    std::vector<Field> fields{};
+    std::string_view response_description;  ///< Describes a successful response.
     HandlerResult (*handler)(Request& request);
-    std::string_view content_type = "application/json";
-    bool accepts_form = false;  ///< As chat services send it; what has no field is passed over.
+    std::string_view content_type = "application/json";  ///< The type of a successful response.
+    /// True if the body is a URL-encoded form, as chat services send. Unknown fields are ignored.
+    bool accepts_form = false;
 };
+/// Returns all routes of the API.
 [[nodiscard]] std::span<const Route> routes();
 
-[[nodiscard]] net::HttpResponse json(std::string body);
-[[nodiscard]] net::HttpResponse error_response(const payments::Error& refusal);
-
-/// Of a browser, of a program that brings a token, or of somebody whom their provider sends.
-[[nodiscard]] payments::Outcome<std::optional<payments::Session>> authenticate(
-    Context& context, sql::Database& database, const net::HttpRequest& http);
-[[nodiscard]] payments::Outcome<void> authorize(const Route& route, const Request& request);
-/// Tells auditors what was refused.
-void report_rejection(Context& context, sql::Database& database, std::string_view what,
-                      const std::string& user = {});
-/// The account of somebody whom the provider knows; made when they first come.
-[[nodiscard]] payments::Outcome<payments::User> user_for_identity(Context& context,
-                                                                  sql::Database& database,
-                                                                  const identity::Identity& caller);
-
-/// Gives a browser its session.
-void set_session_cookie(net::HttpResponse& response, std::string_view token, bool encrypted);
-/// /login and /callback, where people come and go between here and their provider. Empty: neither.
-[[nodiscard]] std::optional<net::HttpResponse> handle_login_route(Context& context,
-                                                                  const net::HttpRequest& http);
-/// "%E5%B1%B1+x" as it was meant (WHATWG URL, 5.1).
-[[nodiscard]] std::string url_decode(std::string_view text);
-/// Of the query behind a path; empty if it is not there.
-[[nodiscard]] std::string query_value(std::string_view target, std::string_view name);
-[[nodiscard]] std::string cookie_value(std::string_view cookies, std::string_view name);
-
-// By file.
+// Each of these functions appends the routes of one *_handlers.cpp file to the route table.
 void add_user_routes(std::vector<Route>& out);
 void add_payment_routes(std::vector<Route>& out);
 void add_history_routes(std::vector<Route>& out);
+void add_audit_routes(std::vector<Route>& out);
 void add_admin_routes(std::vector<Route>& out);
+void add_approval_routes(std::vector<Route>& out);
 void add_csv_routes(std::vector<Route>& out);
 void add_token_routes(std::vector<Route>& out);
-void add_chat_routes(std::vector<Route>& out);
 void add_status_routes(std::vector<Route>& out);
+void add_chat_routes(std::vector<Route>& out);
 
+/// The description of a field that holds an amount of coins.
+inline constexpr std::string_view AMOUNT_FIELD =
+    "The amount as a decimal string, such as \"12.50\" or \"1,234.50\"";
+/// The description of a response that holds a payment.
+inline constexpr std::string_view PAYMENT_RESPONSE =
+    "The payment, whose state is sending, done or failed. The request needs an Idempotency-Key "
+    "header; repeating it with the same key returns the same payment.";
+
+/// Returns a 200 response with this JSON body, marked as not cacheable.
+[[nodiscard]] net::HttpResponse json(std::string body);
+/// Writes a user as a JSON object.
 void write_user(jsonrpc::Writer& out, const payments::User& user);
-/// Writes a wish down, and answers when its end is known or seconds have passed.
-[[nodiscard]] HandlerResult order_wish(Request& request, const payments::PaymentRequest& wish);
-/// The same of several: the answer is the last one, or one that has failed.
-[[nodiscard]] HandlerResult order_all(Request& request,
-                                      const std::vector<payments::PaymentRequest>& wishes);
-/// Who did what, for auditors.
-[[nodiscard]] payments::Outcome<void> note_deed(const Request& request, const std::string& deed);
-/// @param kind  Of whatever moves coins or rights.
-[[nodiscard]] HandlerResult order(Request& request, payments::Kind kind,
-                                  std::vector<std::string> users);
+/// Responds to an administrator operation. Reports a proposal with status 202, or waits up to five
+/// seconds for the operation's payments to finish.
+[[nodiscard]] HandlerResult respond_to_submission(Request& request,
+                                                  const payments::Submission& submission);
 
 }  // namespace otento::api

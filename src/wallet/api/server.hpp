@@ -1,4 +1,4 @@
-// The wallet's server: its API, its pages, and the clerk beside them.
+// The wallet's HTTP server, which serves the API and the web pages and runs the payment worker.
 #pragma once
 
 #include <wallet/api/context.hpp>
@@ -7,16 +7,19 @@
 
 namespace otento::api {
 
+/// A running wallet server. It accepts requests from open() until it is destroyed.
 class Server {
   public:
-    /// @param address  HOST:PORT. With a demo log-in it must be this machine's own.
+    /// Prepares the database and starts listening on `address`, given as HOST:PORT. In demo mode
+    /// the host must be a loopback address.
     [[nodiscard]] static Result<std::unique_ptr<Server>, std::string> open(
         const std::string& address, const Settings& settings);
     virtual ~Server() = default;
 
-    /// Until `stop_wanted`: does the clerk's work, and tells what goes wrong when that changes.
-    virtual void run(const std::function<bool()>& stop_wanted,
-                         const std::function<void(std::string_view)>& log) = 0;
+    /// Runs the payment worker on the calling thread until `stop_requested` returns true. Calls
+    /// `log` when an error first occurs, changes or clears.
+    virtual void run(const std::function<bool()>& stop_requested,
+                     const std::function<void(std::string_view)>& log) = 0;
 };
 
 }  // namespace otento::api

@@ -1,4 +1,4 @@
-// Whether the wallet works, for people who wonder and for whoever watches it.
+// The handler that reports the wallet's health to users and monitoring.
 #include <common/cli/version.hpp>
 #include <wallet/api/routes.hpp>
 
@@ -7,18 +7,14 @@ namespace {
 
 HandlerResult get_status(Request& request) {
     const auto head = request.context.with_node([](coin::NodeClient& node) { return node.head(); });
-    TRY(const auto rows,
-        request.database.run(
-            "SELECT count(*), min(created_ms) FROM payments WHERE state = 'sending'"));
-    const int64_t waiting = rows[0].number(0);
+    TRY(const payments::Backlog backlog, payments::read_backlog(request.database));
     jsonrpc::Writer out;
     out.begin_object();
     out.key("ledger").boolean(head.has_value());
     out.key("problem").string(head ? std::string() : head.error());
     out.key("block").number(head.value_or(0));
-    out.key("waiting").number(static_cast<uint64_t>(waiting));
-    out.key("waitingMs")
-        .number(waiting == 0 ? 0 : payments::now_ms() - static_cast<uint64_t>(rows[0].number(1)));
+    out.key("waiting").number(backlog.count);
+    out.key("waitingMs").number(backlog.oldest_age_ms);
     out.key("version").string(cli::version());
     return json(out.end_object().take());
 }
@@ -26,14 +22,15 @@ HandlerResult get_status(Request& request) {
 }  // namespace
 
 void add_status_routes(std::vector<Route>& out) {
-    out.push_back({"GET",
-                   "/api/status",
-                   Access::user,
-                   "Whether the ledger answers, and how many payments are on their way",
-                   {},
-                   "ledger, problem, block, waiting, since how many milliseconds the first one "
-                   "waits, and version",
-                   get_status});
+    out.push_back({.method = "GET",
+                   .path = "/api/status",
+                   .access = Access::user,
+                   .description = "Get the node connection status and the payment backlog",
+                   .response_description =
+                       "Whether a node responds (ledger) or its error (problem), the "
+                       "latest block, the number of pending payments (waiting), the age "
+                       "of the oldest (waitingMs), and the wallet's version.",
+                   .handler = get_status});
 }
 
 }  // namespace otento::api

@@ -1,17 +1,17 @@
-// Tokens, by which programs act for somebody.
+// Handlers that create, list and revoke API tokens, with which programs act for a user.
 #include <wallet/api/routes.hpp>
 
 namespace otento::api {
 namespace {
 
-HandlerResult make_program_token(Request& request) {
+HandlerResult post_token(Request& request) {
     TRY(const std::string token, payments::create_token(request.database, request.caller(),
                                                         request.value("name"), request.list));
     jsonrpc::Writer out;
     return json(out.begin_object().key("token").string(token).end_object().take());
 }
 
-HandlerResult list_program_tokens(Request& request) {
+HandlerResult get_tokens(Request& request) {
     TRY(const auto tokens, payments::list_tokens(request.database, request.caller()));
     jsonrpc::Writer out;
     out.begin_array();
@@ -25,7 +25,7 @@ HandlerResult list_program_tokens(Request& request) {
     return json(out.end_array().take());
 }
 
-HandlerResult revoke_program_token(Request& request) {
+HandlerResult post_token_revocation(Request& request) {
     TRY_VOID(payments::revoke_token(request.database, request.caller(), request.value("name")));
     return json("{}");
 }
@@ -33,28 +33,27 @@ HandlerResult revoke_program_token(Request& request) {
 }  // namespace
 
 void add_token_routes(std::vector<Route>& out) {
-    out.push_back({"GET",
-                   "/api/tokens",
-                   Access::user,
-                   "Tokens of your programs",
-                   {},
-                   "name, scopes and time of each",
-                   list_program_tokens});
-    out.push_back(
-        {"POST",
-         "/api/tokens",
-         Access::user,
-         "Make a token, by which a program acts for you: Authorization: Bearer TOKEN",
-         {{"name", "Of the program"}, {"scopes", "Out of read, pay, bonus and office", true, true}},
-         "the token, which is shown once",
-         make_program_token});
-    out.push_back({"POST",
-                   "/api/tokens/revoke",
-                   Access::user,
-                   "End a token",
-                   {{"name", "Its name"}},
-                   "nothing",
-                   revoke_program_token});
+    out.push_back({.method = "GET",
+                   .path = "/api/tokens",
+                   .access = Access::user,
+                   .description = "List your API tokens",
+                   .response_description = "The name, scopes and creation time of each token.",
+                   .handler = get_tokens});
+    out.push_back({.method = "POST",
+                   .path = "/api/tokens",
+                   .access = Access::user,
+                   .description = "Create an API token for the header Authorization: Bearer",
+                   .fields = {{"name", "A unique name for the token"},
+                              {"scopes", "One or more of read, pay, bonus and office", true, true}},
+                   .response_description = "The token, which cannot be retrieved again.",
+                   .handler = post_token});
+    out.push_back({.method = "POST",
+                   .path = "/api/tokens/revoke",
+                   .access = Access::user,
+                   .description = "Revoke one of your API tokens",
+                   .fields = {{"name", "The token's name"}},
+                   .response_description = "An empty object.",
+                   .handler = post_token_revocation});
 }
 
 }  // namespace otento::api

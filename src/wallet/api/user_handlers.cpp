@@ -1,7 +1,8 @@
-// Logging in and out, and finding each other.
+// Handlers for the demo login, logout, the caller's account and user search.
 #include <wallet/api/routes.hpp>
 
 #include <common/base/hex.hpp>
+#include <wallet/api/login.hpp>
 #include <wallet/coin/coin.hpp>
 #include <wallet/coin/node_client.hpp>
 #include <wallet/money/amount.hpp>
@@ -13,7 +14,7 @@ namespace {
 
 using payments::Error;
 
-constexpr int64_t FOUND_MAX = 20;
+constexpr int64_t SEARCH_RESULTS_MAX = 20;
 
 HandlerResult get_start(Request& request) {
     jsonrpc::Writer out;
@@ -38,13 +39,15 @@ HandlerResult get_start(Request& request) {
     return json(out.end_array().end_object().take());
 }
 
-HandlerResult log_in(Request& request) {
+HandlerResult post_demo_login(Request& request) {
     if (!request.context.settings.demo) {
-        return Err(Error(Error::Kind::forbidden, "this wallet has no demo log-in"));
+        return Err(
+            Error(payments::DEMO_LOGIN_DISABLED,
+                  "the demo login is disabled; log in through the identity provider at /login"));
     }
     TRY(const auto user, payments::find_user(request.database, request.value("person")));
     if (!user || !user->active || user->id == payments::TREASURY_ID) {
-        return Err(Error(Error::Kind::absent, "that person has no account"));
+        return Err(Error(payments::USER_NOT_FOUND, "the user does not exist or is disabled"));
     }
     TRY(const std::string token, payments::begin_session(request.database, *user));
     net::HttpResponse out = json("{}");
@@ -52,17 +55,17 @@ HandlerResult log_in(Request& request) {
     return out;
 }
 
-HandlerResult log_out(Request& request) {
-    TRY_VOID(payments::end_session(request.database,
-                                   cookie_value(request.http.cookie, "otento_session")));
+HandlerResult post_logout(Request& request) {
+    TRY_VOID(
+        payments::end_session(request.database, cookie_value(request.http.cookie, SESSION_COOKIE)));
     net::HttpResponse out = json("{}");
     set_session_cookie(out, {}, false);
     return out;
 }
 
 HandlerResult get_me(Request& request) {
-    const uint64_t change_count =
-        request.context.change_count;  // Before looking: nothing may come in between.
+    // Read the counter before the balance, so that /api/live reports any change in between.
+    const uint64_t change_count = request.context.change_count;
     const Address& address = request.caller().address;
     const auto words = request.context.with_node([&](coin::NodeClient& node) {
         return node.call(
@@ -70,7 +73,7 @@ HandlerResult get_me(Request& request) {
             {coin::balance_of(address), coin::bonus_allowance(address), coin::paused()});
     });
     if (!words) {
-        return Err(Error(Error::Kind::error, words.error()));
+        return Err(Error(payments::CHAIN_UNAVAILABLE, words.error()));
     }
     const auto amount = [&](size_t i) {
         return money::format_amount((*words)[i], request.context.coin.decimals);
@@ -87,9 +90,9 @@ HandlerResult get_me(Request& request) {
     return json(out.end_object().take());
 }
 
-HandlerResult find_people(Request& request) {
+HandlerResult get_users(Request& request) {
     TRY(const auto users,
-        payments::search_users(request.database, request.value("find"), false, FOUND_MAX));
+        payments::search_users(request.database, request.value("find"), false, SEARCH_RESULTS_MAX));
     jsonrpc::Writer out;
     out.begin_array();
     for (const payments::User& user : users) {
@@ -114,35 +117,41 @@ void write_user(jsonrpc::Writer& out, const payments::User& user) {
 }
 
 void add_user_routes(std::vector<Route>& out) {
-    out.push_back({"GET",
-                   "/api/start",
-                   Access::anonymous,
-                   "The coin, and how one logs in",
-                   {},
-                   "coin, logIn, and with a demo log-in the people to choose from",
-                   get_start});
-    out.push_back({"POST",
-                   "/api/login",
-                   Access::anonymous,
-                   "Log in, where a demo allows everybody to",
-                   {{"person", "Who you are: an id of /api/start"}},
-                   "nothing, and a cookie",
-                   log_in});
-    out.push_back({"POST", "/api/logout", Access::user, "Log out", {}, "nothing", log_out});
-    out.push_back({"GET",
-                   "/api/me",
-                   Access::user,
-                   "Your account",
-                   {},
-                   "person, balance, toGiveAway, whether the coin is paused, and the CSRF token",
-                   get_me});
-    out.push_back({"GET",
-                   "/api/people",
-                   Access::user,
-                   "Find somebody",
-                   {{"find", "A part of a name or an email address", false}},
-                   "up to 20 people, without yourself",
-                   find_people});
+    out.push_back({.method = "GET",
+                   .path = "/api/start",
+                   .access = Access::anonymous,
+                   .description = "Get the coin's details and the login method",
+                   .response_description = "The coin, the login method (logIn) and, in demo mode, "
+                                           "the users to choose from (people).",
+                   .handler = get_start});
+    out.push_back({.method = "POST",
+                   .path = "/api/login",
+                   .access = Access::anonymous,
+                   .description = "Log in as any user (demo mode only)",
+                   .fields = {{"person", "A user ID from /api/start"}},
+                   .response_description = "An empty object, with the session cookie.",
+                   .handler = post_demo_login});
+    out.push_back({.method = "POST",
+                   .path = "/api/logout",
+                   .access = Access::user,
+                   .description = "Log out",
+                   .response_description = "An empty object.",
+                   .handler = post_logout});
+    out.push_back({.method = "GET",
+                   .path = "/api/me",
+                   .access = Access::user,
+                   .description = "Get your account and balance",
+                   .response_description =
+                       "Your profile (person), balance, remaining bonus allowance "
+                       "(toGiveAway), whether the coin is paused, and your CSRF token.",
+                   .handler = get_me});
+    out.push_back({.method = "GET",
+                   .path = "/api/people",
+                   .access = Access::user,
+                   .description = "Search for active users",
+                   .fields = {{"find", "Part of a name or an email address", false}},
+                   .response_description = "Up to 20 matching users, excluding you.",
+                   .handler = get_users});
 }
 
 }  // namespace otento::api

@@ -1,27 +1,26 @@
-// Why something is not done: a sentence for whoever asked, and what kind of no it is.
+// The error type of the wallet's services.
 #pragma once
 
 #include <common/base/result.hpp>
+#include <wallet/payments/error_codes.hpp>
 #include <wallet/sql/database.hpp>
 
 #include <string>
 
 namespace otento::payments {
 
+/// The reason why an operation failed or was rejected.
 struct Error {
-    enum class Kind {
-        wrong,      ///< As it was asked it makes no sense.
-        forbidden,  ///< Not by that person.
-        absent,     ///< There is no such thing.
-        conflict,   ///< Something else has been done with that key already.
-        trouble,    ///< Ours, or the ledger's: later it may go well.
-    } kind = Kind::wrong;
-    std::string text{};
+    ErrorCode code;      ///< The stable code on which programs branch.
+    std::string text{};  ///< The message for the user, which may change between releases.
 
-    Error(Kind of, std::string why) : kind(of), text(std::move(why)) {}
-    Error(sql::Failure failure) : kind(Kind::trouble), text(std::move(failure.text)) {}
+    Error(const ErrorCode& error_code, std::string message)
+        : code(error_code), text(std::move(message)) {}
+    /// Converts implicitly, so that TRY can propagate a database error.
+    Error(sql::Failure failure) : code(DATABASE_ERROR), text(std::move(failure.text)) {}
 };
 
+/// The result of a wallet operation: a value or an Error.
 template <typename T>
 using Outcome = Result<T, Error>;
 

@@ -9,12 +9,19 @@
 namespace otento::payments {
 namespace {
 
-constexpr std::string_view SELECT_ENTRY =
-    "SELECT e.block, e.position, e.kind, s.name, r.name, e.sender, e.amount, e.category, p.note, "
-    "e.at_ms FROM entries e LEFT JOIN people s ON s.address = e.sender LEFT JOIN people r ON "
-    "r.address = e.receiver LEFT JOIN payments p ON p.tx = e.tx WHERE e.at_ms >= $1 AND e.at_ms < "
-    "$2 AND (e.block < $3 OR (e.block = $3 AND e.position < $4)) AND ";
+/// The start of a history query, to which the caller appends one more condition.
+constexpr std::string_view SELECT_ENTRY = R"(
+    SELECT e.block, e.position, e.kind, s.name, r.name, e.sender, e.amount, e.category, p.note,
+           e.at_ms
+    FROM entries e
+    LEFT JOIN people s ON s.address = e.sender
+    LEFT JOIN people r ON r.address = e.receiver
+    LEFT JOIN payments p ON p.tx = e.tx
+    WHERE e.at_ms >= $1 AND e.at_ms < $2
+      AND (e.block < $3 OR (e.block = $3 AND e.position < $4))
+      AND )";
 
+/// The position of an event in the chain. The default is after every event.
 struct Cursor {
     int64_t block = INT64_MAX;
     int64_t position = 0;
@@ -32,15 +39,16 @@ Outcome<Cursor> read_cursor(const std::string& cursor) {
                       std::from_chars(cursor.data(), middle, out.block).ptr == middle &&
                       std::from_chars(middle + 1, end, out.position).ptr == end;
     return read ? Outcome<Cursor>(out)
-                : Err(Error(Error::Kind::wrong, "'before' is no place in this list"));
+                : Err(Error(INVALID_REQUEST,
+                            "'before' is not a valid cursor; use the cursor of an entry"));
 }
 
 Outcome<std::vector<Entry>> select_entries(sql::Database& database, std::string_view condition,
-                                           const Period& period, int64_t limit,
+                                           const HistoryFilter& filter, int64_t limit,
                                            const std::string& address) {
-    TRY(const Cursor before, read_cursor(period.before));
-    std::vector<sql::Value> values{static_cast<int64_t>(period.from_ms),
-                                   static_cast<int64_t>(period.to_ms), before.block,
+    TRY(const Cursor before, read_cursor(filter.before));
+    std::vector<sql::Value> values{static_cast<int64_t>(filter.from_ms),
+                                   static_cast<int64_t>(filter.to_ms), before.block,
                                    before.position, limit};
     if (!address.empty()) {
         values.emplace_back(address);
@@ -66,14 +74,14 @@ Outcome<std::vector<Entry>> select_entries(sql::Database& database, std::string_
 }  // namespace
 
 Outcome<std::vector<Entry>> read_history(sql::Database& database, const User& caller,
-                                         const Period& period, int64_t limit) {
+                                         const HistoryFilter& filter, int64_t limit) {
     return select_entries(database, "(e.sender = $6 OR e.receiver = $6) AND e.kind <> 'made'",
-                          period, limit, to_hex0x(caller.address));
+                          filter, limit, to_hex0x(caller.address));
 }
 
-Outcome<std::vector<Entry>> read_feed(sql::Database& database, const Period& period,
+Outcome<std::vector<Entry>> read_feed(sql::Database& database, const HistoryFilter& filter,
                                       int64_t limit) {
-    return select_entries(database, "e.kind = 'bonus'", period, limit, {});
+    return select_entries(database, "e.kind = 'bonus'", filter, limit, {});
 }
 
 }  // namespace otento::payments

@@ -25,6 +25,24 @@ constexpr std::string_view SELECT_PAYMENT =
     "SELECT id, person, kind, receiver, amount, category, note, state, failure, tx, block, "
     "created_ms FROM payments WHERE ";
 
+constexpr std::string_view INSERT_PAYMENT = R"(
+    INSERT INTO payments(id, person, once, wish, kind, receiver, amount, category, note, signer,
+                         nonce, raw, tx, state, failure, block, created_ms)
+    VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, 'sending', '', 0, $14))";
+
+constexpr std::string_view SELECT_PENDING_TRANSFERS = R"(
+    SELECT amount FROM payments WHERE state = 'sending' AND person = $1 AND kind = 'transfer')";
+
+constexpr std::string_view RESERVE_NONCE = R"(
+    UPDATE people SET nonce = nonce + 1 WHERE id = $1 RETURNING nonce - 1, sealed_key)";
+
+constexpr std::string_view SELECT_PENDING = R"(
+    SELECT id, raw, tx, signer FROM payments WHERE state = 'sending'
+    ORDER BY created_ms, nonce LIMIT $1)";
+
+constexpr std::string_view FINISH_PAYMENT = R"(
+    UPDATE payments SET state = $2, failure = $3, block = $4 WHERE id = $1 AND state = 'sending')";
+
 template <typename T, size_t N>
 T enum_from(const std::array<std::string_view, N>& names, const std::string& text) {
     return static_cast<T>(std::ranges::find(names, text) - names.begin());
@@ -49,57 +67,59 @@ bool requires_admin(Kind kind) {
     return kind != Kind::transfer && kind != Kind::bonus;
 }
 
+/// Returns the number of Unicode code points in UTF-8 text.
 size_t characters_in(std::string_view text) {
     return static_cast<size_t>(std::ranges::count_if(
         text, [](char c) { return (static_cast<uint8_t>(c) & 0xc0) != 0x80; }));
 }
 
-/// What can be said against a wish without looking anywhere.
+/// Checks the rules for a payment request that need no database access.
 Outcome<void> validate_request(const User& caller, const PaymentRequest& request) {
-    using enum Error::Kind;
     if (requires_admin(request.kind) && caller.role != Role::admin) {
-        return Err(Error(forbidden, "only an administrator may do this"));
+        return Err(Error(PERMISSION_DENIED, "this operation requires the admin role"));
     }
     if (request.idempotency_key.empty() ||
         request.idempotency_key.size() > IDEMPOTENCY_KEY_BYTES_MAX) {
-        return Err(Error(wrong,
-                         "a request that moves coins needs an Idempotency-Key of up to "
-                         "100 characters"));
+        return Err(Error(IDEMPOTENCY_KEY_REQUIRED,
+                         "this request needs an Idempotency-Key header of 1 to 100 bytes"));
     }
     if (characters_in(request.note) > NOTE_CHARACTERS_MAX) {
-        return Err(
-            Error(wrong, fmt::format("a message has {} characters at most", NOTE_CHARACTERS_MAX)));
+        return Err(Error(INVALID_REQUEST, fmt::format("the message is longer than {} characters",
+                                                      NOTE_CHARACTERS_MAX)));
     }
     if (request.category.size() > 32) {
-        return Err(Error(wrong, "a category has 32 bytes at most"));
+        return Err(Error(INVALID_REQUEST, "the category is longer than 32 bytes"));
     }
     if (request.users.size() > size_t{RECIPIENTS_MAX}) {
-        return Err(Error(wrong, fmt::format("{} people at once at most", RECIPIENTS_MAX)));
+        return Err(
+            Error(INVALID_REQUEST,
+                  fmt::format("a transaction can have at most {} recipients", RECIPIENTS_MAX)));
     }
     const bool moves_coins = request.kind == Kind::transfer || request.kind == Kind::bonus ||
                              request.kind == Kind::mint || request.kind == Kind::burn;
     if (moves_coins && request.users.size() != 1) {
-        return Err(Error(wrong, "say to whom"));
+        return Err(Error(INVALID_REQUEST, "exactly one recipient is required"));
     }
     if (moves_coins && request.amount.is_zero()) {
-        return Err(Error(wrong, "the amount must be more than nothing"));
+        return Err(Error(INVALID_AMOUNT, "the amount must be greater than zero"));
     }
     if (request.kind == Kind::bonus && request.note.empty()) {
-        return Err(Error(wrong, "a bonus needs a sentence that says what for"));
+        return Err(Error(INVALID_REQUEST, "a bonus needs a message that gives the reason"));
     }
     return {};
 }
 
+/// Returns the addresses of the request's users. Only a burn may name a disabled user.
 Outcome<std::vector<Address>> recipient_addresses(sql::Database& database, const User& caller,
                                                   const PaymentRequest& request) {
     std::vector<Address> out;
     for (const std::string& id : request.users) {
         TRY(const auto user, find_user(database, id));
         if (!user || user->id == TREASURY_ID || (!user->active && request.kind != Kind::burn)) {
-            return Err(Error(Error::Kind::absent, "that person has no account"));
+            return Err(Error(USER_NOT_FOUND, "the recipient does not exist or is disabled"));
         }
         if (user->id == caller.id && !requires_admin(request.kind)) {
-            return Err(Error(Error::Kind::wrong, "choose somebody else: this is you"));
+            return Err(Error(SELF_PAYMENT, "you cannot pay yourself; choose another recipient"));
         }
         out.push_back(user->address);
     }
@@ -131,11 +151,9 @@ Bytes encode_contract_call(const PaymentRequest& request, const std::vector<Addr
     return {};
 }
 
-/// What has been promised to others and is not in a block yet.
+/// Returns the total of the caller's transfers that are not in a block yet.
 Outcome<uint256> pending_transfer_total(sql::Database& database, const User& caller) {
-    TRY(const auto rows, database.run("SELECT amount FROM payments WHERE state = 'sending' AND "
-                                      "person = $1 AND kind = 'transfer'",
-                                      {caller.id}));
+    TRY(const auto rows, database.run(SELECT_PENDING_TRANSFERS, {caller.id}));
     uint256 out;
     for (const sql::Row& row : rows) {
         out = out + uint256::parse(row.text(0)).value_or(uint256{});
@@ -148,14 +166,14 @@ struct SignedCall {
     int64_t nonce = 0;
 };
 
-/// With the next nonce of whoever signs, which nobody else gets.
+/// Reserves the owner's next nonce and signs a contract call with it. The caller must be in a
+/// transaction, so that a later failure releases the nonce and leaves no gap.
 Outcome<SignedCall> sign_call(sql::Database& database, custody::Signer& signer,
                               const std::string& owner, Bytes data, uint64_t gas) {
-    TRY(const auto rows, database.run("UPDATE people SET nonce = nonce + 1 WHERE id = $1 RETURNING "
-                                      "nonce - 1, sealed_key",
-                                      {owner}));
+    TRY(const auto rows, database.run(RESERVE_NONCE, {owner}));
     if (rows.empty()) {
-        return Err(Error(Error::Kind::trouble, "there is no key for this"));
+        return Err(
+            Error(INTERNAL_ERROR, "cannot sign: the signing account is missing from the database"));
     }
     const int64_t nonce = rows[0].number(0);
     auto raw = signer.sign({.owner = owner,
@@ -164,13 +182,14 @@ Outcome<SignedCall> sign_call(sql::Database& database, custody::Signer& signer,
                             .gas = gas,
                             .data = std::move(data)});
     if (!raw) {
-        return Err(Error(raw.error().forbidden ? Error::Kind::forbidden : Error::Kind::trouble,
+        return Err(Error(raw.error().forbidden ? SIGNING_POLICY_VIOLATION : SIGNER_UNAVAILABLE,
                          raw.error().text));
     }
     return SignedCall{.raw = *std::move(raw), .nonce = nonce};
 }
 
-/// Tells one wish from another that came with the same key.
+/// Returns the hash that detects reuse of an idempotency key for a different request. It is stored
+/// in the column `wish`, so its input format must not change.
 std::string request_hash(const PaymentRequest& request) {
     std::string text = fmt::format("{}\n{}\n{}\n{}\n", to_string(request.kind),
                                    request.amount.to_decimal(), request.category, request.note);
@@ -180,7 +199,13 @@ std::string request_hash(const PaymentRequest& request) {
     return to_hex(crypto::keccak256(bytes_of(text)));
 }
 
-/// Until the transaction ends.
+Error insufficient_funds(const Coin& coin, const uint256& available) {
+    return {INSUFFICIENT_FUNDS,
+            fmt::format("insufficient funds: available balance is {} {}",
+                        money::format_amount(available, coin.decimals), coin.symbol)};
+}
+
+/// Locks a user's row until the current transaction ends.
 Outcome<void> lock_user(sql::Database& database, const std::string& id) {
     TRY_VOID(database.run("UPDATE people SET nonce = nonce WHERE id = $1", {id}));
     return {};
@@ -201,25 +226,20 @@ Outcome<Payment> create_payment(sql::Database& database, custody::Signer& signer
                                 const uint256& balance) {
     TRY_VOID(validate_request(caller, request));
     return sql::transact(database, [&]() -> Outcome<Payment> {
-        // One wish of a person after the other, whatever other wallets do with this database.
+        // The row lock serializes a user's requests, even across wallet instances.
         TRY_VOID(lock_user(database, caller.id));
         if (request.shared_by_admins) {
             TRY_VOID(lock_user(database, TREASURY_ID));
         }
-        TRY(const auto before, find_by_idempotency_key(database, caller, request));
-        if (before) {
-            return *before;
+        TRY(const auto existing, find_by_idempotency_key(database, caller, request));
+        if (existing) {
+            return *existing;
         }
         TRY(const auto users, recipient_addresses(database, caller, request));
         if (request.kind == Kind::transfer) {
             TRY(const uint256 pending, pending_transfer_total(database, caller));
             if (pending + request.amount > balance) {
-                return Err(Error(
-                    Error::Kind::wrong,
-                    fmt::format(
-                        "you have {} {}",
-                        money::format_amount(balance - std::min(pending, balance), coin.decimals),
-                        coin.symbol)));
+                return Err(insufficient_funds(coin, balance - std::min(pending, balance)));
             }
         }
         Payment out{.id = new_id(),
@@ -231,18 +251,15 @@ Outcome<Payment> create_payment(sql::Database& database, custody::Signer& signer
                     .note = request.note,
                     .created_ms = now_ms()};
         const std::string owner = requires_admin(request.kind) ? TREASURY_ID : caller.id;
-        TRY(const SignedCall made,
+        TRY(const SignedCall signed_call,
             sign_call(database, signer, owner, encode_contract_call(request, users, out.id),
                       BASE_GAS + GAS_PER_RECIPIENT * users.size()));
-        out.transaction = crypto::keccak256(made.raw);
+        out.transaction = crypto::keccak256(signed_call.raw);
         TRY_VOID(database.run(
-            "INSERT INTO payments(id, person, once, wish, kind, receiver, amount, category, note, "
-            "signer, nonce, raw, tx, state, failure, block, created_ms) VALUES ($1, $2, $3, $4, "
-            "$5, "
-            "$6, $7, $8, $9, $10, $11, $12, $13, 'sending', '', 0, $14)",
+            INSERT_PAYMENT,
             {out.id, caller.id, request.idempotency_key, request_hash(request),
              std::string(to_string(request.kind)), out.receiver, request.amount.to_decimal(),
-             request.category, request.note, owner, made.nonce, to_hex0x(made.raw),
+             request.category, request.note, owner, signed_call.nonce, to_hex0x(signed_call.raw),
              to_hex0x(out.transaction), static_cast<int64_t>(out.created_ms)}));
         return out;
     });
@@ -253,8 +270,8 @@ Outcome<std::optional<Payment>> find_by_idempotency_key(sql::Database& database,
     TRY(auto rows, database.run("SELECT id, wish FROM payments WHERE person = $1 AND once = $2",
                                 {caller.id, request.idempotency_key}));
     if (!rows.empty() && rows[0].text(1) != request_hash(request)) {
-        return Err(
-            Error(Error::Kind::conflict, "this Idempotency-Key was used for another request"));
+        return Err(Error(IDEMPOTENCY_KEY_REUSED,
+                         "this Idempotency-Key was used for another request; use a new key"));
     }
     if (rows.empty() && request.shared_by_admins) {
         TRY(rows, database.run(
@@ -270,9 +287,7 @@ Outcome<std::optional<Payment>> find_payment(sql::Database& database, const std:
 }
 
 Outcome<std::vector<PendingPayment>> pending_payments(sql::Database& database, int64_t limit) {
-    TRY(const auto rows, database.run("SELECT id, raw, tx, signer FROM payments WHERE state = "
-                                      "'sending' ORDER BY created_ms, nonce LIMIT $1",
-                                      {limit}));
+    TRY(const auto rows, database.run(SELECT_PENDING, {limit}));
     std::vector<PendingPayment> out;
     for (const sql::Row& row : rows) {
         out.push_back({.id = row.text(0),
@@ -284,21 +299,34 @@ Outcome<std::vector<PendingPayment>> pending_payments(sql::Database& database, i
 }
 
 Outcome<void> record_send_error(sql::Database& database, const std::string& id,
-                                const std::string& trouble) {
+                                const std::string& error) {
     TRY_VOID(database.run(
         "UPDATE payments SET failure = $2 WHERE id = $1 AND state = 'sending' AND failure <> $2",
-        {id, trouble}));
+        {id, error}));
     return {};
 }
 
 Outcome<void> finish_payment(sql::Database& database, const std::string& id, uint64_t block,
                              const std::string& failure) {
-    TRY_VOID(database.run(
-        "UPDATE payments SET state = $2, failure = $3, block = $4 WHERE id = $1 AND state = "
-        "'sending'",
-        {id, std::string(failure.empty() ? "done" : "failed"), failure,
-         static_cast<int64_t>(block)}));
+    TRY_VOID(database.run(FINISH_PAYMENT, {id, std::string(failure.empty() ? "done" : "failed"),
+                                           failure, static_cast<int64_t>(block)}));
     return {};
+}
+
+Outcome<Backlog> read_backlog(sql::Database& database) {
+    TRY(const auto rows,
+        database.run("SELECT count(*), min(created_ms) FROM payments WHERE state = 'sending'"));
+    const auto count = static_cast<uint64_t>(rows[0].number(0));
+    const auto oldest_ms = static_cast<uint64_t>(rows[0].number(1));
+    return Backlog{.count = count, .oldest_age_ms = count == 0 ? 0 : now_ms() - oldest_ms};
+}
+
+Outcome<uint256> parse_coin_amount(const Coin& coin, std::string_view text) {
+    const auto amount = money::parse_amount(text, coin.decimals);
+    if (!amount) {
+        return Err(Error(INVALID_AMOUNT, amount.error()));
+    }
+    return *amount;
 }
 
 }  // namespace otento::payments

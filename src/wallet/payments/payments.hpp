@@ -1,9 +1,9 @@
-// What somebody wants done with the coin, from the wish to its end. A payment is written down and
-// signed in one transaction of the database; only then may anybody send it (worker.hpp).
+// Idempotent payments with a transactional outbox. A payment is signed and stored in one database
+// transaction; only then does the worker (worker.hpp) send it to a node.
 #pragma once
 
 #include <common/base/uint256.hpp>
-#include <wallet/payments/schema.hpp>
+#include <wallet/payments/metadata.hpp>
 #include <wallet/payments/users.hpp>
 
 #include <optional>
@@ -12,68 +12,95 @@
 
 namespace otento::payments {
 
+/// The contract operation that a payment performs. `grant` sets bonus allowances, and `period`
+/// starts a new allowance period. All kinds except `transfer` and `bonus` need an administrator and
+/// are signed with the treasury key.
 enum class Kind { transfer, bonus, mint, burn, grant, period, pause, resume };
+/// Returns the name of a kind, as it is stored and shown in the API.
 [[nodiscard]] std::string_view to_string(Kind kind) noexcept;
 
-/// People of one wish; a transaction holds no more.
+/// The maximum number of recipients in one transaction.
 inline constexpr ptrdiff_t RECIPIENTS_MAX = 200;
 
+/// A user's request for one operation on the coin contract.
 struct PaymentRequest {
     Kind kind = Kind::transfer;
-    /// Who is paid, or whom it concerns: ids of people. Several for `grant` only.
+    /// The IDs of the recipients, or of the account to burn from. Only `grant` takes several.
     std::vector<std::string> users{};
-    uint256 amount{};  ///< For each of them.
-    std::string category{};
-    std::string note{};
-    /// The caller's name for this wish: said again, nothing more happens.
+    uint256 amount{};        ///< The amount for each user, in the coin's smallest unit.
+    std::string category{};  ///< The category of a bonus, up to 32 bytes.
+    std::string note{};      ///< The message to the recipient, up to 280 characters.
+    /// The idempotency key. Repeating a request with the same key returns the original payment.
     std::string idempotency_key{};
-    /// Nor if another administrator says the same by the same name. For what the office signs.
+    /// If true, the same key and request from another administrator also count as a repeat. Only
+    /// for kinds that the treasury key signs.
     bool shared_by_admins = false;
 };
 
+/// A stored payment request and the state of its transaction.
 struct Payment {
+    /// A payment is `sending` until its transaction is in a block. The other states are final.
     enum class State { sending, done, failed };
 
     std::string id{};
-    std::string user{};
+    std::string user{};  ///< The ID of the user who requested the payment.
     Kind kind = Kind::transfer;
-    std::string receiver{};  ///< Id; empty: nobody, or several.
+    std::string receiver{};  ///< The recipient's user ID. Empty if there are none or several.
     uint256 amount{};
     std::string category{};
     std::string note{};
     State state = State::sending;
-    std::string failure{};  ///< A sentence.
+    /// Why the payment failed or, while it is sending, why a node last rejected it. Otherwise
+    /// empty.
+    std::string failure{};
     Hash transaction{};
-    uint64_t block = 0;
+    uint64_t block = 0;  ///< The block that includes the transaction, or 0 while it is sending.
     uint64_t created_ms = 0;
 };
+/// Returns the name of a state, as it is stored and shown in the API.
 [[nodiscard]] std::string_view to_string(Payment::State state) noexcept;
 
-/// @param balance  What the ledger says that `who` has now.
+/// Parses an amount that a user typed. Fails with INVALID_AMOUNT.
+[[nodiscard]] Outcome<uint256> parse_coin_amount(const Coin& coin, std::string_view text);
+
+/// Validates, signs and stores a payment in one database transaction. If the idempotency key was
+/// already used for the same request, returns the existing payment instead.
+/// @param balance  The caller's current balance on the chain. Only transfers use it.
 [[nodiscard]] Outcome<Payment> create_payment(sql::Database& database, custody::Signer& signer,
                                               const Coin& coin, const User& caller,
                                               const PaymentRequest& request,
                                               const uint256& balance);
-/// What that wish has become, if it was taken before.
+/// Returns the payment that an earlier copy of `request` created, if any. Fails if the caller used
+/// the idempotency key for a different request.
 [[nodiscard]] Outcome<std::optional<Payment>> find_by_idempotency_key(
     sql::Database& database, const User& caller, const PaymentRequest& request);
+/// Returns the payment with this ID, if it exists.
 [[nodiscard]] Outcome<std::optional<Payment>> find_payment(sql::Database& database,
                                                            const std::string& id);
 
-/// One that a node has to get, or whose receipt is awaited.
+/// A signed payment whose receipt has not been seen yet.
 struct PendingPayment {
     std::string id{};
-    std::string raw{};  ///< Hexadecimal.
+    std::string raw{};  ///< The signed transaction in hexadecimal.
     Hash transaction{};
-    std::string signer{};
+    std::string signer{};  ///< The ID of the account whose key signed the transaction.
 };
-/// In the order in which each signer signed them.
+/// Returns up to `limit` pending payments, oldest first.
 [[nodiscard]] Outcome<std::vector<PendingPayment>> pending_payments(sql::Database& database,
                                                                     int64_t limit);
-/// Why nobody takes it for now; it is sent again.
+
+/// The number and age of the payments that are not in a block yet.
+struct Backlog {
+    uint64_t count = 0;
+    uint64_t oldest_age_ms = 0;  ///< The age of the oldest pending payment, or 0 if there is none.
+};
+/// Counts the pending payments and measures how long the oldest has waited.
+[[nodiscard]] Outcome<Backlog> read_backlog(sql::Database& database);
+
+/// Records why a node rejected a pending payment. The payment stays pending and is sent again.
 [[nodiscard]] Outcome<void> record_send_error(sql::Database& database, const std::string& id,
-                                              const std::string& trouble);
-/// @param failure  Empty: it has been done.
+                                              const std::string& error);
+/// Marks a pending payment as done if `failure` is empty, and as failed otherwise.
 [[nodiscard]] Outcome<void> finish_payment(sql::Database& database, const std::string& id,
                                            uint64_t block, const std::string& failure);
 

@@ -1,5 +1,12 @@
+#include <wallet/payments/admin.hpp>
+#include <wallet/payments/approvals.hpp>
+#include <wallet/payments/audit_log.hpp>
+#include <wallet/payments/chat_links.hpp>
+#include <wallet/payments/csv_import.hpp>
 #include <wallet/payments/history.hpp>
 #include <wallet/payments/payments.hpp>
+#include <wallet/payments/rejections.hpp>
+#include <wallet/payments/schema.hpp>
 #include <wallet/payments/sessions.hpp>
 
 #include <common/base/hex.hpp>
@@ -16,7 +23,7 @@ namespace {
 class PaymentsTest : public ::testing::Test {
   protected:
     PaymentsTest() {
-        std::string pattern = std::filesystem::temp_directory_path() / "otento-bank-XXXXXX";
+        std::string pattern = std::filesystem::temp_directory_path() / "otento-payments-XXXXXX";
         folder = mkdtemp(pattern.data());
         database = *sql::open_database(folder + "/wallet.db");
         EXPECT_TRUE(prepare_tables(*database));
@@ -42,6 +49,11 @@ class PaymentsTest : public ::testing::Test {
             {.users = {to.id}, .amount = amount, .idempotency_key = idempotency_key}, balance);
     }
 
+    AdminContext as(const User& admin, const std::string& idempotency_key = "") {
+        return {*database, signer, coin, admin, idempotency_key};
+    }
+    size_t pending_count() { return pending_payments(*database, 100)->size(); }
+
     std::string folder;
     std::unique_ptr<sql::Database> database;
     static custody::PolicyOptions policy() {
@@ -57,7 +69,7 @@ class PaymentsTest : public ::testing::Test {
     User taro;
 };
 
-TEST_F(PaymentsTest, remembers_its_coin) {
+TEST_F(PaymentsTest, stores_the_coin) {
     const auto read = read_coin(*database);
     ASSERT_TRUE(read) << read.error().text;
     EXPECT_EQ(read->contract, coin.contract);
@@ -65,7 +77,7 @@ TEST_F(PaymentsTest, remembers_its_coin) {
     EXPECT_EQ(read->decimals, 2u);
 }
 
-TEST_F(PaymentsTest, writes_a_payment_down_once) {
+TEST_F(PaymentsTest, stores_one_payment_per_idempotency_key) {
     const auto first = pay(hanako, taro, 100, "a");
     ASSERT_TRUE(first) << first.error().text;
     EXPECT_EQ(first->state, Payment::State::sending);
@@ -74,11 +86,11 @@ TEST_F(PaymentsTest, writes_a_payment_down_once) {
     EXPECT_EQ(again->id, first->id);
     const auto other = pay(hanako, taro, 200, "a");
     ASSERT_FALSE(other);
-    EXPECT_EQ(other.error().kind, Error::Kind::conflict);
+    EXPECT_EQ(other.error().code, IDEMPOTENCY_KEY_REUSED);
     EXPECT_EQ(pending_payments(*database, 10)->size(), 1u);
 }
 
-TEST_F(PaymentsTest, signs_with_the_payers_key_and_leaves_no_gap) {
+TEST_F(PaymentsTest, signs_with_the_payers_key_and_consecutive_nonces) {
     ASSERT_TRUE(pay(hanako, taro, 1, "a"));
     EXPECT_FALSE(pay(hanako, taro, 5'000, "too much"));
     ASSERT_TRUE(pay(hanako, taro, 1, "b"));
@@ -94,42 +106,46 @@ TEST_F(PaymentsTest, signs_with_the_payers_key_and_leaves_no_gap) {
     EXPECT_EQ(nonce, 2u);
 }
 
-TEST_F(PaymentsTest, promises_no_coin_twice) {
+TEST_F(PaymentsTest, counts_pending_transfers_against_the_balance) {
     ASSERT_TRUE(pay(hanako, taro, 600, "a"));
     const auto second = pay(hanako, taro, 600, "b");
     ASSERT_FALSE(second);
-    EXPECT_EQ(second.error().text, "you have 4.00 SUN");
+    EXPECT_EQ(second.error().text, "insufficient funds: available balance is 4.00 SUN");
+    EXPECT_EQ(second.error().code, INSUFFICIENT_FUNDS);
     ASSERT_TRUE(finish_payment(*database, pending_payments(*database, 1)->front().id, 7, "no"));
     EXPECT_TRUE(pay(hanako, taro, 600, "b")) << "the first one has failed";
 }
 
-TEST_F(PaymentsTest, refuses_what_makes_no_sense) {
-    const auto refusal = [&](const User& caller, PaymentRequest request) {
+TEST_F(PaymentsTest, rejects_invalid_requests) {
+    const auto rejection = [&](const User& caller, PaymentRequest request) {
         request.idempotency_key = "x";
         const auto payment =
             create_payment(*database, signer, coin, caller, request, uint256(1'000));
         return payment ? std::string() : payment.error().text;
     };
-    EXPECT_EQ(refusal(hanako, {.users = {hanako.id}, .amount = 1}),
-              "choose somebody else: this is you");
-    EXPECT_EQ(refusal(hanako, {.users = {"nobody"}, .amount = 1}), "that person has no account");
-    EXPECT_EQ(refusal(hanako, {.users = {TREASURY_ID}, .amount = 1}), "that person has no account");
-    EXPECT_EQ(refusal(hanako, {.users = {taro.id}}), "the amount must be more than nothing");
-    EXPECT_EQ(refusal(hanako, {.kind = Kind::bonus, .users = {taro.id}, .amount = 1}),
-              "a bonus needs a sentence that says what for");
-    EXPECT_EQ(refusal(hanako, {.kind = Kind::mint, .users = {taro.id}, .amount = 1}),
-              "only an administrator may do this");
+    EXPECT_EQ(rejection(hanako, {.users = {hanako.id}, .amount = 1}),
+              "you cannot pay yourself; choose another recipient");
+    EXPECT_EQ(rejection(hanako, {.users = {"nobody"}, .amount = 1}),
+              "the recipient does not exist or is disabled");
+    EXPECT_EQ(rejection(hanako, {.users = {TREASURY_ID}, .amount = 1}),
+              "the recipient does not exist or is disabled");
+    EXPECT_EQ(rejection(hanako, {.users = {taro.id}}), "the amount must be greater than zero");
+    EXPECT_EQ(rejection(hanako, {.kind = Kind::bonus, .users = {taro.id}, .amount = 1}),
+              "a bonus needs a message that gives the reason");
+    EXPECT_EQ(rejection(hanako, {.kind = Kind::mint, .users = {taro.id}, .amount = 1}),
+              "this operation requires the admin role");
     std::string long_note;
     for (int i = 0; i < 281; ++i) {
         long_note += "太";
     }
-    EXPECT_EQ(refusal(hanako, {.users = {taro.id}, .amount = 1, .note = long_note}),
-              "a message has 280 characters at most");
+    EXPECT_EQ(rejection(hanako, {.users = {taro.id}, .amount = 1, .note = long_note}),
+              "the message is longer than 280 characters");
     ASSERT_TRUE(update_user(*database, taro.id, {.active = false}));
-    EXPECT_EQ(refusal(hanako, {.users = {taro.id}, .amount = 1}), "that person has no account");
+    EXPECT_EQ(rejection(hanako, {.users = {taro.id}, .amount = 1}),
+              "the recipient does not exist or is disabled");
 }
 
-TEST_F(PaymentsTest, knows_who_is_logged_in) {
+TEST_F(PaymentsTest, finds_only_live_sessions_of_active_users) {
     const std::string token = *begin_session(*database, hanako);
     const auto session = *find_session(*database, token);
     ASSERT_TRUE(session);
@@ -137,26 +153,26 @@ TEST_F(PaymentsTest, knows_who_is_logged_in) {
     EXPECT_FALSE(*find_session(*database, ""));
     EXPECT_FALSE(*find_session(*database, token + "0"));
     ASSERT_TRUE(update_user(*database, hanako.id, {.active = false}));
-    EXPECT_FALSE(*find_session(*database, token)) << "who is switched off is out at once";
+    EXPECT_FALSE(*find_session(*database, token)) << "disabling a user ends their sessions";
     ASSERT_TRUE(update_user(*database, hanako.id, {.active = true}));
     ASSERT_TRUE(end_session(*database, token));
     EXPECT_FALSE(*find_session(*database, token));
 }
 
-TEST_F(PaymentsTest, knows_an_employee_again_who_has_logged_in) {
+TEST_F(PaymentsTest, matches_imported_users_only_by_verified_email) {
     const auto import = [&](const std::string& email) {
         return register_user(
                    *database, signer,
                    {.issuer = IMPORT_ISSUER, .subject = email, .name = "As listed", .email = email})
             ->id;
     };
-    const auto log_in = [&](const std::string& subject, const std::string& email, bool proven) {
+    const auto log_in = [&](const std::string& subject, const std::string& email, bool verified) {
         return register_user(*database, signer,
                              {.issuer = "provider",
                               .subject = subject,
                               .name = "As known",
                               .email = email,
-                              .email_verified = proven})
+                              .email_verified = verified})
             ->id;
     };
     const std::string listed_first = import("jo@example.com");
@@ -167,20 +183,154 @@ TEST_F(PaymentsTest, knows_an_employee_again_who_has_logged_in) {
     const std::string listed_later = log_in("kim", "kim@example.com", true);
     EXPECT_EQ(import("kim@example.com"), listed_later);
 
-    const std::string pretender = log_in("x", "lee@example.com", false);
-    EXPECT_NE(import("lee@example.com"), pretender) << "anybody can claim an address";
+    const std::string impostor = log_in("x", "lee@example.com", false);
+    EXPECT_NE(import("lee@example.com"), impostor) << "an unverified address proves nothing";
     log_in("kim", "kim.new@example.com", false);
-    EXPECT_NE(import("kim@example.com"), listed_later) << "it is theirs no longer";
-    EXPECT_NE(import("kim.new@example.com"), listed_later) << "and this one is not proven";
+    EXPECT_NE(import("kim@example.com"), listed_later) << "the user no longer has this address";
+    EXPECT_NE(import("kim.new@example.com"), listed_later) << "the new address is not verified";
 }
 
-TEST_F(PaymentsTest, finds_people_by_a_part_of_their_name) {
+TEST_F(PaymentsTest, finds_users_by_part_of_their_name) {
     user("100%");
     EXPECT_EQ(search_users(*database, "AN", false, 10)->size(), 1u);
     EXPECT_EQ(search_users(*database, "%", false, 10)->size(), 1u);
     EXPECT_EQ(search_users(*database, "", false, 10)->size(), 3u);
     EXPECT_TRUE(read_feed(*database, {}, 10)->empty());
     EXPECT_FALSE(read_feed(*database, {.before = "x"}, 10));
+}
+
+TEST_F(PaymentsTest, creates_the_tables_of_schema_version_1) {
+    const std::pair<std::string, std::string> expected[] = {
+        {"marks", "name value"},
+        {"people", "id issuer subject name email role active address sealed_key nonce created_ms"},
+        {"proven_emails", "email person"},
+        {"sessions", "hash person csrf expires_ms"},
+        {"payments",
+         "id person once wish kind receiver amount category note signer nonce raw tx state failure "
+         "block created_ms"},
+        {"entries", "block position tx kind sender receiver amount category at_ms"},
+        {"tokens", "hash person name scopes created_ms"},
+        {"incidents", "hour what person count last_ms"},
+        {"chats", "account person"},
+        {"proposals", "id person kind receiver amount at_ms"},
+        {"deeds", "id person deed at_ms"},
+    };
+    ASSERT_TRUE(prepare_tables(*database)) << "running the schema again is harmless";
+    const auto tables = *database->run("SELECT name FROM sqlite_master WHERE type = 'table'");
+    ASSERT_EQ(tables.size(), std::size(expected));
+    for (size_t i = 0; i < tables.size(); ++i) {
+        const auto columns = *database->run(
+            "SELECT group_concat(name, ' ') FROM pragma_table_info($1)", {tables[i].text(0)});
+        EXPECT_EQ(std::pair(tables[i].text(0), columns[0].text(0)), expected[i]);
+    }
+    ASSERT_TRUE(write_metadata(*database, SCHEMA_VERSION_KEY, "2"));
+    EXPECT_FALSE(prepare_tables(*database));
+}
+
+TEST_F(PaymentsTest, counts_rejections_under_the_keys_of_release_ec390ea) {
+    const std::pair<RejectionReason, std::string> stored[] = {
+        {RejectionReason::invalid_session,
+         "a session that has ended, or of somebody who is switched off"},
+        {RejectionReason::invalid_api_token, "a program's token that was revoked, or never made"},
+        {RejectionReason::invalid_provider_token, "a token of the provider that is not good here"},
+        {RejectionReason::disabled_user_login, "a log-in by somebody who is switched off"},
+        {RejectionReason::role_not_allowed, "a call that the role does not allow"},
+        {RejectionReason::scope_not_allowed, "a call that a program's token does not allow"},
+        {RejectionReason::invalid_csrf_token, "a call without the page's own header"},
+        {RejectionReason::foreign_payment, "a look at somebody else's payment"},
+        {RejectionReason::invalid_chat_signature,
+         "a chat command that the chat service did not sign"},
+        {RejectionReason::invalid_login_state,
+         "a return from the provider that was not begun here"},
+        {RejectionReason::invalid_login_code,
+         "a return from the provider that it does not vouch for"},
+    };
+    const auto hour = static_cast<int64_t>(now_ms() / 3'600'000);
+    for (const auto& [reason, key] : stored) {
+        ASSERT_TRUE(database->run("DELETE FROM incidents"));
+        // The second row keeps the test valid if the hour changes while it runs.
+        ASSERT_TRUE(
+            database->run("INSERT INTO incidents VALUES ($1, $3, '', 5, 1), ($2, $3, '', 5, 1)",
+                          {hour, hour + 1, key}));
+        ASSERT_TRUE(record_rejection(*database, reason, ""));
+        const auto rejections = *list_rejections(*database, 10);
+        ASSERT_EQ(rejections.size(), 2u) << key;
+        EXPECT_EQ(rejections[0].count, 6u) << key;
+        EXPECT_NE(rejections[0].description, key);
+        EXPECT_EQ(rejections[0].description, rejections[1].description);
+    }
+    ASSERT_TRUE(database->run("UPDATE incidents SET what = 'from a newer release'"));
+    EXPECT_EQ(list_rejections(*database, 1)->front().description, "from a newer release");
+}
+
+TEST_F(PaymentsTest, mints_above_the_limit_once_after_a_second_approval) {
+    const User aoi = user("Aoi", Role::admin);
+    const User genki = user("Genki", Role::admin);
+    ASSERT_TRUE(set_approval_limit(as(aoi), 10'000));
+    EXPECT_EQ(change_supply(as(aoi, "at"), Kind::mint, taro.id, "100")->payment_ids.size(), 1u);
+    const auto mint = [&] { return *change_supply(as(aoi, "above"), Kind::mint, taro.id, "101"); };
+    const std::string id = mint().proposal_id;
+    ASSERT_FALSE(id.empty());
+    EXPECT_EQ(mint().proposal_id, id);
+    EXPECT_EQ(approve_proposal(as(aoi), id).error().code, SELF_APPROVAL);
+    EXPECT_EQ(pending_count(), 1u);
+
+    const auto approved = approve_proposal(as(genki), id);
+    ASSERT_TRUE(approved) << approved.error().text;
+    EXPECT_EQ(mint().payment_ids, approved->payment_ids);
+    EXPECT_EQ(approve_proposal(as(genki), id).error().code, PROPOSAL_NOT_FOUND);
+    EXPECT_EQ(pending_count(), 2u);
+    EXPECT_TRUE(list_proposals(*database)->empty());
+    EXPECT_EQ(list_audit_events(*database, 10)->front().admin_name, "Aoi");
+}
+
+TEST_F(PaymentsTest, needs_approval_to_raise_the_limit_but_not_to_lower_it) {
+    const User aoi = user("Aoi", Role::admin);
+    EXPECT_EQ(set_approval_limit(as(aoi), 100)->proposal_id, "");
+    EXPECT_EQ(set_approval_limit(as(aoi), 50)->proposal_id, "");
+    const std::string id = set_approval_limit(as(aoi), 51)->proposal_id;
+    EXPECT_FALSE(*is_within_approval_limit(*database, 51));
+    ASSERT_TRUE(approve_proposal(as(user("Genki", Role::admin)), id));
+    EXPECT_TRUE(*is_within_approval_limit(*database, 51));
+}
+
+TEST_F(PaymentsTest, pays_a_valid_payroll_once) {
+    const User aoi = user("Aoi", Role::admin);
+    const User genki = user("Genki", Role::admin);
+    EXPECT_EQ(import_users(as(aoi), "name,email\nJo,jo@x\nKim,kim").error().code, INVALID_CSV);
+    EXPECT_TRUE(search_users(*database, "jo@x", true, 10)->empty());
+    EXPECT_EQ(*import_users(as(aoi), "name,email\nJo,jo@x\nKim,kim@x"), 2u);
+
+    const std::string csv = "email,amount\njo@x,1\nkim@x,2";
+    EXPECT_EQ(run_payroll(as(aoi), csv, "").error().code, IDEMPOTENCY_KEY_REQUIRED);
+    EXPECT_EQ(run_payroll(as(aoi, "may"), csv + "\nlee@x,3", "").error().code, INVALID_CSV);
+    EXPECT_EQ(pending_count(), 0u);
+    EXPECT_FALSE(run_payroll(as(aoi, "may"), csv, "")->repeated);
+    EXPECT_TRUE(run_payroll(as(genki, "may"), csv, "")->repeated);
+    ASSERT_TRUE(set_approval_limit(as(aoi), 299));
+    EXPECT_EQ(run_payroll(as(aoi, "june"), csv, "").error().code, APPROVAL_LIMIT_EXCEEDED);
+    EXPECT_EQ(pending_count(), 2u);
+}
+
+TEST_F(PaymentsTest, links_a_chat_account_only_with_a_valid_code) {
+    EXPECT_FALSE(*link_chat_account(*database, "secret", {"U1", chat_link_code("other", taro)}));
+    EXPECT_FALSE(*find_chat_user(*database, "U1"));
+    EXPECT_TRUE(*link_chat_account(*database, "secret", {"U1", chat_link_code("secret", taro)}));
+    EXPECT_EQ((*find_chat_user(*database, "U1"))->id, taro.id);
+}
+
+TEST_F(PaymentsTest, takes_the_role_from_the_identity_provider) {
+    const UserProfile access_token{.issuer = "provider", .subject = "jo", .name = "jo"};
+    EXPECT_EQ(sync_provider_user(*database, signer, access_token).error().code,
+              ACCOUNT_NOT_REGISTERED);
+    const auto jo = sync_provider_user(
+        *database, signer,
+        {.issuer = "provider", .subject = "jo", .name = "Jo", .role = Role::admin});
+    EXPECT_EQ(update_user(*database, jo->id, {.role = Role::user}).error().code,
+              LAST_ADMINISTRATOR);
+    ASSERT_TRUE(sync_provider_user(*database, signer, access_token));
+    EXPECT_EQ((*find_user(*database, jo->id))->role, Role::user);
+    EXPECT_EQ((*find_user(*database, jo->id))->name, "Jo");
 }
 
 }  // namespace

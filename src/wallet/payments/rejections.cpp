@@ -1,34 +1,83 @@
 #include <wallet/payments/rejections.hpp>
 
-#include <wallet/payments/schema.hpp>
+#include <wallet/payments/metadata.hpp>
+
+#include <algorithm>
 
 namespace otento::payments {
 namespace {
 
 constexpr int64_t HOUR_MS = 3'600'000;
 
+/// The stored and the displayed form of a rejection reason.
+struct ReasonText {
+    RejectionReason reason;
+    /// Part of the primary key of the table `incidents`. It must never change, because rows written
+    /// by different releases are only counted together if their keys are equal.
+    std::string_view stored_key;
+    std::string_view description;  ///< The text that auditors see, which may be reworded.
+};
+
+constexpr ReasonText REASONS[] = {
+    {RejectionReason::invalid_session,
+     "a session that has ended, or of somebody who is switched off",
+     "Request with an expired session or a disabled user's session"},
+    {RejectionReason::invalid_api_token, "a program's token that was revoked, or never made",
+     "Request with a revoked or unknown API token"},
+    {RejectionReason::invalid_provider_token, "a token of the provider that is not good here",
+     "Request with an invalid identity provider token"},
+    {RejectionReason::disabled_user_login, "a log-in by somebody who is switched off",
+     "Login attempt by a disabled user"},
+    {RejectionReason::role_not_allowed, "a call that the role does not allow",
+     "Request that the user's role does not allow"},
+    {RejectionReason::scope_not_allowed, "a call that a program's token does not allow",
+     "Request outside the scopes of an API token"},
+    {RejectionReason::invalid_csrf_token, "a call without the page's own header",
+     "Request with a missing or wrong CSRF token"},
+    {RejectionReason::foreign_payment, "a look at somebody else's payment",
+     "Attempt to read another user's payment"},
+    {RejectionReason::invalid_chat_signature, "a chat command that the chat service did not sign",
+     "Chat command with an invalid signature"},
+    {RejectionReason::invalid_login_state, "a return from the provider that was not begun here",
+     "Login callback without a matching login attempt"},
+    {RejectionReason::invalid_login_code, "a return from the provider that it does not vouch for",
+     "Login callback that the identity provider did not confirm"},
+};
+
+constexpr std::string_view COUNT_REJECTION = R"(
+    INSERT INTO incidents(hour, what, person, count, last_ms) VALUES ($1, $2, $3, 1, $4)
+    ON CONFLICT (hour, what, person)
+    DO UPDATE SET count = incidents.count + 1, last_ms = excluded.last_ms)";
+
+constexpr std::string_view SELECT_REJECTIONS = R"(
+    SELECT i.what, p.name, i.count, i.last_ms
+    FROM incidents i LEFT JOIN people p ON p.id = i.person
+    ORDER BY i.last_ms DESC, i.what LIMIT $1)";
+
+/// Returns the description of a stored reason. A key that a newer release wrote is returned as is.
+std::string describe_reason(const std::string& stored_key) {
+    const auto found = std::ranges::find(REASONS, stored_key, &ReasonText::stored_key);
+    return found == std::end(REASONS) ? stored_key : std::string(found->description);
+}
+
 }  // namespace
 
-Outcome<void> record_rejection(sql::Database& database, std::string_view what,
-                               const std::string& user) {
+Outcome<void> record_rejection(sql::Database& database, RejectionReason reason,
+                               const std::string& user_id) {
+    const auto text = std::ranges::find(REASONS, reason, &ReasonText::reason);
+    ASSERT(text != std::end(REASONS));
     const auto now = static_cast<int64_t>(now_ms());
-    TRY_VOID(database.run(
-        "INSERT INTO incidents(hour, what, person, count, last_ms) VALUES ($1, $2, $3, 1, $4) ON "
-        "CONFLICT (hour, what, person) DO UPDATE SET count = incidents.count + 1, last_ms = "
-        "excluded.last_ms",
-        {now / HOUR_MS, std::string(what), user, now}));
+    TRY_VOID(database.run(COUNT_REJECTION,
+                          {now / HOUR_MS, std::string(text->stored_key), user_id, now}));
     return {};
 }
 
 Outcome<std::vector<Rejection>> list_rejections(sql::Database& database, int64_t limit) {
-    TRY(const auto rows,
-        database.run("SELECT i.what, p.name, i.count, i.last_ms FROM incidents i LEFT JOIN people "
-                     "p ON p.id = i.person ORDER BY i.last_ms DESC, i.what LIMIT $1",
-                     {limit}));
+    TRY(const auto rows, database.run(SELECT_REJECTIONS, {limit}));
     std::vector<Rejection> out;
     for (const sql::Row& row : rows) {
-        out.push_back({.what = row.text(0),
-                       .user = row.text(1),
+        out.push_back({.description = describe_reason(row.text(0)),
+                       .user_name = row.text(1),
                        .count = static_cast<uint64_t>(row.number(2)),
                        .last_ms = static_cast<uint64_t>(row.number(3))});
     }

@@ -1,5 +1,5 @@
-// What was tried and refused, for auditors. Counted by the hour, so that whoever tries a lot fills
-// no disk.
+// The log of rejected requests that auditors read. Rejections are counted per hour, so that a flood
+// of bad requests cannot fill the disk.
 #pragma once
 
 #include <wallet/payments/error.hpp>
@@ -10,18 +10,33 @@
 
 namespace otento::payments {
 
-struct Rejection {
-    std::string what{};
-    std::string user{};  ///< Name; empty: nobody knows who.
-    uint64_t count = 0;
-    uint64_t last_ms = 0;
+/// The security check that a request failed.
+enum class RejectionReason {
+    invalid_session,
+    invalid_api_token,
+    invalid_provider_token,
+    disabled_user_login,
+    role_not_allowed,
+    scope_not_allowed,
+    invalid_csrf_token,
+    foreign_payment,
+    invalid_chat_signature,
+    invalid_login_state,
+    invalid_login_code,
 };
 
-/// @param what    One of few sentences of ours.
-/// @param person  Id, if it is known.
-[[nodiscard]] Outcome<void> record_rejection(sql::Database& database, std::string_view what,
-                                             const std::string& user);
-/// The newest first.
+/// The rejections of one user for one reason within one hour.
+struct Rejection {
+    std::string description{};  ///< The reason, as text for auditors.
+    std::string user_name{};    ///< Empty if the caller was not identified.
+    uint64_t count = 0;
+    uint64_t last_ms = 0;  ///< The time of the latest one, in Unix milliseconds.
+};
+
+/// Counts one rejected request. `user_id` is empty if the caller was not identified.
+[[nodiscard]] Outcome<void> record_rejection(sql::Database& database, RejectionReason reason,
+                                             const std::string& user_id);
+/// Returns up to `limit` hourly rejection counts, newest first.
 [[nodiscard]] Outcome<std::vector<Rejection>> list_rejections(sql::Database& database,
                                                               int64_t limit);
 

@@ -2,7 +2,7 @@
 
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
-#include <wallet/payments/schema.hpp>
+#include <wallet/payments/metadata.hpp>
 
 #include <algorithm>
 
@@ -10,7 +10,7 @@ namespace otento::payments {
 namespace {
 
 constexpr std::string_view SCOPES[] = {"read", "pay", "bonus", "office"};
-constexpr uint64_t SESSION_LIFETIME_MS = uint64_t{12} * 3600 * 1000;  // A working day.
+constexpr uint64_t SESSION_LIFETIME_MS = uint64_t{12} * 3600 * 1000;  // Covers a working day.
 
 std::string hash_of_token(std::string_view token) {
     return to_hex(crypto::keccak256(bytes_of(token)));
@@ -48,21 +48,24 @@ Outcome<std::string> create_token(sql::Database& database, const User& user,
         return std::ranges::find(SCOPES, scope) != std::end(SCOPES);
     };
     if (name.empty() || scopes.empty() || !std::ranges::all_of(scopes, is_scope)) {
-        return Err(Error(Error::Kind::wrong,
-                         "a token needs a name, and scopes out of read, pay, bonus and office"));
+        return Err(Error(
+            INVALID_REQUEST,
+            "a token needs a name and at least one of the scopes read, pay, bonus and office"));
     }
-    std::string include_disabled;
+    std::string scope_list;
     for (const std::string& scope : scopes) {
-        include_disabled += (include_disabled.empty() ? "" : " ") + scope;
+        scope_list += (scope_list.empty() ? "" : " ") + scope;
     }
     std::string token = "otento_" + new_id() + new_id();
-    const auto made = database.run(
+    const auto inserted = database.run(
         "INSERT INTO tokens(hash, person, name, scopes, created_ms) VALUES ($1, $2, $3, $4, $5)",
-        {hash_of_token(token), user.id, name, include_disabled, static_cast<int64_t>(now_ms())});
-    if (!made && made.error().already_exists) {
-        return Err(Error(Error::Kind::conflict, "you have a token of that name: revoke it first"));
+        {hash_of_token(token), user.id, name, scope_list, static_cast<int64_t>(now_ms())});
+    if (!inserted && inserted.error().already_exists) {
+        return Err(
+            Error(TOKEN_NAME_TAKEN,
+                  "you already have a token with this name; revoke it or choose another name"));
     }
-    TRY_VOID(made);
+    TRY_VOID(inserted);
     return token;
 }
 
@@ -85,9 +88,9 @@ Outcome<std::optional<Session>> find_token(sql::Database& database, std::string_
 }
 
 Outcome<std::vector<Token>> list_tokens(sql::Database& database, const User& user) {
-    TRY(const auto rows, database.run("SELECT name, scopes, created_ms FROM tokens WHERE person = "
-                                      "$1 ORDER BY name",
-                                      {user.id}));
+    TRY(const auto rows,
+        database.run("SELECT name, scopes, created_ms FROM tokens WHERE person = $1 ORDER BY name",
+                     {user.id}));
     std::vector<Token> out;
     for (const sql::Row& row : rows) {
         out.push_back({.name = row.text(0),

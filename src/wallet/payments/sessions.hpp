@@ -1,37 +1,46 @@
-// Who is logged in. What a browser holds is not in the database, only its hash.
+// Browser sessions and API tokens. The database stores only the hashes of their secrets.
 #pragma once
 
 #include <wallet/payments/users.hpp>
 
 namespace otento::payments {
 
+/// The authenticated caller of a request.
 struct Session {
     User user{};
-    std::string csrf{};  ///< Comes with whatever changes something, besides the cookie.
-    /// What a program may do for that person; empty: it is a browser, and may do everything.
+    /// The CSRF token that a browser must send with each POST. Empty for bearer tokens.
+    std::string csrf{};
+    /// The scopes of an API token. Empty if only the user's role restricts the caller.
     std::vector<std::string> scopes{};
 };
 
-/// @return  What the browser keeps.
+/// Creates a browser session that lasts 12 hours, and returns the value for its cookie.
 [[nodiscard]] Outcome<std::string> begin_session(sql::Database& database, const User& user);
-/// Empty: there is none, it has ended, or the person was switched off.
+/// Returns the session for a cookie value, or nothing if it is unknown, has expired or belongs to a
+/// disabled user.
 [[nodiscard]] Outcome<std::optional<Session>> find_session(sql::Database& database,
                                                            std::string_view token);
-/// Of a program, which does not end until it is revoked.
+/// Deletes the browser session with this cookie value.
+[[nodiscard]] Outcome<void> end_session(sql::Database& database, std::string_view token);
+
+/// The description of an API token, without its secret. A token is valid until it is revoked.
 struct Token {
     std::string name{};
-    std::string scopes{};  ///< With spaces between them.
+    std::string scopes{};  ///< The token's scopes, separated by spaces.
     uint64_t created_ms = 0;
 };
-/// @return  What the program sends; it is shown once.
+/// Creates an API token and returns its secret, which cannot be retrieved later.
 [[nodiscard]] Outcome<std::string> create_token(sql::Database& database, const User& user,
                                                 const std::string& name,
                                                 const std::vector<std::string>& scopes);
+/// Returns the session for an API token, or nothing if it is unknown, was revoked or belongs to a
+/// disabled user.
 [[nodiscard]] Outcome<std::optional<Session>> find_token(sql::Database& database,
                                                          std::string_view token);
+/// Returns the user's API tokens, sorted by name.
 [[nodiscard]] Outcome<std::vector<Token>> list_tokens(sql::Database& database, const User& user);
+/// Deletes the user's API token with this name, if it exists.
 [[nodiscard]] Outcome<void> revoke_token(sql::Database& database, const User& user,
                                          const std::string& name);
-[[nodiscard]] Outcome<void> end_session(sql::Database& database, std::string_view token);
 
 }  // namespace otento::payments

@@ -1,7 +1,7 @@
 #include <wallet/payments/users.hpp>
 
 #include <common/base/hex.hpp>
-#include <wallet/payments/schema.hpp>
+#include <wallet/payments/metadata.hpp>
 
 #include <algorithm>
 #include <array>
@@ -10,8 +10,29 @@ namespace otento::payments {
 namespace {
 
 constexpr std::array<std::string_view, 3> ROLES{"user", "auditor", "admin"};
-constexpr std::string_view SELECT =
+constexpr std::string_view SELECT_USER =
     "SELECT id, name, email, role, active, address FROM people WHERE ";
+
+constexpr std::string_view INSERT_USER = R"(
+    INSERT INTO people(id, issuer, subject, name, email, role, active, address, sealed_key, nonce,
+                       created_ms)
+    VALUES ($1, $2, $3, $4, $5, $6, 1, $7, $8, 0, $9)
+    ON CONFLICT DO NOTHING)";
+
+/// Gives an imported account to the identity that logged in with its verified email address.
+constexpr std::string_view CLAIM_IMPORTED_USER = R"(
+    UPDATE people SET issuer = $1, subject = $2
+    WHERE issuer = $3 AND subject = $4
+      AND NOT EXISTS (SELECT 1 FROM people WHERE issuer = $1 AND subject = $2))";
+
+constexpr std::string_view UPSERT_VERIFIED_EMAIL = R"(
+    INSERT INTO proven_emails(email, person) VALUES ($1, $2)
+    ON CONFLICT (email) DO UPDATE SET person = excluded.person)";
+
+constexpr std::string_view SEARCH_CONDITION = R"(
+    (lower(name) LIKE lower($1) ESCAPE '\' OR lower(email) LIKE lower($1) ESCAPE '\')
+    AND active >= $2 AND id <> 'office'
+    ORDER BY name, id LIMIT $3)";
 
 User user_from_row(const sql::Row& row) {
     return {.id = row.text(0),
@@ -25,11 +46,33 @@ User user_from_row(const sql::Row& row) {
 Outcome<std::optional<User>> find_one(sql::Database& database, std::string_view condition,
                                       std::vector<sql::Value> values) {
     TRY(const auto rows,
-        database.run(std::string(SELECT) + std::string(condition), std::move(values)));
+        database.run(std::string(SELECT_USER) + std::string(condition), std::move(values)));
     return rows.empty() ? std::nullopt : std::optional(user_from_row(rows[0]));
 }
 
-/// Who has that address now, by their provider's word.
+Outcome<std::optional<User>> find_by_identity(sql::Database& database, const std::string& issuer,
+                                              const std::string& subject) {
+    return find_one(database, "issuer = $1 AND subject = $2", {issuer, subject});
+}
+
+Outcome<void> set_role(sql::Database& database, const std::string& id, Role role) {
+    TRY_VOID(database.run("UPDATE people SET role = $2 WHERE id = $1",
+                          {id, std::string(to_string(role))}));
+    return {};
+}
+
+/// Runs a statement that yields the stored key of the treasury account, whose ID is bound to $1.
+Outcome<std::string> query_treasury_key(sql::Database& database, std::string_view statement) {
+    TRY(const auto rows, database.run(statement, {std::string(TREASURY_ID)}));
+    if (rows.empty()) {
+        return Err(Error(
+            WALLET_NOT_INITIALIZED,
+            "the database has no treasury account; run 'otento-wallet init' or restore a backup"));
+    }
+    return rows[0].text(0);
+}
+
+/// Returns the user for whom the identity provider verified this address, if it is still theirs.
 Outcome<std::optional<User>> find_by_verified_email(sql::Database& database,
                                                     const std::string& email) {
     return find_one(database,
@@ -39,9 +82,11 @@ Outcome<std::optional<User>> find_by_verified_email(sql::Database& database,
 
 Outcome<User> find_or_create(sql::Database& database, custody::Signer& signer,
                              const UserProfile& profile) {
-    const auto known = [&] { return find_by_identity(database, profile.issuer, profile.subject); };
-    TRY(auto user, known());
-    // A token that tells no name changes none.
+    const auto find_existing = [&] {
+        return find_by_identity(database, profile.issuer, profile.subject);
+    };
+    TRY(auto user, find_existing());
+    // A token without a name claim has the subject as its name. It must not overwrite a real name.
     const bool has_name = profile.name != profile.subject;
     if (user && has_name && (user->name != profile.name || user->email != profile.email)) {
         user->name = profile.name;
@@ -55,19 +100,20 @@ Outcome<User> find_or_create(sql::Database& database, custody::Signer& signer,
     const std::string id = profile.issuer == TREASURY_ID ? TREASURY_ID : new_id();
     const auto key = signer.make_key(id);
     if (!key) {
-        return Err(Error(Error::Kind::trouble, key.error()));
+        return Err(Error(SIGNER_UNAVAILABLE, key.error()));
     }
-    // On any conflict: two wallets that both make the office meet in its id first.
-    TRY_VOID(database.run(
-        "INSERT INTO people(id, issuer, subject, name, email, role, active, address, sealed_key, "
-        "nonce, created_ms) VALUES ($1, $2, $3, $4, $5, $6, 1, $7, $8, 0, $9) ON CONFLICT DO "
-        "NOTHING",
-        {id, profile.issuer, profile.subject, profile.name, profile.email,
-         std::string(to_string(profile.role)), to_hex0x(key->address), key->stored_key,
-         static_cast<int64_t>(now_ms())}));
-    TRY(user, known());  // Also if somebody else was faster.
+    // Ignore conflicts on any column: two instances that both create the treasury account collide
+    // on its ID before they collide on issuer and subject.
+    TRY_VOID(
+        database.run(INSERT_USER, {id, profile.issuer, profile.subject, profile.name, profile.email,
+                                   std::string(to_string(profile.role)), to_hex0x(key->address),
+                                   key->stored_key, static_cast<int64_t>(now_ms())}));
+    // Read the row back, because another instance may have inserted it first.
+    TRY(user, find_existing());
     if (!user) {
-        return Err(Error(Error::Kind::conflict, "the new account's key is somebody else's"));
+        return Err(
+            Error(ACCOUNT_CONFLICT,
+                  "cannot create the account: its key or ID already belongs to another account"));
     }
     return *std::move(user);
 }
@@ -76,7 +122,7 @@ bool is_active_admin(const User& user) {
     return user.active && user.role == Role::admin;
 }
 
-/// A part of a text, for LIKE with '\' as its escape.
+/// Returns a LIKE pattern that matches text containing `query`, using '\' as the escape.
 std::string like_pattern(std::string_view query) {
     std::string out = "%";
     for (const char c : query) {
@@ -111,24 +157,14 @@ Outcome<User> register_user(sql::Database& database, custody::Signer& signer,
     if (!profile.email_verified || profile.email.empty()) {
         return find_or_create(database, signer, profile);
     }
-    TRY_VOID(database.run(
-        "UPDATE people SET issuer = $1, subject = $2 WHERE issuer = $3 AND subject = $4 AND NOT "
-        "EXISTS (SELECT 1 FROM people WHERE issuer = $1 AND subject = $2)",
-        {profile.issuer, profile.subject, std::string(IMPORT_ISSUER), profile.email}));
+    TRY_VOID(database.run(CLAIM_IMPORTED_USER, {profile.issuer, profile.subject,
+                                                std::string(IMPORT_ISSUER), profile.email}));
     TRY(User user, find_or_create(database, signer, profile));
     TRY(const auto owner, find_by_verified_email(database, profile.email));
     if (!owner || owner->id != user.id) {
-        TRY_VOID(
-            database.run("INSERT INTO proven_emails(email, person) VALUES ($1, $2) ON CONFLICT "
-                         "(email) DO UPDATE SET person = excluded.person",
-                         {profile.email, user.id}));
+        TRY_VOID(database.run(UPSERT_VERIFIED_EMAIL, {profile.email, user.id}));
     }
     return user;
-}
-
-Outcome<std::optional<User>> find_by_identity(sql::Database& database, const std::string& issuer,
-                                              const std::string& subject) {
-    return find_one(database, "issuer = $1 AND subject = $2", {issuer, subject});
 }
 
 Outcome<std::optional<User>> find_user(sql::Database& database, const std::string& id) {
@@ -138,10 +174,7 @@ Outcome<std::optional<User>> find_user(sql::Database& database, const std::strin
 Outcome<std::vector<User>> search_users(sql::Database& database, std::string_view query,
                                         bool include_disabled, int64_t limit) {
     TRY(const auto rows,
-        database.run(std::string(SELECT) +
-                         "(lower(name) LIKE lower($1) ESCAPE '\\' OR lower(email) LIKE lower($1) "
-                         "ESCAPE '\\') AND active >= $2 AND id <> 'office' ORDER BY name, id LIMIT "
-                         "$3",
+        database.run(std::string(SELECT_USER) + std::string(SEARCH_CONDITION),
                      {like_pattern(query), int64_t{include_disabled ? 0 : 1}, limit}));
     std::vector<User> out;
     std::ranges::transform(rows, std::back_inserter(out), user_from_row);
@@ -151,11 +184,13 @@ Outcome<std::vector<User>> search_users(sql::Database& database, std::string_vie
 Outcome<User> update_user(sql::Database& database, const std::string& id,
                           const UserUpdate& change) {
     return sql::transact(database, [&]() -> Outcome<User> {
-        // One change after the other: two who dismiss each other would each count on the other.
-        TRY_VOID(database.run("UPDATE marks SET value = value WHERE name = 'version'"));
+        // Serialize all changes on one metadata row. Otherwise two administrators could demote each
+        // other, each counting the other as the remaining one.
+        TRY_VOID(database.run("UPDATE marks SET value = value WHERE name = $1",
+                              {std::string(SCHEMA_VERSION_KEY)}));
         TRY(auto user, find_user(database, id));
         if (!user || id == TREASURY_ID) {
-            return Err(Error(Error::Kind::absent, "there is nobody with that id"));
+            return Err(Error(USER_NOT_FOUND, "no user has this ID"));
         }
         const bool was_active_admin = is_active_admin(*user);
         user->role = change.role.value_or(user->role);
@@ -163,8 +198,9 @@ Outcome<User> update_user(sql::Database& database, const std::string& id,
         TRY(const auto admins,
             database.run("SELECT count(*) FROM people WHERE role = 'admin' AND active = 1"));
         if (was_active_admin && !is_active_admin(*user) && admins[0].number(0) <= 1) {
-            return Err(Error(Error::Kind::conflict,
-                             "this is the last administrator: make somebody else one first"));
+            return Err(Error(
+                LAST_ADMINISTRATOR,
+                "cannot demote or disable the last administrator; appoint another one first"));
         }
         if (change.role) {
             TRY_VOID(set_role(database, id, *change.role));
@@ -177,10 +213,32 @@ Outcome<User> update_user(sql::Database& database, const std::string& id,
     });
 }
 
-Outcome<void> set_role(sql::Database& database, const std::string& id, Role role) {
-    TRY_VOID(database.run("UPDATE people SET role = $2 WHERE id = $1",
-                          {id, std::string(to_string(role))}));
-    return {};
+Outcome<User> sync_provider_user(sql::Database& database, custody::Signer& signer,
+                                 const UserProfile& profile) {
+    TRY(auto user, find_by_identity(database, profile.issuer, profile.subject));
+    // Access tokens, unlike ID tokens, carry neither a name nor an email address.
+    const bool has_details = !profile.email.empty() || profile.name != profile.subject;
+    if (has_details) {
+        TRY(user, register_user(database, signer, profile));
+    }
+    if (!user) {
+        return Err(Error(ACCOUNT_NOT_REGISTERED,
+                         "you have no wallet account yet; log in once on the wallet's web page"));
+    }
+    if (user->role != profile.role) {
+        user->role = profile.role;
+        TRY_VOID(set_role(database, user->id, profile.role));
+    }
+    return *std::move(user);
+}
+
+Outcome<std::string> read_treasury_key(sql::Database& database) {
+    return query_treasury_key(database, "SELECT sealed_key FROM people WHERE id = $1");
+}
+
+Outcome<std::string> reserve_deployment_nonce(sql::Database& database) {
+    return query_treasury_key(database,
+                              "UPDATE people SET nonce = 1 WHERE id = $1 RETURNING sealed_key");
 }
 
 }  // namespace otento::payments

@@ -1,40 +1,46 @@
-// Sends what is signed until the ledger has it, and copies what the contract tells. A second clerk
-// on the same database does no harm: everything that it does can be done twice.
+// The background worker that sends stored payments to the chain and copies contract events.
 #pragma once
 
 #include <wallet/coin/node_client.hpp>
 #include <wallet/payments/payments.hpp>
 
-#include <functional>
 #include <string>
 
 namespace otento::payments {
 
-/// One thread.
+/// Sends pending payments until they are in a block, and copies the contract's events into the
+/// history. Every step is idempotent, so several workers may share one database. Not thread-safe.
 class PaymentWorker {
   public:
-    /// @param database, ledger  Outlive this.
+    /// `database` and `node` must outlive this object.
     PaymentWorker(sql::Database& database, coin::NodeClient& node, Coin coin)
         : database_(database), node_(node), coin_(std::move(coin)) {}
 
-    struct Work {
-        bool has_pending = false;  ///< Something is on its way.
-        bool changed = false;      ///< People may look anew.
+    /// The result of one step of the worker.
+    struct Progress {
+        bool has_pending = false;  ///< True if payments were pending when the step began.
+        bool changed = false;      ///< True if a payment finished or new events were copied.
     };
-    /// One round; the error is a sentence about what does not work now.
-    [[nodiscard]] Outcome<Work> step();
+    /// Sends pending payments, records their receipts and copies new events. Call it repeatedly.
+    [[nodiscard]] Outcome<Progress> step();
 
   private:
-    [[nodiscard]] Outcome<Work> send_pending();
+    /// Sends the oldest pending payments and finishes those that have a receipt.
+    [[nodiscard]] Outcome<Progress> send_pending();
+    /// Returns a message that explains why a payment reverted, found by simulating it again.
     [[nodiscard]] Outcome<std::string> failure_reason(const PendingPayment& payment);
-    /// True if there were events.
+    /// Copies events up to the latest block. Returns true if there are new ones since the last
+    /// call.
     [[nodiscard]] Outcome<bool> copy_events();
+    /// Stores events and records that all blocks up to `up_to` are copied, in one transaction.
     [[nodiscard]] Outcome<void> store_events(const std::vector<coin::Log>& logs, uint64_t up_to);
 
     sql::Database& database_;
     coin::NodeClient& node_;
     const Coin coin_;
-    std::string last_event_{};  ///< That we know of; another clerk may have copied a later one.
+    /// The position of the last event that this worker saw. Another worker may have copied later
+    /// ones.
+    std::string last_event_{};
 };
 
 }  // namespace otento::payments

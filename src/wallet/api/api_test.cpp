@@ -1,0 +1,202 @@
+#include <wallet/api/openapi.hpp>
+
+#include <common/jsonrpc/response.hpp>
+#include <wallet/api/dispatch.hpp>
+#include <wallet/api/routes.hpp>
+#include <wallet/custody/local_signer.hpp>
+#include <wallet/payments/schema.hpp>
+
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <set>
+
+namespace otento::api {
+namespace {
+
+TEST(OpenApi, describes_every_route_and_its_fields) {
+    const auto document = jsonrpc::parse(openapi_document());
+    ASSERT_TRUE(document);
+    const auto paths = document->root().find("paths");
+    ASSERT_TRUE(paths);
+    for (const Route& route : routes()) {
+        const auto path = paths->find(route.path);
+        ASSERT_TRUE(path) << route.path;
+        const auto operation = path->find(route.method == "GET" ? "get" : "post");
+        ASSERT_TRUE(operation) << route.path;
+        EXPECT_EQ(jsonrpc::text_of(*operation, "summary"), route.description);
+        if (route.method == "GET") {
+            EXPECT_EQ(operation->find("parameters")->size(), route.fields.size());
+        }
+    }
+}
+
+TEST(Context, polls_a_deferred_response_until_it_is_sent) {
+    Context context({}, {});
+    const auto database = *sql::open_database(":memory:");
+    int polls = 0;
+    context.defer(1'000'000, [&](sql::Database&, bool) { return ++polls == 3; });
+    context.poll_waiters(*database, false);
+    EXPECT_EQ(polls, 1) << "a new waiter is polled immediately";
+    context.poll_waiters(*database, false);
+    EXPECT_EQ(polls, 1);
+    for (int i = 0; i < 4; ++i) {
+        context.poll_waiters(*database, true);
+    }
+    EXPECT_EQ(polls, 3);
+    bool last = false;
+    context.defer(0, [&](sql::Database&, bool timed_out) {
+        last = timed_out;
+        return false;
+    });
+    context.poll_waiters(*database, false);
+    EXPECT_TRUE(last);
+}
+
+TEST(OpenApi, documents_every_error_code) {
+    const auto document = jsonrpc::parse(openapi_document());
+    const auto code = document->root()
+                          .find("components")
+                          ->find("schemas")
+                          ->find("Error")
+                          ->find("properties")
+                          ->find("code");
+    std::set<std::string_view> listed;
+    for (const jsonrpc::Value name : jsonrpc::elements_of(*code, "enum")) {
+        listed.insert(name.text());
+    }
+    EXPECT_EQ(listed.size(), error_statuses().size());
+    for (const ErrorStatus& error : error_statuses()) {
+        EXPECT_TRUE(listed.contains(error.code.name)) << error.code.name;
+        EXPECT_NE(jsonrpc::text_of(*code, "description").find(error.code.meaning),
+                  std::string_view::npos);
+    }
+}
+
+/// Dispatches requests in process, against a SQLite database and without any blockchain node.
+class ApiTest : public ::testing::Test {
+  protected:
+    /// The credentials that a request carries.
+    struct Client {
+        std::string id{};
+        std::string cookie{};
+        std::string csrf{};
+        std::string token{};
+    };
+
+    ApiTest() {
+        std::string pattern = std::filesystem::temp_directory_path() / "otento-api-XXXXXX";
+        folder = mkdtemp(pattern.data());
+        const Settings settings{
+            .database = folder + "/wallet.db",
+            .signer = std::make_shared<custody::LocalSigner>(
+                Hash{}, custody::PolicyOptions{.chain_id = 1337, .user_daily_limit = 1'000},
+                clock)};
+        database = *sql::open_database(settings.database);
+        EXPECT_TRUE(payments::prepare_tables(*database));
+        context = std::make_unique<Context>(settings, payments::Coin{.symbol = "SUN"});
+        admin = log_in("Aoi", payments::Role::admin);
+        user = log_in("Emi", payments::Role::user);
+    }
+    ~ApiTest() override {
+        context.reset();
+        database.reset();
+        std::filesystem::remove_all(folder);
+    }
+
+    Client log_in(const std::string& name, payments::Role role) {
+        const auto account = *payments::register_user(
+            *database, context->signer(),
+            {.issuer = "demo", .subject = name, .name = name, .role = role});
+        const std::string token = *payments::begin_session(*database, account);
+        return {.id = account.id,
+                .cookie = "otento_session=" + token,
+                .csrf = (*payments::find_session(*database, token))->csrf};
+    }
+    /// Sends a POST if there is a body, or else a GET. Status 0 means that the response is
+    /// deferred.
+    net::HttpResponse send(const Client& client, const std::string& path,
+                           const std::string& body = "", const std::string& key = "") {
+        const auto response = std::make_shared<net::HttpResponse>(net::HttpResponse{.status = 0});
+        dispatch(*context,
+                 {.method = body.empty() ? "GET" : "POST",
+                  .target = path,
+                  .content_type = "application/json",
+                  .body = body,
+                  .remote = {},
+                  .cookie = client.cookie,
+                  .authorization = client.token.empty() ? "" : "Bearer " + client.token,
+                  .own_headers = {{"csrf", client.csrf}, {"idempotency-key", key}}},
+                 [response](net::HttpResponse sent) { *response = std::move(sent); });
+        return *response;
+    }
+    static std::string field(const net::HttpResponse& response, std::string_view name) {
+        return std::string(jsonrpc::text_of(jsonrpc::parse(response.body)->root(), name));
+    }
+    /// Returns the status and code of an error response, such as "404 ROUTE_NOT_FOUND".
+    static std::string error_of(const net::HttpResponse& response) {
+        EXPECT_NE(field(response, "error"), "");
+        return std::to_string(response.status) + " " + field(response, "code");
+    }
+    Client with_token(const Client& owner, const std::string& scope) {
+        const std::string body = R"({"name":")" + scope + R"(","scopes":[")" + scope + R"("]})";
+        return {.token = field(send(owner, "/api/tokens", body), "token")};
+    }
+
+    const SystemClock clock;
+    std::string folder;
+    std::unique_ptr<sql::Database> database;
+    std::unique_ptr<Context> context;
+    Client admin;
+    Client user;
+};
+
+TEST_F(ApiTest, returns_codes_for_routing_and_access_errors) {
+    EXPECT_EQ(error_of(send(user, "/api/missing")), "404 ROUTE_NOT_FOUND");
+    EXPECT_EQ(error_of(send(user, "/api/payments")), "405 METHOD_NOT_ALLOWED");
+    EXPECT_EQ(error_of(send({}, "/api/me")), "403 AUTHENTICATION_REQUIRED");
+    EXPECT_EQ(error_of(send(user, "/api/audit")), "403 PERMISSION_DENIED");
+    EXPECT_EQ(error_of(send({.cookie = user.cookie}, "/api/logout", "{}")),
+              "403 INVALID_CSRF_TOKEN");
+    EXPECT_EQ(error_of(send(with_token(user, "pay"), "/api/me")), "403 INSUFFICIENT_SCOPE");
+    EXPECT_EQ(error_of(send({}, "/api/login", R"({"person":"x"})")), "403 DEMO_LOGIN_DISABLED");
+    EXPECT_EQ(error_of(send({}, "/api/chat", "user_id=U1")), "403 INVALID_CHAT_SIGNATURE");
+    EXPECT_EQ(error_of(send(user, "/api/tokens", R"({"name":"pay","scopes":["pay"]})")),
+              "409 TOKEN_NAME_TAKEN");
+}
+
+TEST_F(ApiTest, returns_codes_for_payment_errors) {
+    const auto bonus = [&](const std::string& to, const std::string& amount, const char* key) {
+        return send(user, "/api/bonuses",
+                    R"({"message":"x","to":")" + to + R"(","amount":")" + amount + R"("})", key);
+    };
+    EXPECT_EQ(error_of(send(user, "/api/bonuses", "{}")), "400 INVALID_REQUEST");
+    EXPECT_EQ(error_of(bonus(admin.id, "1.000", "a")), "400 INVALID_AMOUNT");
+    EXPECT_EQ(error_of(bonus(admin.id, "1", "")), "400 IDEMPOTENCY_KEY_REQUIRED");
+    EXPECT_EQ(error_of(bonus(user.id, "1", "a")), "400 SELF_PAYMENT");
+    EXPECT_EQ(error_of(bonus("unknown", "1", "a")), "404 USER_NOT_FOUND");
+    EXPECT_EQ(error_of(bonus(admin.id, "11", "a")), "403 SIGNING_POLICY_VIOLATION");
+    EXPECT_EQ(bonus(admin.id, "1", "a").status, 0u);
+    EXPECT_EQ(error_of(bonus(admin.id, "2", "a")), "409 IDEMPOTENCY_KEY_REUSED");
+    EXPECT_EQ(error_of(send(user, "/api/payment?id=x")), "404 PAYMENT_NOT_FOUND");
+    EXPECT_EQ(error_of(send(user, "/api/me")), "503 CHAIN_UNAVAILABLE");
+    ASSERT_TRUE(database->run("DROP TABLE entries"));
+    EXPECT_EQ(error_of(send(user, "/api/history")), "503 DATABASE_ERROR");
+}
+
+TEST_F(ApiTest, returns_codes_for_administrator_errors) {
+    EXPECT_EQ(error_of(send(admin, "/api/admin/import", R"({"table":"x"})")), "400 INVALID_CSV");
+    EXPECT_EQ(error_of(send(admin, "/api/admin/person",
+                            R"({"role":"user","person":")" + admin.id + R"("})")),
+              "409 LAST_ADMINISTRATOR");
+    EXPECT_EQ(field(send(admin, "/api/admin/limit", R"({"amount":"1"})"), "state"), "done");
+    const auto proposal = send(admin, "/api/admin/limit", R"({"amount":"2"})");
+    EXPECT_EQ(proposal.status, 202u);
+    EXPECT_EQ(
+        error_of(send(admin, "/api/admin/agree", R"({"id":")" + field(proposal, "id") + R"("})")),
+        "403 SELF_APPROVAL");
+    EXPECT_EQ(error_of(send(admin, "/api/admin/agree", R"({"id":"x"})")), "404 PROPOSAL_NOT_FOUND");
+}
+
+}  // namespace
+}  // namespace otento::api

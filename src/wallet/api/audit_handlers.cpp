@@ -1,0 +1,96 @@
+// Handlers for auditors: reconciliation, the audit log and rejected requests.
+#include <wallet/api/routes.hpp>
+
+#include <wallet/money/amount.hpp>
+#include <wallet/payments/audit_log.hpp>
+#include <wallet/payments/reconciliation.hpp>
+
+namespace otento::api {
+namespace {
+
+constexpr int64_t AUDIT_ROWS_MAX = 500;
+
+HandlerResult get_reconciliation(Request& request) {
+    TRY(const payments::Reconciliation report,
+        request.context.with_node([&](coin::NodeClient& node) {
+            return payments::reconcile(request.database, node, request.context.coin);
+        }));
+    const auto amount = [&](const uint256& value) {
+        return money::format_amount(value, request.context.coin.decimals);
+    };
+    jsonrpc::Writer out;
+    out.begin_object();
+    out.key("agrees").boolean(report.matches());
+    out.key("supply").string(amount(report.supply));
+    out.key("counted").string(amount(report.computed));
+    out.key("accounts").begin_array();
+    for (const payments::Account& account : report.accounts) {
+        out.begin_object();
+        out.key("owner").string(account.owner);
+        out.key("address").data(account.address);
+        out.key("counted").string(amount(account.computed));
+        out.key("ledger").string(amount(account.on_chain));
+        out.end_object();
+    }
+    return json(out.end_array().end_object().take());
+}
+
+HandlerResult get_rejections(Request& request) {
+    TRY(const auto rejections, payments::list_rejections(request.database, AUDIT_ROWS_MAX));
+    jsonrpc::Writer out;
+    out.begin_array();
+    for (const payments::Rejection& rejection : rejections) {
+        out.begin_object();
+        out.key("what").string(rejection.description);
+        out.key("by").string(rejection.user_name);
+        out.key("count").number(rejection.count);
+        out.key("atMs").number(rejection.last_ms);
+        out.end_object();
+    }
+    return json(out.end_array().take());
+}
+
+HandlerResult get_audit_events(Request& request) {
+    TRY(const auto events, payments::list_audit_events(request.database, AUDIT_ROWS_MAX));
+    jsonrpc::Writer out;
+    out.begin_array();
+    for (const payments::AuditEvent& event : events) {
+        out.begin_object();
+        out.key("by").string(event.admin_name);
+        out.key("deed").string(event.description);
+        out.key("atMs").number(event.at_ms);
+        out.end_object();
+    }
+    return json(out.end_array().take());
+}
+
+}  // namespace
+
+void add_audit_routes(std::vector<Route>& out) {
+    out.push_back({.method = "GET",
+                   .path = "/api/audit",
+                   .access = Access::auditor,
+                   .description = "Reconcile balances computed from events with the chain",
+                   .response_description =
+                       "The total supply, each account's computed (counted) and on-chain "
+                       "(ledger) balance, and whether all of them match (agrees).",
+                   .handler = get_reconciliation});
+    out.push_back({.method = "GET",
+                   .path = "/api/audit/deeds",
+                   .access = Access::auditor,
+                   .description = "List the audit log of administrator actions",
+                   .response_description =
+                       "The latest 500 events, newest first, each with the administrator "
+                       "(by), a description (deed) and the time (atMs).",
+                   .handler = get_audit_events});
+    out.push_back({.method = "GET",
+                   .path = "/api/audit/refusals",
+                   .access = Access::auditor,
+                   .description = "List rejected requests, grouped by hour, reason and user",
+                   .response_description =
+                       "The latest 500 groups, each with the reason (what), the user if known "
+                       "(by), a lower bound on the count and the latest time (atMs).",
+                   .handler = get_rejections});
+}
+
+}  // namespace otento::api

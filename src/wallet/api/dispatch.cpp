@@ -1,0 +1,153 @@
+#include <wallet/api/dispatch.hpp>
+
+#include <common/jsonrpc/response.hpp>
+#include <common/net/page.hpp>
+#include <wallet/api/access.hpp>
+#include <wallet/api/login.hpp>
+#include <wallet/api/openapi.hpp>
+#include <wallet/coin/artifact.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace otento::api {
+
+/// Returns the files of web/wallet, which the build bundles into the program.
+[[nodiscard]] std::span<const net::PageFile> page_files() noexcept;
+
+namespace {
+
+using payments::Error;
+using payments::Outcome;
+
+std::string_view path_in(std::string_view target) {
+    return target.substr(0, target.find('?'));
+}
+
+const Field* field_of(const Route& route, std::string_view name) {
+    const auto found = std::ranges::find(route.fields, name, &Field::name);
+    return found == route.fields.end() ? nullptr : &*found;
+}
+
+Error unknown_field(std::string_view name) {
+    return {payments::INVALID_REQUEST,
+            fmt::format("unknown field '{}'; /openapi.json lists the fields of this route", name)};
+}
+
+Outcome<void> read_query(const Route& route, Request& request) {
+    std::string_view rest = request.http.target;
+    rest.remove_prefix(std::min(rest.size(), path_in(rest).size() + 1));
+    while (!rest.empty()) {
+        const std::string_view pair = rest.substr(0, rest.find('&'));
+        rest.remove_prefix(std::min(rest.size(), pair.size() + 1));
+        const size_t equals = std::min(pair.find('='), pair.size());
+        const std::string name = url_decode(pair.substr(0, equals));
+        if (field_of(route, name) == nullptr) {
+            return Err(unknown_field(name));
+        }
+        request.values[name] = url_decode(pair.substr(std::min(pair.size(), equals + 1)));
+    }
+    return {};
+}
+
+void read_form(const Route& route, Request& request) {
+    const std::string pairs = "?" + request.http.body;
+    for (const Field& field : route.fields) {
+        if (std::string value = query_value(pairs, field.name); !value.empty()) {
+            request.values[std::string(field.name)] = std::move(value);
+        }
+    }
+}
+
+Outcome<void> read_body(const Route& route, Request& request) {
+    if (route.accepts_form) {
+        read_form(route, request);
+        return {};
+    }
+    const auto document =
+        jsonrpc::parse(request.http.body.empty() ? "{}" : std::string(request.http.body));
+    if (!request.http.content_type.starts_with("application/json") || !document ||
+        !document->root().is_object()) {
+        return Err(
+            Error(payments::INVALID_REQUEST,
+                  "the request body must be a JSON object with Content-Type application/json"));
+    }
+    const jsonrpc::Value root = document->root();
+    for (auto member = root.begin(); member != root.end(); ++member) {
+        const Field* field = field_of(route, member.key());
+        if (field == nullptr) {
+            return Err(unknown_field(member.key()));
+        }
+        if (field->is_list != (*member).is_array() || (*member).is_object()) {
+            return Err(Error(payments::INVALID_REQUEST,
+                             fmt::format("the field '{}' must be {}", field->name,
+                                         field->is_list ? "an array" : "a string")));
+        }
+        for (const jsonrpc::Value element : *member) {
+            request.list.emplace_back(element.text());
+        }
+        request.values[std::string(member.key())] = (*member).text();
+    }
+    return {};
+}
+
+/// Authenticates and authorizes a request, parses its fields and calls the route's handler.
+HandlerResult run_route(const Route& route, const net::HttpRequest& http, Context& context,
+                        const net::HttpRespond& respond) {
+    TRY(const auto lease, context.database_pool.acquire());
+    TRY(const auto session, authenticate(context, *lease, http));
+    Request request{.http = http,
+                    .context = context,
+                    .database = *lease,
+                    .session = session,
+                    .respond = respond};
+    TRY_VOID(authorize(route, request));
+    TRY_VOID(route.method == "GET" ? read_query(route, request) : read_body(route, request));
+    for (const Field& field : route.fields) {
+        if (field.required && !request.values.contains(field.name)) {
+            return Err(Error(payments::INVALID_REQUEST,
+                             fmt::format("the required field '{}' is missing", field.name)));
+        }
+    }
+    return route.handler(request);
+}
+
+}  // namespace
+
+void dispatch(Context& context, const net::HttpRequest& http, const net::HttpRespond& respond) {
+    const std::string_view path = path_in(http.target);
+    if (path == "/openapi.json" || path == "/coin.json") {
+        respond(json(path == "/coin.json" ? std::string(coin::abi_json()) : openapi_document()));
+        return;
+    }
+    if (auto response = handle_login_route(context, http)) {
+        respond(*std::move(response));
+        return;
+    }
+    const auto has_path = [&](const Route& route) { return route.path == path; };
+    const auto all = routes();
+    const auto found = std::ranges::find_if(
+        all, [&](const Route& route) { return has_path(route) && route.method == http.method; });
+    if (found != all.end()) {
+        auto result = run_route(*found, http, context, respond);
+        if (!result) {
+            respond(error_response(result.error()));
+        } else if (*result) {
+            respond(**std::move(result));
+        }
+        return;
+    }
+    if (auto file = net::serve_page(page_files(), http); file && http.method == "GET") {
+        respond(*std::move(file));
+        return;
+    }
+    respond(error_response(
+        std::ranges::any_of(all, has_path)
+            ? Error(payments::METHOD_NOT_ALLOWED,
+                    fmt::format("{} does not accept this HTTP method; see /openapi.json", path))
+            : Error(payments::ROUTE_NOT_FOUND,
+                    fmt::format("no route or page at {}; see /openapi.json", path))));
+}
+
+}  // namespace otento::api

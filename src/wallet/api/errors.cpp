@@ -1,0 +1,60 @@
+#include <wallet/api/errors.hpp>
+
+#include <wallet/api/routes.hpp>
+
+#include <algorithm>
+
+namespace otento::api {
+namespace {
+
+constexpr ErrorStatus ERROR_STATUSES[] = {
+    {payments::INVALID_REQUEST, 400},
+    {payments::INVALID_AMOUNT, 400},
+    {payments::INVALID_CSV, 400},
+    {payments::IDEMPOTENCY_KEY_REQUIRED, 400},
+    {payments::INSUFFICIENT_FUNDS, 400},
+    {payments::SELF_PAYMENT, 400},
+    {payments::AUTHENTICATION_REQUIRED, 403},
+    {payments::INVALID_PROVIDER_TOKEN, 403},
+    {payments::ACCOUNT_DISABLED, 403},
+    {payments::ACCOUNT_NOT_REGISTERED, 403},
+    {payments::PERMISSION_DENIED, 403},
+    {payments::INSUFFICIENT_SCOPE, 403},
+    {payments::INVALID_CSRF_TOKEN, 403},
+    {payments::INVALID_CHAT_SIGNATURE, 403},
+    {payments::DEMO_LOGIN_DISABLED, 403},
+    {payments::SELF_APPROVAL, 403},
+    {payments::APPROVAL_LIMIT_EXCEEDED, 403},
+    {payments::SIGNING_POLICY_VIOLATION, 403},
+    {payments::USER_NOT_FOUND, 404},
+    {payments::PAYMENT_NOT_FOUND, 404},
+    {payments::PROPOSAL_NOT_FOUND, 404},
+    {payments::ROUTE_NOT_FOUND, 404},
+    {payments::METHOD_NOT_ALLOWED, 405},
+    {payments::IDEMPOTENCY_KEY_REUSED, 409},
+    {payments::TOKEN_NAME_TAKEN, 409},
+    {payments::LAST_ADMINISTRATOR, 409},
+    {payments::ACCOUNT_CONFLICT, 409},
+    {payments::DATABASE_ERROR, 503},
+    {payments::CHAIN_UNAVAILABLE, 503},
+    {payments::SIGNER_UNAVAILABLE, 503},
+    {payments::WALLET_NOT_INITIALIZED, 503},
+    {payments::INTERNAL_ERROR, 503},
+};
+
+}  // namespace
+
+std::span<const ErrorStatus> error_statuses() noexcept {
+    return ERROR_STATUSES;
+}
+
+net::HttpResponse error_response(const payments::Error& error) {
+    jsonrpc::Writer out;
+    out.begin_object().key("error").string(error.text).key("code").string(error.code.name);
+    net::HttpResponse response = json(out.end_object().take());
+    const auto found = std::ranges::find(ERROR_STATUSES, error.code, &ErrorStatus::code);
+    response.status = found == std::end(ERROR_STATUSES) ? 500 : found->status;
+    return response;
+}
+
+}  // namespace otento::api

@@ -1,0 +1,32 @@
+// Administrator operations on users, the coin supply and bonus allowances. Each one is recorded in
+// the audit log.
+#pragma once
+
+#include <wallet/payments/admin_context.hpp>
+
+#include <optional>
+
+namespace otento::payments {
+
+/// Changes a user's role or enabled state and returns the updated user.
+[[nodiscard]] Outcome<User> change_user(const AdminContext& context, const std::string& id,
+                                        const UserUpdate& change);
+
+/// Mints coins for a user or burns a user's coins, depending on `kind`. An amount above the
+/// approval limit creates a proposal instead of a payment.
+/// @param amount_text  The amount as the administrator typed it.
+[[nodiscard]] Outcome<Submission> change_supply(const AdminContext& context, Kind kind,
+                                                const std::string& user_id,
+                                                std::string_view amount_text);
+
+/// Submits a contract operation that has no arguments: `period`, `pause` or `resume`.
+[[nodiscard]] Outcome<Submission> control_coin(const AdminContext& context, Kind kind);
+
+/// Sets the bonus allowance of the given users, or of all active users if `user_ids` has no value.
+/// Creates one payment for every RECIPIENTS_MAX users.
+/// @param amount_text  The allowance for each user, as the administrator typed it.
+[[nodiscard]] Outcome<Submission> grant_allowances(
+    const AdminContext& context, const std::optional<std::vector<std::string>>& user_ids,
+    std::string_view amount_text);
+
+}  // namespace otento::payments

@@ -1,0 +1,53 @@
+// Key-value metadata in the wallet's database, including the description of the coin.
+#pragma once
+
+#include <common/base/bytes.hpp>
+#include <wallet/payments/error.hpp>
+
+namespace otento::payments {
+
+/// The metadata key of the schema version. Updating its row also serializes changes to users.
+inline constexpr const char* SCHEMA_VERSION_KEY = "version";
+/// The metadata key of the number of the next block whose events must be copied.
+inline constexpr const char* NEXT_EVENT_BLOCK_KEY = "events";
+/// The metadata key of the position of the last copied event, as "BLOCK.LOG_INDEX".
+inline constexpr const char* LAST_EVENT_KEY = "last event";
+/// The metadata key of the approval limit in the coin's smallest unit. Unset means no limit.
+inline constexpr const char* APPROVAL_LIMIT_KEY = "limit";
+/// The metadata key of the signed transaction that deploys the coin contract.
+inline constexpr const char* DEPLOYMENT_KEY = "deployment";
+/// The metadata key of the master key, which is stored only if a device key encrypts it.
+inline constexpr const char* WRAPPED_MASTER_KEY = "master key";
+/// The metadata key of the HMAC secret that all wallet instances on this database share.
+inline constexpr const char* SHARED_SECRET_KEY = "secret";
+
+/// Returns the metadata value stored under `name`, or an empty string if there is none.
+[[nodiscard]] Outcome<std::string> read_metadata(sql::Database& database, const std::string& name);
+/// Stores a metadata value, replacing any existing one.
+[[nodiscard]] Outcome<void> write_metadata(sql::Database& database, const std::string& name,
+                                           const std::string& value);
+/// Stores a metadata value unless one exists, and returns the stored value. Concurrent callers all
+/// get the same result.
+[[nodiscard]] Outcome<std::string> init_metadata(sql::Database& database, const std::string& name,
+                                                 const std::string& value);
+
+/// The deployed coin that this wallet manages.
+struct Coin {
+    std::string name{};
+    std::string symbol{};
+    unsigned decimals = 2;
+    Address contract{};
+    uint64_t chain_id = 0;
+    uint64_t first_block = 0;  ///< The block in which the contract was deployed.
+};
+/// Returns the stored coin. Fails with WALLET_NOT_INITIALIZED before `otento-wallet init` has run.
+[[nodiscard]] Outcome<Coin> read_coin(sql::Database& database);
+/// Stores the coin. The contract address is written last, so read_coin() never sees a partial one.
+[[nodiscard]] Outcome<void> write_coin(sql::Database& database, const Coin& coin);
+
+/// Returns the current time in Unix milliseconds.
+[[nodiscard]] uint64_t now_ms();
+/// Returns a new random 128-bit ID in hexadecimal.
+[[nodiscard]] std::string new_id();
+
+}  // namespace otento::payments
