@@ -20,7 +20,7 @@ constexpr uint64_t REJECTION_GAP_MS = 100;
 
 /// Returns the scope that an API token needs for a route. Empty if API tokens may not use it.
 std::string_view required_scope(const Route& route) {
-    return route.path.starts_with("/api/admin/")  ? "office"
+    return route.path.starts_with("/api/admin/")  ? payments::ADMIN_SCOPE
            : route.path.starts_with("/api/token") ? ""
            : route.method == "GET"                ? "read"
            : route.path == "/api/payments"        ? "pay"

@@ -67,14 +67,14 @@ HandlerResult post_allowances(Request& request) {
 
 void add_admin_routes(std::vector<Route>& out) {
     out.push_back({.method = "GET",
-                   .path = "/api/admin/people",
+                   .path = "/api/admin/users",
                    .access = Access::admin,
                    .description = "List all users, including disabled ones",
                    .fields = {{"find", "Part of a name or an email address", false}},
                    .response_description = "Up to 1,000 users, sorted by name.",
                    .handler = get_all_users});
     out.push_back({.method = "POST",
-                   .path = "/api/admin/person",
+                   .path = "/api/admin/user",
                    .access = Access::admin,
                    .description = "Change a user's role, or enable or disable the account",
                    .fields = {{"person", "The user's ID"},

@@ -186,16 +186,66 @@ TEST_F(ApiTest, returns_codes_for_payment_errors) {
 
 TEST_F(ApiTest, returns_codes_for_administrator_errors) {
     EXPECT_EQ(error_of(send(admin, "/api/admin/import", R"({"table":"x"})")), "400 INVALID_CSV");
-    EXPECT_EQ(error_of(send(admin, "/api/admin/person",
+    EXPECT_EQ(error_of(send(admin, "/api/admin/user",
                             R"({"role":"user","person":")" + admin.id + R"("})")),
               "409 LAST_ADMINISTRATOR");
     EXPECT_EQ(field(send(admin, "/api/admin/limit", R"({"amount":"1"})"), "state"), "done");
     const auto proposal = send(admin, "/api/admin/limit", R"({"amount":"2"})");
     EXPECT_EQ(proposal.status, 202u);
     EXPECT_EQ(
-        error_of(send(admin, "/api/admin/agree", R"({"id":")" + field(proposal, "id") + R"("})")),
+        error_of(send(admin, "/api/admin/approve", R"({"id":")" + field(proposal, "id") + R"("})")),
         "403 SELF_APPROVAL");
-    EXPECT_EQ(error_of(send(admin, "/api/admin/agree", R"({"id":"x"})")), "404 PROPOSAL_NOT_FOUND");
+    EXPECT_EQ(error_of(send(admin, "/api/admin/approve", R"({"id":"x"})")),
+              "404 PROPOSAL_NOT_FOUND");
+}
+
+TEST_F(ApiTest, serves_deprecated_routes_like_the_standard_ones) {
+    struct Case {
+        std::string standard;
+        std::string deprecated;
+        std::string body;
+        unsigned status;
+    };
+    const Case cases[] = {
+        {"/api/admin/user", "/api/admin/person", R"({"person":")" + user.id + R"("})", 200},
+        {"/api/admin/approve", "/api/admin/agree", R"({"id":"unknown"})", 404},
+        {"/api/users", "/api/people", "", 200},
+        {"/api/admin/users", "/api/admin/people", "", 200},
+        {"/api/audit/events", "/api/audit/deeds", "", 200},
+        {"/api/audit/rejections", "/api/audit/refusals", "", 200},
+    };
+    EXPECT_EQ(send(user, "/api/audit/deeds").status, 403u);
+    const auto document = jsonrpc::parse(openapi_document());
+    for (const Case& test : cases) {
+        const auto standard = send(admin, test.standard, test.body);
+        const auto deprecated = send(admin, test.deprecated, test.body);
+        EXPECT_EQ(standard.status, test.status) << test.standard;
+        EXPECT_EQ(deprecated.status, test.status) << test.deprecated;
+        EXPECT_EQ(deprecated.body, standard.body);
+        EXPECT_NE(standard.body, "[]") << test.standard;
+        const auto is_deprecated = [&](const std::string& path) {
+            const auto methods = document->root().find("paths")->find(path);
+            return methods->find(test.body.empty() ? "get" : "post")
+                ->find("deprecated")
+                .has_value();
+        };
+        EXPECT_FALSE(is_deprecated(test.standard));
+        EXPECT_TRUE(is_deprecated(test.deprecated));
+    }
+}
+
+TEST_F(ApiTest, accepts_office_as_an_alias_of_the_admin_scope) {
+    for (const char* scope : {"admin", "office"}) {
+        const Client program = with_token(admin, scope);
+        EXPECT_EQ(send(program, "/api/admin/users").status, 200u) << scope;
+        EXPECT_EQ(send(program, "/api/admin/people").status, 200u) << scope;
+        EXPECT_EQ(error_of(send(program, "/api/users")), "403 INSUFFICIENT_SCOPE");
+        EXPECT_EQ(error_of(send(with_token(user, scope), "/api/admin/users")),
+                  "403 PERMISSION_DENIED");
+    }
+    const Client reader = with_token(admin, "read");
+    EXPECT_EQ(error_of(send(reader, "/api/admin/users")), "403 INSUFFICIENT_SCOPE");
+    EXPECT_EQ(error_of(send(reader, "/api/admin/people")), "403 INSUFFICIENT_SCOPE");
 }
 
 }  // namespace

@@ -64,7 +64,7 @@ void add_approval_routes(std::vector<Route>& out) {
                    .handler = get_proposals});
     out.push_back(
         {.method = "POST",
-         .path = "/api/admin/agree",
+         .path = "/api/admin/approve",
          .access = Access::admin,
          .description = "Approve and carry out another administrator's proposal",
          .fields = {{"id", "The proposal's ID"}},

@@ -76,7 +76,7 @@ void add_audit_routes(std::vector<Route>& out) {
                        "(ledger) balance, and whether all of them match (agrees).",
                    .handler = get_reconciliation});
     out.push_back({.method = "GET",
-                   .path = "/api/audit/deeds",
+                   .path = "/api/audit/events",
                    .access = Access::auditor,
                    .description = "List the audit log of administrator actions",
                    .response_description =
@@ -84,7 +84,7 @@ void add_audit_routes(std::vector<Route>& out) {
                        "(by), a description (deed) and the time (atMs).",
                    .handler = get_audit_events});
     out.push_back({.method = "GET",
-                   .path = "/api/audit/refusals",
+                   .path = "/api/audit/rejections",
                    .access = Access::auditor,
                    .description = "List rejected requests, grouped by hour, reason and user",
                    .response_description =

@@ -66,7 +66,14 @@ void write_operation(Writer& out, const Route& route) {
     std::ranges::transform(method, method.begin(), lower);
     out.key(method).begin_object();
     out.key("summary").string(route.description);
-    out.key("description").string(ACCESS_TEXT[static_cast<size_t>(route.access)]);
+    const std::string_view access = ACCESS_TEXT[static_cast<size_t>(route.access)];
+    if (route.alias_of.empty()) {
+        out.key("description").string(access);
+    } else {
+        out.key("description")
+            .string(fmt::format("Deprecated alias of {}. {}", route.alias_of, access));
+        out.key("deprecated").boolean(true);
+    }
     route.method == "GET" ? write_parameters(out, route) : write_body(out, route);
     out.key("responses").begin_object();
     out.key("200").begin_object().key("description").string(route.response_description);

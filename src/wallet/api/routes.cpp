@@ -3,6 +3,34 @@
 #include <algorithm>
 
 namespace otento::api {
+namespace {
+
+/// A deprecated path that behaves exactly like a standard one.
+struct RouteAlias {
+    std::string_view deprecated;
+    std::string_view standard;
+};
+constexpr RouteAlias ROUTE_ALIASES[] = {
+    {"/api/people", "/api/users"},
+    {"/api/admin/people", "/api/admin/users"},
+    {"/api/admin/person", "/api/admin/user"},
+    {"/api/admin/agree", "/api/admin/approve"},
+    {"/api/audit/deeds", "/api/audit/events"},
+    {"/api/audit/refusals", "/api/audit/rejections"},
+};
+
+void add_aliases(std::vector<Route>& out) {
+    for (const RouteAlias& alias : ROUTE_ALIASES) {
+        const auto standard = std::ranges::find(out, alias.standard, &Route::path);
+        ASSERT(standard != out.end());
+        Route route = *standard;
+        route.path = alias.deprecated;
+        route.alias_of = alias.standard;
+        out.push_back(std::move(route));
+    }
+}
+
+}  // namespace
 
 std::string Request::value(std::string_view name) const {
     const auto found = values.find(name);
@@ -36,6 +64,7 @@ std::span<const Route> routes() {
         add_token_routes(out);
         add_status_routes(out);
         add_chat_routes(out);
+        add_aliases(out);
         return out;
     }();
     return ALL;

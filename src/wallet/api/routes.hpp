@@ -62,8 +62,10 @@ struct Route {
     std::string_view content_type = "application/json";  ///< The type of a successful response.
     /// True if the body is a URL-encoded form, as chat services send. Unknown fields are ignored.
     bool accepts_form = false;
+    /// For a deprecated alias, the path of the standard route. Empty for a standard route.
+    std::string_view alias_of{};
 };
-/// Returns all routes of the API.
+/// Returns all routes of the API: the standard ones, followed by their deprecated aliases.
 [[nodiscard]] std::span<const Route> routes();
 
 // Each of these functions appends the routes of one *_handlers.cpp file to the route table.

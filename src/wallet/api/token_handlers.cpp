@@ -44,7 +44,10 @@ void add_token_routes(std::vector<Route>& out) {
                    .access = Access::user,
                    .description = "Create an API token for the header Authorization: Bearer",
                    .fields = {{"name", "A unique name for the token"},
-                              {"scopes", "One or more of read, pay, bonus and office", true, true}},
+                              {"scopes",
+                               "One or more of read, pay, bonus and admin. The scope office is a "
+                               "deprecated alias of admin",
+                               true, true}},
                    .response_description = "The token, which cannot be retrieved again.",
                    .handler = post_token});
     out.push_back({.method = "POST",

@@ -146,7 +146,7 @@ void add_user_routes(std::vector<Route>& out) {
                        "(toGiveAway), whether the coin is paused, and your CSRF token.",
                    .handler = get_me});
     out.push_back({.method = "GET",
-                   .path = "/api/people",
+                   .path = "/api/users",
                    .access = Access::user,
                    .description = "Search for active users",
                    .fields = {{"find", "Part of a name or an email address", false}},

@@ -9,7 +9,9 @@
 namespace otento::payments {
 namespace {
 
-constexpr std::string_view SCOPES[] = {"read", "pay", "bonus", "office"};
+/// A deprecated alias of ADMIN_SCOPE, which clients may send and stored tokens may have.
+constexpr std::string_view ADMIN_SCOPE_ALIAS = "office";
+constexpr std::string_view SCOPES[] = {"read", "pay", "bonus", ADMIN_SCOPE, ADMIN_SCOPE_ALIAS};
 constexpr uint64_t SESSION_LIFETIME_MS = uint64_t{12} * 3600 * 1000;  // Covers a working day.
 
 std::string hash_of_token(std::string_view token) {
@@ -50,7 +52,7 @@ Outcome<std::string> create_token(sql::Database& database, const User& user,
     if (name.empty() || scopes.empty() || !std::ranges::all_of(scopes, is_scope)) {
         return Err(Error(
             INVALID_REQUEST,
-            "a token needs a name and at least one of the scopes read, pay, bonus and office"));
+            "a token needs a name and at least one of the scopes read, pay, bonus and admin"));
     }
     std::string scope_list;
     for (const std::string& scope : scopes) {
@@ -82,7 +84,8 @@ Outcome<std::optional<Session>> find_token(sql::Database& database, std::string_
     Session out{.user = *std::move(user)};
     const std::string scopes = rows[0].text(1) + " ";
     for (size_t at = 0, end = 0; (end = scopes.find(' ', at)) != std::string::npos; at = end + 1) {
-        out.scopes.push_back(scopes.substr(at, end - at));
+        const std::string_view scope = std::string_view(scopes).substr(at, end - at);
+        out.scopes.emplace_back(scope == ADMIN_SCOPE_ALIAS ? ADMIN_SCOPE : scope);
     }
     return std::optional(std::move(out));
 }

@@ -5,6 +5,9 @@
 
 namespace otento::payments {
 
+/// The API token scope that allows the routes below /api/admin/.
+inline constexpr std::string_view ADMIN_SCOPE = "admin";
+
 /// The authenticated caller of a request.
 struct Session {
     User user{};
@@ -26,7 +29,7 @@ struct Session {
 /// The description of an API token, without its secret. A token is valid until it is revoked.
 struct Token {
     std::string name{};
-    std::string scopes{};  ///< The token's scopes, separated by spaces.
+    std::string scopes{};  ///< The scopes as given at creation, separated by spaces.
     uint64_t created_ms = 0;
 };
 /// Creates an API token and returns its secret, which cannot be retrieved later.
