@@ -1,3 +1,2 @@
-otento_program(otento-wallet DEPS api config
-  SOURCES signer_process.cpp wallet_init.cpp wallet_main.cpp wallet_program.cpp wallet_serve.cpp
-    ../shared/stop_signal.cpp)
+otento_program(otento-wallet DEPS wallet_service config
+  SOURCES wallet_main.cpp wallet_program.cpp ../shared/stop_signal.cpp)

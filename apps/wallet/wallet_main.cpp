@@ -1,11 +1,14 @@
-// otento-wallet: the company's coin, with pages for everybody who has some.
+// otento-wallet: runs a company coin with a web wallet and an API.
 #include <apps/wallet/wallet_program.hpp>
 
+#include <apps/shared/stop_signal.hpp>
 #include <common/base/printable.hpp>
 #include <common/cli/help.hpp>
 #include <common/cli/parser.hpp>
 #include <common/cli/read_arguments.hpp>
 #include <common/cli/version.hpp>
+#include <wallet/wallet_service/init.hpp>
+#include <wallet/wallet_service/serve.hpp>
 
 #include <fmt/core.h>
 
@@ -14,10 +17,83 @@
 namespace otento::apps {
 namespace {
 
+wallet_service::Storage storage_of(const WalletOptions& options) {
+    return {.directory = options.directory, .database = options.database};
+}
+
+wallet_service::DailyLimits limits_of(const WalletOptions& options) {
+    return {.per_user = options.user_daily_limit, .total = options.total_daily_limit};
+}
+
+wallet_service::InitOptions init_options(const WalletOptions& options, bool allow_existing) {
+    return {.storage = storage_of(options),
+            .nodes = options.nodes,
+            .name = options.name,
+            .symbol = options.symbol,
+            .decimals = options.decimals,
+            .treasury_key = options.treasury_key,
+            .wrapping_key = options.wrapping_key,
+            .demo = options.demo,
+            .allow_existing = allow_existing};
+}
+
+wallet_service::ServeOptions serve_options(const WalletOptions& options) {
+    return {.storage = storage_of(options),
+            .nodes = options.nodes,
+            .listen = options.listen,
+            .demo = options.demo,
+            .signer_socket = options.signer_socket,
+            .limits = limits_of(options),
+            .provider = {.issuer = options.issuer,
+                         .client = options.client,
+                         .public_url = options.url,
+                         .groups_claim = options.groups_claim,
+                         .discovery = options.discovery},
+            .client_secret_file = options.client_secret_file,
+            .chat_secret_file = options.chat_secret_file,
+            .admin_group = options.admin_group,
+            .auditor_group = options.auditor_group};
+}
+
+wallet_service::SignerOptions signer_options(const WalletOptions& options) {
+    return {.storage = storage_of(options),
+            .socket = options.signer_socket,
+            .contract = options.contract,
+            .chain_id = options.chain_id,
+            .treasury_key = options.treasury_key,
+            .decimals = options.decimals,
+            .limits = limits_of(options)};
+}
+
+void print_line(std::string_view line) {
+    fmt::print("{}\n", printable(line));
+    std::fflush(stdout);
+}
+
+void log_line(std::string_view line) {
+    fmt::print(stderr, "{}\n", printable(line));
+}
+
+wallet_service::Status run_subcommand(std::string_view name, const WalletOptions& options) {
+    listen_to_stop_signals();
+    const wallet_service::Environment environment{
+        .stop_requested = stop_wanted, .sleep_ms = pause_ms, .print = print_line, .log = log_line};
+    if (name == "init") {
+        return init_wallet(init_options(options, false), environment);
+    }
+    if (name == "signer") {
+        return run_signer(signer_options(options), environment);
+    }
+    if (options.init) {
+        TRY_VOID(init_wallet(init_options(options, true), environment));
+    }
+    return serve_wallet(serve_options(options), environment);
+}
+
 int run_wallet(std::span<const std::string> words) {
     WalletOptions options;
     const char* const home = std::getenv("HOME");
-    options.folder = std::string(home == nullptr ? "." : home) + "/.otento-wallet";
+    options.directory = std::string(home == nullptr ? "." : home) + "/.otento-wallet";
     cli::Arguments arguments;
     const cli::Program& program = wallet_program();
     const std::vector<cli::Flag> flags = wallet_flags(options, arguments);
@@ -38,9 +114,7 @@ int run_wallet(std::span<const std::string> words) {
     for (const std::string& notice : arguments.notices) {
         fmt::print(stderr, "{}\n", printable(notice));
     }
-    const auto done = command.name == "init"    ? init_wallet(options)
-                      : command.name == "serve" ? serve_wallet(options)
-                                                : run_signer(options);
+    const auto done = run_subcommand(command.name, options);
     if (!done) {
         fmt::print(stderr, "error: {}\n", printable(done.error()));
         return 1;

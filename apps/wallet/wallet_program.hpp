@@ -1,17 +1,47 @@
-// The command line of `otento-wallet`, for the program and for its manual.
+// The command line of `otento-wallet`. Both the program and the manual generator use it.
 #pragma once
-
-#include <apps/wallet/wallet_commands.hpp>
 
 #include <common/cli/parser.hpp>
 
+#include <cstdint>
+#include <string>
 #include <vector>
 
 namespace otento::apps {
 
+/// The values of all `otento-wallet` flags, with their defaults. wallet_flags() describes each one.
+struct WalletOptions {
+    std::string directory{};
+    std::string database{};
+    std::vector<std::string> nodes{"http://127.0.0.1:8500"};
+    std::string listen = "127.0.0.1:8600";
+    std::string name = "Sun";
+    std::string symbol = "SUN";
+    uint32_t decimals = 2;
+    std::string treasury_key{};
+    std::string wrapping_key{};
+    std::string signer_socket{};
+    std::string user_daily_limit{};
+    std::string total_daily_limit{};
+    std::string contract{};
+    uint64_t chain_id = 0;
+    bool demo = false;
+    bool init = false;
+    std::string issuer{};
+    std::string client{};
+    std::string client_secret_file{};
+    std::string chat_secret_file{};
+    std::string url{};
+    std::string groups_claim = "groups";
+    std::string discovery{};
+    std::string admin_group{};
+    std::string auditor_group{};
+};
+
+/// Returns the program's name and its table of subcommands.
 [[nodiscard]] const cli::Program& wallet_program();
-/// @param options    Get what flags and files of settings say; outlive them.
-/// @param arguments  What they are read into.
+/// Returns the flag table. Parsing stores values in `options` and notices in `arguments`, so both
+/// must outlive the table.
 [[nodiscard]] std::vector<cli::Flag> wallet_flags(WalletOptions& options,
                                                   cli::Arguments& arguments);
 

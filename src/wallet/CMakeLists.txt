@@ -1,4 +1,4 @@
-# The company's coin: what people do with it, and who may. Never links the ledger; JSON-RPC is its way to a node.
+# The company coin and its wallet. These modules reach a node only through JSON-RPC.
 add_subdirectory(money)
 add_subdirectory(sql)
 add_subdirectory(coin)
@@ -6,3 +6,4 @@ add_subdirectory(custody)
 add_subdirectory(payments)
 add_subdirectory(identity)
 add_subdirectory(api)
+add_subdirectory(wallet_service)

@@ -1,4 +1,4 @@
-# The contract, compiled by solc into one C++ file.
+# Compiles the contract with solc and embeds the result in a generated C++ file.
 set(contracts ${CMAKE_SOURCE_DIR}/contracts)
 set(artifact ${CMAKE_CURRENT_BINARY_DIR}/artifact.cpp)
 add_custom_command(OUTPUT ${artifact}
