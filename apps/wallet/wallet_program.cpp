@@ -112,7 +112,7 @@ std::vector<cli::Flag> wallet_flags(WalletOptions& options, cli::Arguments& argu
          .value = {text, options.symbol},
          .help = "Symbol of the coin to deploy, shown after amounts",
          .commands = {"init", "serve"}},
-        {.names = {"office-key"},
+        {.names = {"treasury-key", "office-key"},
          .value = {text, options.treasury_key},
          .help =
              "External key that signs mints, burns and other administrator transactions: kms:KEY "
@@ -124,12 +124,12 @@ std::vector<cli::Flag> wallet_flags(WalletOptions& options, cli::Arguments& argu
          .help = "External symmetric key that encrypts the master key file: kms:KEY or a pkcs11: "
                  "URI (default: the file is not encrypted)",
          .commands = {"init", "serve"}},
-        {.names = {"each-day"},
+        {.names = {"user-daily-limit", "each-day"},
          .value = {text, options.user_daily_limit},
          .help = "Maximum amount that one user may pay and give as bonuses per UTC day (default: "
                  "no limit)",
          .commands = {"serve", "signer"}},
-        {.names = {"all-day"},
+        {.names = {"total-daily-limit", "all-day"},
          .value = {text, options.total_daily_limit},
          .help = "Maximum total of all payments, bonuses and mints per UTC day (default: no limit)",
          .commands = {"serve", "signer"}},
@@ -142,11 +142,11 @@ std::vector<cli::Flag> wallet_flags(WalletOptions& options, cli::Arguments& argu
          .value = {text, options.contract},
          .help = "Address of the coin contract; the signer signs calls to this contract only",
          .commands = {"signer"}},
-        {.names = {"chain"},
+        {.names = {"chain-id", "chain"},
          .value = {number, options.chain_id},
          .help = "Chain ID for which the signer signs transactions",
          .commands = {"signer"}},
-        {.names = {"places"},
+        {.names = {"decimals", "places"},
          .value = {number, options.decimals, [](uint32_t n) { return n <= 18; },
                    "must be a number from 0 to 18"},
          .help = "Number of decimal places in the coin's amounts",
