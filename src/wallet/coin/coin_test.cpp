@@ -2,6 +2,7 @@
 
 #include <common/base/hex.hpp>
 #include <wallet/coin/artifact.hpp>
+#include <wallet/coin/node_client.hpp>
 
 #include <gtest/gtest.h>
 
@@ -67,6 +68,15 @@ TEST(Coin, describes_revert_reasons) {
     EXPECT_EQ(describe_revert(Bytes{1, 2}, 2),
               "the transaction reverted with an unrecognized contract error: 0x0102");
     EXPECT_NE(describe_revert(selector_of("AllowanceExceeded(address,uint256,uint256)"), 2), "");
+}
+
+TEST(NodeClient, classifies_geth_send_errors) {
+    EXPECT_EQ(classify_send_error("already known"), SendError::already_known);
+    EXPECT_EQ(classify_send_error("nonce too low"), SendError::nonce_too_low);
+    EXPECT_EQ(classify_send_error("nonce too low: next nonce 5, tx nonce 4"),
+              SendError::nonce_too_low);
+    EXPECT_EQ(classify_send_error("nonce too high"), SendError::rejected);
+    EXPECT_EQ(classify_send_error(""), SendError::rejected);
 }
 
 }  // namespace

@@ -64,6 +64,13 @@ void add_call(Batch& batch, const Address& contract, const Bytes& data, const Ad
 
 }  // namespace
 
+SendError classify_send_error(std::string_view message) noexcept {
+    if (message.contains("already known")) {
+        return SendError::already_known;
+    }
+    return message.contains("nonce too low") ? SendError::nonce_too_low : SendError::rejected;
+}
+
 Result<std::string, std::string> NodeClient::exchange(std::string_view calls) {
     std::string last_error = "--nodes lists no URL";
     for (size_t attempt = 0; attempt < urls_.size(); ++attempt) {
@@ -182,10 +189,8 @@ Result<std::vector<std::string>, std::string> NodeClient::send(
     std::vector<std::string> out;
     for (size_t i = 0; i < raw_hex.size(); ++i) {
         const auto result = jsonrpc::result_of(document.root(), std::to_string(i));
-        // "nonce too low": it is in a block already, and its receipt says what became of it.
-        const bool has_it = result || result.error().find("already known") != std::string::npos ||
-                            result.error().find("nonce too low") != std::string::npos;
-        out.push_back(has_it ? std::string() : result.error());
+        const bool accepted = result || classify_send_error(result.error()) != SendError::rejected;
+        out.push_back(accepted ? std::string() : result.error());
     }
     return out;
 }

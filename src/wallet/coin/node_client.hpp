@@ -29,6 +29,16 @@ struct Log {
     Bytes data{};
 };
 
+/// What a node's error for eth_sendRawTransaction means to a sender that resends transactions.
+enum class SendError {
+    already_known,  ///< The transaction is already in the node's pool.
+    nonce_too_low,  ///< A transaction with this nonce is in a block; the receipt has the outcome.
+    rejected,       ///< The node did not accept the transaction for another reason.
+};
+/// Classifies the error message of eth_sendRawTransaction. geth and compatible nodes use the error
+/// code -32000 for all of these cases, so geth's message texts are the only way to tell them apart.
+[[nodiscard]] SendError classify_send_error(std::string_view message) noexcept;
+
 /// Sends JSON-RPC requests to a list of nodes, and fails over to the next node when one does not
 /// respond. Not thread-safe.
 class NodeClient {
