@@ -3,7 +3,7 @@
 
     let { value }: { value: string } = $props();
 
-    // Every digit counts: no number of JavaScript holds them all.
+    // Format the amount as a string, because a JavaScript number would lose digits.
     const [whole = '', fraction] = $derived(value.split('.'));
 </script>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
     import Ago from '../../../shared/Ago.svelte';
-    import { get, textOf, wallet, type Entry } from '../api.svelte';
-    import { language, say, sayIfKnown } from '../words.svelte';
+    import { get, errorMessage, wallet, type Entry } from '../api.svelte';
+    import { language, t, translateIfKnown } from '../messages.svelte';
     import Amount from './Amount.svelte';
 
     let { path }: { path: '/api/feed' | '/api/history' } = $props();
@@ -20,7 +20,7 @@
             loaded = true;
             problem = '';
         } catch (error) {
-            problem = textOf(error);
+            problem = errorMessage(error);
         }
     }
     $effect(() => {
@@ -34,14 +34,14 @@
     {#each entries as entry (entry.cursor)}
         <li>
             <p class="who">
-                {#if entry.kind === 'bonus'}<strong>{entry.from}</strong> {say('gave')} <strong>{entry.to}</strong>
-                {:else if !entry.from}{say('made')}
-                {:else}{say(entry.outgoing ? 'to' : 'from')} <strong>{entry.outgoing ? entry.to : entry.from}</strong>{/if}
+                {#if entry.kind === 'bonus'}<strong>{entry.from}</strong> {t('gave')} <strong>{entry.to}</strong>
+                {:else if !entry.from}{t('minted')}
+                {:else}{t(entry.outgoing ? 'to' : 'from')} <strong>{entry.outgoing ? entry.to : entry.from}</strong>{/if}
                 <span class={{ sum: true, out: entry.outgoing && entry.kind !== 'bonus' }}>{entry.outgoing && entry.kind !== 'bonus' ? '−' : ''}<Amount value={entry.amount} /></span>
             </p>
             {#if entry.message}<p class="message">{entry.message}</p>{/if}
-            <p class="muted"><Ago time={entry.atMs} language={language()} />{#if entry.category}{' · '}{sayIfKnown(entry.category)}{/if}</p>
+            <p class="muted"><Ago time={entry.atMs} language={language()} />{#if entry.category}{' · '}{translateIfKnown(entry.category)}{/if}</p>
         </li>
-    {:else}{#if loaded}<li class="empty">{say(path === '/api/feed' ? 'noBonuses' : 'noHistory')}</li>{/if}{/each}
+    {:else}{#if loaded}<li class="empty">{t(path === '/api/feed' ? 'noBonuses' : 'noHistory')}</li>{/if}{/each}
 </ol>
-{#if more}<button type="button" onclick={() => load(entries.at(-1)?.cursor)}>{say('more')}</button>{/if}
+{#if more}<button type="button" onclick={() => load(entries.at(-1)?.cursor)}>{t('more')}</button>{/if}

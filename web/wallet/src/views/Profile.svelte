@@ -1,6 +1,6 @@
 <script lang="ts">
-    import { get, post, textOf, wallet } from '../api.svelte';
-    import { say } from '../words.svelte';
+    import { get, post, errorMessage, wallet } from '../api.svelte';
+    import { t } from '../messages.svelte';
 
     interface Token { name: string; scopes: string; atMs: number }
     const SCOPES = ['read', 'pay', 'bonus'] as const;
@@ -9,7 +9,7 @@
     let tokens = $state.raw<Token[]>([]);
     let name = $state('');
     let scopes = $state<string[]>(['read']);
-    let made = $state('');
+    let newToken = $state('');
     let problem = $state('');
     let code = $state('');
 
@@ -20,18 +20,18 @@
     $effect(() => { void load(); });
 
     async function act(work: () => Promise<unknown>) {
-        [problem, made] = ['', ''];
+        [problem, newToken] = ['', ''];
         try {
             await work();
             await load();
         } catch (error) {
-            problem = textOf(error);
+            problem = errorMessage(error);
         }
     }
-    function make(event: SubmitEvent) {
+    function createToken(event: SubmitEvent) {
         event.preventDefault();
         void act(async () => {
-            made = (await post<{ token: string }>('/api/tokens', { name, scopes })).token;
+            newToken = (await post<{ token: string }>('/api/tokens', { name, scopes })).token;
             name = '';
         });
     }
@@ -40,20 +40,20 @@
 <h1>{wallet.me?.person.name}</h1>
 <p class="muted">{wallet.me?.person.email}</p>
 <section class="panel">
-    <h2>{say('chat')}</h2>
-    <p>{say('chatHelp')}</p>
+    <h2>{t('chat')}</h2>
+    <p>{t('chatHelp')}</p>
     <p><code>link {code}</code></p>
 </section>
-<form class="panel tokens" onsubmit={make}>
-    <h2>{say('tokens')}</h2>
-    <p class="muted">{say('tokensHelp')}</p>
+<form class="panel tokens" onsubmit={createToken}>
+    <h2>{t('tokens')}</h2>
+    <p class="muted">{t('tokensHelp')}</p>
     <ul>{#each tokens as token (token.name)}
         <li>{token.name} <span class="muted">{token.scopes}</span>
-            <button type="button" onclick={() => act(() => post('/api/tokens/revoke', { name: token.name }))}>{say('revoke')}</button></li>{/each}</ul>
-    <label for="{id}-name">{say('name')}</label>
+            <button type="button" onclick={() => act(() => post('/api/tokens/revoke', { name: token.name }))}>{t('revoke')}</button></li>{/each}</ul>
+    <label for="{id}-name">{t('name')}</label>
     <input id="{id}-name" type="text" required autocomplete="off" bind:value={name} />
-    <fieldset><legend>{say('scopes')}</legend>
-        {#each SCOPES as scope (scope)}<label><input type="checkbox" value={scope} bind:group={scopes} /> {say(scope)}</label>{/each}</fieldset>
-    <button type="submit">{say('make')}</button>
-    <p role="status">{#if made}<code>{made}</code>{/if}{problem}</p>
+    <fieldset><legend>{t('scopes')}</legend>
+        {#each SCOPES as scope (scope)}<label><input type="checkbox" value={scope} bind:group={scopes} /> {t(scope)}</label>{/each}</fieldset>
+    <button type="submit">{t('createToken')}</button>
+    <p role="status">{#if newToken}<code>{newToken}</code>{/if}{problem}</p>
 </form>

@@ -1,30 +1,30 @@
 <script lang="ts">
-    import { get, textOf, wallet } from '../api.svelte';
-    import { say } from '../words.svelte';
+    import { get, errorMessage, wallet } from '../api.svelte';
+    import { t } from '../messages.svelte';
 
     interface Status { ledger: boolean; problem: string; block: number; waiting: number; waitingMs: number; version: string }
-    const LOOKS_MS = 2000;
-    const LONG_MS = 10_000;  // Payments take a fraction of a second.
+    const POLL_MS = 2000;
+    const DELAYED_MS = 10_000;  // A payment normally takes a fraction of a second.
     let status = $state.raw<Status | null>(null);
     let problem = $state('');
 
-    const look = () => get<Status>('/api/status').then((answer) => { [status, problem] = [answer, answer.problem]; }, (error: unknown) => { problem = textOf(error); });
+    const poll = () => get<Status>('/api/status').then((response) => { [status, problem] = [response, response.problem]; }, (error: unknown) => { problem = errorMessage(error); });
     $effect(() => {
-        void look();
-        const timer = setInterval(() => void look(), LOOKS_MS);
+        void poll();
+        const timer = setInterval(() => void poll(), POLL_MS);
         return () => { clearInterval(timer); };
     });
-    const good = $derived(status !== null && status.ledger && status.waitingMs < LONG_MS && !wallet.away);
+    const good = $derived(status !== null && status.ledger && status.waitingMs < DELAYED_MS && !wallet.offline);
 </script>
 
-<h1>{say('status')}</h1>
+<h1>{t('status')}</h1>
 {#if status}
-    <p><span class={['badge', good ? 'good' : 'bad']}>{say(good ? 'works' : 'troubled')}</span></p>
+    <p><span class={['badge', good ? 'good' : 'bad']}>{t(good ? 'healthy' : 'delayed')}</span></p>
     <section class="panel">
         <dl class="facts">
-            <dt>{say('ledger')}</dt><dd>{status.ledger ? `${say('block')} ${status.block}` : problem}</dd>
-            <dt>{say('onTheWay')}</dt><dd>{status.waiting}</dd>
-            <dt>{say('version')}</dt><dd>{status.version}</dd>
+            <dt>{t('ledger')}</dt><dd>{status.ledger ? `${t('block')} ${status.block}` : problem}</dd>
+            <dt>{t('pendingPayments')}</dt><dd>{status.waiting}</dd>
+            <dt>{t('version')}</dt><dd>{status.version}</dd>
         </dl>
     </section>
 {:else if problem}<p class="notice" role="alert">{problem}</p>{/if}
