@@ -1,14 +1,50 @@
 // The client for the wallet API (see /openapi.json), and the state that all views share.
-export interface User { id: string; name: string; email: string; role: 'user' | 'auditor' | 'admin'; active: boolean }
-export interface Me { person: User; balance: string; toGiveAway: string; paused: boolean; csrf: string; changes: number }
-export interface Start { coin: { name: string; symbol: string; places: number }; logIn: string; people: User[] }
-export interface Payment { id: string; state: 'sending' | 'done' | 'failed' | 'proposed'; failure: string; amount: string }
-export interface Entry { cursor: string; kind: string; from: string; to: string; outgoing: boolean; amount: string; category: string; message: string; atMs: number }
+export interface User {
+    id: string;
+    name: string;
+    email: string;
+    role: 'user' | 'auditor' | 'admin';
+    active: boolean;
+}
+export interface Me {
+    person: User;
+    balance: string;
+    toGiveAway: string;
+    paused: boolean;
+    csrf: string;
+    changes: number;
+}
+export interface Start {
+    coin: { name: string; symbol: string; places: number };
+    logIn: string;
+    people: User[];
+}
+export interface Payment {
+    id: string;
+    state: 'sending' | 'done' | 'failed' | 'proposed';
+    failure: string;
+    amount: string;
+}
+export interface Entry {
+    cursor: string;
+    kind: string;
+    from: string;
+    to: string;
+    outgoing: boolean;
+    amount: string;
+    category: string;
+    message: string;
+    atMs: number;
+}
 
 const RETRY_MS = 1000;
 
-export const wallet = $state<{ start: Start | null; me: Me | null; changes: number; offline: boolean }>(
-    { start: null, me: null, changes: 0, offline: false });
+export const wallet = $state<{ start: Start | null; me: Me | null; changes: number; offline: boolean }>({
+    start: null,
+    me: null,
+    changes: 0,
+    offline: false,
+});
 
 /** An error response from the API. Branch on `code`: the message is for users and may change. */
 export class ApiError extends Error {
@@ -26,7 +62,7 @@ export class ApiError extends Error {
 /** Returns the JSON body of a response. Throws an ApiError, or a TypeError if the server is unreachable. */
 async function request<T>(path: string, init: RequestInit = {}): Promise<T> {
     const response = await fetch(path, init);
-    const body = await response.json() as T & { error?: string; code?: string };
+    const body = (await response.json()) as T & { error?: string; code?: string };
     if (!response.ok) throw new ApiError(response, body);
     return body;
 }
@@ -35,10 +71,16 @@ export const get = <T>(path: string, query: Record<string, string> = {}) =>
     request<T>(`${path}${Object.keys(query).length ? `?${new URLSearchParams(query)}` : ''}`);
 
 /** Sends a POST request. Repeating it with the same `idempotencyKey` has no further effect. */
-export const post = <T>(path: string, body: object, idempotencyKey = '') => request<T>(path, {
-    method: 'POST', body: JSON.stringify(body),
-    headers: { 'content-type': 'application/json', 'otento-csrf': wallet.me?.csrf ?? '', ...(idempotencyKey ? { 'idempotency-key': idempotencyKey } : {}) },
-});
+export const post = <T>(path: string, body: object, idempotencyKey = '') =>
+    request<T>(path, {
+        method: 'POST',
+        body: JSON.stringify(body),
+        headers: {
+            'content-type': 'application/json',
+            'otento-csrf': wallet.me?.csrf ?? '',
+            ...(idempotencyKey ? { 'idempotency-key': idempotencyKey } : {}),
+        },
+    });
 
 /** Submits a payment, and repeats the request with the same idempotency key until its outcome is known. */
 export async function submitPayment(path: string, body: object, idempotencyKey: string): Promise<Payment> {
@@ -50,7 +92,9 @@ export async function submitPayment(path: string, body: object, idempotencyKey: 
             // The payment may or may not have been stored. The idempotency key makes a retry safe.
             if (!(error instanceof TypeError) && !(error instanceof ApiError && error.retryable)) throw error;
         }
-        await new Promise((resume) => { setTimeout(resume, RETRY_MS); });
+        await new Promise((resume) => {
+            setTimeout(resume, RETRY_MS);
+        });
     }
 }
 
@@ -62,9 +106,9 @@ export async function refresh() {
         wallet.offline = false;
     } catch (error) {
         const loggedOut = error instanceof ApiError && error.code === 'AUTHENTICATION_REQUIRED';
-if (loggedOut) wallet.me = null;
-wallet.offline = !loggedOut;
-}
+        if (loggedOut) wallet.me = null;
+        wallet.offline = !loggedOut;
+    }
 }
 
 let stream: EventSource | null = null;
@@ -92,4 +136,4 @@ export async function logOut() {
     watch();
 }
 
-export const errorMessage = (error: unknown) => error instanceof Error ? error.message : String(error);
+export const errorMessage = (error: unknown) => (error instanceof Error ? error.message : String(error));

@@ -7,4 +7,7 @@
     const [whole = '', fraction] = $derived(value.split('.'));
 </script>
 
-<span class="amount">{whole.replace(/\B(?=(\d{3})+$)/g, ',')}{fraction ? `.${fraction}` : ''} <span class="muted">{wallet.start?.coin.symbol}</span></span>
+<span class="amount">
+    {whole.replace(/\B(?=(\d{3})+$)/g, ',')}{fraction ? `.${fraction}` : ''}
+    <span class="muted">{wallet.start?.coin.symbol}</span>
+</span>

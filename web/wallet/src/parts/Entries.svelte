@@ -36,11 +36,18 @@
             <p class="who">
                 {#if entry.kind === 'bonus'}<strong>{entry.from}</strong> {t('gave')} <strong>{entry.to}</strong>
                 {:else if !entry.from}{t('minted')}
-                {:else}{t(entry.outgoing ? 'to' : 'from')} <strong>{entry.outgoing ? entry.to : entry.from}</strong>{/if}
-                <span class={{ sum: true, out: entry.outgoing && entry.kind !== 'bonus' }}>{entry.outgoing && entry.kind !== 'bonus' ? '−' : ''}<Amount value={entry.amount} /></span>
+                {:else}{t(entry.outgoing ? 'to' : 'from')}
+                    <strong>{entry.outgoing ? entry.to : entry.from}</strong>{/if}
+                <span class={{ sum: true, out: entry.outgoing && entry.kind !== 'bonus' }}>
+                    {entry.outgoing && entry.kind !== 'bonus' ? '−' : ''}<Amount value={entry.amount} />
+                </span>
             </p>
             {#if entry.message}<p class="message">{entry.message}</p>{/if}
-            <p class="muted"><Ago time={entry.atMs} language={language()} />{#if entry.category}{' · '}{translateIfKnown(entry.category)}{/if}</p>
+            <p class="muted">
+                <Ago time={entry.atMs} language={language()} />{#if entry.category}{' · '}{translateIfKnown(
+                        entry.category,
+                    )}{/if}
+            </p>
         </li>
     {:else}{#if loaded}<li class="empty">{t(path === '/api/feed' ? 'noBonuses' : 'noHistory')}</li>{/if}{/each}
 </ol>

@@ -39,7 +39,11 @@
         problem = '';
         phase = 'sending';
         try {
-            const payment = await submitPayment(path, { to: to?.id ?? '', amount, ...(message ? { message } : {}), ...(bonus ? { category } : {}) }, idempotencyKey);
+            const payment = await submitPayment(
+                path,
+                { to: to?.id ?? '', amount, ...(message ? { message } : {}), ...(bonus ? { category } : {}) },
+                idempotencyKey,
+            );
             phase = payment.state === 'done' ? 'done' : 'failed';
             problem = payment.failure;
             if (phase === 'done') [find, to, amount, message] = ['', null, '', ''];
@@ -56,27 +60,53 @@
     <h2>{t(bonus ? 'give' : 'pay')}</h2>
     <label for="{id}-to">{t('to')}</label>
     <div class="choose">
-        <input id="{id}-to" type="search" autocomplete="off" required placeholder={t('find')} bind:value={find} oninput={search} />
+        <input
+            id="{id}-to"
+            type="search"
+            autocomplete="off"
+            required
+            placeholder={t('find')}
+            bind:value={find}
+            oninput={search}
+        />
         {#if found.length > 0}
-            <ul>{#each found as person (person.id)}<li><button type="button" onclick={() => choose(person)}>{person.name} <span class="muted">{person.email}</span></button></li>{/each}</ul>
+            <ul>
+                {#each found as person (person.id)}<li>
+                        <button type="button" onclick={() => choose(person)}>
+                            {person.name} <span class="muted">{person.email}</span>
+                        </button>
+                    </li>{/each}
+            </ul>
         {:else if searched && !to}<p class="muted">{t('noMatch')}</p>{/if}
     </div>
     <label for="{id}-amount">{t('amount')}</label>
-    <span class="with-symbol"><input id="{id}-amount" type="text" inputmode="decimal" autocomplete="off" required bind:value={amount} />
-        <span class="muted">{wallet.start?.coin.symbol}</span></span>
+    <span class="with-symbol">
+        <input id="{id}-amount" type="text" inputmode="decimal" autocomplete="off" required bind:value={amount} />
+        <span class="muted">{wallet.start?.coin.symbol}</span>
+    </span>
     {#if bonus}
         <label for="{id}-category">{t('category')}</label>
-        <select id="{id}-category" bind:value={category}>{#each CATEGORIES as word (word)}<option value={word}>{t(word)}</option>{/each}</select>
+        <select id="{id}-category" bind:value={category}>
+            {#each CATEGORIES as word (word)}<option value={word}>{t(word)}</option>{/each}
+        </select>
     {/if}
     <label for="{id}-message">{t(bonus ? 'reason' : 'message')}</label>
     <div>
-        <textarea id="{id}-message" rows="2" maxlength="280" required={bonus} bind:value={message} aria-describedby="{id}-seen"></textarea>
+        <textarea
+            id="{id}-message"
+            rows="2"
+            maxlength="280"
+            required={bonus}
+            bind:value={message}
+            aria-describedby="{id}-seen"></textarea>
         <p class="muted" id="{id}-seen">{t(bonus ? 'publicMessage' : 'privateMessage')}</p>
     </div>
     <div class="outcome">
         <button type="submit" class="main" disabled={phase === 'sending' || !to}>{t(bonus ? 'give' : 'pay')}</button>
         <p role="status">
-            {#if phase === 'sending'}{t('sending')}{:else if phase === 'done'}<span class="badge good">{t('done')}</span>
+            {#if phase === 'sending'}{t('sending')}{:else if phase === 'done'}<span class="badge good">
+                    {t('done')}
+                </span>
             {:else if phase === 'failed'}<span class="badge bad">{t('failed')}</span> {problem}{/if}
         </p>
     </div>

@@ -2,7 +2,11 @@
     import { get, post, errorMessage, wallet } from '../api.svelte';
     import { t } from '../messages.svelte';
 
-    interface Token { name: string; scopes: string; atMs: number }
+    interface Token {
+        name: string;
+        scopes: string;
+        atMs: number;
+    }
     const SCOPES = ['read', 'pay', 'bonus'] as const;
     const id = $props.id();
 
@@ -17,7 +21,9 @@
         tokens = await get<Token[]>('/api/tokens');
         code = (await get<{ code: string }>('/api/chat/code')).code;
     };
-    $effect(() => { void load(); });
+    $effect(() => {
+        void load();
+    });
 
     async function act(work: () => Promise<unknown>) {
         [problem, newToken] = ['', ''];
@@ -47,13 +53,26 @@
 <form class="panel tokens" onsubmit={createToken}>
     <h2>{t('tokens')}</h2>
     <p class="muted">{t('tokensHelp')}</p>
-    <ul>{#each tokens as token (token.name)}
-        <li>{token.name} <span class="muted">{token.scopes}</span>
-            <button type="button" onclick={() => act(() => post('/api/tokens/revoke', { name: token.name }))}>{t('revoke')}</button></li>{/each}</ul>
+    <ul>
+        {#each tokens as token (token.name)}
+            <li>
+                {token.name} <span class="muted">{token.scopes}</span>
+                <button type="button" onclick={() => act(() => post('/api/tokens/revoke', { name: token.name }))}>
+                    {t('revoke')}
+                </button>
+            </li>{/each}
+    </ul>
     <label for="{id}-name">{t('name')}</label>
     <input id="{id}-name" type="text" required autocomplete="off" bind:value={name} />
-    <fieldset><legend>{t('scopes')}</legend>
-        {#each SCOPES as scope (scope)}<label><input type="checkbox" value={scope} bind:group={scopes} /> {t(scope)}</label>{/each}</fieldset>
+    <fieldset>
+        <legend>{t('scopes')}</legend>
+        {#each SCOPES as scope (scope)}<label>
+                <input type="checkbox" value={scope} bind:group={scopes} />
+                {t(scope)}
+            </label>{/each}
+    </fieldset>
     <button type="submit">{t('createToken')}</button>
-    <p role="status">{#if newToken}<code>{newToken}</code>{/if}{problem}</p>
+    <p role="status">
+        {#if newToken}<code>{newToken}</code>{/if}{problem}
+    </p>
 </form>
