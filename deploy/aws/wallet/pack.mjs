@@ -1,4 +1,4 @@
-// Writes the template that CloudFormation takes: template.yaml with the schema, and a resolver for each of its fields.
+// Prints the deployable CloudFormation template: template.yaml with the GraphQL schema and one resolver per field inlined.
 //
 //   node deploy/aws/wallet/pack.mjs > otento-wallet.yaml
 import { readFileSync } from 'node:fs';
@@ -30,4 +30,4 @@ const resolvers = [...fieldsOf('Query'), ...fieldsOf('Mutation')].map(({ type, f
 process.stdout.write(read('template.yaml')
     .replace('      Text: resolver.js', () => `      Text: |\n${indented(code)}`)
     .replace('      Definition: schema.graphql', () => `      Definition: |\n${indented(schema)}`)
-    .replace('  # The resolvers.', () => resolvers.trimStart().replace(/^/, '  ')));
+    .replace('  # pack.mjs inserts the resolvers here.', () => resolvers.trimStart().replace(/^/, '  ')));

@@ -1,23 +1,24 @@
-// How AppSync asks the wallet: one resolver for all fields of schema.graphql. AppSync's JavaScript is a small one (APPSYNC_JS).
+// The AppSync resolver for every field of schema.graphql. It forwards each field to the wallet's HTTP API.
+// It runs in APPSYNC_JS, which supports only a subset of JavaScript.
 import { util } from '@aws-appsync/utils';
 
-const CALLS = {
+const ROUTES = {
     start: 'GET /api/start',
     me: 'GET /api/me',
     status: 'GET /api/status',
-    people: 'GET /api/people',
+    users: 'GET /api/users',
     feed: 'GET /api/feed',
     history: 'GET /api/history',
     payment: 'GET /api/payment',
     chatCode: 'GET /api/chat/code',
     audit: 'GET /api/audit',
-    deeds: 'GET /api/audit/deeds',
-    refusals: 'GET /api/audit/refusals',
-    everybody: 'GET /api/admin/people',
+    auditEvents: 'GET /api/audit/events',
+    rejections: 'GET /api/audit/rejections',
+    allUsers: 'GET /api/admin/users',
     proposals: 'GET /api/admin/proposals',
     pay: 'POST /api/payments',
     giveBonus: 'POST /api/bonuses',
-    changePerson: 'POST /api/admin/person',
+    changeUser: 'POST /api/admin/user',
     mint: 'POST /api/admin/mint',
     burn: 'POST /api/admin/burn',
     grantAllowances: 'POST /api/admin/allowances',
@@ -25,29 +26,36 @@ const CALLS = {
     pause: 'POST /api/admin/pause',
     resume: 'POST /api/admin/resume',
     setLimit: 'POST /api/admin/limit',
-    agree: 'POST /api/admin/agree',
+    approve: 'POST /api/admin/approve',
     withdraw: 'POST /api/admin/withdraw',
     importPeople: 'POST /api/admin/import',
     payWages: 'POST /api/admin/payroll',
+    // Deprecated aliases.
+    people: 'GET /api/people',
+    deeds: 'GET /api/audit/deeds',
+    refusals: 'GET /api/audit/refusals',
+    everybody: 'GET /api/admin/people',
+    changePerson: 'POST /api/admin/person',
+    agree: 'POST /api/admin/agree',
 };
 
 export function request(ctx) {
-    const [method, resourcePath] = CALLS[ctx.info.fieldName].split(' ');
+    const [method, resourcePath] = ROUTES[ctx.info.fieldName].split(' ');
     const token = ctx.request.headers.authorization;
     const headers = { Authorization: token.startsWith('Bearer ') ? token : `Bearer ${token}` };
-    const given = {};
+    const fields = {};
     for (const name of Object.keys(ctx.args)) {
         if (name === 'once') headers['Idempotency-Key'] = ctx.args.once;
-        else if (ctx.args[name] !== null) given[name] = ctx.args[name];
+        else if (ctx.args[name] !== null) fields[name] = ctx.args[name];
     }
-    if (method === 'GET') return { method, resourcePath, params: { headers, query: given } };
+    if (method === 'GET') return { method, resourcePath, params: { headers, query: fields } };
     headers['Content-Type'] = 'application/json';
-    return { method, resourcePath, params: { headers, body: JSON.stringify(given) } };
+    return { method, resourcePath, params: { headers, body: JSON.stringify(fields) } };
 }
 
 export function response(ctx) {
     if (ctx.error) util.error(ctx.error.message, ctx.error.type);
-    const answer = JSON.parse(ctx.result.body);
-    if (ctx.result.statusCode >= 400) util.error(answer.error, 'Refused');
-    return answer;
+    const body = JSON.parse(ctx.result.body);
+    if (ctx.result.statusCode >= 400) util.error(body.error, 'Refused', null, { code: body.code });
+    return body;
 }

@@ -1,41 +1,45 @@
 AWSTemplateFormatVersion: "2010-09-09"
-Description: The company's coin on an Otento ledger, with log-in, keys, database and a GraphQL API
+Description: Company coin wallet for an Otento cluster, with Cognito login, KMS keys, a PostgreSQL database and a GraphQL API
 
 Parameters:
   Vpc:
     Type: AWS::EC2::VPC::Id
+    Description: VPC in which the wallet and its database run
   Subnets:
     Type: List<AWS::EC2::Subnet::Id>
-    Description: Private subnets in two zones or more, with a way to the image and to AWS's services
+    Description: Private subnets in at least two Availability Zones, with access to the image registry and to AWS services
   BalancerSubnets:
     Type: List<AWS::EC2::Subnet::Id>
-    Description: Public subnets, where people reach the wallet
+    Description: Public subnets for the load balancer through which users reach the wallet
   Image:
     Type: String
-    Description: The image of deploy/container/Containerfile.wallet, by its digest
+    Description: Container image built from deploy/container/Containerfile.wallet, referenced by digest
   Ledger:
     Type: String
-    Description: Endpoint of the ledger, an output of its stack
+    Description: JSON-RPC URL of the Otento cluster (the Endpoint output of the cluster's stack)
   Domain:
     Type: String
-    Description: Name by which people reach the wallet, such as coin.example.com; it leads to the output Balancer
+    Description: Public DNS name of the wallet, such as coin.example.com; point it at this stack's Balancer output
   Certificate:
     Type: String
-    Description: ARN of a certificate for that name
+    Description: ARN of the TLS certificate for the wallet's domain name
   LogInPrefix:
     Type: String
-    Description: Begins the address of the log-in page; nobody else in the region may have it
+    Description: Domain prefix of the Cognito login page; it must be unique within the AWS Region
   CoinName:
     Type: String
     Default: Sun
+    Description: Name of the coin to deploy
   CoinSymbol:
     Type: String
     Default: SUN
+    Description: Symbol of the coin, shown after amounts
   Wallets:
     Type: Number
     Default: 2
     MinValue: 1
     MaxValue: 20
+    Description: Number of wallet instances to run
 
 Mappings:
   Resolver:
@@ -43,13 +47,14 @@ Mappings:
       Text: resolver.js
 
 Resources:
-  # Without these two, and without the database, nobody pays any more: they stay when the stack goes.
+  # The coin is unusable without these two keys and the database, so deleting the stack retains the keys and a database snapshot.
+  # OfficeKey is the treasury key. Renaming a resource would make CloudFormation replace it.
   OfficeKey:
     Type: AWS::KMS::Key
     DeletionPolicy: Retain
     UpdateReplacePolicy: Retain
     Properties:
-      Description: Signs what officials of the coin do
+      Description: Treasury key that signs mints, burns and other administrator transactions
       KeySpec: ECC_SECG_P256K1
       KeyUsage: SIGN_VERIFY
       KeyPolicy:
@@ -60,11 +65,12 @@ Resources:
     DeletionPolicy: Retain
     UpdateReplacePolicy: Retain
     Properties:
-      Description: Seals the keys of everybody who has coins
+      Description: Encrypts the wallet's master key, which protects all users' private keys
       KeyPolicy:
         Version: "2012-10-17"
         Statement: [{ Effect: Allow, Principal: { AWS: !Sub "arn:${AWS::Partition}:iam::${AWS::AccountId}:root" }, Action: "kms:*", Resource: "*" }]
 
+  # Changing a GroupDescription makes CloudFormation replace the security group.
   BalancerGroup:
     Type: AWS::EC2::SecurityGroup
     Properties:
@@ -91,7 +97,7 @@ Resources:
   DatabaseSubnets:
     Type: AWS::RDS::DBSubnetGroup
     Properties:
-      DBSubnetGroupDescription: Where the wallets are
+      DBSubnetGroupDescription: Subnets of the wallet's database
       SubnetIds: !Ref Subnets
   Database:
     Type: AWS::RDS::DBInstance
@@ -113,7 +119,7 @@ Resources:
       DBSubnetGroupName: !Ref DatabaseSubnets
       VPCSecurityGroups: [!Ref DatabaseGroup]
 
-  # Who may log in. A company's own directory can be added to it as a provider.
+  # The users who may log in. A company directory can be added to this pool as an identity provider.
   People:
     Type: AWS::Cognito::UserPool
     DeletionPolicy: Retain
@@ -144,7 +150,7 @@ Resources:
     Properties: { UserPoolId: !Ref People, GroupName: coin-office, Description: Administrators of the coin }
   Auditors:
     Type: AWS::Cognito::UserPoolGroup
-    Properties: { UserPoolId: !Ref People, GroupName: coin-audit, Description: They see every balance }
+    Properties: { UserPoolId: !Ref People, GroupName: coin-audit, Description: Auditors who can read all balances and audit logs }
 
   Balancer:
     Type: AWS::ElasticLoadBalancingV2::LoadBalancer
@@ -206,7 +212,7 @@ Resources:
         - Name: wallet
           Image: !Ref Image
           PortMappings: [{ ContainerPort: 8600 }]
-          # The first one makes the coin.
+          # With --init, the first task to start deploys the coin.
           Command:
             - serve
             - --init
@@ -214,7 +220,7 @@ Resources:
             - !Ref CoinName
             - --symbol
             - !Ref CoinSymbol
-            - --office-key
+            - --treasury-key
             - !Sub "kms:${OfficeKey}"
             - --master-key
             - !Sub "kms:${MasterKey}"
@@ -266,7 +272,7 @@ Resources:
               - { Effect: Allow, Action: ["kms:GetPublicKey", "kms:Sign"], Resource: !GetAtt OfficeKey.Arn }
               - { Effect: Allow, Action: ["kms:Encrypt", "kms:Decrypt"], Resource: !GetAtt MasterKey.Arn }
 
-  # The same API as GraphQL, for apps that speak it. Whoever asks brings a token of the log-in, which the wallet proves once more.
+  # The wallet API as GraphQL. Clients send a Cognito token, which both AppSync and the wallet verify.
   Api:
     Type: AWS::AppSync::GraphQLApi
     Properties:
@@ -285,15 +291,15 @@ Resources:
       Name: wallet
       Type: HTTP
       HttpConfig: { Endpoint: !Sub "https://${Domain}" }
-  # The resolvers.
+  # pack.mjs inserts the resolvers here.
 
 Outputs:
   Balancer:
-    Description: Where the name of the wallet has to lead, by an alias or a CNAME
+    Description: DNS name of the load balancer; point the wallet's domain at it with an alias or CNAME record
     Value: !GetAtt Balancer.DNSName
   People:
-    Description: The user pool, for 'aws cognito-idp admin-create-user'
+    Description: ID of the Cognito user pool, for 'aws cognito-idp admin-create-user'
     Value: !Ref People
   GraphQL:
-    Description: Where AppSync answers
+    Description: URL of the GraphQL API
     Value: !GetAtt Api.GraphQLUrl
