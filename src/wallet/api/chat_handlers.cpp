@@ -113,7 +113,7 @@ HandlerResult give_from_chat(Request& request, const User& giver, std::string te
         {.kind = payments::Kind::bonus,
          .users = {receiver->id},
          .amount = *amount,
-         .report_rejection = text,
+         .note = text,
          .idempotency_key =
              "chat " + (trigger.empty() ? request.header("x-slack-signature") : trigger)},
         uint256{});

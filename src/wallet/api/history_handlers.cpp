@@ -49,7 +49,7 @@ std::string entries_json(const std::vector<payments::Entry>& entries, unsigned d
         out.key("outgoing").boolean(entry.outgoing);
         out.key("amount").string(money::format_amount(entry.amount, decimals));
         out.key("category").string(entry.category);
-        out.key("message").string(entry.report_rejection);
+        out.key("message").string(entry.note);
         out.key("atMs").number(entry.at_ms);
         out.end_object();
     }
@@ -79,7 +79,7 @@ HandlerResult get_history_csv(Request& request) {
             money::format_amount(entry.amount, request.context.coin.decimals);
         table.push_back({utc_time_text(entry.at_ms / 1000), entry.kind, entry.sender,
                          entry.receiver, entry.outgoing ? "" : amount, entry.outgoing ? amount : "",
-                         entry.category, entry.report_rejection});
+                         entry.category, entry.note});
     }
     net::HttpResponse out = json(money::write_csv(table));
     out.content_type = "text/csv; charset=utf-8";

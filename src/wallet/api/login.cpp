@@ -37,7 +37,8 @@ bool uses_https(const Context& context) {
 
 /// Derives the PKCE and nonce secret for a login from its public `state`, using the shared secret.
 std::string login_secret(const Context& context, const std::string& state) {
-    return to_hex(jwt::hmac_sha256(bytes_of(context.settings.secret), bytes_of("log-in " + state)));
+    return to_hex(
+        jwt::hmac_sha256(bytes_of(context.settings.shared_secret), bytes_of("log-in " + state)));
 }
 
 net::HttpResponse begin_login(Context& context) {

@@ -30,7 +30,7 @@ std::string payment_json(const Payment& payment, unsigned decimals) {
     out.key("to").string(payment.receiver);
     out.key("amount").string(money::format_amount(payment.amount, decimals));
     out.key("category").string(payment.category);
-    out.key("message").string(payment.report_rejection);
+    out.key("message").string(payment.note);
     out.key("state").string(to_string(payment.state));
     out.key("failure").string(payment.failure);
     out.key("transaction").data(payment.transaction);

@@ -102,8 +102,8 @@ Result<std::shared_ptr<Provider::Metadata>, std::string> Provider::metadata() {
             return jwt::Keys::published(published);
         },
         jwt::Rules{.issuer = options.issuer, .audience = options.client}, clock_);
-    if (const std::string trouble = out->authorizer->trouble(); !trouble.empty()) {
-        return Err(trouble);
+    if (const std::string error = out->authorizer->trouble(); !error.empty()) {
+        return Err(error);
     }
     metadata_.with([&](auto& metadata) { metadata = out; });
     return out;
@@ -135,9 +135,9 @@ Result<Identity, std::string> Provider::redeem(const std::string& code, const st
     const auto document = jsonrpc::parse(std::move(response));
     const std::string token =
         document ? std::string(text_of(document->root(), "id_token")) : std::string();
-    if (const std::string refusal = provider->authorizer->refusal("Bearer " + token);
-        !refusal.empty()) {
-        return Err(refusal);
+    if (const std::string error = provider->authorizer->refusal("Bearer " + token);
+        !error.empty()) {
+        return Err(error);
     }
     TRY(const jwt::Token read, jwt::read_token(token));
     const auto claims = jsonrpc::parse(read.payload);
@@ -155,8 +155,8 @@ Result<Identity, std::string> Provider::redeem(const std::string& code, const st
 
 Result<Identity, std::string> Provider::identify(const std::string& token) {
     TRY(const auto provider, metadata());
-    if (std::string refusal = provider->authorizer->refusal("Bearer " + token); !refusal.empty()) {
-        return Err(std::move(refusal));
+    if (std::string error = provider->authorizer->refusal("Bearer " + token); !error.empty()) {
+        return Err(std::move(error));
     }
     TRY(const jwt::Token read, jwt::read_token(token));
     return read_identity_claims(read.payload, options.groups_claim);

@@ -47,8 +47,8 @@ struct Identity {
 /// use, so the provider may start after the wallet.
 class Provider {
   public:
-    Provider(ProviderOptions given, const Clock& clock)
-        : options(std::move(given)), clock_(clock) {}
+    Provider(ProviderOptions provider_options, const Clock& clock)
+        : options(std::move(provider_options)), clock_(clock) {}
 
     /// Returns the provider URL to which a browser is redirected for login.
     /// @param state   An opaque value that the provider returns to the callback.
