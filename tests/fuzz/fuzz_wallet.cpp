@@ -1,6 +1,6 @@
 // Feeds arbitrary bytes to the wallet's parsers: amounts, CSV files, contract data, token claims,
 // URL queries, cookies and signer requests.
-#include <wallet/api/routes.hpp>
+#include <wallet/api/login.hpp>
 #include <wallet/coin/coin.hpp>
 #include <wallet/custody/signer_socket.hpp>
 #include <wallet/identity/provider.hpp>
