@@ -1,4 +1,4 @@
-# The contract, compiled by solc into one C++ file.
+# Compiles the contract with solc and embeds the result in a generated C++ file.
 set(contracts ${CMAKE_SOURCE_DIR}/contracts)
 set(artifact ${CMAKE_CURRENT_BINARY_DIR}/artifact.cpp)
 add_custom_command(OUTPUT ${artifact}
@@ -9,5 +9,5 @@ add_custom_command(OUTPUT ${artifact}
 otento_module(coin
   DEPS client types
   LIBS fmt::fmt
-  SOURCES abi.cpp coin.cpp ledger.cpp ${artifact}
+  SOURCES abi.cpp coin.cpp node_client.cpp ${artifact}
   TESTS coin_test.cpp)

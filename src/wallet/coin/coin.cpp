@@ -17,20 +17,20 @@ uint256 word(const Hash& hash) {
     return uint256::from(hash);
 }
 
-std::string shown(const uint256& value, unsigned places) {
+std::string format_units(const uint256& value, unsigned decimals) {
     std::string out = value.to_decimal();
-    if (places != 0) {
-        out.insert(0, out.size() <= places ? places + 1 - out.size() : 0, '0');
-        out.insert(out.size() - places, ".");
+    if (decimals != 0) {
+        out.insert(0, out.size() <= decimals ? decimals + 1 - out.size() : 0, '0');
+        out.insert(out.size() - decimals, ".");
     }
     return out;
 }
 
 }  // namespace
 
-Bytes creation_code(std::string_view name, std::string_view symbol, unsigned places) {
+Bytes creation_code(std::string_view name, std::string_view symbol, unsigned decimals) {
     Bytes out = from_hex(bytecode_hex()).value_or(Bytes{});
-    append(out, encode_arguments({name, symbol, uint256(places)}));
+    append(out, encode_arguments({name, symbol, uint256(decimals)}));
     return out;
 }
 
@@ -67,12 +67,12 @@ Bytes pause(bool on) {
     return encode_call(on ? "pause()" : "unpause()", {});
 }
 
-Bytes balance_of(const Address& who) {
-    return encode_call("balanceOf(address)", {word(who)});
+Bytes balance_of(const Address& account) {
+    return encode_call("balanceOf(address)", {word(account)});
 }
 
-Bytes bonus_allowance(const Address& who) {
-    return encode_call("bonusAllowance(address)", {word(who)});
+Bytes bonus_allowance(const Address& account) {
+    return encode_call("bonusAllowance(address)", {word(account)});
 }
 
 Bytes total_supply() {
@@ -115,38 +115,41 @@ std::optional<Event> read_event(const std::vector<Hash>& topics, BytesView data)
     return out;
 }
 
-std::string read_refusal(BytesView data, unsigned places) {
+std::string describe_revert(BytesView data, unsigned decimals) {
     const BytesView arguments = data.subspan(std::min<size_t>(4, data.size()));
     const auto argument = [&](size_t index) {
-        return shown(word_at(arguments, index).value_or(uint256{}), places);
+        return format_units(word_at(arguments, index).value_or(uint256{}), decimals);
     };
     const auto is = [&](std::string_view signature) {
         return data.size() >= 4 && std::ranges::equal(data.first(4), selector_of(signature));
     };
     if (is("ERC20InsufficientBalance(address,uint256,uint256)")) {
-        return fmt::format("there are {} coins, {} are needed", argument(1), argument(2));
+        return fmt::format("insufficient funds: the balance is {}, but {} is required", argument(1),
+                           argument(2));
     }
     if (is("AllowanceExceeded(address,uint256,uint256)")) {
-        return fmt::format("{} coins are left to give away, {} are needed", argument(1),
+        return fmt::format("bonus allowance exceeded: {} remains, but {} is required", argument(1),
                            argument(2));
     }
     if (is("ReferenceUsed(bytes32)")) {
-        return "this has been done already";
+        return "duplicate payment: the contract has already executed a payment with this ID";
     }
     if (is("BonusToOneself(address)")) {
-        return "a bonus is for somebody else";
+        return "you cannot give a bonus to yourself";
     }
     if (is("EnforcedPause()")) {
-        return "the coin is paused: nothing moves until an official lets it";
+        return "the coin is paused: payments fail until an administrator resumes it";
     }
     if (is("ExpectedPause()")) {
-        return "the coin is not paused";
+        return "cannot resume the coin because it is not paused";
     }
     if (is("AccessControlUnauthorizedAccount(address,bytes32)")) {
-        return "the official's key has no right to this";
+        return "the treasury key lacks the contract role that this operation requires";
     }
-    return data.empty() ? "the ledger refused it without a reason"
-                        : fmt::format("the contract refused it: {}", to_hex0x(data));
+    return data.empty()
+               ? "the transaction reverted without giving a reason"
+               : fmt::format("the transaction reverted with an unrecognized contract error: {}",
+                             to_hex0x(data));
 }
 
 }  // namespace otento::coin

@@ -2,6 +2,7 @@
 
 #include <common/base/hex.hpp>
 #include <wallet/coin/artifact.hpp>
+#include <wallet/coin/node_client.hpp>
 
 #include <gtest/gtest.h>
 
@@ -12,12 +13,12 @@ using namespace literals;
 
 constexpr auto hex = [](const Bytes& data) { return to_hex(data); };
 
-// Words and selectors as ethers.js 6 encodes them.
-TEST(Abi, encodes_as_others_do) {
-    const Address who = "0x1111111111111111111111111111111111111111"_address;
-    EXPECT_EQ(hex(balance_of(who)),
+// The expected values were produced by ethers.js 6.
+TEST(Abi, matches_ethers) {
+    const Address account = "0x1111111111111111111111111111111111111111"_address;
+    EXPECT_EQ(hex(balance_of(account)),
               "70a082310000000000000000000000001111111111111111111111111111111111111111");
-    EXPECT_EQ(hex(grant_allowances({who}, {uint256(5)})).substr(8),
+    EXPECT_EQ(hex(grant_allowances({account}, {uint256(5)})).substr(8),
               "0000000000000000000000000000000000000000000000000000000000000040"
               "0000000000000000000000000000000000000000000000000000000000000080"
               "0000000000000000000000000000000000000000000000000000000000000001"
@@ -36,7 +37,7 @@ TEST(Coin, is_compiled) {
     EXPECT_NE(abi_json().find("giveBonus"), std::string_view::npos);
 }
 
-TEST(Coin, reads_what_moved) {
+TEST(Coin, decodes_transfer_and_bonus_events) {
     const Hash from = "0x0000000000000000000000001111111111111111111111111111111111111111"_hash;
     const Hash to = "0x0000000000000000000000002222222222222222222222222222222222222222"_hash;
     const Bytes five = encode_arguments({uint256(5), uint256(9)});
@@ -56,15 +57,26 @@ TEST(Coin, reads_what_moved) {
     EXPECT_FALSE(read_event({}, {}));
 }
 
-TEST(Coin, says_why_it_refuses) {
-    const Bytes poor = encode_call("ERC20InsufficientBalance(address,uint256,uint256)",
-                                   {uint256(1), uint256(150), uint256(20'000)});
-    EXPECT_EQ(read_refusal(poor, 2), "there are 1.50 coins, 200.00 are needed");
-    EXPECT_EQ(read_refusal(encode_call("EnforcedPause()", {}), 2),
-              "the coin is paused: nothing moves until an official lets it");
-    EXPECT_EQ(read_refusal({}, 2), "the ledger refused it without a reason");
-    EXPECT_EQ(read_refusal(Bytes{1, 2}, 2), "the contract refused it: 0x0102");
-    EXPECT_NE(read_refusal(selector_of("AllowanceExceeded(address,uint256,uint256)"), 2), "");
+TEST(Coin, describes_revert_reasons) {
+    const Bytes insufficient = encode_call("ERC20InsufficientBalance(address,uint256,uint256)",
+                                           {uint256(1), uint256(150), uint256(20'000)});
+    EXPECT_EQ(describe_revert(insufficient, 2),
+              "insufficient funds: the balance is 1.50, but 200.00 is required");
+    EXPECT_EQ(describe_revert(encode_call("EnforcedPause()", {}), 2),
+              "the coin is paused: payments fail until an administrator resumes it");
+    EXPECT_EQ(describe_revert({}, 2), "the transaction reverted without giving a reason");
+    EXPECT_EQ(describe_revert(Bytes{1, 2}, 2),
+              "the transaction reverted with an unrecognized contract error: 0x0102");
+    EXPECT_NE(describe_revert(selector_of("AllowanceExceeded(address,uint256,uint256)"), 2), "");
+}
+
+TEST(NodeClient, classifies_geth_send_errors) {
+    EXPECT_EQ(classify_send_error("already known"), SendError::already_known);
+    EXPECT_EQ(classify_send_error("nonce too low"), SendError::nonce_too_low);
+    EXPECT_EQ(classify_send_error("nonce too low: next nonce 5, tx nonce 4"),
+              SendError::nonce_too_low);
+    EXPECT_EQ(classify_send_error("nonce too high"), SendError::rejected);
+    EXPECT_EQ(classify_send_error(""), SendError::rejected);
 }
 
 }  // namespace

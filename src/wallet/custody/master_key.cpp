@@ -9,16 +9,16 @@
 
 namespace otento::custody {
 
-Result<std::string, std::string> make_master_key(const std::string& guard) {
+Result<std::string, std::string> make_master_key(const std::string& wrapping_key) {
     Hash key;
     secure_random(key.bytes);
-    if (guard.empty()) {
+    if (wrapping_key.empty()) {
         return to_hex(key);
     }
-    TRY(const auto device, open_device_key(guard));
+    TRY(const auto device, open_device_key(wrapping_key));
     TRY_VOID(device->prepare(DeviceKey::Use::seal));
     TRY(const Bytes sealed, device->seal(key));
-    return fmt::format("{} {}", guard, to_hex(sealed));
+    return fmt::format("{} {}", wrapping_key, to_hex(sealed));
 }
 
 Result<Hash, std::string> read_master_key(const std::string& path) {
@@ -35,14 +35,16 @@ Result<Hash, std::string> read_master_key(const std::string& path) {
                             : from_hex(std::string_view(*line).substr(space + 1));
     if (!sealed) {
         return Err(
-            fmt::format("{} must hold 64 hexadecimal digits, or the name of a device's key "
-                        "and what that has sealed",
+            fmt::format("the master key file {} is invalid: expected 64 hexadecimal digits, or a "
+                        "KMS or PKCS#11 key name followed by the encrypted key",
                         path));
     }
     TRY(const auto device, open_device_key(line->substr(0, space)));
     TRY(const Bytes key, device->open(*sealed));
-    return key.size() == Hash::SIZE ? Result<Hash, std::string>(Hash::from(key))
-                                    : Err(fmt::format("{} is damaged", path));
+    return key.size() == Hash::SIZE
+               ? Result<Hash, std::string>(Hash::from(key))
+               : Err(fmt::format("the master key file {} is corrupt; restore it from a backup",
+                                 path));
 }
 
 }  // namespace otento::custody

@@ -1,4 +1,4 @@
-// Connections for threads that come and go.
+// A pool of database connections that request threads share.
 #pragma once
 
 #include <common/base/inbox.hpp>
@@ -8,13 +8,13 @@
 
 namespace otento::sql {
 
-/// Thread-safe.
+/// Reuses idle database connections and opens new ones on demand. Thread-safe.
 class Pool {
   public:
-    /// @param place  As open_database() takes it.
-    explicit Pool(std::string place) : place_(std::move(place)) {}
+    /// @param location  A PostgreSQL URL or the path of a SQLite file.
+    explicit Pool(std::string location) : location_(std::move(location)) {}
 
-    /// A connection for as long as it is held.
+    /// Gives exclusive use of one connection, and returns it to the pool on destruction.
     class Lease {
       public:
         Lease(Pool& pool, std::unique_ptr<Database> database)
@@ -23,7 +23,7 @@ class Pool {
         Lease& operator=(Lease&&) noexcept = default;
         ~Lease() {
             if (database_) {
-                pool_->give_back(std::move(database_));
+                pool_->release(std::move(database_));
             }
         }
         Database& operator*() const { return *database_; }
@@ -33,13 +33,14 @@ class Pool {
         Pool* pool_;
         std::unique_ptr<Database> database_;
     };
-    [[nodiscard]] Answer<Lease> take();
+    /// Returns an idle connection, or opens a new one if none is idle.
+    [[nodiscard]] DbResult<Lease> acquire();
 
   private:
-    void give_back(std::unique_ptr<Database> database);
+    void release(std::unique_ptr<Database> database);
 
-    const std::string place_;
-    Guarded<std::vector<std::unique_ptr<Database>>> free_;
+    const std::string location_;
+    Guarded<std::vector<std::unique_ptr<Database>>> idle_;
 };
 
 }  // namespace otento::sql

@@ -3,8 +3,11 @@
 
     let { value }: { value: string } = $props();
 
-    // Every digit counts: no number of JavaScript holds them all.
+    // Format the amount as a string, because a JavaScript number would lose digits.
     const [whole = '', fraction] = $derived(value.split('.'));
 </script>
 
-<span class="amount">{whole.replace(/\B(?=(\d{3})+$)/g, ',')}{fraction ? `.${fraction}` : ''} <span class="muted">{wallet.start?.coin.symbol}</span></span>
+<span class="amount">
+    {whole.replace(/\B(?=(\d{3})+$)/g, ',')}{fraction ? `.${fraction}` : ''}
+    <span class="muted">{wallet.start?.coin.symbol}</span>
+</span>

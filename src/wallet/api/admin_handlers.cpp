@@ -1,0 +1,127 @@
+// Handlers with which administrators manage users, the coin supply and bonus allowances.
+#include <wallet/api/routes.hpp>
+
+#include <wallet/payments/admin.hpp>
+
+namespace otento::api {
+namespace {
+
+constexpr int64_t ADMIN_USERS_MAX = 1'000;
+constexpr std::string_view SUPPLY_RESPONSE =
+    "The payment or, if the amount is above the approval limit, a proposal with the state "
+    "proposed. Send an Idempotency-Key header so that a retry has no further effect.";
+
+HandlerResult get_all_users(Request& request) {
+    TRY(const auto users,
+        payments::search_users(request.database, request.value("find"), true, ADMIN_USERS_MAX));
+    jsonrpc::Writer out;
+    out.begin_array();
+    for (const payments::User& user : users) {
+        write_user(out, user);
+    }
+    return json(out.end_array().take());
+}
+
+HandlerResult post_user_change(Request& request) {
+    payments::UserUpdate change;
+    if (const std::string role = request.value("role"); !role.empty()) {
+        change.role = payments::role_from(role);
+        if (!change.role) {
+            return Err(payments::Error(payments::INVALID_REQUEST,
+                                       "the role must be user, auditor or admin"));
+        }
+    }
+    if (const std::string active = request.value("active"); !active.empty()) {
+        change.active = active == "true";
+    }
+    TRY(const payments::User user,
+        payments::change_user(request.admin_context(), request.value("person"), change));
+    jsonrpc::Writer out;
+    write_user(out, user);
+    return json(out.take());
+}
+
+template <payments::Kind KIND>
+HandlerResult post_supply_change(Request& request) {
+    TRY(const auto submission,
+        payments::change_supply(request.admin_context(), KIND, request.value("person"),
+                                request.value("amount")));
+    return respond_to_submission(request, submission);
+}
+
+template <payments::Kind KIND>
+HandlerResult post_coin_control(Request& request) {
+    TRY(const auto submission, payments::control_coin(request.admin_context(), KIND));
+    return respond_to_submission(request, submission);
+}
+
+HandlerResult post_allowances(Request& request) {
+    const auto user_ids =
+        request.values.contains("people") ? std::optional(request.list) : std::nullopt;
+    TRY(const auto submission,
+        payments::grant_allowances(request.admin_context(), user_ids, request.value("amount")));
+    return respond_to_submission(request, submission);
+}
+
+}  // namespace
+
+void add_admin_routes(std::vector<Route>& out) {
+    out.push_back({.method = "GET",
+                   .path = "/api/admin/users",
+                   .access = Access::admin,
+                   .description = "List all users, including disabled ones",
+                   .fields = {{"find", "Part of a name or an email address", false}},
+                   .response_description = "Up to 1,000 users, sorted by name.",
+                   .handler = get_all_users});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/user",
+                   .access = Access::admin,
+                   .description = "Change a user's role, or enable or disable the account",
+                   .fields = {{"person", "The user's ID"},
+                              {"role", "The new role: user, auditor or admin", false},
+                              {"active", "true enables the account, false disables it", false}},
+                   .response_description = "The updated user.",
+                   .handler = post_user_change});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/mint",
+                   .access = Access::admin,
+                   .description = "Mint new coins into a user's account",
+                   .fields = {{"person", "The user's ID"}, {"amount", AMOUNT_FIELD}},
+                   .response_description = SUPPLY_RESPONSE,
+                   .handler = post_supply_change<payments::Kind::mint>});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/burn",
+                   .access = Access::admin,
+                   .description = "Burn coins from a user's account permanently",
+                   .fields = {{"person", "The user's ID"}, {"amount", AMOUNT_FIELD}},
+                   .response_description = SUPPLY_RESPONSE,
+                   .handler = post_supply_change<payments::Kind::burn>});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/allowances",
+                   .access = Access::admin,
+                   .description = "Set how much users may give as bonuses in this period",
+                   .fields = {{"people", "The user IDs. If omitted, all active users", false, true},
+                              {"amount", "The allowance for each user, as a decimal string"}},
+                   .response_description = PAYMENT_RESPONSE,
+                   .handler = post_allowances});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/period",
+                   .access = Access::admin,
+                   .description = "Start a new bonus period, expiring all unused allowances",
+                   .response_description = PAYMENT_RESPONSE,
+                   .handler = post_coin_control<payments::Kind::period>});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/pause",
+                   .access = Access::admin,
+                   .description = "Pause all transfers, bonuses, mints and burns",
+                   .response_description = PAYMENT_RESPONSE,
+                   .handler = post_coin_control<payments::Kind::pause>});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/resume",
+                   .access = Access::admin,
+                   .description = "Resume payments after a pause",
+                   .response_description = PAYMENT_RESPONSE,
+                   .handler = post_coin_control<payments::Kind::resume>});
+}
+
+}  // namespace otento::api

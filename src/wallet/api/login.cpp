@@ -1,0 +1,164 @@
+#include <wallet/api/login.hpp>
+
+#include <common/base/hex.hpp>
+#include <common/jwt/sign.hpp>
+#include <wallet/api/access.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace otento::api {
+namespace {
+
+/// The cookie that holds the OAuth state during a login, which ties the callback to the browser.
+constexpr std::string_view LOGIN_COOKIE = "otento_login";
+
+net::HttpResponse redirect(std::string to) {
+    return {.status = 302,
+            .content_type = "text/plain; charset=utf-8",
+            .headers = {{"Location", std::move(to)}, {"Cache-Control", "no-store"}}};
+}
+
+net::HttpResponse plain_text(unsigned status, std::string text) {
+    return {.status = status,
+            .content_type = "text/plain; charset=utf-8",
+            .body = std::move(text) + "\n",
+            .headers = {{"Cache-Control", "no-store"}}};
+}
+
+std::string cookie_attributes(bool https_only) {
+    return std::string("; Path=/; HttpOnly; SameSite=Lax") + (https_only ? "; Secure" : "");
+}
+
+bool uses_https(const Context& context) {
+    return context.settings.provider->options.public_url.starts_with("https:");
+}
+
+/// Derives the PKCE and nonce secret for a login from its public `state`, using the shared secret.
+std::string login_secret(const Context& context, const std::string& state) {
+    return to_hex(
+        jwt::hmac_sha256(bytes_of(context.settings.shared_secret), bytes_of("log-in " + state)));
+}
+
+net::HttpResponse begin_login(Context& context) {
+    const std::string state = payments::new_id();
+    const auto url = context.settings.provider->login_url(state, login_secret(context, state));
+    if (!url) {
+        return plain_text(
+            503,
+            "Login is unavailable because the identity provider cannot be used: " + url.error());
+    }
+    net::HttpResponse out = redirect(*url);
+    out.headers.emplace_back("Set-Cookie", fmt::format("{}={}; Max-Age=600{}", LOGIN_COOKIE, state,
+                                                       cookie_attributes(uses_https(context))));
+    return out;
+}
+
+/// Starts a session for an authenticated user and redirects to the home page.
+payments::Outcome<net::HttpResponse> start_session(Context& context, sql::Database& database,
+                                                   const identity::Identity& identity) {
+    TRY(const payments::User user, user_for_identity(context, database, identity));
+    if (!user.active) {
+        report_rejection(context, database, payments::RejectionReason::disabled_user_login,
+                         user.id);
+        return plain_text(403, "Your account is disabled. Contact an administrator.");
+    }
+    TRY(const std::string token, payments::begin_session(database, user));
+    net::HttpResponse out = redirect("/");
+    set_session_cookie(out, token, uses_https(context));
+    return out;
+}
+
+net::HttpResponse finish_login(Context& context, const net::HttpRequest& http) {
+    const auto lease = context.database_pool.acquire();
+    if (!lease) {
+        return plain_text(503, lease.error().text);
+    }
+    const std::string state = query_value(http.target, "state");
+    if (state.empty() || state != cookie_value(http.cookie, LOGIN_COOKIE)) {
+        report_rejection(context, **lease, payments::RejectionReason::invalid_login_state);
+        return plain_text(403,
+                          "This login has expired or was started in another browser. Open the "
+                          "wallet and log in again.");
+    }
+    const std::string code = query_value(http.target, "code");
+    if (code.empty()) {
+        return plain_text(
+            403, "The identity provider denied the login: " + query_value(http.target, "error"));
+    }
+    const auto identity = context.settings.provider->redeem(code, login_secret(context, state));
+    if (!identity) {
+        report_rejection(context, **lease, payments::RejectionReason::invalid_login_code);
+        return plain_text(403, "Login failed: " + identity.error());
+    }
+    auto out = start_session(context, **lease, *identity);
+    if (!out) {
+        return plain_text(503, out.error().text);
+    }
+    out->headers.emplace_back("Set-Cookie", fmt::format("{}=; Max-Age=0{}", LOGIN_COOKIE,
+                                                        cookie_attributes(uses_https(context))));
+    return *std::move(out);
+}
+
+}  // namespace
+
+std::string url_decode(std::string_view text) {
+    std::string out;
+    for (size_t i = 0; i < text.size(); ++i) {
+        const bool escape = text[i] == '%' && i + 2 < text.size() && hex_digit(text[i + 1]) >= 0 &&
+                            hex_digit(text[i + 2]) >= 0;
+        out.push_back(escape
+                          ? static_cast<char>(hex_digit(text[i + 1]) * 16 + hex_digit(text[i + 2]))
+                      : text[i] == '+' ? ' '
+                                       : text[i]);
+        i += escape ? 2 : 0;
+    }
+    return out;
+}
+
+std::string query_value(std::string_view target, std::string_view name) {
+    std::string_view rest = target.substr(std::min(target.find('?'), target.size()));
+    while (!rest.empty()) {
+        rest.remove_prefix(1);
+        const std::string_view pair = rest.substr(0, rest.find('&'));
+        rest.remove_prefix(pair.size());
+        const size_t equals = std::min(pair.find('='), pair.size());
+        if (pair.substr(0, equals) == name) {
+            return url_decode(pair.substr(std::min(pair.size(), equals + 1)));
+        }
+    }
+    return {};
+}
+
+std::string cookie_value(std::string_view cookies, std::string_view name) {
+    while (!cookies.empty()) {
+        const std::string_view pair = cookies.substr(0, cookies.find(';'));
+        cookies.remove_prefix(std::min(cookies.size(), pair.size() + 1));
+        const size_t begin = std::min(pair.find_first_not_of(' '), pair.size());
+        const size_t equals = std::min(pair.find('='), pair.size());
+        if (equals >= begin && pair.substr(begin, equals - begin) == name) {
+            return std::string(pair.substr(std::min(pair.size(), equals + 1)));
+        }
+    }
+    return {};
+}
+
+void set_session_cookie(net::HttpResponse& response, std::string_view token, bool https_only) {
+    response.headers.emplace_back("Set-Cookie", fmt::format("{}={}{}{}", SESSION_COOKIE, token,
+                                                            token.empty() ? "; Max-Age=0" : "",
+                                                            cookie_attributes(https_only)));
+}
+
+std::optional<net::HttpResponse> handle_login_route(Context& context,
+                                                    const net::HttpRequest& http) {
+    const std::string_view path = std::string_view(http.target).substr(0, http.target.find('?'));
+    if (!context.settings.provider || http.method != "GET") {
+        return std::nullopt;
+    }
+    return path == "/login"      ? std::optional(begin_login(context))
+           : path == "/callback" ? std::optional(finish_login(context, http))
+                                 : std::nullopt;
+}
+
+}  // namespace otento::api

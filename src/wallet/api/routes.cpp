@@ -1,0 +1,77 @@
+#include <wallet/api/routes.hpp>
+
+#include <algorithm>
+
+namespace otento::api {
+namespace {
+
+/// A deprecated path that behaves exactly like a standard one.
+struct RouteAlias {
+    std::string_view deprecated;
+    std::string_view standard;
+};
+constexpr RouteAlias ROUTE_ALIASES[] = {
+    {"/api/people", "/api/users"},
+    {"/api/admin/people", "/api/admin/users"},
+    {"/api/admin/person", "/api/admin/user"},
+    {"/api/admin/agree", "/api/admin/approve"},
+    {"/api/audit/deeds", "/api/audit/events"},
+    {"/api/audit/refusals", "/api/audit/rejections"},
+};
+
+void add_aliases(std::vector<Route>& out) {
+    for (const RouteAlias& alias : ROUTE_ALIASES) {
+        const auto standard = std::ranges::find(out, alias.standard, &Route::path);
+        ASSERT(standard != out.end());
+        Route route = *standard;
+        route.path = alias.deprecated;
+        route.alias_of = alias.standard;
+        out.push_back(std::move(route));
+    }
+}
+
+}  // namespace
+
+std::string Request::value(std::string_view name) const {
+    const auto found = values.find(name);
+    return found == values.end() ? std::string() : found->second;
+}
+
+std::string Request::header(std::string_view name) const {
+    const auto found =
+        std::ranges::find(http.own_headers, name, [](const auto& pair) { return pair.first; });
+    return found == http.own_headers.end() ? std::string() : found->second;
+}
+
+payments::AdminContext Request::admin_context() const {
+    return {.database = database,
+            .signer = context.signer(),
+            .coin = context.coin,
+            .admin = caller(),
+            .idempotency_key = header("idempotency-key")};
+}
+
+std::span<const Route> routes() {
+    static const std::vector<Route> ALL = [] {
+        std::vector<Route> out;
+        add_user_routes(out);
+        add_payment_routes(out);
+        add_history_routes(out);
+        add_audit_routes(out);
+        add_admin_routes(out);
+        add_approval_routes(out);
+        add_csv_routes(out);
+        add_token_routes(out);
+        add_status_routes(out);
+        add_chat_routes(out);
+        add_aliases(out);
+        return out;
+    }();
+    return ALL;
+}
+
+net::HttpResponse json(std::string body) {
+    return {.body = std::move(body), .headers = {{"Cache-Control", "no-store"}}};
+}
+
+}  // namespace otento::api
