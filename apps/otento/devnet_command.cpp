@@ -1,19 +1,19 @@
 // otento devnet: keys, genesis and member list of a cluster for development.
 #include <apps/shared/commands.hpp>
 
-#include <server/node/devnet.hpp>
+#include <server/datadir/devnet.hpp>
 
 namespace otento::apps {
 
 int run_devnet(const config::CommandLine& line) {
-    node::DevnetOptions options;
+    datadir::DevnetOptions options;
     options.directory = line.tool.folder;
     options.nodes = line.tool.members;
     options.organisation = line.tool.organisation;
     if (options.directory.empty() || options.nodes.empty()) {
         return misused("--dir and at least one --node are needed", line.command);
     }
-    const auto written = node::write_devnet(options);
+    const auto written = datadir::write_devnet(options);
     return written ? 0 : fail(written.error());
 }
 

@@ -2,8 +2,8 @@
 // something.
 #pragma once
 
+#include <cluster/health/disk_trouble.hpp>
 #include <ledger/config/options.hpp>
-#include <server/node/disk_trouble.hpp>
 
 #include <csignal>
 #include <string>
@@ -31,7 +31,7 @@ class DiskPatience {
 
     const config::NodeOptions& options_;
     const sigset_t& signals_;
-    node::RestartPauses pauses_;
+    health::RestartPauses pauses_;
     bool after_trouble_ = false;
 };
 

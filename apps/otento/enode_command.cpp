@@ -3,7 +3,7 @@
 
 #include <common/crypto/secp256k1.hpp>
 #include <ledger/config/enode.hpp>
-#include <server/node/datadir.hpp>
+#include <server/datadir/datadir.hpp>
 
 #include <fmt/core.h>
 
@@ -11,7 +11,7 @@ namespace otento::apps {
 
 int run_enode(const config::CommandLine& line) {
     const config::NodeOptions& options = line.options;
-    const auto key = node::find_node_key(options);
+    const auto key = datadir::find_node_key(options);
     if (!key) {
         return fail(key.error());
     }

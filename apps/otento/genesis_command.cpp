@@ -3,7 +3,7 @@
 
 #include <common/jsonrpc/decode.hpp>
 #include <ledger/permission_genesis/administrators.hpp>
-#include <server/node/devnet.hpp>
+#include <server/datadir/devnet.hpp>
 
 #include <fmt/core.h>
 
@@ -54,7 +54,7 @@ int run_genesis(const config::CommandLine& line) {
         fmt::print(stderr, "warning: {}\n", *warning);
     }
     fmt::print("{}",
-               node::sample_genesis(tool.chain_id, *funded, tool.organisation, *administrators));
+               datadir::sample_genesis(tool.chain_id, *funded, tool.organisation, *administrators));
     return 0;
 }
 

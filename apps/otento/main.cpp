@@ -9,8 +9,8 @@
 
 #include <common/base/logger.hpp>
 #include <common/cli/version.hpp>
+#include <server/backend/open_files.hpp>
 #include <server/node/node.hpp>
-#include <server/node/open_files.hpp>
 
 #include <fmt/core.h>
 
@@ -62,7 +62,7 @@ void serve_on(node::Node& node, uint32_t seconds, const sigset_t& signals) {
 
 int run_node(const config::NodeOptions& options) {
     const sigset_t signals = block_stop_signals();
-    node::raise_open_files_limit();
+    backend::raise_open_files_limit();
     DiskPatience patience(options, signals);
     for (;;) {
         auto node = node::Node::start(

@@ -2,7 +2,7 @@
 
 #include <common/base/printable.hpp>
 #include <common/client/transport.hpp>
-#include <server/node/datadir.hpp>
+#include <server/datadir/datadir.hpp>
 
 #include <fmt/core.h>
 

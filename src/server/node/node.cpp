@@ -11,9 +11,9 @@
 #include <ledger/keystore/settings.hpp>
 #include <ledger/permission_genesis/administrators.hpp>
 #include <ledger/permission_genesis/contracts.hpp>
+#include <server/backend/open_files.hpp>
+#include <server/datadir/unlock.hpp>
 #include <server/node/node_parts.hpp>
-#include <server/node/open_files.hpp>
-#include <server/node/unlock.hpp>
 
 #include <fmt/core.h>
 
@@ -30,11 +30,11 @@ constexpr uint64_t END_WAITS_NS = 500'000'000;
 // ---------------------------------------------------------------------------------------------
 
 Result<void, std::string> Node::Parts::load_keys() {
-    TRY(datadir, open_datadir(options));
+    TRY(datadir, datadir::open_datadir(options));
     accounts = std::make_unique<rpc::LocalAccounts>(keystore::key_folder(options),
                                                     keystore::scrypt_cost(options), clock);
-    TRY_VOID(unlock_accounts(options, accounts->keys));
-    TRY(node_key, load_or_make_node_key(options, datadir));
+    TRY_VOID(datadir::unlock_accounts(options, accounts->keys));
+    TRY(node_key, datadir::load_or_make_node_key(options, datadir));
     public_key = *crypto::public_key(node_key);
     logger::info("start", "2 keys: node id {}", to_hex(public_key));
     return {};
@@ -68,7 +68,7 @@ Result<void, std::string> Node::Parts::open_pool() {
     return {};
 }
 
-Result<std::unique_ptr<OrdererHost>, std::string> Node::Parts::open_raft() {
+Result<std::unique_ptr<runtime::OrdererHost>, std::string> Node::Parts::open_raft() {
     ordering::ReplicaOptions replica_options;
     replica_options.raft.id = raft_id;
     replica_options.raft.seed = random_seed();
@@ -96,7 +96,7 @@ Result<std::unique_ptr<OrdererHost>, std::string> Node::Parts::open_raft() {
     if (!replica) {
         return Err(replica.error().text);
     }
-    RaftHostOptions host_options;
+    runtime::RaftHostOptions host_options;
     host_options.membership.patience_ms =
         options.election_timeout_max_ms + 2 * options.heartbeat_ms;
     host_options.membership.first_ticket = random_seed() >> 1;  // Room for those that follow.
@@ -112,11 +112,11 @@ Result<std::unique_ptr<OrdererHost>, std::string> Node::Parts::open_raft() {
     if (options.advertise_host.empty()) {
         host_options.own = {};  // Behind a mapped port we do not know where we are.
     }
-    RaftHooks hooks = raft_hooks();
+    runtime::RaftHooks hooks = raft_hooks();
     watch_health(hooks);
-    auto host = std::make_unique<RaftHost>(*std::move(replica),
-                                           sync::MemberDirectory(place.contacts, place.listed),
-                                           host_options, std::move(hooks), clock);
+    auto host = std::make_unique<runtime::RaftHost>(
+        *std::move(replica), sync::MemberDirectory(place.contacts, place.listed), host_options,
+        std::move(hooks), clock);
     const auto status = host->status();
     logger::info("start", "5 raft: id {} of {} members, term {}, log up to entry {}{}", raft_id,
                  status->configuration.members.size(), status->leadership.term, status->last_index,
@@ -146,7 +146,7 @@ Result<void, std::string> Node::Parts::open_order() {
         ledger_options.skipped_blocks.push_back(*hash);
     }
     TRY_VOID(open_relay());
-    ledger = std::make_unique<LedgerHost>(
+    ledger = std::make_unique<runtime::LedgerHost>(
         std::move(ledger_options),
         consensus::Ledger::Parts{*chain, *pool, *raft, recovery, agreed_clock,
                                  [this](const auto& hints) { relay->spread(hints); }},
@@ -154,8 +154,8 @@ Result<void, std::string> Node::Parts::open_order() {
             raft->applied(index);
             announcer.wake();
         });
-    entrance = std::make_unique<Entrance>(
-        Entrance::Parts{*chain, *raft, pool_index, pool->limits(), *ledger, clock});
+    entrance = std::make_unique<runtime::Entrance>(
+        runtime::Entrance::Parts{*chain, *raft, pool_index, pool->limits(), *ledger, clock});
     return {};
 }
 
@@ -170,8 +170,8 @@ Result<void, std::string> Node::Parts::open_relay() {
     relay_options.wait_for_copy = options.acknowledge_copies != 0;
     relay_options.tx_bytes_max = pool->limits().tx_bytes;
     relay_options.copies_lifetime_ms = pool->limits().lifetime_ms;
-    relay = std::make_unique<RelayHost>(
-        relay_options, RelayHost::Parts{*chain, *pool, *std::move(copies), *raft, clock});
+    relay = std::make_unique<runtime::RelayHost>(
+        relay_options, runtime::RelayHost::Parts{*chain, *pool, *std::move(copies), *raft, clock});
     return {};
 }
 
@@ -231,7 +231,8 @@ Result<void, std::string> Node::Parts::listen_p2p() {
     const bool by_file =
         !chain->config().permissions ||
         std::filesystem::exists(datadir.root + "/permissioned-nodes.json", ignored);
-    permissions = std::make_unique<Permissions>(datadir.root, options.permissioned && by_file);
+    permissions =
+        std::make_unique<runtime::Permissions>(datadir.root, options.permissioned && by_file);
     ledger_nodes.refresh(*chain->view());
     const auto maybe_removed = [this] {
         if (options.order.empty()) {  // Nobody is removed from etcd's.
@@ -251,10 +252,10 @@ Result<void, std::string> Node::Parts::listen_p2p() {
     const auto founders = [root = datadir.root] {
         return config::load_static_nodes(root).value_or(sync::InitialMembers{});
     };
-    router = std::make_unique<FrameRouter>(
-        FrameRouter::Parts{*raft, *ledger, *relay, *state_server, *chain, maybe_removed,
-                           accept_handoff, founders, options.accept_join_token, *permissions,
-                           ledger_nodes, on_log_lost, joined_later},
+    router = std::make_unique<runtime::FrameRouter>(
+        runtime::FrameRouter::Parts{*raft, *ledger, *relay, *state_server, *chain, maybe_removed,
+                                    accept_handoff, founders, options.accept_join_token,
+                                    *permissions, ledger_nodes, on_log_lost, joined_later},
         std::move(known_logs));
     auto started = p2p::Network::start(std::move(network_options), endpoints, *router);
     if (!started) {
@@ -290,7 +291,7 @@ Result<void, std::string> Node::Parts::listen_p2p() {
 Result<std::unique_ptr<Node>, std::string> Node::start(
     const config::NodeOptions& options, std::function<void()> wake, ArchiveHead archive_head,
     ReadArchivedGeneration archived_generation) try {
-    if (std::string problem = open_files_problem(); !problem.empty()) {
+    if (std::string problem = backend::open_files_problem(); !problem.empty()) {
         return Err(std::move(problem));
     }
     auto parts = std::make_unique<Parts>(options, std::move(wake));
@@ -400,7 +401,7 @@ void Node::stop() {
 
 Result<std::string, std::string> init_datadir(const config::NodeOptions& options,
                                               const std::string& genesis_file, bool public_rules) {
-    TRY(const Datadir datadir, open_datadir(options));
+    TRY(const Datadir datadir, datadir::open_datadir(options));
     std::vector<std::string> notices;
     auto genesis = config::load_genesis(genesis_file, &notices);
     if (!genesis) {
@@ -414,7 +415,8 @@ Result<std::string, std::string> init_datadir(const config::NodeOptions& options
     }
     TRY_VOID(permission_genesis::write_contracts(*genesis));
     const std::string document = config::print_genesis(*genesis);
-    chain::ChainOptions wanted = chain_options(options, datadir, document_of(*genesis, document));
+    chain::ChainOptions wanted =
+        datadir::chain_options(options, datadir, datadir::document_of(*genesis, document));
     wanted.state.flat_cache_bytes = wanted.state.trie_cache_bytes = 1 << 20;  // It ends here.
     TRY(const auto chain, open_chain(wanted, datadir));
     std::error_code error;
@@ -423,8 +425,8 @@ Result<std::string, std::string> init_datadir(const config::NodeOptions& options
         if (!stored) {
             return Err(stored.error().message);
         }
-        const std::string problem =
-            rule_change_problem(stored->config, genesis->config, chain->head()->block->header);
+        const std::string problem = datadir::rule_change_problem(stored->config, genesis->config,
+                                                                 chain->head()->block->header);
         if (!problem.empty()) {
             if (stored->config.chain_id != genesis->config.chain_id) {
                 return Err(problem);
@@ -439,7 +441,7 @@ Result<std::string, std::string> init_datadir(const config::NodeOptions& options
     if (chain->head_number() == 0) {  // Later blocks may have added administrators.
         permission_genesis::warn_of_few_administrators(genesis->config);
     }
-    TRY_VOID(keep_document(datadir, document));
+    TRY_VOID(datadir::keep_document(datadir, document));
     return to_hex0x(chain->genesis_hash());
 }
 

@@ -6,7 +6,7 @@
 #include <cluster/sync/log_reach.hpp>
 #include <cluster/sync/state_fetch.hpp>
 #include <ledger/config/genesis.hpp>
-#include <server/node/chain_rules.hpp>
+#include <server/datadir/chain_rules.hpp>
 #include <server/node/node_parts.hpp>
 
 #include <common/base/hex.hpp>
@@ -51,10 +51,10 @@ bool Node::Parts::is_damage(chain::ChainError error) const {
 
 Result<void, std::string> Node::Parts::open_chain() {
     TRY_VOID(sync::adopt_state(datadir.incoming(), datadir.chain(), datadir.former_chain()));
-    TRY(genesis, find_genesis(options, datadir));
-    TRY_VOID(add_permission_config(genesis.config, options, datadir));
+    TRY(genesis, datadir::find_genesis(options, datadir));
+    TRY_VOID(datadir::add_permission_config(genesis.config, options, datadir));
     network_id = options.network_id.value_or(genesis.config.chain_id);
-    chain::ChainOptions wanted = chain_options(options, datadir, genesis);
+    chain::ChainOptions wanted = datadir::chain_options(options, datadir, genesis);
     wanted.on_damage = [this](const chain::ChainDamage& damage) { health.hear(damage); };
     auto opened = chain::Chain::open(wanted);
     if (!opened && !is_damage(opened.error().error)) {
@@ -69,7 +69,7 @@ Result<void, std::string> Node::Parts::open_chain() {
     if (!chain) {
         TRY(chain, node::open_chain(wanted, datadir));
     }
-    rules = rules_digest(chain->config());
+    rules = datadir::rules_digest(chain->config());
     TRY_VOID(update_kept_genesis());
     TRY_VOID(reach_log());
     logger::info("start", "3 storage: {}", datadir.chain());
@@ -86,12 +86,12 @@ Result<void, std::string> Node::Parts::update_kept_genesis() {
         return {};
     }
     if (auto kept = config::load_genesis_outline(datadir.genesis(), true)) {
-        TRY_VOID(add_permission_config(kept->config, options, datadir));
-        if (rules_digest(kept->config) == rules) {
+        TRY_VOID(datadir::add_permission_config(kept->config, options, datadir));
+        if (datadir::rules_digest(kept->config) == rules) {
             return {};
         }
-        const std::string problem =
-            rule_change_problem(kept->config, genesis.config, chain->head()->block->header);
+        const std::string problem = datadir::rule_change_problem(kept->config, genesis.config,
+                                                                 chain->head()->block->header);
         if (!problem.empty()) {
             logger::warn("start", "--genesis changes rules that were already in force: {}",
                          problem);
@@ -103,7 +103,7 @@ Result<void, std::string> Node::Parts::update_kept_genesis() {
     updated.config.classic = genesis.config.classic;
     updated.config.code_size_max = genesis.config.code_size_max;
     updated.config.code_size_steps = genesis.config.code_size_steps;
-    return keep_genesis(datadir, updated);
+    return datadir::keep_genesis(datadir, updated);
 }
 
 /// Puts a damaged database aside, so that a new one can be made, unless it still opens and serves

@@ -1,23 +1,24 @@
 // The node's steps that concern its own health: what it tells the raft thread about itself, and
 // what it does when a disk fails under it.
-#include <server/node/block_time_guard.hpp>
+#include <cluster/health/block_time_guard.hpp>
 #include <server/node/node_parts.hpp>
 
 #include <common/base/logger.hpp>
 
 namespace otento::node {
 
-void Node::Parts::watch_health(RaftHooks& hooks) {
+void Node::Parts::watch_health(runtime::RaftHooks& hooks) {
     hooks.symptoms = [this](const raft::Configuration& members) { return symptoms(members); };
     hooks.log_failed = [this](const std::string& reason) { fail_storage(reason); };
-    const auto guard = std::make_shared<BlockTimeGuard>(
-        BlockTimeGuard::Parts{
+    const auto guard = std::make_shared<health::BlockTimeGuard>(
+        health::BlockTimeGuard::Parts{
             .clock = agreed_clock,
-            .time_of = [this](BytesView block) { return block_time_ns(block, chain->config()); },
+            .time_of =
+                [this](BytesView block) { return health::block_time_ns(block, chain->config()); },
             .head_time =
                 [this] {
                     const auto view = chain->view();
-                    return block_time_ns(view->head()->block->header, view->config());
+                    return health::block_time_ns(view->head()->block->header, view->config());
                 }},
         options.election_timeout_max_ms);
     hooks.admits = [guard](const raft::Message& message, uint64_t now_ms) {
@@ -26,13 +27,13 @@ void Node::Parts::watch_health(RaftHooks& hooks) {
 }
 
 /// On the raft thread.
-Symptoms Node::Parts::symptoms(const raft::Configuration& members) {
+health::Symptoms Node::Parts::symptoms(const raft::Configuration& members) {
     std::vector<uint64_t> ids;
     for (const raft::Member& member : members.members) {
         ids.push_back(member.id);
     }
     agreed_clock.set_members(ids);
-    Symptoms out;
+    health::Symptoms out;
     out.clock_ms = agreed_clock.wrong_by_ms();
     const auto status = ledger->status();
     if (const auto failure = chain->store().failure()) {
@@ -45,7 +46,7 @@ Symptoms Node::Parts::symptoms(const raft::Configuration& members) {
     } else {
         out.state = status->reason;
     }
-    Disagreement difference = agreement.current();
+    health::Disagreement difference = agreement.current();
     out.rules_differ = difference.outvoted_on_rules;
     if (out.state.empty()) {
         out.state = std::move(difference.history);

@@ -25,7 +25,7 @@ constexpr uint64_t FIRST_CHECK_TIMEOUT_NS = 5 * NS_PER_SECOND;
 
 }  // namespace
 
-OwnChain Node::Parts::own_chain() const {
+health::OwnChain Node::Parts::own_chain() const {
     return {
         .applied_index = ledger->status()->applied_index, .view = chain->view(), .rules = rules};
 }
@@ -147,7 +147,7 @@ std::optional<rpc::Readiness> Node::Parts::identity_notice() const {
         return rpc::Readiness{.ready = false,
                               .reason = fmt::format("{} ({})", SUPERSEDED, progress())};
     }
-    Disagreement difference = agreement.current();
+    health::Disagreement difference = agreement.current();
     if (!difference.history.empty()) {
         return rpc::Readiness{.ready = false, .reason = std::move(difference.history)};
     }

@@ -1,9 +1,9 @@
 // The node's steps that concern its place in the cluster.
+#include <cluster/health/member_watch.hpp>
 #include <cluster/storage/durable_file.hpp>
 #include <cluster/sync/damaged_chain.hpp>
 #include <cluster/sync/generation.hpp>
 #include <cluster/sync/state_fetch.hpp>
-#include <server/node/member_watch.hpp>
 #include <server/node/node_parts.hpp>
 
 #include <cluster/consensus/membership.hpp>
@@ -56,11 +56,11 @@ rpc::NodeInfo Node::Parts::own_info() const {
     const uint16_t p2p_port = network ? network->p2p_port() : options.p2p_port;
     const std::string& host =
         options.advertise_host.empty() ? options.listen_host : options.advertise_host;
-    return {.self = to_cluster_member({.raft_id = raft_id,
-                                       .node_key = public_key,
-                                       .host = host,
-                                       .p2p_port = p2p_port,
-                                       .raft_port = options.raft_port}),
+    return {.self = backend::to_cluster_member({.raft_id = raft_id,
+                                                .node_key = public_key,
+                                                .host = host,
+                                                .p2p_port = p2p_port,
+                                                .raft_port = options.raft_port}),
             .listen_host = options.listen_host,
             .listen_port = p2p_port,
             .datadir = datadir.root,
@@ -87,7 +87,7 @@ Result<void, std::string> Node::Parts::complete_chain() {
             return dialer.reach(status->configuration, status->leadership.leader);
         });
     watch_chain();
-    log_index = std::make_unique<LogIndexHost>(*chain);
+    log_index = std::make_unique<runtime::LogIndexHost>(*chain);
     return {};
 }
 
@@ -170,7 +170,7 @@ Result<void, std::string> Node::Parts::join() {
         start_joiner(std::move(wanted));
     }
     joining = true;
-    joining_backend = std::make_unique<JoiningBackend>(JoiningBackend::Parts{
+    joining_backend = std::make_unique<backend::JoiningBackend>(backend::JoiningBackend::Parts{
         *chain, [this] { return progress(); }, *accounts, client_version(), network_id, own_info(),
         options.http_seconds, place.remembered && chain->head_number() == 0});
     return {};
@@ -414,8 +414,8 @@ std::string Node::Parts::stranger_notice() const {
     return current && current->is_stranger() ? current->progress() : std::string();
 }
 
-RaftHooks Node::Parts::raft_hooks() {
-    RaftHooks out;
+runtime::RaftHooks Node::Parts::raft_hooks() {
+    runtime::RaftHooks out;
     out.flush_state = [this](std::function<void(bool)> done) {
         const bool taken = maintenance.run([this, done] {
             const auto flushed = chain->store().flush();
@@ -434,7 +434,7 @@ RaftHooks Node::Parts::raft_hooks() {
         }
         restart();
     };
-    out.sightings = [this, watch = MemberWatch()]() mutable {
+    out.sightings = [this, watch = health::MemberWatch()]() mutable {
         return watch.look(network->peers(), *chain->view(), std::chrono::steady_clock::now());
     };
     out.missing_blocks = [this] { return chain::missing_blocks(*chain->view()); };

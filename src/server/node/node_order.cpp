@@ -1,7 +1,7 @@
 // The node's steps where an etcd orders the blocks (--order), and the ways there and back.
 #include <cluster/storage/durable_file.hpp>
 #include <cluster/sync/generation.hpp>
-#include <server/node/etcd_host.hpp>
+#include <server/etcd_orderer/etcd_host.hpp>
 #include <server/node/node_parts.hpp>
 
 #include <cluster/consensus/membership.hpp>
@@ -169,7 +169,8 @@ Result<bool, std::string> Node::Parts::take_place_in_etcd() {
     // Read before enter(): every node that joins later appears in an entry after this index.
     TRY(everybody_until, ask_patiently([&] { return log.last(); }));
     if (everybody_until < chain->applied_index()) {
-        return Err("--order: " + describe_lost_entries(everybody_until, chain->applied_index()));
+        return Err("--order: " +
+                   etcd_orderer::describe_lost_entries(everybody_until, chain->applied_index()));
     }
     // Checked before enter(), so that a rejected node does not become a member.
     TRY(const etcd::Index first, ask_patiently([&] { return log.first(); }));
@@ -299,17 +300,18 @@ std::vector<sync::JoinTarget> Node::Parts::living_by_etcd() const {
     return out;
 }
 
-Result<std::unique_ptr<OrdererHost>, std::string> Node::Parts::open_etcd() {
+Result<std::unique_ptr<runtime::OrdererHost>, std::string> Node::Parts::open_etcd() {
     TRY(etcd::Order order, order_of(options));
-    EtcdHostOptions wanted{.own = {.id = raft_id,
-                                   .voter = true,
-                                   .address = consensus::encode_member(own_member(raft_id, order))},
-                           .applied = chain->applied_index(),
-                           .everybody = everybody,
-                           .everybody_until = everybody_until,
-                           .log_entries_kept = options.log_entries_kept};
+    etcd_orderer::EtcdHostOptions wanted{
+        .own = {.id = raft_id,
+                .voter = true,
+                .address = consensus::encode_member(own_member(raft_id, order))},
+        .applied = chain->applied_index(),
+        .everybody = everybody,
+        .everybody_until = everybody_until,
+        .log_entries_kept = options.log_entries_kept};
     wanted.order = std::move(order);
-    EtcdHooks hooks;
+    etcd_orderer::EtcdHooks hooks;
     hooks.fetch_state = raft_hooks().fetch_state;
     hooks.symptoms = [this](const raft::Configuration& members) { return symptoms(members); };
     hooks.excluded = [this](const raft::Configuration& members) {
@@ -338,7 +340,7 @@ Result<std::unique_ptr<OrdererHost>, std::string> Node::Parts::open_etcd() {
     }
     logger::info("start", "5 order: etcd at {}, id {}, state up to entry {}",
                  wanted.order.access.endpoints[0], raft_id, wanted.applied);
-    return std::make_unique<EtcdHost>(std::move(wanted), std::move(hooks), clock);
+    return std::make_unique<etcd_orderer::EtcdHost>(std::move(wanted), std::move(hooks), clock);
 }
 
 // --- From Raft to etcd

@@ -2,6 +2,9 @@
 #pragma once
 
 #include <cluster/etcd/ledger_log.hpp>
+#include <cluster/health/agreed_clock.hpp>
+#include <cluster/health/chain_agreement.hpp>
+#include <cluster/health/chain_health.hpp>
 #include <cluster/ordering/new_epoch.hpp>
 #include <cluster/sync/block_fetch.hpp>
 #include <cluster/sync/bootstrapper.hpp>
@@ -12,25 +15,22 @@
 #include <cluster/sync/state_server.hpp>
 #include <common/cli/version.hpp>
 #include <common/net/ipc_server.hpp>
-#include <server/node/agreed_clock.hpp>
-#include <server/node/announcer.hpp>
-#include <server/node/archive_watch.hpp>
-#include <server/node/backend.hpp>
-#include <server/node/chain_agreement.hpp>
-#include <server/node/chain_health.hpp>
-#include <server/node/datadir.hpp>
-#include <server/node/entrance.hpp>
-#include <server/node/frame_router.hpp>
-#include <server/node/head_report.hpp>
-#include <server/node/joining_backend.hpp>
-#include <server/node/ledger_host.hpp>
-#include <server/node/log_index_host.hpp>
+#include <server/backend/backend.hpp>
+#include <server/backend/joining_backend.hpp>
+#include <server/backend/operator_access.hpp>
+#include <server/datadir/datadir.hpp>
+#include <server/lifecycle/archive_watch.hpp>
 #include <server/node/node.hpp>
-#include <server/node/operator_access.hpp>
-#include <server/node/raft_host.hpp>
-#include <server/node/task_threads.hpp>
-#include <server/node/thread_pool.hpp>
 #include <server/rpc/http_gateway.hpp>
+#include <server/runtime/announcer.hpp>
+#include <server/runtime/entrance.hpp>
+#include <server/runtime/frame_router.hpp>
+#include <server/runtime/head_report.hpp>
+#include <server/runtime/ledger_host.hpp>
+#include <server/runtime/log_index_host.hpp>
+#include <server/runtime/raft_host.hpp>
+#include <server/runtime/task_threads.hpp>
+#include <server/runtime/thread_pool.hpp>
 
 #include <atomic>
 
@@ -59,7 +59,7 @@ struct Node::Parts {
 
     const config::NodeOptions options;  ///< Others below begin with what it says.
     SystemClock clock;
-    AgreedClock agreed_clock{clock};  ///< What blocks go by.
+    health::AgreedClock agreed_clock{clock};  ///< What blocks go by.
     Datadir datadir;
     Hash node_key;
     crypto::PublicKey public_key;
@@ -75,35 +75,35 @@ struct Node::Parts {
     rpc::Confirmations confirmations{clock, options.confirmations};
     std::unique_ptr<rpc::LocalAccounts> accounts;  ///< Outlives all that may answer a send.
     std::unique_ptr<storage::Disk> disk = storage::make_posix_disk();
-    ThreadPool recovery{RECOVERY_WORKERS};
-    ChainHealth health;
+    runtime::ThreadPool recovery{RECOVERY_WORKERS};
+    health::ChainHealth health;
     std::unique_ptr<chain::Chain> chain;
     /// Log entry up to which the chain is made anew after its database was lost; 0: it was not.
     raft::Index replayed_until = 0;
     std::unique_ptr<txpool::TxPool> pool;
     std::shared_ptr<const txpool::PoolIndex> pool_index;
-    std::unique_ptr<OrdererHost> raft;  ///< Or an etcd in its place.
-    raft::Configuration everybody;      ///< Of etcd's log, where that orders,
-    raft::Index everybody_until = 0;    ///< as of this entry.
-    std::unique_ptr<RelayHost> relay;
-    Announcer announcer;
-    HeadReport head_report;  ///< The announcer's.
-    std::unique_ptr<LedgerHost> ledger;
-    std::unique_ptr<Entrance> entrance;
+    std::unique_ptr<runtime::OrdererHost> raft;  ///< Or an etcd in its place.
+    raft::Configuration everybody;               ///< Of etcd's log, where that orders,
+    raft::Index everybody_until = 0;             ///< as of this entry.
+    std::unique_ptr<runtime::RelayHost> relay;
+    runtime::Announcer announcer;
+    runtime::HeadReport head_report;  ///< The announcer's.
+    std::unique_ptr<runtime::LedgerHost> ledger;
+    std::unique_ptr<runtime::Entrance> entrance;
     std::unique_ptr<sync::StateServer> state_server;
-    std::unique_ptr<Permissions> permissions;
-    LedgerNodes ledger_nodes;
+    std::unique_ptr<runtime::Permissions> permissions;
+    runtime::LedgerNodes ledger_nodes;
     uint64_t sent_away_ms = 0;  ///< The announcer's: when it last told a member to leave.
-    ChainAgreement agreement;
+    health::ChainAgreement agreement;
     Published<std::vector<p2p::Endpoint>> discovered;  ///< The members that other nodes report.
-    std::unique_ptr<FrameRouter> router;
+    std::unique_ptr<runtime::FrameRouter> router;
     std::unique_ptr<p2p::Network> network;
     std::unique_ptr<sync::BlockFetcher> block_fetcher;
-    std::unique_ptr<LogIndexHost> log_index;
+    std::unique_ptr<runtime::LogIndexHost> log_index;
     /// Null where the database is whole, or nobody can replace it.
     Guarded<std::shared_ptr<sync::StateRenewal>> renewal;
     Published<std::string> damage_advice;  ///< Where the database is damaged and stays so.
-    std::unique_ptr<NodeBackend> backend;
+    std::unique_ptr<backend::NodeBackend> backend;
     /// While the node is no member: before it is one, and after it was removed.
     Guarded<std::shared_ptr<sync::Joiner>> joiner;
     bool joining = false;
@@ -115,18 +115,18 @@ struct Node::Parts {
     std::unique_ptr<sync::MemberDiscovery> discovery;      ///< Only with Raft.
     std::unique_ptr<ArchiveWatch> archive_watch;           ///< Only with Raft and --archive.
     uint64_t watch_started_ns = 0;
-    std::unique_ptr<JoiningBackend> joining_backend;
+    std::unique_ptr<backend::JoiningBackend> joining_backend;
     rpc::Backend* shown = nullptr;  ///< One of the two.
     std::atomic<bool> restart_wanted = false;
     Published<std::string> storage_failure;  ///< Only a new start gets over it.
     Published<std::string> join_failure;
-    TaskThreads maintenance{1, MAINTENANCE_WAITING_MAX};
-    TaskThreads slow_rpc{SLOW_RPC_THREADS, SLOW_RPC_WAITING_MAX};
+    runtime::TaskThreads maintenance{1, MAINTENANCE_WAITING_MAX};
+    runtime::TaskThreads slow_rpc{SLOW_RPC_THREADS, SLOW_RPC_WAITING_MAX};
     std::unique_ptr<rpc::Interests> interests;
     RpcPort ws{options.ws};
     RpcPort http{options.http};
     RpcPort auth{options.auth.listener};
-    OperatorAccess access;
+    backend::OperatorAccess access;
     std::unique_ptr<rpc::Dispatcher> ipc_dispatcher;
     std::unique_ptr<net::IpcServer> ipc;
 
@@ -145,7 +145,7 @@ struct Node::Parts {
     [[nodiscard]] std::string replay_notice() const;
     [[nodiscard]] txpool::PoolLimits pool_limits() const;
     [[nodiscard]] Result<void, std::string> open_pool();
-    [[nodiscard]] std::string log_directory() const { return raft_log_directory(options); }
+    [[nodiscard]] std::string log_directory() const { return datadir::raft_log_directory(options); }
     [[nodiscard]] std::string client_version() const {
         return std::string(cli::version()) +
                (options.identity.empty() ? "" : "/" + options.identity) + "/linux-x86_64/c++23";
@@ -162,7 +162,7 @@ struct Node::Parts {
     [[nodiscard]] std::string progress() const;
     [[nodiscard]] p2p::NetworkOptions own_network() const;
     void wait_to_return();
-    [[nodiscard]] OwnChain own_chain() const;
+    [[nodiscard]] health::OwnChain own_chain() const;
     [[nodiscard]] p2p::News own_status();
     void receive_status(uint64_t from, const p2p::News& news);
     [[nodiscard]] Result<void, std::string> watch_cluster();
@@ -179,17 +179,17 @@ struct Node::Parts {
     [[nodiscard]] bool take_over_from_removed(sync::HandoffRequest given,
                                               std::function<void(std::vector<std::string>)> done);
     void hand_on_before_stop() const;
-    [[nodiscard]] RaftHooks raft_hooks();
-    void watch_health(RaftHooks& hooks);
-    [[nodiscard]] Symptoms symptoms(const raft::Configuration& members);
+    [[nodiscard]] runtime::RaftHooks raft_hooks();
+    void watch_health(runtime::RaftHooks& hooks);
+    [[nodiscard]] health::Symptoms symptoms(const raft::Configuration& members);
     void fail_storage(const std::string& reason);
     void restart() {
         restart_wanted = true;
         wake();
     }
     [[nodiscard]] Result<void, std::string> open_order();
-    [[nodiscard]] Result<std::unique_ptr<OrdererHost>, std::string> open_raft();
-    [[nodiscard]] Result<std::unique_ptr<OrdererHost>, std::string> open_etcd();
+    [[nodiscard]] Result<std::unique_ptr<runtime::OrdererHost>, std::string> open_raft();
+    [[nodiscard]] Result<std::unique_ptr<runtime::OrdererHost>, std::string> open_etcd();
     [[nodiscard]] Result<bool, std::string> take_place_in_etcd();
     [[nodiscard]] Result<bool, std::string> log_continues_chain(etcd::LedgerLog& log,
                                                                 etcd::Index first);

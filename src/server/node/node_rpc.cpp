@@ -1,8 +1,8 @@
 // JSON-RPC's doors: the ports for HTTP and WebSocket, and the local socket.
 #include <common/base/logger.hpp>
-#include <server/node/http_modules.hpp>
+#include <server/backend/http_modules.hpp>
+#include <server/backend/open_files.hpp>
 #include <server/node/node_parts.hpp>
-#include <server/node/open_files.hpp>
 
 #include <unistd.h>
 
@@ -152,8 +152,8 @@ Result<void, std::string> Node::Parts::open_operator_port() {
 
 Result<void, std::string> Node::Parts::listen_rpc() {
     if (!joining) {
-        backend = std::make_unique<NodeBackend>(
-            BackendOptions{
+        backend = std::make_unique<backend::NodeBackend>(
+            backend::BackendOptions{
                 .client_version = client_version(),
                 .network_id = network_id,
                 .raft_id = raft_id,
@@ -165,8 +165,8 @@ Result<void, std::string> Node::Parts::listen_rpc() {
                 .chain_notice = [this] { return chain_notice(); },
                 .replay_notice = [this] { return replay_notice(); },
                 .identity_notice = [this] { return identity_notice(); }},
-            NodeBackend::Parts{*chain, pool_index, *entrance, *relay, *raft, *ledger, *network,
-                               *accounts});
+            backend::NodeBackend::Parts{*chain, pool_index, *entrance, *relay, *raft, *ledger,
+                                        *network, *accounts});
     }
     shown = joining ? static_cast<rpc::Backend*>(joining_backend.get()) : backend.get();
     interests = std::make_unique<rpc::Interests>(*shown, clock, confirmations,
@@ -181,7 +181,8 @@ Result<void, std::string> Node::Parts::listen_rpc() {
         }
         follow_permissions();
         // The last blocks before a pause wake nobody when their line is due.
-        return std::min(interests->announce(), std::chrono::milliseconds(HeadReport::PAUSE_MS));
+        return std::min(interests->announce(),
+                        std::chrono::milliseconds(runtime::HeadReport::PAUSE_MS));
     });
     if (options.auth.listener.enabled || options.auth.token_required_from != "none") {
         TRY(access, open_operator_access(options.auth, datadir.jwt_secret(), clock));

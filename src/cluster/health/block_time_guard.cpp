@@ -1,0 +1,88 @@
+#include <cluster/health/block_time_guard.hpp>
+
+#include <cluster/consensus/seal.hpp>
+#include <common/base/clock.hpp>
+#include <common/base/logger.hpp>
+#include <common/base/rlp.hpp>
+
+#include <algorithm>
+
+namespace otento::health {
+namespace {
+
+/// A leader whose clock is behind its newest block adds a nanosecond.
+constexpr uint64_t STEP_NS = 1'000'000;
+constexpr uint64_t PATIENCE_MS = 1'000;
+constexpr uint64_t DEAF_TIMEOUTS = 4;
+
+}  // namespace
+
+uint64_t block_time_ns(const types::Header& header, const types::ChainConfig& config) {
+    if (const auto seal = consensus::read_seal(header)) {
+        return seal->timestamp_ns;
+    }
+    const uint64_t unit = NS_PER_SECOND / config.time_units_at(header.number);
+    return header.timestamp > UINT64_MAX / unit ? UINT64_MAX : header.timestamp * unit;
+}
+
+uint64_t block_time_ns(BytesView encoded, const types::ChainConfig& config) {
+    rlp::Reader outer(encoded);
+    auto items = outer.read_list();
+    if (!items) {
+        return 0;
+    }
+    const BytesView all = items->rest();
+    if (!items->read_list()) {
+        return 0;
+    }
+    const auto header = types::decode_header(all.first(all.size() - items->rest().size()));
+    return header ? block_time_ns(*header, config) : 0;
+}
+
+bool BlockTimeGuard::too_late(uint64_t time_ns, uint64_t parent_ns) const {
+    return time_ns > parts_.clock.latest_block_ns() && time_ns > parent_ns + STEP_NS &&
+           time_ns > parts_.head_time() + STEP_NS;
+}
+
+bool BlockTimeGuard::admits(const raft::Message& message, uint64_t now_ms) {
+    const auto* append = std::get_if<raft::AppendEntries>(&message.body);
+    if (append == nullptr) {
+        return true;
+    }
+    if (append->term == deaf_term_ && now_ms < deaf_until_ms_) {
+        return false;
+    }
+    uint64_t newest_ns = newest_ns_;
+    for (const raft::Entry& entry : append->entries) {
+        if (entry.type != raft::EntryType::normal || entry.payload == nullptr) {
+            continue;
+        }
+        const uint64_t time_ns = parts_.time_of(*entry.payload);
+        const bool is_new = entry.term == append->term && entry.index > append->leader_commit;
+        if (is_new && too_late(time_ns, newest_ns)) {
+            refuse(message, time_ns, now_ms);
+            return false;
+        }
+        newest_ns = std::max(newest_ns, time_ns);
+        refusing_since_ms_ = 0;
+    }
+    newest_ns_ = newest_ns;
+    return true;
+}
+
+void BlockTimeGuard::refuse(const raft::Message& message, uint64_t time_ns, uint64_t now_ms) {
+    if (refusing_since_ms_ == 0) {
+        refusing_since_ms_ = now_ms;
+        logger::warn("raft",
+                     "member {} proposes blocks from {} s ahead of the members' clocks, which are "
+                     "refused: set its clock (NTP)",
+                     message.from,
+                     (time_ns - std::min(time_ns, parts_.clock.unix_ns())) / NS_PER_SECOND);
+    } else if (now_ms - refusing_since_ms_ >= PATIENCE_MS) {
+        refusing_since_ms_ = 0;
+        deaf_term_ = std::get<raft::AppendEntries>(message.body).term;
+        deaf_until_ms_ = now_ms + DEAF_TIMEOUTS * election_timeout_ms_;
+    }
+}
+
+}  // namespace otento::health

@@ -1,0 +1,61 @@
+// Compares this node's chain and rules with what the other members report once a second.
+//
+// Raft only ensures that all members have the same log. This check catches a node that derives
+// another chain from it, and a node whose genesis file would make it do so at a later fork.
+#pragma once
+
+#include <cluster/ordering/orderer.hpp>
+#include <cluster/p2p/hello.hpp>
+#include <common/base/inbox.hpp>
+#include <ledger/chain/chain_view.hpp>
+
+#include <map>
+#include <string>
+
+namespace otento::health {
+
+/// How this node differs from the other members. A text is empty if there is no such difference.
+struct Disagreement {
+    /// Why this node's chain is not the cluster's. The node must not serve it or lead.
+    std::string history{};
+    /// Which members have other rules. This is expected while an operator schedules a fork.
+    std::string rules{};
+    /// A majority of the voters shares other rules. The node must not lead.
+    bool outvoted_on_rules = false;
+    friend bool operator==(const Disagreement&, const Disagreement&) = default;
+};
+
+/// This node's side of the comparison.
+struct OwnChain {
+    /// Includes entries without a block, which the view's index does not. Read it before the view.
+    uint64_t applied_index = 0;
+    std::shared_ptr<const chain::ChainView> view;
+    Hash rules;
+};
+
+/// The network thread owns it. Any thread may call current().
+class ChainAgreement {
+  public:
+    /// A status that is older than this no longer counts.
+    static constexpr uint64_t STATUS_LIFETIME_MS = 3'000;
+
+    /// Records the latest status of a member.
+    void receive(uint64_t raft_id, const p2p::News& news, uint64_t now_ms);
+    /// Compares the recorded statuses with this node's chain, and logs what has changed.
+    void compare(const OwnChain& ours, const ordering::Status& own, uint64_t now_ms);
+
+    [[nodiscard]] Disagreement current() const;
+
+  private:
+    struct Report {
+        p2p::News news;
+        uint64_t received_ms = 0;
+    };
+    [[nodiscard]] std::string compare_history(const OwnChain& ours,
+                                              const ordering::Status& own) const;
+
+    std::map<uint64_t, Report> reports_;
+    Published<Disagreement> current_;
+};
+
+}  // namespace otento::health

@@ -1,0 +1,87 @@
+#include <cluster/health/doubts.hpp>
+
+#include <cluster/consensus/member.hpp>
+
+#include <fmt/core.h>
+
+namespace otento::health {
+namespace {
+
+/// `member 2 (10.0.0.2:30303) and member 3 (…)`
+std::string name_awaited(const ordering::Status& status) {
+    std::string out;
+    for (const raft::NodeId id : status.awaited) {
+        const raft::Member* member = status.configuration.find(id);
+        const auto address = member == nullptr
+                                 ? std::nullopt
+                                 : std::optional(consensus::decode_member(member->address));
+        out += out.empty() ? "" : " and ";
+        out += address && *address
+                   ? fmt::format("member {} ({}:{})", id, (*address)->host, (*address)->p2p_port)
+                   : fmt::format("member {}", id);
+    }
+    return out;
+}
+
+/// `--members.gone 2,3`
+std::string name_flag(const ordering::Status& status) {
+    std::string out = "--members.gone ";
+    for (const raft::NodeId id : status.awaited) {
+        out += (out.back() == ' ' ? "" : ",") + std::to_string(id);
+    }
+    return out;
+}
+
+std::string describe_situation(ordering::Doubt doubt) {
+    switch (doubt) {
+        case ordering::Doubt::log_empty:
+            return "the first election needs all members";
+        case ordering::Doubt::log_copied:
+            return "this data directory is a copy, which may be older than what the node has "
+                   "confirmed: the others have to elect a leader, or all members to be there";
+        case ordering::Doubt::log_damaged:
+            return "part of the raft log was lost: the others have to elect a leader, or all "
+                   "members "
+                   "to be there";
+        case ordering::Doubt::none:
+            break;
+    }
+    return "other members may have forgotten what they confirmed, so all have to be there";
+}
+
+}  // namespace
+
+std::string describe_doubt(const ordering::Status& status) {
+    if (status.leadership.leader != 0) {
+        switch (status.doubt) {
+            case ordering::Doubt::none:
+                return {};
+            case ordering::Doubt::log_damaged:
+                return "repairing its raft log from the other members";
+            case ordering::Doubt::log_copied:
+            case ordering::Doubt::log_empty:
+                return "catching up with the other members";
+        }
+    }
+    if (status.awaited.empty()) {
+        return status.doubt == ordering::Doubt::none ? "" : describe_situation(status.doubt);
+    }
+    return fmt::format(
+        "{}; waiting for {}. To leave out members that will never return, restart every node with "
+        "{}",
+        describe_situation(status.doubt), name_awaited(status), name_flag(status));
+}
+
+bool may_be_stranger(const ordering::Status& status) noexcept {
+    return !status.failed.empty() ||
+           (status.doubt != ordering::Doubt::none && status.leadership.leader == 0);
+}
+
+bool confirms_nothing(const ordering::Status& status) noexcept {
+    // Founders that find each other at once lead within the first election timeout: what they take
+    // until then is answered when they do.
+    const bool founds = status.doubt == ordering::Doubt::log_empty && status.awaited.empty();
+    return may_be_stranger(status) && !founds;
+}
+
+}  // namespace otento::health

@@ -1,0 +1,43 @@
+#include <server/backend/answer_time.hpp>
+
+#include <gtest/gtest.h>
+
+namespace otento::backend {
+namespace {
+
+constexpr uint64_t NANOS = 1'540'477'000'123'456'789;
+
+types::ChainConfig goquorum_chain() {
+    types::ChainConfig config;
+    config.rule_set = types::RuleSet::classic;
+    config.classic.switch_block = 10;
+    return config;
+}
+
+types::Header header(uint64_t number, uint64_t timestamp) {
+    types::Header out;
+    out.number = number;
+    out.timestamp = timestamp;
+    return out;
+}
+
+TEST(AnswerTime, shows_a_chain_of_goquorum_as_it_is_unless_asked) {
+    const auto time = answer_time(header(3, NANOS), goquorum_chain(), false);
+    EXPECT_EQ(time.timestamp, NANOS);
+    EXPECT_FALSE(time.nanos);
+}
+
+TEST(AnswerTime, gives_seconds_and_keeps_the_nanoseconds) {
+    const auto time = answer_time(header(3, NANOS), goquorum_chain(), true);
+    EXPECT_EQ(time.timestamp, 1'540'477'000U);
+    EXPECT_EQ(time.nanos, NANOS);
+}
+
+TEST(AnswerTime, leaves_seconds_alone) {
+    const auto behind_the_switch = answer_time(header(10, 1'540'477'000), goquorum_chain(), true);
+    EXPECT_EQ(behind_the_switch.timestamp, 1'540'477'000U);
+    EXPECT_EQ(answer_time(header(3, 7), {}, true).timestamp, 7U);
+}
+
+}  // namespace
+}  // namespace otento::backend

@@ -1,0 +1,418 @@
+#include <server/backend/backend.hpp>
+
+#include <cluster/health/doubts.hpp>
+#include <common/base/hex.hpp>
+#include <common/base/printable.hpp>
+#include <ledger/chain/lost_view.hpp>
+#include <ledger/config/enode.hpp>
+#include <server/backend/answer_time.hpp>
+#include <server/backend/metrics.hpp>
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+namespace otento::backend {
+namespace {
+
+/// Entries a node in service may be behind what it knows to be committed.
+constexpr uint64_t READY_LAG_MAX = 16;
+constexpr uint64_t HELD_UP_MAX_MS = 500;
+
+std::string role_word(const raft::Configuration& configuration, raft::NodeId id,
+                      const ordering::Leadership& leadership) {
+    const raft::Member* member = configuration.find(id);
+    if (member == nullptr) {
+        return "";
+    }
+    if (!member->voter) {
+        return "learner";
+    }
+    return leadership.leader == id ? "minter" : "verifier";
+}
+
+/// Whether a refused transaction is in the pool or in a block.
+bool is_here(const txpool::Rejection& refusal) {
+    return refusal == txpool::Rejection(txpool::PoolError::already_known) ||
+           refusal == txpool::Rejection(txpool::PoolError::already_mined);
+}
+
+}  // namespace
+
+rpc::ClusterMember to_cluster_member(const consensus::MemberAddress& address) {
+    return {.raft_id = address.raft_id,
+            .node_id = to_hex(address.node_key),
+            .p2p_port = address.p2p_port,
+            .raft_port = address.raft_port,
+            .hostname = printable(address.host),
+            .role = {}};
+}
+
+NodeBackend::NodeBackend(BackendOptions options, Parts parts)
+    : options_(std::move(options)), parts_(std::move(parts)) {}
+
+std::shared_ptr<const chain::ChainView> NodeBackend::view() const {
+    if (std::string lost = options_.replay_notice(); !lost.empty()) {
+        return std::make_shared<const chain::LostView>(parts_.chain.view(), std::move(lost));
+    }
+    return parts_.chain.view();
+}
+
+/// Empty while we are a member, or may be: a node whose log names nobody yet is on its way in.
+std::string NodeBackend::removed_reason() const {
+    const auto status = parts_.orderer.status();
+    if (!std::ranges::binary_search(status->configuration.removed, options_.raft_id)) {
+        return {};
+    }
+    return fmt::format(
+        "this node (raft ID {}) was removed from the cluster; it comes back under a "
+        "new ID once raft_addPeer has been run on a member",
+        options_.raft_id);
+}
+
+/// As removed_reason(), also where only the others know of it: it happened while this node was
+/// away. One member alone may not have heard yet that we belong to them, so a leader's word counts
+/// more.
+std::string NodeBackend::outside_reason() const {
+    std::string removed = removed_reason();
+    if (removed.empty() && parts_.orderer.status()->leadership.leader == 0) {
+        return options_.stranger_notice();
+    }
+    return removed;
+}
+
+/// Returns why this node accepts no transactions, or an empty string. A node whose chain is not the
+/// cluster's would check nonces and balances against the wrong state.
+std::string NodeBackend::rejection_reason() const {
+    if (const auto ledger = parts_.ledger.status();
+        ledger->state == consensus::LedgerState::halted) {
+        return "this node has halted, so send the transaction to another node: " + ledger->reason;
+    }
+    if (!parts_.orderer.status()->unfit.empty()) {
+        if (const auto identity = options_.identity_notice(); identity && !identity->ready) {
+            return identity->reason;
+        }
+    }
+    return outside_reason();
+}
+
+void NodeBackend::submit_transaction(Bytes encoded, std::function<void(rpc::SubmitAnswer)> done) {
+    parts_.entrance.submit(
+        std::move(encoded), rejection_reason(),
+        [done = std::move(done)](const Hash& hash, const txpool::Outcome& outcome) {
+            done({.accepted = outcome.has_value(),
+                  .hash = hash,
+                  .error = outcome ? std::string() : to_string(outcome.error()),
+                  .known = !outcome && is_here(outcome.error())});
+        });
+}
+
+void NodeBackend::await_block(const Hash& tx_hash, uint64_t deadline_ns,
+                              std::function<void()> done) {
+    parts_.relay.await_commit(tx_hash, deadline_ns, std::move(done));
+}
+
+void NodeBackend::catch_up(uint64_t patience_ms, std::function<void(bool)> done) {
+    // The raft thread has heartbeats to send.
+    auto shared = std::make_shared<std::function<void(bool)>>(std::move(done));
+    parts_.orderer.catch_up(patience_ms, [this, shared](bool fresh) {
+        if (!options_.run_elsewhere([shared, fresh] { (*shared)(fresh); })) {
+            (*shared)(false);
+        }
+    });
+}
+
+void NodeBackend::find_copy(const Hash& tx_hash,
+                            std::function<void(std::optional<uint64_t>)> done) const {
+    parts_.relay.find_copy(tx_hash, std::move(done));
+}
+
+types::RecoveredPtr NodeBackend::pool_transaction(const Hash& hash) const {
+    return parts_.pool->find(hash);
+}
+
+std::vector<txpool::PoolIndex::Entry> NodeBackend::pool_content(
+    const std::optional<Address>& sender) const {
+    return sender ? parts_.pool->content_of(*sender) : parts_.pool->content();
+}
+
+Result<uint64_t, chain::ReadFault> NodeBackend::pending_nonce(const Address& address) const {
+    TRY(const uint64_t committed, chain::next_nonce(*view(), address));
+    return std::max(committed, parts_.pool->next_nonce(address).value_or(0));
+}
+
+std::string NodeBackend::client_version() const {
+    return options_.client_version;
+}
+uint64_t NodeBackend::network_id() const {
+    return options_.network_id;
+}
+
+uint64_t NodeBackend::peer_count() const {
+    uint64_t count = 0;
+    for (const p2p::PeerStatus& peer : parts_.network.peers()) {
+        count += peer.p2p_connected ? 1 : 0;
+    }
+    return count;
+}
+
+rpc::NodeInfo NodeBackend::node_info() const {
+    rpc::NodeInfo out = options_.info;
+    out.generation = parts_.orderer.status()->configuration.epoch;
+    for (rpc::ClusterMember& member : raft_cluster()) {
+        if (member.raft_id == options_.raft_id) {
+            out.self = std::move(member);
+        }
+    }
+    return out;
+}
+
+std::vector<rpc::PeerInfo> NodeBackend::peers() const {
+    const auto members = raft_cluster();
+    std::vector<rpc::PeerInfo> out;
+    for (const p2p::PeerStatus& peer : parts_.network.peers()) {
+        const auto member = std::ranges::find(members, peer.raft_id, &rpc::ClusterMember::raft_id);
+        if (peer.p2p_connected && member != members.end()) {
+            out.push_back({.member = *member, .remote = peer.remote, .inbound = peer.inbound});
+        }
+    }
+    return out;
+}
+
+uint64_t NodeBackend::highest_block() const {
+    const auto view = parts_.chain.view();
+    const uint64_t known = parts_.orderer.status()->leader_commit_index;
+    const uint64_t applied = parts_.ledger.status()->applied_index;
+    // Entries are not all blocks, so this is the most that can be missing.
+    return view->head_number() + (known > applied ? known - applied : 0);
+}
+
+std::string NodeBackend::raft_role() const {
+    if (!outside_reason().empty()) {
+        return "";  // Our log may not know yet.
+    }
+    const auto status = parts_.orderer.status();
+    ordering::Leadership leadership = status->leadership;
+    if (parts_.orderer.held_up_ms() > HELD_UP_MAX_MS) {
+        leadership.leader = 0;  // Somebody else may lead by now.
+    }
+    return role_word(status->configuration, options_.raft_id, leadership);
+}
+
+std::optional<std::string> NodeBackend::raft_leader() const {
+    const auto status = parts_.orderer.status();
+    const raft::Member* leader = status->configuration.find(status->leadership.leader);
+    if (leader == nullptr) {
+        return std::nullopt;
+    }
+    const auto address = consensus::decode_member(leader->address);
+    return address ? std::optional(to_hex(address->node_key)) : std::nullopt;
+}
+
+std::vector<rpc::ClusterMember> NodeBackend::raft_cluster() const {
+    const auto status = parts_.orderer.status();
+    std::map<uint64_t, p2p::PeerStatus> peers;
+    for (p2p::PeerStatus& peer : parts_.network.peers()) {
+        peers[peer.raft_id] = std::move(peer);
+    }
+    std::vector<rpc::ClusterMember> out;
+    for (const raft::Member& member : status->configuration.members) {
+        const auto address = consensus::decode_member(member.address);
+        if (!address) {
+            continue;
+        }
+        rpc::ClusterMember& added = out.emplace_back(to_cluster_member(*address));
+        added.raft_id = member.id;
+        added.role = role_word(status->configuration, member.id, status->leadership);
+        const p2p::PeerStatus& peer = peers[member.id];
+        added.node_active = member.id == options_.raft_id || peer.raft_connected;
+        if (member.id == options_.raft_id) {
+            added.head_number = parts_.chain.head_number();
+        } else if (peer.news && peer.news->blocks != 0) {
+            added.head_number = peer.news->blocks - 1;
+        }
+    }
+    return out;
+}
+
+namespace {
+
+consensus::MemberAction to_action(rpc::MembershipCall::Action action) {
+    using Action = rpc::MembershipCall::Action;
+    switch (action) {
+        case Action::add_peer:
+            return consensus::MemberAction::add_peer;
+        case Action::add_learner:
+            return consensus::MemberAction::add_learner;
+        case Action::promote:
+            return consensus::MemberAction::promote;
+        case Action::remove:
+            return consensus::MemberAction::remove;
+        case Action::report_gone:
+            return consensus::MemberAction::report_gone;
+        case Action::set_autopilot:
+            return consensus::MemberAction::set_autopilot;
+        case Action::hand_over:
+            break;
+    }
+    return consensus::MemberAction::hand_over;
+}
+
+/// GoQuorum's texts; the enode is the operator's.
+Result<consensus::MemberAddress, std::string> read_enode(const std::string& text) {
+    const auto enode = config::parse_enode(text);
+    if (!enode) {
+        return Err(enode.error().message);
+    }
+    if (!enode->raft_port) {
+        return Err("enodeId is missing raftport querystring parameter: " + text);
+    }
+    return consensus::MemberAddress{.raft_id = 0,
+                                    .node_key = enode->node_id,
+                                    .host = enode->host,
+                                    .p2p_port = enode->tcp_port,
+                                    .raft_port = *enode->raft_port};
+}
+
+}  // namespace
+
+std::optional<rpc::AutopilotView> NodeBackend::autopilot() const {
+    const auto report = parts_.orderer.autopilot();
+    const auto status = parts_.orderer.status();
+    if (!report || status->configuration.find(status->self) == nullptr) {
+        return std::nullopt;
+    }
+    rpc::AutopilotView out{.leader = status->leadership.leader,
+                           .settings = report->settings,
+                           .next = report->next,
+                           .members = report->members,
+                           .seen_ms = report->seen_ms};
+    for (const auto& [at_ms, text] : report->events) {
+        out.decisions.push_back({.ago_ms = report->seen_ms - at_ms, .text = text});
+    }
+    return out;
+}
+
+void NodeBackend::change_membership(rpc::MembershipCall call,
+                                    std::function<void(rpc::MembershipAnswer)> done) {
+    consensus::MemberRequest request{
+        .action = to_action(call.action), .asker = 0, .raft_id = call.raft_id, .address = {}};
+    request.force = call.force;
+    if (call.action == rpc::MembershipCall::Action::set_autopilot) {
+        request.settings = autopilot::encode_settings(call.settings);
+    }
+    if (!call.enode.empty() || call.action == rpc::MembershipCall::Action::add_peer ||
+        call.action == rpc::MembershipCall::Action::add_learner) {
+        auto address = read_enode(call.enode);
+        if (!address) {
+            done({.done = false, .raft_id = 0, .error = address.error()});
+            return;
+        }
+        request.address = *std::move(address);
+    }
+    parts_.orderer.change_membership(
+        std::move(request), [done = std::move(done)](const consensus::MemberAnswer& answer) {
+            done({.done = answer.kind == consensus::MemberAnswer::done,
+                  .raft_id = answer.raft_id,
+                  .error = answer.text});
+        });
+}
+
+rpc::Readiness NodeBackend::readiness() const {
+    const auto not_ready = [](std::string reason) {
+        return rpc::Readiness{.ready = false, .reason = std::move(reason)};
+    };
+    if (stopping_) {
+        return not_ready("shutting down");
+    }
+    const auto damage = options_.chain_notice();
+    if (damage && !damage->ready) {
+        return *damage;
+    }
+    const auto ledger = parts_.ledger.status();
+    switch (ledger->state) {
+        case consensus::LedgerState::running:
+            break;
+        case consensus::LedgerState::waiting:
+            return not_ready("cannot write: " + ledger->reason);
+        case consensus::LedgerState::halted:
+            return not_ready("applies no blocks: " + ledger->reason);
+    }
+    if (const auto failure = parts_.chain.store().failure()) {
+        return not_ready("cannot write: " + failure->text);
+    }
+    const auto identity = options_.identity_notice();
+    if (identity && !identity->ready) {
+        return *identity;
+    }
+    const auto status = parts_.orderer.status();
+    if (!status->failed.empty()) {
+        return not_ready(status->failed);
+    }
+    if (parts_.orderer.held_up_ms() > HELD_UP_MAX_MS) {
+        return not_ready(
+            "waits for its disk, or was asleep, and has not heard from the others since");
+    }
+    if (status->log_full && !status->trouble.empty()) {
+        return not_ready(status->trouble);
+    }
+    if (status->log_full) {
+        return not_ready("cannot write its raft log: there is no room on the disk");
+    }
+    if (std::string reason = outside_reason(); !reason.empty()) {
+        return not_ready(std::move(reason));
+    }
+    if (std::string reason = health::describe_doubt(*status); !reason.empty()) {
+        return not_ready(std::move(reason));
+    }
+    if (status->configuration.find(options_.raft_id) == nullptr) {
+        return not_ready("joining: waiting for the leader");
+    }
+    if (status->leadership.leader == 0 && !status->trouble.empty()) {
+        return not_ready(status->trouble);
+    }
+    if (status->leadership.leader == 0) {
+        return not_ready(
+            "no leader is known; a majority of the members must be up. If they have moved or were "
+            "replaced, restart this node with --join HOST:PORT of a current member. If a majority "
+            "is lost for good, stop this node and run otento recover, with --archive if the ledger "
+            "has an archive");
+    }
+    const uint64_t applied = ledger->applied_index;
+    // After a start, even a small gap counts: the leader may not have those entries any more, and
+    // the node then restarts to fetch the state.
+    if (status->leader_commit_index == 0 || applied < status->catch_up_index ||
+        applied + READY_LAG_MAX < status->leader_commit_index) {
+        return not_ready(
+            fmt::format("catching up: entry {} of {}", applied, status->leader_commit_index));
+    }
+    if (damage) {
+        return *damage;
+    }
+    const uint64_t missing = chain::missing_blocks(*parts_.chain.view());
+    std::string reason = missing == 0
+                             ? "in sync"
+                             : fmt::format("in sync, fetching {} old blocks meanwhile", missing);
+    if (identity) {
+        reason += "; " + identity->reason;
+    }
+    if (!status->unfit_text.empty()) {
+        reason += "; leaves leading to the others: " + status->unfit_text;
+    }
+    return {.ready = true, .reason = std::move(reason)};
+}
+
+std::string NodeBackend::metrics() const {
+    return metrics_text({.orderer = *parts_.orderer.status(),
+                         .ledger = *parts_.ledger.status(),
+                         .pool = parts_.pool->counts(),
+                         .peers = parts_.network.peers(),
+                         .chain = &parts_.chain,
+                         .ready = readiness().ready});
+}
+
+jsonrpc::BlockTime NodeBackend::time_of(const types::Header& header) const {
+    return answer_time(header, parts_.chain.config(), options_.seconds);
+}
+
+}  // namespace otento::backend

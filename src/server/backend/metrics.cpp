@@ -1,0 +1,204 @@
+#include <server/backend/metrics.hpp>
+
+#include <cluster/health/fitness.hpp>
+
+#include <prometheus/text_serializer.h>
+
+#include <unistd.h>
+#include <algorithm>
+#include <fstream>
+#include <utility>
+
+namespace otento::backend {
+namespace {
+
+using prometheus::MetricType;
+
+/// Resident memory of this process in bytes.
+double resident_bytes() {
+    std::ifstream statm("/proc/self/statm");
+    uint64_t size = 0;
+    uint64_t resident = 0;
+    statm >> size >> resident;
+    return static_cast<double>(resident) * static_cast<double>(sysconf(_SC_PAGESIZE));
+}
+
+/// Collects metrics in the order in which they are shown.
+class Families {
+  public:
+    void gauge(const char* name, const char* help, double value) {
+        family(name, help, MetricType::Gauge).metric.push_back(sample(MetricType::Gauge, value));
+    }
+    void gauge(const char* name, const char* help, uint64_t value) {
+        gauge(name, help, static_cast<double>(value));
+    }
+    /// Grows while the process runs.
+    void counter(const char* name, const char* help, double value) {
+        family(name, help, MetricType::Counter)
+            .metric.push_back(sample(MetricType::Counter, value));
+    }
+    void counter(const char* name, const char* help, uint64_t value) {
+        counter(name, help, static_cast<double>(value));
+    }
+    /// One value for each value of a label.
+    void by(const char* label, const char* name, const char* help, MetricType type,
+            const std::vector<std::pair<std::string, uint64_t>>& values) {
+        auto& metrics = family(name, help, type).metric;
+        for (const auto& [text, value] : values) {
+            metrics.push_back(sample(type, static_cast<double>(value)));
+            metrics.back().label = {{label, text}};
+        }
+    }
+    /// One value for each peer, by raft id.
+    void by_peer(const char* name, const char* help, MetricType type,
+                 const std::vector<std::pair<uint64_t, uint64_t>>& values) {
+        std::vector<std::pair<std::string, uint64_t>> texts;
+        for (const auto& [id, value] : values) {
+            texts.emplace_back(std::to_string(id), value);
+        }
+        by("peer", name, help, type, texts);
+    }
+
+    [[nodiscard]] std::string text() const {
+        return prometheus::TextSerializer().Serialize(families_);
+    }
+
+  private:
+    prometheus::MetricFamily& family(const char* name, const char* help, MetricType type) {
+        return families_.emplace_back(prometheus::MetricFamily{name, help, type, {}});
+    }
+    static prometheus::ClientMetric sample(MetricType type, double value) {
+        prometheus::ClientMetric out;
+        if (type == MetricType::Counter) {
+            out.counter.value = value;
+        } else {
+            out.gauge.value = value;
+        }
+        return out;
+    }
+
+    std::vector<prometheus::MetricFamily> families_;
+};
+
+/// The leader hears of every member's log; the others see who is connected to them.
+void add_raft_peers(Families& out, const Readings& readings) {
+    const ordering::Status& status = readings.orderer;
+    const bool leads = status.leadership.role == raft::Role::leader;
+    std::vector<std::pair<uint64_t, uint64_t>> lag;
+    std::vector<std::pair<uint64_t, uint64_t>> active;
+    for (const raft::Member& member : status.configuration.members) {
+        if (member.id == status.self) {
+            continue;
+        }
+        const auto heard = std::ranges::find(status.progress, member.id, &raft::PeerProgress::id);
+        const bool known = leads && heard != status.progress.end();
+        const auto link = std::ranges::find(readings.peers, member.id, &p2p::PeerStatus::raft_id);
+        const uint64_t has = known ? std::min(heard->match_index, status.last_index) : 0;
+        lag.emplace_back(member.id, leads ? status.last_index - has : 0);
+        active.emplace_back(member.id, known
+                                           ? heard->recently_active
+                                           : link != readings.peers.end() && link->raft_connected);
+    }
+    out.by_peer("otento_raft_peer_lag_entries",
+                "Entries this node has yet to bring to a member; only the leader brings any",
+                MetricType::Gauge, lag);
+    out.by_peer("otento_raft_peer_active",
+                "1 if the member answered lately: the leader, elsewhere the keep-alives",
+                MetricType::Gauge, active);
+}
+
+void add_raft(Families& out, const Readings& readings) {
+    const ordering::Status& status = readings.orderer;
+    out.gauge("otento_raft_term", "Current raft term", status.leadership.term);
+    out.gauge("otento_raft_is_leader", "1 at the leader",
+              uint64_t{status.leadership.role == raft::Role::leader});
+    out.gauge("otento_raft_leader_id", "Raft id of the known leader, 0 if none",
+              status.leadership.leader);
+    out.gauge("otento_raft_commit_index", "Highest log entry known to be committed",
+              status.commit_index);
+    out.gauge("otento_raft_leader_commit_index", "Highest commit index heard from a leader",
+              status.leader_commit_index);
+    out.gauge("otento_raft_last_index", "Last log entry here", status.last_index);
+    out.gauge("otento_raft_persisted_index", "Last durable log entry here", status.persisted_index);
+    out.counter("otento_raft_elections_total", "Elections started by this node", status.elections);
+    out.counter("otento_raft_leader_changes_total", "Leaders seen since the start",
+                status.leader_changes);
+    out.counter("otento_raft_sync_seconds_sum", "Time spent in fdatasync of the log",
+                status.sync_seconds_sum);
+    out.counter("otento_raft_sync_count", "Syncs of the log", status.sync_count);
+    out.gauge("otento_raft_log_repairing", "1 while lost entries are fetched from peers",
+              uint64_t{status.doubt == ordering::Doubt::log_damaged});
+    std::vector<std::pair<std::string, uint64_t>> unfit;
+    for (const std::string_view reason : health::UNFIT_REASONS) {
+        unfit.emplace_back(reason, status.unfit == reason);
+    }
+    out.by("reason", "otento_unfit", "1 while this node leaves leading to others, for that reason",
+           MetricType::Gauge, unfit);
+    add_raft_peers(out, readings);
+}
+
+void add_ledger(Families& out, const Readings& readings) {
+    const consensus::LedgerStatus& status = readings.ledger;
+    out.gauge("otento_head_block", "Number of the newest applied block", status.head);
+    out.gauge("otento_applied_index", "Log entry the state stands for", status.applied_index);
+    out.gauge("otento_apply_backlog_entries", "Committed entries not applied yet",
+              uint64_t{status.apply_backlog});
+    out.counter("otento_blocks_minted_total", "Blocks proposed by this node", status.blocks_minted);
+    out.counter("otento_blocks_applied_total", "Blocks applied since the start",
+                status.blocks_applied);
+    out.counter("otento_transactions_applied_total", "Transactions in them",
+                status.transactions_applied);
+    out.counter("otento_senders_hinted_total",
+                "Senders in blocks that were checked by the leader's hints, not recovered",
+                status.senders_hinted);
+    out.counter("otento_noop_blocks_total", "Committed blocks that extended nothing",
+                status.noop_blocks);
+    out.counter("otento_proposals_lost_total", "Own blocks dropped before commit",
+                status.proposals_lost);
+    out.gauge("otento_speculative_blocks", "Own blocks proposed and not committed",
+              uint64_t{status.speculative_blocks});
+    out.gauge("otento_halted", "1 if this node applies no further blocks",
+              uint64_t{status.state == consensus::LedgerState::halted});
+    out.gauge("otento_pool_executable", "Transactions ready for a block",
+              uint64_t{readings.pool.executable});
+    out.gauge("otento_pool_queued", "Transactions behind a nonce gap",
+              uint64_t{readings.pool.queued});
+    out.gauge("otento_pool_bytes", "Memory of the pool's transactions",
+              uint64_t{readings.pool.bytes});
+}
+
+void add_process(Families& out, const Readings& readings) {
+    out.gauge("otento_ready", "1 if /readyz says 200", uint64_t{readings.ready});
+    const chain::Chain* const chain = readings.chain;
+    const auto store = chain != nullptr ? chain->store().statistics() : database::StoreStatistics{};
+    out.gauge("otento_missing_blocks", "Old blocks still to be fetched after joining",
+              chain != nullptr ? chain::missing_blocks(*chain->view()) : 0);
+    out.gauge("otento_log_index_blocks", "Blocks whose logs are in the index of eth_getLogs",
+              chain != nullptr ? chain->log_index_blocks() : 0);
+    out.gauge("otento_store_memory_bytes", "Memory of the key-value store", store.memory_bytes);
+    out.gauge("otento_store_disk_bytes", "Table files of the key-value store", store.disk_bytes);
+    out.gauge("process_resident_memory_bytes", "Resident memory", resident_bytes());
+    std::vector<std::pair<uint64_t, uint64_t>> connected;
+    std::vector<std::pair<uint64_t, uint64_t>> dropped;
+    for (const p2p::PeerStatus& peer : readings.peers) {
+        connected.emplace_back(peer.raft_id, peer.raft_connected);
+        dropped.emplace_back(peer.raft_id, peer.frames_dropped);
+    }
+    out.by_peer("otento_peer_connected", "1 if the raft connection is up", MetricType::Gauge,
+                connected);
+    out.by_peer("otento_peer_frames_dropped_total",
+                "Frames not sent: the member was not connected, or its queue full",
+                MetricType::Counter, dropped);
+}
+
+}  // namespace
+
+std::string metrics_text(const Readings& readings) {
+    Families out;
+    add_raft(out, readings);
+    add_ledger(out, readings);
+    add_process(out, readings);
+    return out.text();
+}
+
+}  // namespace otento::backend

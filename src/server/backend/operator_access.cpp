@@ -1,0 +1,170 @@
+#include <server/backend/operator_access.hpp>
+
+#include <common/base/hex.hpp>
+#include <common/base/logger.hpp>
+#include <common/base/random.hpp>
+#include <common/net/fetch.hpp>
+#include <common/text/text_file.hpp>
+
+#include <fmt/format.h>
+
+namespace otento::backend {
+namespace {
+
+bool is_url(std::string_view text) {
+    return text.starts_with("http://") || text.starts_with("https://");
+}
+
+bool is_loopback(std::string_view host) {
+    return host == "localhost" || host.starts_with("127.") || host == "::1";
+}
+
+/// Whoever could change keys on their way would be an operator.
+bool is_safe_url(std::string_view url) {
+    constexpr std::string_view PLAIN = "http://";
+    if (!url.starts_with(PLAIN)) {
+        return true;
+    }
+    const std::string_view rest = url.substr(PLAIN.size());
+    return is_loopback(rest.substr(0, rest.find_first_of(":/?#@"))) || rest.starts_with("[::1]");
+}
+
+Result<std::string, std::string> read_text(const std::string& path) {
+    auto text = text::read_text_file(path);
+    return text ? Result<std::string, std::string>(*std::move(text)) : Err(text.error().message);
+}
+
+/// geth's file: 32 bytes in hex.
+Result<jwt::Keys, std::string> read_secret(const std::string& path) {
+    TRY(std::string text, read_text(path));
+    const size_t from = text.find_first_not_of(" \t\n");
+    const size_t to = text.find_last_not_of(" \t\n");
+    const auto secret =
+        from == std::string::npos
+            ? std::nullopt
+            : fixed_from_hex<32>(std::string_view(text).substr(from, to + 1 - from));
+    if (!secret) {
+        return Err(path + ": want 64 hexadecimal digits");
+    }
+    return jwt::Keys::shared_secret(Bytes(secret->begin(), secret->end()));
+}
+
+Result<void, std::string> make_secret(const std::string& path) {
+    if (text::file_exists(path)) {
+        return {};
+    }
+    Hash secret;
+    secure_random(secret.bytes);
+    if (const auto written = text::write_text_file(path, to_hex(secret) + "\n", true); !written) {
+        return Err(written.error().message);
+    }
+    return {};
+}
+
+Result<std::unique_ptr<jwt::Authorizer>, std::string> open_provider(
+    const config::OperatorPortOptions& options, const Clock& clock) {
+    if (options.audience.empty()) {
+        return Err(
+            std::string("--authrpc.jwks needs --authrpc.audience: without it a token that its "
+                        "provider made for any other program would do"));
+    }
+    if (!is_safe_url(options.jwks)) {
+        return Err(
+            fmt::format("--authrpc.jwks {}: want https://, since whoever changes keys on "
+                        "their way may do everything here",
+                        options.jwks));
+    }
+    const auto read = [from = options.jwks]() -> Result<jwt::Keys, std::string> {
+        TRY(const std::string text, is_url(from) ? net::fetch(from) : read_text(from));
+        auto keys = jwt::Keys::published(text);
+        return keys ? std::move(keys) : Err(from + ": " + keys.error());
+    };
+    auto out = std::make_unique<jwt::Authorizer>(
+        read, jwt::Rules{.issuer = options.issuer, .audience = options.audience}, clock);
+    // A provider may be away for a while; a file that is wrong stays so.
+    if (const std::string trouble = out->trouble(); !trouble.empty()) {
+        if (!is_url(options.jwks)) {
+            return Err("--authrpc.jwks: " + trouble);
+        }
+        logger::warn("start", "  --authrpc.jwks: {}; tried again when somebody brings a token",
+                     trouble);
+    }
+    return out;
+}
+
+Result<std::unique_ptr<jwt::Authorizer>, std::string> open_secret(const std::string& path,
+                                                                  const Clock& clock) {
+    TRY_VOID(make_secret(path));
+    auto out = std::make_unique<jwt::Authorizer>([path] { return read_secret(path); }, jwt::Rules{},
+                                                 clock);
+    if (const std::string trouble = out->trouble(); !trouble.empty()) {
+        return Err("--authrpc.jwtsecret: " + trouble);
+    }
+    return out;
+}
+
+Result<std::shared_ptr<net::TlsTerminator>, std::string> open_door(
+    const config::OperatorPortOptions& options) {
+    if (options.tls_certificate.empty() != options.tls_key.empty()) {
+        return Err(std::string("--authrpc.tlscert and --authrpc.tlskey need each other"));
+    }
+    if (options.tls_certificate.empty()) {
+        return options.client_ca.empty()
+                   ? Result<std::shared_ptr<net::TlsTerminator>, std::string>(nullptr)
+                   : Err(std::string("--authrpc.clientca needs --authrpc.tlscert and "
+                                     "--authrpc.tlskey"));
+    }
+    return net::TlsTerminator::open({.certificate = options.tls_certificate,
+                                     .key = options.tls_key,
+                                     .client_ca = options.client_ca});
+}
+
+}  // namespace
+
+Result<OperatorAccess, std::string> open_operator_access(const config::OperatorPortOptions& options,
+                                                         const std::string& secret_path,
+                                                         const Clock& clock) {
+    if (!options.jwks.empty() && !options.jwt_secret.empty()) {
+        return Err(std::string("--authrpc.jwks and --authrpc.jwtsecret exclude each other"));
+    }
+    OperatorAccess out;
+    TRY(out.door, open_door(options));
+    if (!options.client_ca.empty()) {
+        out.requires_certificate = true;
+        out.summary = "a client certificate of " + options.client_ca;
+    }
+    if (!options.jwks.empty()) {
+        TRY(out.authorizer, open_provider(options, clock));
+        out.summary += (out.summary.empty() ? "" : " and ") +
+                       fmt::format("a token for {} by {}", options.audience, options.jwks);
+    } else if (options.client_ca.empty() || !options.jwt_secret.empty()) {
+        const std::string path = options.jwt_secret.empty() ? secret_path : options.jwt_secret;
+        TRY(out.authorizer, open_secret(path, clock));
+        out.summary += (out.summary.empty() ? "" : " and ") + ("a token by the secret of " + path);
+    }
+    if (options.listener.enabled && out.authorizer && !out.door &&
+        !is_loopback(options.listener.host)) {
+        logger::warn("start",
+                     "  --authrpc.addr {}: tokens travel there for everybody to read; "
+                     "--authrpc.tlscert and --authrpc.tlskey keep them secret",
+                     options.listener.host);
+    }
+    return out;
+}
+
+rpc::OperatorGuard operator_guard(const config::OperatorPortOptions& options,
+                                  const OperatorAccess& access) {
+    if (options.token_required_from == "none") {
+        return {};
+    }
+    const auto verify = [&access](std::string_view authorization) -> std::string {
+        // With a client CA, a token alone does not identify an operator.
+        if (access.requires_certificate) {
+            return "this node identifies operators by client certificate; use its --authrpc port";
+        }
+        return access.authorizer->refusal(authorization);
+    };
+    return {.verify = verify, .remote_clients = options.token_required_from == "remote"};
+}
+
+}  // namespace otento::backend

@@ -1,0 +1,42 @@
+// Up to which log entry an archive has the blocks, by what it says of blocks.
+#pragma once
+
+#include <cluster/ordering/orderer.hpp>
+
+#include <cstdint>
+#include <deque>
+
+namespace otento::etcd_orderer {
+
+class ArchivedLog {
+  public:
+    /// The state had `block` when it had applied `entry`, or a later one. In order.
+    void note(ordering::Index entry, uint64_t block, uint64_t now_ms) {
+        if (marks_.size() < MARKS_MAX && (marks_.empty() || marks_.back().entry < entry)) {
+            marks_.push_back({.entry = entry, .block = block, .at_ms = now_ms});
+        }
+    }
+    void archived(uint64_t block) {
+        while (!marks_.empty() && marks_.front().block <= block) {
+            until_ = marks_.front().entry;
+            marks_.pop_front();
+        }
+    }
+    [[nodiscard]] ordering::Index until() const noexcept { return until_; }
+    /// For how long the archive has lacked a block that it was to have.
+    [[nodiscard]] uint64_t behind_ms(uint64_t now_ms) const noexcept {
+        return marks_.empty() ? 0 : now_ms - marks_.front().at_ms;
+    }
+
+  private:
+    static constexpr size_t MARKS_MAX = 1'000;
+    struct Mark {
+        ordering::Index entry = 0;
+        uint64_t block = 0;
+        uint64_t at_ms = 0;
+    };
+    std::deque<Mark> marks_;
+    ordering::Index until_ = 0;
+};
+
+}  // namespace otento::etcd_orderer

@@ -1,0 +1,767 @@
+#include <server/etcd_orderer/etcd_host.hpp>
+
+#include <cluster/consensus/membership.hpp>
+#include <cluster/sync/member_directory.hpp>
+#include <common/base/logger.hpp>
+#include <common/base/overloaded.hpp>
+#include <server/runtime/deadline.hpp>
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <ranges>
+
+namespace otento::etcd_orderer {
+namespace {
+
+constexpr size_t ORDER_INBOX_CAPACITY = 10'000;
+constexpr uint32_t LEASE_S = 3;
+constexpr uint64_t LEASE_MARGIN_MS = 500;  // Before it runs out in etcd, it has run out here.
+constexpr uint64_t LOOK_AGAIN_MS = 1'000;  // Where no bell rings.
+constexpr uint64_t RETRY_MS = 100;
+constexpr uint64_t HEALTH_EVERY_MS = 100;
+constexpr uint64_t CUT_EVERY_MS = 5'000;
+constexpr uint64_t ARCHIVE_LATE_MS = 60'000;
+constexpr uint64_t HOLD_MS = 30'000;
+constexpr uint64_t ABSENT_MS = 3'600'000;
+constexpr uint64_t ABSTAIN_MS = 3'000;  // Whoever hands over lets others lead.
+constexpr uint64_t LOST_MS = 3'000;  // So long without an answer of etcd, nobody knows who leads.
+constexpr size_t READ_MOST = 32;
+constexpr ordering::Index UNAPPLIED_MAX = 1'000;
+constexpr size_t WRITE_MOST = 50;  // A transaction of etcd's takes 128 steps.
+constexpr size_t WRITE_BYTES_MAX = size_t{1} << 20;
+constexpr std::string_view NOT_APPROVED =
+    "the ledger's permissions do not approve this node, so it neither leads nor accepts "
+    "transactions. An administrator can approve it with quorumPermission_addNode or "
+    "quorumPermission_updateNodeStatus";
+
+}  // namespace
+
+EtcdHost::EtcdHost(EtcdHostOptions options, EtcdHooks hooks, Clock& clock)
+    : options_(std::move(options)),
+      hooks_(std::move(hooks)),
+      clock_(clock),
+      inbox_(ORDER_INBOX_CAPACITY),
+      log_(options_.order, stopping_),
+      everybody_(options_.everybody),
+      delivered_(options_.applied),
+      applied_(options_.applied) {
+    presume_alive(everybody_);
+    count_living();
+    reported_ = options_.applied;
+    publish();
+}
+
+EtcdHost::~EtcdHost() {
+    stop();
+}
+
+void EtcdHost::start(ordering::OrdererEvents& events, p2p::Network& network) {
+    events_ = &events;
+    network_ = &network;
+    contact_ms_ = now_ms();
+    lease_thread_ = std::thread([this] { keep_lease(); });
+    watch_thread_ = std::thread([this] { watch(); });
+    thread_ = std::thread([this] { run(); });
+}
+
+void EtcdHost::hand_over(uint64_t patience_ms) {
+    const auto leading = [this] { return status()->leads(); };
+    if (!leading() || status()->configuration.members.size() < 2) {
+        return;
+    }
+    inbox_.push_always(HandOver{});
+    const uint64_t deadline = now_ms() + patience_ms;
+    while (leading() && now_ms() < deadline) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(5));
+    }
+}
+
+void EtcdHost::stop() {
+    stopping_ = true;
+    inbox_.close();
+    lease_bell_.close();
+    for (std::thread* const thread : {&thread_, &watch_thread_, &lease_thread_}) {
+        if (thread->joinable()) {
+            thread->join();
+        }
+    }
+}
+
+// --- From any thread
+
+Result<void, ordering::ProposeError> EtcdHost::propose(ordering::Payload block,
+                                                       ordering::Term term) {
+    if (inbox_.closed()) {
+        return Err(ordering::ProposeError::stopped);
+    }
+    const auto now = status();
+    if (!now->leads() || now->leadership.term != term) {
+        return Err(ordering::ProposeError::not_leader);
+    }
+    if (now->log_full || !inbox_.try_push(Proposal{.block = std::move(block), .term = term})) {
+        return Err(ordering::ProposeError::busy);
+    }
+    return {};
+}
+
+/// A leader that slept until its lease had run out has no other way to know at once.
+uint64_t EtcdHost::held_up_ms() const noexcept {
+    const uint64_t until = lease().until_ms;
+    const uint64_t now = now_ms();
+    return status()->leads() ? now - std::min(until, now) : 0;
+}
+
+void EtcdHost::change_membership(consensus::MemberRequest /*request*/,
+                                 consensus::MembershipService::Done done) {
+    done({.kind = consensus::MemberAnswer::refused,
+          .raft_id = 0,
+          .text = "etcd orders this ledger (--order): nodes come and go by themselves, and none "
+                  "has a vote"});
+}
+
+void EtcdHost::catch_up(uint64_t patience_ms, consensus::ReadService::Done done) {
+    Message message = CatchUp{.deadline_ms = now_ms() + patience_ms, .done = std::move(done)};
+    if (!inbox_.try_push(std::move(message))) {
+        std::get<CatchUp>(message).done(false);
+    }
+}
+
+void EtcdHost::hold_log(ordering::Index index) {
+    (void)inbox_.try_push(Hold{.index = index});
+}
+
+void EtcdHost::expel(std::string reason) {
+    (void)inbox_.try_push(Expel{.reason = std::move(reason)});
+}
+
+void EtcdHost::describe(ordering::Index index,
+                        std::function<void(std::optional<ordering::SnapshotMeta>)> done) {
+    (void)inbox_.try_push(Describe{.index = index, .done = std::move(done)});
+}
+
+void EtcdHost::applied(ordering::Index index) {
+    reported_ = index;
+    inbox_.push_always(Applied{.index = index});
+}
+
+// --- The lease
+
+void EtcdHost::keep_lease() {
+    etcd::LedgerLog log(options_.order, stopping_);
+    std::optional<etcd::LiveMember> told;
+    std::vector<etcd::LiveMember> known;
+    while (!stopping_) {
+        const uint64_t began = now_ms();
+        std::string id = lease().id;
+        if (id.empty()) {
+            id = log.grant_lease(LEASE_S).value_or(std::string());
+            told.reset();
+        } else if (const auto renewed = log.renew_lease(id); !renewed) {
+            id = renewed.error().kind == etcd::Failure::lease_expired ? std::string() : id;
+            lease_.with([&](Lease& lease) { lease.id = id; });
+            if (id.empty()) {
+                continue;  // Whatever was held by it is gone; a new one at once.
+            }
+            id.clear();
+        }
+        if (!id.empty()) {
+            lease_.with([&](Lease& lease) {
+                lease = {.id = id, .until_ms = began + LEASE_S * 1'000 - LEASE_MARGIN_MS};
+            });
+            const etcd::LiveMember self{
+                .id = options_.own.id, .applied = reported_, .address = options_.own.address};
+            if (told != self && log.report(self, id)) {
+                told = self;
+            }
+            auto all = log.living();
+            if (all && std::ranges::find(*all, self) == all->end()) {
+                told.reset();  // A restore of etcd has brought back an older report.
+            }
+            if (all && *all != known) {
+                known = *all;
+                inbox_.push_always(LiveMember{.all = *std::move(all)});
+            }
+        }
+        (void)lease_bell_.wait_for(
+            std::chrono::milliseconds(id.empty() ? RETRY_MS : LEASE_S * 1'000 / 3));
+    }
+    // What we hold is free at once for the others.
+    if (const std::string id = lease().id; !id.empty()) {
+        const std::atomic<bool> never{false};
+        static_cast<void>(etcd::LedgerLog(options_.order, never).revoke_lease(id));
+    }
+}
+
+void EtcdHost::watch() {
+    etcd::LedgerLog log(options_.order, stopping_);
+    while (!stopping_) {
+        // Whatever it has missed is found by looking, so it begins with what is new from now on.
+        log.watch([this](bool of_leader) {
+            (void)inbox_.try_push(Bell{.entry = true, .leader = of_leader});
+            return !stopping_;
+        });
+        (void)inbox_.try_push(Bell{.entry = true, .leader = true});
+        std::this_thread::sleep_for(std::chrono::milliseconds(RETRY_MS));
+    }
+}
+
+// --- The main thread
+
+void EtcdHost::run() {
+    bool open = true;
+    while (open) {
+        uint64_t next = halted() ? now_ms() + LOOK_AGAIN_MS : std::min(look_at_ms_, health_at_ms_);
+        for (const CatchUp& read : reads_) {
+            next = std::min(next, read.deadline_ms);
+        }
+        std::vector<Message> messages =
+            inbox_.wait_until(bell_.entry && !halted() ? std::chrono::steady_clock::time_point()
+                                                       : runtime::time_point_of_ms(next));
+        open = !inbox_.closed() || !messages.empty();
+        for (Message& message : messages) {
+            handle(message);
+        }
+        if (!stopping_ && !halted()) {
+            turn();
+        } else {
+            for (CatchUp& read : std::exchange(reads_, {})) {
+                read.done(false);
+            }
+        }
+        publish();
+    }
+    for (CatchUp& read : reads_) {
+        read.done(false);
+    }
+}
+
+void EtcdHost::handle(Message& message) {
+    std::visit(
+        Overloaded{
+            [this](Proposal& proposal) {
+                if (leads() && proposal.term == leadership_.term) {
+                    proposals_.push_back(std::move(proposal));
+                } else {
+                    events_->on_proposal_refused(std::move(proposal.block),
+                                                 ordering::ProposeError::not_leader);
+                }
+            },
+            [this](CatchUp& read) { reads_.push_back(std::move(read)); },
+            [this](const Describe& wanted) {
+                wanted.done(wanted.index <= delivered_
+                                ? std::optional(ordering::SnapshotMeta{.index = wanted.index,
+                                                                       .term = delivered_term_,
+                                                                       .configuration = everybody_})
+                                : std::nullopt);
+            },
+            [this](const Hold& hold) {
+                const uint64_t now = now_ms();
+                held_ = now < held_until_ms_ ? std::min(held_, hold.index) : hold.index;
+                held_until_ms_ = now + HOLD_MS;
+            },
+            [this](Expel& expel) {
+                expelled_ = std::move(expel.reason);
+                lose_leadership();
+            },
+            [this](const Applied& applied) {
+                applied_ = applied.index;
+                bell_.entry = bell_.entry || head_ > delivered_;
+            },
+            [this](const Bell& bell) {
+                bell_.entry = bell_.entry || bell.entry;
+                bell_.leader = bell_.leader || bell.leader;
+            },
+            [this](const HandOver&) {
+                if (won_) {
+                    resign();
+                    abstain_until_ms_ = now_ms() + ABSTAIN_MS;
+                }
+            },
+            [this](const Archived& archived) {
+                asking_archive_ = false;
+                archived_.archived(archived.block.value_or(0));
+            },
+            [this](LiveMember& living) {
+                heard_ = std::move(living.all);
+                count_living();
+            },
+        },
+        message);
+}
+
+void EtcdHost::turn() {
+    const uint64_t now = now_ms();
+    if (now >= look_at_ms_) {
+        look_at_ms_ = now + LOOK_AGAIN_MS;
+        bell_ = {.entry = true, .leader = true};
+        if (check_log_end(heard_) == LogEnd::lost) {
+            return;
+        }
+    }
+    if (won_ && (lease().id != won_by_ || now >= lease().until_ms)) {
+        logger::warn("order", "this node leads no longer: etcd has not answered in time");
+        lose_leadership();
+    }
+    if (!presumed_until_ms_.empty()) {
+        count_living();
+    }
+    check_health();
+    if (std::exchange(bell_.entry, false)) {
+        static_cast<void>(read_log());
+    }
+    if (!won_ && std::exchange(bell_.leader, false)) {
+        look_for_leader();
+    }
+    if (!expelled_.empty()) {
+        return;
+    }
+    if (won_ && !leads()) {
+        begin_term();
+    }
+    write();
+    answer_reads();
+    look_after_log();
+    if (now > contact_ms_ + LOST_MS && leadership_.leader != 0) {
+        lose_leadership();
+    }
+}
+
+void EtcdHost::note(const etcd::Failure& failure) {
+    look_at_ms_ = std::min(look_at_ms_, now_ms() + RETRY_MS);
+    if (std::exchange(trouble_, failure.text) != failure.text && !stopping_) {
+        logger::warn("order", "etcd: {}", failure.text);
+    }
+}
+
+void EtcdHost::note_contact() {
+    contact_ms_ = now_ms();
+    if (!full_ && !std::exchange(trouble_, {}).empty()) {
+        logger::info("order", "etcd answers again");
+    }
+}
+
+// --- The log
+
+/// Some at a time: where blocks come as fast as they are read, other things have their turn, too.
+bool EtcdHost::read_log() {
+    if (delivered_ >= applied_ + UNAPPLIED_MAX) {
+        head_ = std::max(head_, delivered_ + 1);  // There is more than is applied.
+        return false;
+    }
+    const auto found = log_.read(delivered_ + 1, READ_MOST);
+    if (!found) {
+        note(found.error());
+        return false;
+    }
+    note_contact();
+    if (found->empty()) {
+        head_ = delivered_;
+        return true;
+    }
+    if (found->front().index != delivered_ + 1) {
+        fetching_ = true;
+        logger::warn("order",
+                     "the log in etcd begins at entry {}, and this node has those up to {}: "
+                     "fetching the state",
+                     found->front().index, delivered_);
+        hooks_.fetch_state();
+        return false;
+    }
+    deliver(*found);
+    bell_.entry = true;
+    return false;
+}
+
+void EtcdHost::deliver(const std::vector<raft::Entry>& entries) {
+    std::vector<ordering::Committed> out;
+    for (const raft::Entry& entry : entries) {
+        ordering::Payload payload = entry.payload;
+        // One of ours whose answer was lost: the ledger knows it by its bytes.
+        if (!proposals_.empty() && payload != nullptr && entry.term == leadership_.term &&
+            (payload == proposals_.front().block || *payload == *proposals_.front().block)) {
+            payload = std::move(proposals_.front().block);
+            proposals_.pop_front();
+        }
+        // Those of before are behind what we were told at the start.
+        if (entry.type == raft::EntryType::configuration && payload != nullptr &&
+            entry.index > options_.everybody_until) {
+            if (auto members = raft::decode_configuration(*payload)) {
+                presume_alive(*members);
+                everybody_ = *std::move(members);
+                hooks_.remember(delivered_term_, everybody_);
+                count_living();
+                tell_network();
+            }
+        }
+        if (entry.term != std::exchange(delivered_term_, entry.term)) {
+            hooks_.remember(delivered_term_, everybody_);
+        }
+        out.push_back({.index = entry.index,
+                       .term = entry.term,
+                       .is_block = entry.type == raft::EntryType::normal,
+                       .payload = std::move(payload)});
+    }
+    delivered_ = entries.back().index;
+    head_ = std::max(head_, delivered_);
+    publish();
+    events_->on_committed(std::move(out));
+}
+
+/// The leader's work besides, now and then.
+void EtcdHost::look_after_log() {
+    const uint64_t now = now_ms();
+    if (!leads()) {
+        seen_ms_.clear();
+        return;
+    }
+    if (now < cut_at_ms_) {
+        return;
+    }
+    cut_at_ms_ = now + CUT_EVERY_MS;
+    if (const auto living = log_.living()) {
+        cut_log(*living);
+        forget_absent(*living);
+    }
+}
+
+/// The state behind the log is on the disks of those who live, and its blocks are in the archive;
+/// some length of it saves requests.
+void EtcdHost::cut_log(const std::vector<etcd::LiveMember>& living) {
+    ordering::Index slowest = now_ms() < held_until_ms_ ? std::min(held_, applied_) : applied_;
+    for (const etcd::LiveMember& one : living) {
+        slowest = std::min(slowest, one.applied);
+    }
+    const uint64_t kept = full_ ? 0 : options_.log_entries_kept;
+    if (hooks_.ask_archive && slowest > cut_ + 2 * kept) {
+        ask_archive();
+        slowest = std::min(slowest, archived_.until());
+    }
+    if (slowest > cut_ + 2 * kept && log_.cut(slowest - kept)) {
+        cut_ = slowest - kept;
+        logger::info("order", "log cut, it begins at entry {}", cut_);
+    }
+}
+
+/// What it says holds for the next cut.
+void EtcdHost::ask_archive() {
+    const uint64_t now = now_ms();
+    archived_.note(applied_, hooks_.head(), now);
+    if (archived_.behind_ms(now) > ARCHIVE_LATE_MS && now > archive_told_ms_ + ARCHIVE_LATE_MS) {
+        archive_told_ms_ = now;
+        logger::warn("order",
+                     "the log in etcd grows: the archive lacks blocks that are {} s old. Does "
+                     "'otento archive' run?",
+                     archived_.behind_ms(now) / 1'000);
+    }
+    if (!std::exchange(asking_archive_, true)) {
+        hooks_.ask_archive([this](std::optional<uint64_t> block) {
+            inbox_.push_always(Archived{.block = block});
+        });
+    }
+}
+
+/// Every new disk is a new member, and the list of them must not grow for ever. Whoever comes back
+/// after that gets another id.
+void EtcdHost::forget_absent(const std::vector<etcd::LiveMember>& living) {
+    const uint64_t now = now_ms();
+    for (const etcd::LiveMember& one : living) {
+        seen_ms_[one.id] = now;
+    }
+    const auto absent = [&](const raft::Member& member) {
+        return now > seen_ms_.try_emplace(member.id, now).first->second + ABSENT_MS;
+    };
+    if (std::ranges::none_of(everybody_.members, absent)) {
+        return;
+    }
+    static_cast<void>(log_.enter([&](const raft::Configuration& known) {
+        raft::Configuration out = known;
+        std::erase_if(out.members, absent);
+        if (out.members.size() != known.members.size()) {
+            // Ids are not used twice: the highest one says where to go on.
+            out.removed = {consensus::highest_id(known) + 1};
+        }
+        return out;
+    }));
+}
+
+// --- Leading
+
+void EtcdHost::tell_leadership(const ordering::Leadership& now) {
+    if (now == leadership_) {
+        return;
+    }
+    changes_ += now.leader != leadership_.leader && now.leader != 0 ? 1 : 0;
+    leadership_ = now;
+    logger::info("order", "role {}, term {}, leader {}", to_string(now.role), now.term, now.leader);
+    publish();
+    events_->on_leadership(now);
+}
+
+void EtcdHost::lose_leadership() {
+    won_.reset();
+    proposals_.clear();
+    bell_.leader = true;
+    tell_leadership({.role = raft::Role::follower, .term = leadership_.term, .leader = 0});
+}
+
+void EtcdHost::resign() {
+    if (won_) {
+        static_cast<void>(log_.resign(*won_));
+        lose_leadership();
+    }
+}
+
+void EtcdHost::look_for_leader() {
+    const auto found = log_.leader();
+    if (!found) {
+        note(found.error());
+        return;
+    }
+    note_contact();
+    if (found->id == options_.own.id && found->lease == lease().id) {
+        // Ours, by a request whose answer was lost: we cannot lead by it, nor must it keep others.
+        static_cast<void>(log_.revoke_lease(found->lease));
+        (void)lease_bell_.try_push(true);  // For another one.
+        bell_.leader = true;
+        look_at_ms_ = std::min(look_at_ms_, now_ms() + RETRY_MS);
+    } else if (found->id == 0) {
+        campaign();
+    } else {
+        tell_leadership({.role = raft::Role::follower, .term = found->term, .leader = found->id});
+    }
+}
+
+void EtcdHost::campaign() {
+    const Lease held = lease();
+    const bool somebody_else = living_.members.size() > 1;
+    const uint64_t now = now_ms();
+    if (excluded_ || held.id.empty() || now >= held.until_ms ||
+        (somebody_else && (!fitness_.fit() || now < abstain_until_ms_))) {
+        look_at_ms_ = std::min(look_at_ms_, now + RETRY_MS);
+        return;
+    }
+    // After a restore of etcd, only the other nodes may have the entries that it has lost.
+    const auto living = log_.living();
+    if (!living) {
+        note(living.error());
+        return;
+    }
+    if (check_log_end(*living) != LogEnd::intact) {
+        return;
+    }
+    ++campaigns_;
+    auto won = log_.campaign(options_.own.id, held.id);
+    if (!won) {
+        note(won.error());  // It may be ours; then nobody leads until the lease has run out.
+        return;
+    }
+    bell_.leader = true;
+    won_ = *std::move(won);
+    won_by_ = held.id;
+}
+
+/// Whatever was written before us comes first; an entry of our own says where our term begins.
+void EtcdHost::begin_term() {
+    if (!read_log()) {
+        look_at_ms_ = std::min(look_at_ms_, now_ms() + RETRY_MS);
+        return;
+    }
+    const raft::Entry first{
+        .index = delivered_ + 1, .term = won_->term, .type = raft::EntryType::noop};
+    const auto written = log_.append({&first, 1}, *won_);
+    if (!written) {
+        note(written.error());
+        return;
+    }
+    if (!*written) {
+        const auto leader = log_.leader();
+        if (leader && (leader->id != options_.own.id || leader->term != won_->term)) {
+            lose_leadership();
+        }
+        bell_.entry = true;  // Somebody has come in between.
+        return;
+    }
+    tell_leadership({.role = raft::Role::leader, .term = won_->term, .leader = options_.own.id});
+    deliver({first});
+}
+
+void EtcdHost::write() {
+    while (leads() && !proposals_.empty()) {
+        std::vector<raft::Entry> entries;
+        size_t bytes = 0;
+        for (const Proposal& proposal : proposals_) {
+            bytes += proposal.block->size();
+            if (!entries.empty() && (bytes > WRITE_BYTES_MAX || entries.size() == WRITE_MOST)) {
+                break;
+            }
+            entries.push_back({.index = delivered_ + 1 + entries.size(),
+                               .term = proposal.term,
+                               .type = raft::EntryType::normal,
+                               .payload = proposal.block});
+        }
+        const auto written = log_.append(entries, *won_);
+        if (written && *written) {
+            full_ = false;
+            note_contact();
+            deliver(entries);
+            continue;
+        }
+        if (!written) {
+            if (written.error().kind == etcd::Failure::no_space && !std::exchange(full_, true)) {
+                logger::error("order",
+                              "etcd has no room: compact and defragment it, then disarm its alarm. "
+                              "What was accepted is written as soon as it takes it");
+                cut_at_ms_ = 0;
+            }
+            note(written.error());
+            return;
+        }
+        // An index was taken: by a node that came, or by ourselves, without hearing of it.
+        const ordering::Index before = delivered_;
+        static_cast<void>(read_log());
+        const auto leader = log_.leader();
+        if (!leader) {
+            note(leader.error());
+            return;
+        }
+        if (leader->id != options_.own.id || leader->term != leadership_.term) {
+            lose_leadership();
+            return;
+        }
+        if (delivered_ == before) {
+            return;
+        }
+    }
+}
+
+void EtcdHost::check_health() {
+    const uint64_t now = now_ms();
+    if (now < health_at_ms_) {
+        return;
+    }
+    health_at_ms_ = now + HEALTH_EVERY_MS;
+    const bool excluded = hooks_.excluded && hooks_.excluded(living_);
+    if (std::exchange(excluded_, excluded) != excluded) {
+        if (excluded) {
+            logger::warn("order", "{}", NOT_APPROVED);
+            resign();
+        } else {
+            logger::info("order", "the ledger's permissions no longer exclude this node");
+        }
+    }
+    if (!fitness_.look(hooks_.symptoms(living_), now)) {
+        return;
+    }
+    if (fitness_.fit()) {
+        logger::info("order", "this node may lead again");
+        return;
+    }
+    logger::warn("order", "this node leaves leading to the others: {}", fitness_.text());
+    if (living_.members.size() > 1) {
+        resign();
+    }
+}
+
+// --- The others
+
+/// Who comes is there before etcd says so.
+void EtcdHost::presume_alive(const raft::Configuration& members) {
+    const uint64_t until = now_ms() + LEASE_S * 1'000;
+    for (const raft::Member& member : members.members) {
+        if (everybody_.find(member.id) == nullptr || events_ == nullptr) {
+            presumed_until_ms_[member.id] = until;
+        }
+    }
+}
+
+void EtcdHost::count_living() {
+    const uint64_t now = now_ms();
+    std::erase_if(presumed_until_ms_, [now](const auto& one) { return now >= one.second; });
+    std::map<ordering::NodeId, Bytes> found{{options_.own.id, options_.own.address}};
+    for (const etcd::LiveMember& one : heard_) {
+        found.try_emplace(one.id, one.address);
+    }
+    for (const raft::Member& member : everybody_.members) {
+        if (presumed_until_ms_.contains(member.id)) {
+            found.try_emplace(member.id, member.address);
+        }
+    }
+    raft::Configuration living{.epoch = everybody_.epoch};
+    for (auto& [id, address] : found) {
+        living.members.push_back({.id = id, .voter = true, .address = std::move(address)});
+    }
+    if (living != living_) {
+        living_ = std::move(living);
+        if (network_ != nullptr) {
+            tell_network();
+        }
+    }
+}
+
+/// Also of those who are away, who are let in as soon as they are back. Whoever has lost its disk
+/// has another key at the same place.
+void EtcdHost::tell_network() {
+    std::vector<p2p::Endpoint> endpoints;
+    for (const raft::Member& known : std::views::reverse(everybody_.members)) {
+        const raft::Member* const alive = living_.find(known.id);
+        auto endpoint = sync::to_endpoint(alive == nullptr ? known : *alive);
+        const bool is_new =
+            endpoint && std::ranges::none_of(endpoints, [&](const p2p::Endpoint& other) {
+                return other.host == endpoint->host && other.p2p_port == endpoint->p2p_port;
+            });
+        if (is_new) {
+            endpoints.push_back(*std::move(endpoint));
+        }
+    }
+    network_->set_members(std::move(endpoints));
+}
+
+void EtcdHost::answer_reads() {
+    const uint64_t now = now_ms();
+    if (std::ranges::any_of(reads_, [](const CatchUp& read) { return !read.until; })) {
+        // Asked after the readers came, whatever it is has all that was there then.
+        if (const auto last = log_.last()) {
+            note_contact();
+            bell_.entry = bell_.entry || *last > delivered_;
+            for (CatchUp& read : reads_) {
+                read.until = read.until.value_or(*last);
+            }
+        } else {
+            note(last.error());
+        }
+    }
+    std::erase_if(reads_, [&](CatchUp& read) {
+        const bool caught_up = read.until && applied_ >= *read.until;
+        if (caught_up || now >= read.deadline_ms) {
+            read.done(caught_up);
+            return true;
+        }
+        return false;
+    });
+}
+
+void EtcdHost::publish() {
+    auto out = std::make_shared<ordering::Status>();
+    out->self = options_.own.id;
+    out->leadership = leadership_;
+    out->commit_index = delivered_;
+    out->commit_term = delivered_term_;
+    out->leader_commit_index = std::max(head_, delivered_);
+    out->catch_up_index = options_.everybody_until;
+    out->last_index = delivered_;
+    out->last_term = delivered_term_;
+    out->persisted_index = delivered_;
+    out->elections = campaigns_;
+    out->leader_changes = changes_;
+    out->configuration = living_;
+    out->commits_alone = leads();
+    out->log_full = full_;
+    out->failed = excluded_ && expelled_.empty() ? NOT_APPROVED : expelled_;
+    out->trouble = trouble_.empty() ? std::string() : "etcd: " + trouble_;
+    out->unfit = fitness_.word();
+    out->unfit_text = fitness_.text();
+    status_.set(std::move(out));
+}
+
+}  // namespace otento::etcd_orderer

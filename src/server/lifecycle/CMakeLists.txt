@@ -1,0 +1,4 @@
+otento_module(lifecycle
+  DEPS backend
+  EXCEPTIONS
+  SOURCES archive_watch.cpp)

@@ -1,0 +1,36 @@
+// Reads the generation of the ledger's archive at the start and then once a minute, so that a node
+// notices when the ledger has been restored and continued without it.
+#pragma once
+
+#include <common/base/inbox.hpp>
+#include <server/node/node.hpp>
+
+#include <atomic>
+
+namespace otento::lifecycle {
+
+/// Starts one thread. A request to the archive can block for a long time, so the destructor does
+/// not wait for the thread; it only ensures that the callback is not called any more.
+class ArchiveWatch {
+  public:
+    using Callback = std::function<void(const ArchivedGeneration&)>;
+
+    /// @param on_read  Receives the result of each successful read, on the watch thread.
+    ArchiveWatch(ReadArchivedGeneration read, Callback on_read);
+    ArchiveWatch(const ArchiveWatch&) = delete;
+    ArchiveWatch& operator=(const ArchiveWatch&) = delete;
+    ~ArchiveWatch();
+
+    /// Returns true once the first read has succeeded or failed. Any thread may call it.
+    [[nodiscard]] bool has_checked() const noexcept { return shared_->checked; }
+
+  private:
+    struct Shared {
+        Guarded<Callback> on_read;
+        std::atomic<bool> checked = false;
+        Inbox<bool> stop{1};  ///< Closed to end the thread.
+    };
+    const std::shared_ptr<Shared> shared_ = std::make_shared<Shared>();
+};
+
+}  // namespace otento::lifecycle

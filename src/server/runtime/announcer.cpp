@@ -1,0 +1,31 @@
+#include <server/runtime/announcer.hpp>
+
+#include <common/base/logger.hpp>
+
+#include <exception>
+
+namespace otento::runtime {
+
+void Announcer::start(Announce announce) {
+    thread_ = std::thread([this, tell = std::move(announce)] {
+        while (!woken_.closed()) {
+            std::chrono::milliseconds pause = std::chrono::seconds(1);
+            try {
+                pause = tell();
+            } catch (const std::exception& error) {
+                // Out of memory, most likely; everybody is told as soon as there is some.
+                logger::error("rpc", "subscribers are not told error={}", error.what());
+            }
+            static_cast<void>(woken_.wait_until(std::chrono::steady_clock::now() + pause));
+        }
+    });
+}
+
+void Announcer::stop() {
+    woken_.close();
+    if (thread_.joinable()) {
+        thread_.join();
+    }
+}
+
+}  // namespace otento::runtime

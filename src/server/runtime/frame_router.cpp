@@ -1,0 +1,285 @@
+#include <server/runtime/frame_router.hpp>
+
+#include <cluster/consensus/cluster_settings.hpp>
+#include <cluster/consensus/membership.hpp>
+#include <cluster/sync/join_response.hpp>
+#include <common/base/logger.hpp>
+#include <common/net/loop.hpp>
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace otento::runtime {
+namespace {
+
+/// A member is replaced only after its own log has been absent for this long, so that a copy of its
+/// key cannot evict it during a restart.
+constexpr auto LOST_LOG_GRACE = std::chrono::seconds(5);
+
+bool equal_in_constant_time(BytesView a, BytesView b) {
+    uint8_t difference = a.size() == b.size() ? 0 : 1;
+    for (size_t i = 0; i < a.size() && i < b.size(); ++i) {
+        difference |= static_cast<uint8_t>(a[i] ^ b[i]);
+    }
+    return difference == 0;
+}
+
+}  // namespace
+
+void FrameRouter::on_raft_frame(uint64_t from, Bytes frame) {
+    parts_.raft.receive(from, std::move(frame));
+}
+
+void FrameRouter::on_frame(uint64_t from, p2p::Channel channel, Bytes frame) {
+    switch (channel) {
+        case p2p::Channel::transactions:
+        case p2p::Channel::keep:
+        case p2p::Channel::kept:
+            parts_.relay.receive(from, channel, std::move(frame));
+            return;
+        case p2p::Channel::hints:
+            parts_.ledger.hinted(std::move(frame));
+            return;
+        case p2p::Channel::request:
+            parts_.raft.receive_request(from, std::move(frame));
+            return;
+        case p2p::Channel::response:
+            parts_.raft.receive_answer(from, std::move(frame));
+            return;
+        case p2p::Channel::read:
+        case p2p::Channel::read_answer:
+            parts_.raft.receive_read(from, channel == p2p::Channel::read_answer, std::move(frame));
+            return;
+    }
+}
+
+void FrameRouter::on_peer(uint64_t raft_id, bool connected) {
+    told_twice_ = told_twice_ && !connected;
+    logger::info("p2p", "member {} is {}", raft_id, connected ? "connected" : "gone");
+}
+
+void FrameRouter::on_lost(uint64_t raft_id) {
+    if (const auto other = strange_logs_.find(raft_id); other != strange_logs_.end()) {
+        other->second.since = std::chrono::steady_clock::now();
+    }
+    parts_.raft.lost(raft_id);
+}
+
+bool FrameRouter::admit(uint64_t raft_id, uint64_t log_birth) {
+    const bool admitted = known_logs_.admit(raft_id, log_birth);
+    if (admitted) {
+        strange_logs_.erase(raft_id);
+    } else if (strange_logs_[raft_id].birth != log_birth) {
+        strange_logs_[raft_id] = {.birth = log_birth, .since = std::chrono::steady_clock::now()};
+        logger::warn("p2p",
+                     "member {} came with another raft log than before: it lost its log, or its "
+                     "node key is used twice. Remove raft ID {} and add the node again",
+                     raft_id, raft_id);
+    }
+    return admitted;
+}
+
+void FrameRouter::on_refused(uint64_t raft_id, p2p::Refusal reason) {
+    if (reason == p2p::Refusal::not_member || reason == p2p::Refusal::raft_id) {
+        parts_.maybe_removed();
+    }
+    if (reason == p2p::Refusal::used_twice && !std::exchange(told_twice_, true)) {
+        logger::error("p2p",
+                      "another process with this node's key is connected to member {}: stop one of "
+                      "the two; this one takes no part as long as the other runs",
+                      raft_id);
+    }
+    if (reason != p2p::Refusal::other_log) {
+        return;
+    }
+    parts_.raft.expel(fmt::format(
+        "member {} knows this raft ID with another raft log: ours was lost, or another node uses "
+        "our key. This node does not vote. With a join token it rejoins by itself. Otherwise, on a "
+        "member run raft_removePeer({}), move the raft log away, start with --join, and add the "
+        "node again",
+        raft_id, parts_.raft.status()->self));
+    parts_.log_lost();
+}
+
+void FrameRouter::on_question(p2p::Question question) {
+    p2p::Network* const network = network_.load();
+    auto decoded = sync::decode_request(question.body);
+    if (network == nullptr || !decoded) {
+        return;
+    }
+    const auto answer = [network, conversation = question.conversation](Bytes body) {
+        network->answer(conversation, std::make_shared<const Bytes>(std::move(body)));
+    };
+    if (const auto* who = std::get_if<sync::JoinRequest>(&*decoded)) {
+        answer_who(question, *who, answer);
+    } else if (std::holds_alternative<sync::FoundRequest>(*decoded)) {
+        answer(sync::encode_found_response({.formed = true,
+                                            .founders = parts_.founders(),
+                                            .seen_host = sync::host_of(question.remote)}));
+    } else if (auto* given = std::get_if<sync::HandoffRequest>(&*decoded)) {
+        if (question.raft_id != 0 || was_member(question.node_key)) {
+            answer_hand_on(std::move(*given), answer);
+        } else {
+            answer(sync::encode_texts({}));
+        }
+    } else if (std::holds_alternative<sync::GetLogStatus>(*decoded)) {
+        if (question.raft_id != 0 || was_member(question.node_key)) {
+            answer_standing(answer);
+        } else {
+            answer(sync::encode_log_status({}));
+        }
+    } else if (question.raft_id != 0) {
+        answer_member(*decoded, answer);
+    } else if (std::holds_alternative<sync::OpenState>(*decoded)) {
+        answer(sync::encode_state_offer({}));  // Not a member, or we have not heard of it yet.
+    } else if (std::holds_alternative<sync::GetBlocks>(*decoded)) {
+        answer(sync::encode_blocks({}));
+    } else {
+        answer(sync::encode_anchor({}));
+    }
+}
+
+void FrameRouter::answer_who(const p2p::Question& question, const sync::JoinRequest& who,
+                             const Answer& answer) {
+    const auto describe = [this, key = question.node_key, host = sync::host_of(question.remote),
+                           raft_port = network_.load()->raft_port()] {
+        sync::JoinResponse out = sync::join_response_to(key, *parts_.raft.status(),
+                                                        *parts_.ledger.status()->member_keys);
+        out.seen_host = host;
+        out.raft_port = raft_port;
+        return out;
+    };
+    sync::JoinResponse known = describe();
+    const BytesView wanted = bytes_of(parts_.join_token);
+    const bool has_token = !wanted.empty() && equal_in_constant_time(who.token, wanted);
+    const bool approved = parts_.ledger_nodes.approves(question.node_key);
+    const auto respond = [describe, answer](const consensus::MemberAnswer& outcome) {
+        sync::JoinResponse told = describe();
+        told.text = outcome.text;
+        answer(sync::encode_join_response(told));
+    };
+    if (known.raft_id != 0 && has_token && has_lost_log(known.raft_id)) {
+        // Its next request adds it under a new ID, so it never votes again under the old one.
+        logger::info("p2p", "member {} has lost its Raft log and is removed so that it can rejoin",
+                     known.raft_id);
+        parts_.raft.change_membership(
+            {.action = consensus::MemberAction::remove, .raft_id = known.raft_id, .force = true},
+            respond);
+        return;
+    }
+    const bool evicted = known.removed && is_evicted(question.node_key);
+    if (evicted) {
+        known.text += " by an operator, so it cannot rejoin by itself";
+    } else if (known.raft_id == 0 && !who.token.empty() && !has_token && !approved) {
+        known.text = wanted.empty()
+                         ? "the member accepts no join token (it has no --accept-join-token)"
+                         : "the join token is wrong (--join-token must equal the member's "
+                           "--accept-join-token)";
+        if (token_log_.admit(net::monotonic_ms())) {
+            logger::warn("p2p", "rejected a join request from {}: {}", question.remote, known.text);
+        }
+    }
+    if (known.raft_id != 0 || evicted || (!has_token && !approved)) {
+        answer(sync::encode_join_response(known));
+        return;
+    }
+    consensus::MemberRequest request{.action = consensus::MemberAction::add_peer,
+                                     .asker = 0,
+                                     .raft_id = 0,
+                                     .address = who.address};
+    request.address.node_key = question.node_key;  // What it has proven, whatever it says.
+    if (request.address.host.empty()) {
+        request.address.host = known.seen_host;
+    }
+    logger::info("p2p", "{} joins, {}", consensus::enode_text(request.address),
+                 approved ? "approved on the ledger" : "with the token");
+    parts_.raft.change_membership(std::move(request), respond);
+}
+
+/// Returns true if the member has only tried to connect with another Raft log for a while.
+bool FrameRouter::has_lost_log(uint64_t raft_id) const {
+    const auto other = strange_logs_.find(raft_id);
+    return other != strange_logs_.end() && !network_.load()->reaches(raft_id) &&
+           std::chrono::steady_clock::now() >= other->second.since + LOST_LOG_GRACE;
+}
+
+/// Returns true if an operator removed the latest Raft ID that the key has had.
+bool FrameRouter::is_evicted(const p2p::NodeKey& node_key) const {
+    uint64_t latest = 0;
+    const auto status = parts_.ledger.status();
+    for (const auto& [raft_id, key] : *status->member_keys) {
+        latest = key == node_key ? std::max(latest, raft_id) : latest;
+    }
+    const auto settings =
+        consensus::decode_cluster_settings(parts_.raft.status()->configuration.settings);
+    return std::ranges::find(settings.evicted_ids, latest) != settings.evicted_ids.end();
+}
+
+bool FrameRouter::permits(const p2p::NodeKey& node_key) {
+    // Where the ledger says who may connect, no file does.
+    const auto by_ledger =
+        parts_.ledger_nodes.permits(node_key, parts_.raft.status()->configuration);
+    // This node cannot see the approval of a later member before that member has updated it.
+    return by_ledger ? *by_ledger || parts_.joined_later(node_key)
+                     : parts_.permissions.permits(node_key);
+}
+
+bool FrameRouter::was_member(const p2p::NodeKey& node_key) {
+    const auto status = parts_.ledger.status();
+    return std::ranges::any_of(*status->member_keys,
+                               [&](const auto& entry) { return entry.second == node_key; });
+}
+
+void FrameRouter::answer_standing(const Answer& answer) const {
+    const auto status = parts_.raft.status();
+    answer(sync::encode_log_status({.raft_id = status->self,
+                                    .epoch = status->configuration.epoch,
+                                    .leader = status->leadership.leader,
+                                    .last_term = status->last_term,
+                                    .last_index = status->last_index,
+                                    .number = parts_.chain.view()->head_number()}));
+}
+
+void FrameRouter::answer_hand_on(sync::HandoffRequest given, const Answer& answer) {
+    const size_t count = given.transactions.size();
+    const bool taken = parts_.accept_handoff(
+        std::move(given),
+        [answer](const std::vector<std::string>& texts) { answer(sync::encode_texts(texts)); });
+    if (!taken) {
+        answer(sync::encode_texts(std::vector<std::string>(count, "the member is busy")));
+    }
+}
+
+void FrameRouter::answer_member(const sync::Request& question, Answer answer) {
+    if (const auto* open = std::get_if<sync::OpenState>(&question)) {
+        parts_.state.ask(*open, std::move(answer));
+    } else if (const auto* read = std::get_if<sync::ReadState>(&question)) {
+        parts_.state.ask(*read, std::move(answer));
+    } else if (const auto* blocks = std::get_if<sync::GetBlocks>(&question)) {
+        parts_.state.ask(*blocks, std::move(answer));
+    } else if (const auto* anchor = std::get_if<sync::GetAnchor>(&question)) {
+        answer_anchor(*anchor, std::move(answer));
+    } else if (const auto* hold = std::get_if<sync::HoldLog>(&question)) {
+        parts_.raft.hold_log(hold->index);
+        answer(sync::encode_anchor({.ok = true}));
+    }
+}
+
+void FrameRouter::answer_anchor(const sync::GetAnchor& question, Answer answer) {
+    const auto found = parts_.chain.view()->hash_of(question.number);
+    const Hash hash = found ? found->value_or(Hash{}) : Hash{};
+    parts_.raft.describe(question.index, [hash, answer = std::move(answer)](
+                                             const std::optional<ordering::SnapshotMeta>& meta) {
+        sync::Anchor anchor{.block_hash = hash};
+        if (meta) {
+            anchor.ok = true;
+            anchor.term = meta->term;
+            anchor.configuration = raft::encode_configuration(meta->configuration);
+        }
+        answer(sync::encode_anchor(anchor));
+    });
+}
+
+}  // namespace otento::runtime

@@ -1,0 +1,43 @@
+#include <server/runtime/log_index_host.hpp>
+
+#include <common/base/logger.hpp>
+#include <common/base/thread_class.hpp>
+#include <ledger/chain/log_indexer.hpp>
+
+namespace otento::runtime {
+
+LogIndexHost::LogIndexHost(const chain::Chain& chain) : thread_([this, &chain] { run(chain); }) {}
+
+LogIndexHost::~LogIndexHost() {
+    stop_.close();
+    thread_.join();
+}
+
+void LogIndexHost::run(const chain::Chain& chain) {
+    constexpr std::chrono::seconds PAUSE{1};
+    constexpr std::chrono::seconds PAUSE_AFTER_ERROR{60};
+    constexpr uint64_t SEGMENTS_PER_LINE = 256;  // Some seconds of catching up.
+    step_back();
+    chain::LogIndexer indexer = chain.log_indexer();
+    uint64_t in_a_row = 0;
+    while (!stop_.closed()) {
+        const uint64_t head = chain.view()->head_number();
+        const auto more = indexer.step(head);
+        if (more && *more) {
+            if (++in_a_row % SEGMENTS_PER_LINE == 0) {
+                logger::info("chain", "indexing logs: block {} of {}", indexer.next(), head);
+            }
+            continue;
+        }
+        if (!more) {
+            logger::warn("chain", "logs are not indexed for a minute, searches may be slower: {}",
+                         more.error());
+        } else if (in_a_row >= SEGMENTS_PER_LINE) {
+            logger::info("chain", "indexing logs: done");
+        }
+        in_a_row = 0;
+        static_cast<void>(stop_.wait_for(more ? PAUSE : PAUSE_AFTER_ERROR));
+    }
+}
+
+}  // namespace otento::runtime

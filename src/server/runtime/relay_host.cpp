@@ -1,0 +1,295 @@
+#include <server/runtime/relay_host.hpp>
+
+#include <cluster/health/doubts.hpp>
+#include <common/base/clock.hpp>
+
+#include <common/base/overloaded.hpp>
+#include <common/base/thread_class.hpp>
+#include <ledger/txpool/recover.hpp>
+#include <server/runtime/deadline.hpp>
+#include <server/runtime/ledger_host.hpp>
+
+#include <algorithm>
+
+namespace otento::runtime {
+namespace {
+
+constexpr size_t RELAY_INBOX_CAPACITY = 10'000;  // Frames of members, which send again.
+
+}  // namespace
+
+RelayHost::RelayHost(const consensus::RelayOptions& options, Parts parts)
+    : options_(options),
+      chain_(parts.chain),
+      orderer_(parts.orderer),
+      clock_(parts.clock),
+      pool_(parts.pool.index()),
+      pool_limits_(parts.pool.limits()),
+      relay_(options, *this, parts.clock, parts.pool.local_transactions(), std::move(parts.copies)),
+      inbox_(RELAY_INBOX_CAPACITY) {
+    relay_.on_leadership(orderer_.status()->leadership);
+}
+
+RelayHost::~RelayHost() {
+    stop();
+}
+
+void RelayHost::start(LedgerHost& ledger, p2p::Network& network) {
+    ledger_ = &ledger;
+    network_ = &network;
+    thread_ = std::thread([this] { run(); });
+}
+
+void RelayHost::stop() {
+    inbox_.close();
+    if (thread_.joinable()) {
+        thread_.join();
+    }
+}
+
+// --- Any thread
+// -------------------------------------------------------------------------------------------
+
+/// Most come while the relay waits for the answer to its last frame, or for a crowd to gather.
+void RelayHost::accept(std::vector<Accepted> batch) {
+    const size_t count = accepted_.with([&](std::vector<Accepted>& waiting) {
+        std::ranges::move(batch, std::back_inserter(waiting));
+        return waiting.size();
+    });
+    if (count >= quiet_below_ || clock_.monotonic_ns() >= quiet_until_ns_) {
+        inbox_.push_always(Wake{});
+    }
+}
+
+void RelayHost::refuse(const Hash& hash, txpool::Rejection refusal, consensus::Relay::Done done) {
+    inbox_.push_always(
+        Refused{.hash = hash, .refusal = std::move(refusal), .done = std::move(done)});
+}
+
+void RelayHost::committed(std::vector<Hash> hashes) {
+    inbox_.push_always(Committed{.hashes = std::move(hashes)});
+}
+
+void RelayHost::on_leadership(const ordering::Leadership& leadership) {
+    inbox_.push_always(leadership);
+}
+
+void RelayHost::receive(uint64_t from, p2p::Channel channel, Bytes frame) {
+    (void)inbox_.try_push(Received{.from = from, .channel = channel, .frame = std::move(frame)});
+}
+
+void RelayHost::spread(const consensus::HintsFrame& hints) const {
+    const auto status = orderer_.status();
+    std::shared_ptr<const Bytes> frame;
+    for (const raft::Member& member : status->configuration.members) {
+        if (member.id != options_.raft_id && takes_hints(member.id)) {
+            frame = frame ? frame : std::make_shared<const Bytes>(consensus::encode_hints(hints));
+            network_.load()->send(member.id, p2p::Channel::hints, frame);
+        }
+    }
+}
+
+txpool::Outcome RelayHost::admits() const {
+    const std::vector<ordering::NodeId> members =
+        options_.wait_for_copy ? others() : std::vector<ordering::NodeId>{};
+    const p2p::Network* network = network_;
+    if (members.empty() || network == nullptr) {
+        return {};
+    }
+    if (crowded_) {
+        return Err(txpool::Closed{.why = txpool::Closed::Why::crowded});
+    }
+    // What no other disk has is answered for when it is in a block.
+    if (!orderer_.status()->commits_alone &&
+        std::ranges::none_of(members,
+                             [&](ordering::NodeId member) { return network->reaches(member); })) {
+        return Err(txpool::Closed{.why = txpool::Closed::Why::alone});
+    }
+    return {};
+}
+
+std::vector<types::EncodedTransaction> RelayHost::unsettled() {
+    ListUnsettled question;
+    auto answer = question.answer.get_future();
+    if (!inbox_.try_push(std::move(question))) {
+        return {};
+    }
+    return answer.get();
+}
+
+void RelayHost::settle(std::vector<Hash> hashes) {
+    (void)inbox_.try_push(Settle{.hashes = std::move(hashes)});
+}
+
+void RelayHost::await_commit(const Hash& hash, uint64_t deadline_ns, CommitWaits::Done done) {
+    inbox_.push_always(Await{.hash = hash, .deadline_ns = deadline_ns, .done = std::move(done)});
+}
+
+void RelayHost::end_waits(uint64_t deadline_ns) {
+    inbox_.push_always(EndWaits{.deadline_ns = deadline_ns});
+}
+
+void RelayHost::find_copy(const Hash& hash,
+                          std::function<void(std::optional<ordering::NodeId>)> done) {
+    inbox_.push_always(FindCopy{.hash = hash, .done = std::move(done)});
+}
+
+// --- The relay thread
+// -------------------------------------------------------------------------------------
+
+void RelayHost::run() {
+    bool open = true;
+    while (open) {
+        std::vector<Message> messages = inbox_.wait_until(to_time_point(next_look_ns()));
+        open = !inbox_.closed() || !messages.empty();
+        // Before all else: what is refused or committed may have been accepted before.
+        take_accepted();
+        std::ranges::for_each(messages, [this](Message& message) { handle(message); });
+        relay_.run();
+        waits_.expire(clock_.monotonic_ns());
+        unsettled_count_ = relay_.unsettled_count();
+        crowded_ = relay_.is_crowded();
+    }
+}
+
+/// Also tells accept() until when nobody needs to be woken.
+uint64_t RelayHost::next_look_ns() {
+    const uint64_t quiet_until_ns = relay_.next_frame_ns();
+    quiet_until_ns_ = quiet_until_ns;
+    quiet_below_ = relay_.missing_for_frame();
+    const uint64_t now_ns = clock_.monotonic_ns();
+    const uint64_t deadline_ns = std::min(relay_.next_deadline_ns(), waits_.next_deadline_ns());
+    // Whatever came before that was told has woken nobody.
+    const size_t came = accepted_.with([](const auto& waiting) { return waiting.size(); });
+    if (quiet_until_ns > now_ns && came < quiet_below_) {
+        return std::min(deadline_ns, quiet_until_ns);
+    }
+    return came != 0 ? now_ns : deadline_ns;
+}
+
+void RelayHost::take_accepted() {
+    auto batch =
+        accepted_.with([](std::vector<Accepted>& waiting) { return std::exchange(waiting, {}); });
+    for (Accepted& accepted : batch) {
+        relay_.accept(accepted.tx, accepted.again, std::move(accepted.done));
+    }
+}
+
+void RelayHost::handle(Message& message) {
+    std::visit(
+        Overloaded{
+            [](const Wake&) {},
+            [this](Refused& refused) {
+                relay_.refuse(refused.hash, std::move(refused.refusal), refused.done);
+            },
+            [this](const Committed& committed) {
+                relay_.on_committed(committed.hashes);
+                waits_.on_committed(committed.hashes);
+            },
+            [this](const ordering::Leadership& now) { relay_.on_leadership(now); },
+            [this](const Received& received) { hear(received); },
+            [this](ListUnsettled& question) { question.answer.set_value(relay_.unsettled()); },
+            [this](const Settle& settle) { relay_.settle(settle.hashes); },
+            [this](Await& wanted) { await(wanted); },
+            [this](const EndWaits& end) { waits_.end_by(end.deadline_ns); },
+            [this](const FindCopy& wanted) { wanted.done(relay_.keeps_for(wanted.hash)); },
+        },
+        message);
+}
+
+/// What is committed from here on is told by a message behind this one.
+void RelayHost::await(Await& wanted) {
+    if (is_committed(wanted.hash)) {
+        wanted.done();
+    } else {
+        waits_.add(wanted.hash, wanted.deadline_ns, std::move(wanted.done));
+    }
+}
+
+void RelayHost::hear(const Received& received) {
+    if (received.channel == p2p::Channel::keep) {
+        // A node with an emptied log may turn out to be a stranger to the ledger, and two of them
+        // would confirm each other. The sender asks again when there is a leader.
+        if (!health::may_be_stranger(*orderer_.status())) {
+            relay_.on_keep(received.from, received.frame);
+        }
+    } else if (received.channel == p2p::Channel::kept) {
+        relay_.on_kept(received.from, received.frame);
+    } else {
+        // A member of the release before answers for them itself.
+        offer(consensus::decode_transactions(received.frame, clock_.unix_ns() / NS_PER_MS));
+    }
+}
+
+// --- What the relay sees
+// ----------------------------------------------------------------------------------
+
+/// Voters before learners. A cluster with no voter but this node commits alone.
+std::vector<ordering::NodeId> RelayHost::others() const {
+    const auto status = orderer_.status();
+    std::vector<ordering::NodeId> voters;
+    std::vector<ordering::NodeId> learners;
+    for (const raft::Member& member : status->configuration.members) {
+        if (member.id != options_.raft_id) {
+            (member.voter ? voters : learners).push_back(member.id);
+        }
+    }
+    if (!voters.empty()) {
+        voters.insert(voters.end(), learners.begin(), learners.end());
+    }
+    return voters;
+}
+
+consensus::Contact RelayHost::contact(ordering::NodeId member) const {
+    const p2p::Network* network = network_;
+    const auto understands = network == nullptr ? std::nullopt : network->understands(member);
+    if (!understands) {
+        return consensus::Contact::none;
+    }
+    return (*understands & p2p::KEEPS_TRANSACTIONS) != 0 ? consensus::Contact::keeps
+                                                         : consensus::Contact::takes;
+}
+
+bool RelayHost::takes_hints(ordering::NodeId member) const {
+    const p2p::Network* network = network_;
+    return network != nullptr && (network->understands(member).value_or(0) & p2p::TAKES_HINTS) != 0;
+}
+
+void RelayHost::send(ordering::NodeId to, consensus::FrameKind kind,
+                     std::shared_ptr<const Bytes> frame) {
+    const p2p::Channel channel = kind == consensus::FrameKind::keep   ? p2p::Channel::keep
+                                 : kind == consensus::FrameKind::kept ? p2p::Channel::kept
+                                                                      : p2p::Channel::transactions;
+    network_.load()->send(to, channel, std::move(frame));
+}
+
+void RelayHost::offer(std::vector<types::EncodedTransaction> transactions) {
+    ledger_->offered(std::move(transactions));
+}
+
+bool RelayHost::is_in_pool(const Hash& hash) const {
+    return pool_->find(hash) != nullptr;
+}
+
+size_t RelayHost::room_in_pool() const {
+    return txpool::room_in(pool_->counts(), pool_limits_);
+}
+
+bool RelayHost::is_committed(const Hash& hash) const {
+    const auto found = chain_.view()->find_transaction(hash);
+    return found && *found;  // What cannot be read may not be there.
+}
+
+bool RelayHost::is_possible(const types::EncodedTransaction& tx) const {
+    const auto view = chain_.view();
+    const auto rules = execution::rules_at(view->config(), view->head_number() + 1,
+                                           clock_.unix_ns() / NS_PER_SECOND);
+    const auto taken = txpool::recover_many({&tx, 1}, rules, pool_limits_.tx_bytes);
+    if (taken.empty()) {
+        return false;
+    }
+    const auto next = chain::next_nonce(*view, taken[0]->sender);
+    return !next || *next <= taken[0]->tx.nonce;  // What cannot be read is not used up.
+}
+
+}  // namespace otento::runtime
