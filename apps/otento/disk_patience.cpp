@@ -14,7 +14,7 @@ constexpr uint64_t LOOK_EVERY_MS = 1'000;
 }  // namespace
 
 bool DiskPatience::expects_better() const {
-    return after_trouble_ || health::may_pass(health::disk_trouble(options_));
+    return after_trouble_ || health::is_transient(health::probe_disk(options_));
 }
 
 int DiskPatience::wait(const std::string& trouble, bool serves) {
@@ -26,8 +26,8 @@ int DiskPatience::wait(const std::string& trouble, bool serves) {
         if (const int signal = sleep(pause_ms); signal != 0) {
             return signal;
         }
-        const auto reason = health::disk_trouble(options_);
-        if (!reason || (!serves && !health::may_pass(reason))) {
+        const auto reason = health::probe_disk(options_);
+        if (!reason || (!serves && !health::is_transient(reason))) {
             return 0;
         }
         if (std::exchange(told, reason->text) != reason->text) {

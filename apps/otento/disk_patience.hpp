@@ -2,7 +2,7 @@
 // something.
 #pragma once
 
-#include <cluster/health/disk_trouble.hpp>
+#include <cluster/health/disk_failure.hpp>
 #include <ledger/config/options.hpp>
 
 #include <csignal>
@@ -31,7 +31,7 @@ class DiskPatience {
 
     const config::NodeOptions& options_;
     const sigset_t& signals_;
-    health::RestartPauses pauses_;
+    health::RestartBackoff pauses_;
     bool after_trouble_ = false;
 };
 

@@ -7,9 +7,9 @@
 namespace otento::health {
 namespace {
 
-constexpr int64_t FAR_MS = int64_t{1} << 50;  // A peer may say anything: no sum overflows.
+constexpr int64_t UNIX_MS_MAX = int64_t{1} << 50;  // A peer may say anything: no sum overflows.
 /// Without being set, two good clocks come apart by a few seconds a day.
-constexpr int64_t FORGET_MS = 86'400'000;
+constexpr int64_t READING_LIFETIME_MS = 86'400'000;
 
 }  // namespace
 
@@ -22,30 +22,30 @@ void AgreedClock::set_members(const std::vector<uint64_t>& raft_ids) {
     });
 }
 
-void AgreedClock::hear(uint64_t raft_id, uint64_t unix_ms) {
+void AgreedClock::record(uint64_t raft_id, uint64_t unix_ms) {
     const int64_t now = monotonic_ms();
-    const int64_t said =
-        static_cast<int64_t>(std::min(unix_ms, static_cast<uint64_t>(FAR_MS))) - now;
+    const int64_t offset =
+        static_cast<int64_t>(std::min(unix_ms, static_cast<uint64_t>(UNIX_MS_MAX))) - now;
     state_.with([&](State& state) {
         const auto [found, first] = state.others.try_emplace(raft_id);
         Reading& reading = found->second;
         if (first) {
-            reading.recent.fill(said);
+            reading.recent.fill(offset);
         }
         std::ranges::rotate(reading.recent, reading.recent.begin() + 1);
-        reading.recent.back() = said;
-        reading.heard_ms = static_cast<uint64_t>(now);
+        reading.recent.back() = offset;
+        reading.received_ms = static_cast<uint64_t>(now);
     });
 }
 
-std::optional<AgreedClock::Middle> AgreedClock::middle() const {
+std::optional<AgreedClock::Median> AgreedClock::median() const {
     const int64_t now = monotonic_ms();
-    Middle out;
+    Median out;
     out.own = static_cast<int64_t>(own_.unix_ns() / NS_PER_MS) - now;
     std::vector<int64_t> known{out.own};
     const size_t majority = state_.with([&](const State& state) {
         for (const auto& [id, reading] : state.others) {
-            if (now - static_cast<int64_t>(reading.heard_ms) < FORGET_MS) {
+            if (now - static_cast<int64_t>(reading.received_ms) < READING_LIFETIME_MS) {
                 known.push_back(*std::ranges::max_element(reading.recent));
             }
         }
@@ -60,8 +60,8 @@ std::optional<AgreedClock::Middle> AgreedClock::middle() const {
     return out;
 }
 
-int64_t AgreedClock::wrong_by_ms() const {
-    const auto agreed = middle();
+int64_t AgreedClock::skew_ms() const {
+    const auto agreed = median();
     if (agreed && agreed->own > agreed->high + BOUND_MS) {
         return agreed->own - agreed->high;
     }
@@ -73,12 +73,12 @@ int64_t AgreedClock::wrong_by_ms() const {
 
 uint64_t AgreedClock::unix_ns() const noexcept {
     const uint64_t own = own_.unix_ns();
-    const int64_t wrong_by = wrong_by_ms();
-    return own - static_cast<uint64_t>(wrong_by) * NS_PER_MS;
+    const int64_t skew = skew_ms();
+    return own - static_cast<uint64_t>(skew) * NS_PER_MS;
 }
 
 uint64_t AgreedClock::latest_block_ns() const {
-    const auto agreed = middle();
+    const auto agreed = median();
     return agreed ? static_cast<uint64_t>(monotonic_ms() + agreed->high + BOUND_MS) * NS_PER_MS
                   : UINT64_MAX;
 }

@@ -29,7 +29,7 @@ class AgreedClock final : public Clock {
     /// Whose clocks count, ours among them. Until it is told, ours alone does.
     void set_members(const std::vector<uint64_t>& raft_ids);
     /// Another member's wall clock, as it arrived.
-    void hear(uint64_t raft_id, uint64_t unix_ms);
+    void record(uint64_t raft_id, uint64_t unix_ms);
 
     [[nodiscard]] uint64_t monotonic_ns() const noexcept override { return own_.monotonic_ns(); }
     /// What our wall clock says, or the agreed time where a majority says that ours is wrong.
@@ -37,7 +37,7 @@ class AgreedClock final : public Clock {
 
     /// By how much our clock is ahead of the agreed time (negative: behind) where that is over the
     /// bound; 0: it is right, or nobody can tell.
-    [[nodiscard]] int64_t wrong_by_ms() const;
+    [[nodiscard]] int64_t skew_ms() const;
     /// The latest time that a block may say now; UINT64_MAX: a majority of the clocks is not known.
     [[nodiscard]] uint64_t latest_block_ns() const;
 
@@ -46,19 +46,19 @@ class AgreedClock final : public Clock {
     /// with less than was true: the latest of a few readings is the best one.
     struct Reading {
         std::array<int64_t, 3> recent{};
-        uint64_t heard_ms = 0;
+        uint64_t received_ms = 0;
     };
     struct State {
         size_t members = 1;
         std::map<uint64_t, Reading> others;
     };
     /// The middle: one value, or two where the number of known clocks leaves a choice.
-    struct Middle {
+    struct Median {
         int64_t low = 0;
         int64_t high = 0;
         int64_t own = 0;
     };
-    [[nodiscard]] std::optional<Middle> middle() const;
+    [[nodiscard]] std::optional<Median> median() const;
     [[nodiscard]] int64_t monotonic_ms() const noexcept {
         return static_cast<int64_t>(own_.monotonic_ns() / 1'000'000);
     }

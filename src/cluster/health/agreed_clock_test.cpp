@@ -27,8 +27,8 @@ class TestClock final : public Clock {
 
 struct AgreedClockTest : ::testing::Test {
     /// Another member's clock, so much off the true time.
-    void hear(uint64_t raft_id, int64_t off_ms) {
-        agreed.hear(raft_id, static_cast<uint64_t>(static_cast<int64_t>(true_ms()) + off_ms));
+    void record(uint64_t raft_id, int64_t off_ms) {
+        agreed.record(raft_id, static_cast<uint64_t>(static_cast<int64_t>(true_ms()) + off_ms));
     }
     [[nodiscard]] uint64_t true_ms() const { return NOW_MS + own.monotonic_ms; }
     /// How far the ledger's time is off the true one.
@@ -47,34 +47,34 @@ struct AgreedClockTest : ::testing::Test {
 TEST_F(AgreedClockTest, alone_our_own_clock_is_right) {
     own.off_ms = DAY_MS;
     EXPECT_EQ(off(), DAY_MS);
-    EXPECT_EQ(agreed.wrong_by_ms(), 0);
+    EXPECT_EQ(agreed.skew_ms(), 0);
 }
 
 TEST_F(AgreedClockTest, one_wrong_clock_of_three_moves_nothing) {
     agreed.set_members({1, 2, 3});
-    hear(2, 0);
-    hear(3, 20);
+    record(2, 0);
+    record(3, 20);
     for (const int64_t wrong : {-DAY_MS, -MINUTE_MS, MINUTE_MS, DAY_MS}) {
         own.off_ms = wrong;
         EXPECT_LE(std::abs(off()), 20) << "ours, by " << wrong;
-        EXPECT_LE(std::abs(agreed.wrong_by_ms() - wrong), 20);
+        EXPECT_LE(std::abs(agreed.skew_ms() - wrong), 20);
         own.off_ms = 0;
         for (int i = 0; i < 3; ++i) {
-            hear(2, wrong);
+            record(2, wrong);
         }
         EXPECT_EQ(off(), 0) << "another one's, by " << wrong;
-        EXPECT_EQ(agreed.wrong_by_ms(), 0);
+        EXPECT_EQ(agreed.skew_ms(), 0);
         EXPECT_LE(std::abs(room() - AgreedClock::BOUND_MS), 20);
         for (int i = 0; i < 3; ++i) {
-            hear(2, 0);
+            record(2, 0);
         }
     }
 }
 
 TEST_F(AgreedClockTest, clocks_within_the_bound_are_left_alone) {
     agreed.set_members({1, 2, 3});
-    hear(2, 0);
-    hear(3, 0);
+    record(2, 0);
+    record(3, 0);
     own.off_ms = AgreedClock::BOUND_MS - 1;
     EXPECT_EQ(off(), own.off_ms);
     own.off_ms = -own.off_ms;
@@ -84,54 +84,54 @@ TEST_F(AgreedClockTest, clocks_within_the_bound_are_left_alone) {
 TEST_F(AgreedClockTest, clocks_that_are_all_wrong_alike_are_right) {
     agreed.set_members({1, 2, 3});
     own.off_ms = DAY_MS;
-    hear(2, DAY_MS);
-    hear(3, DAY_MS + 50);
+    record(2, DAY_MS);
+    record(3, DAY_MS + 50);
     EXPECT_EQ(off(), DAY_MS);
-    EXPECT_EQ(agreed.wrong_by_ms(), 0);
+    EXPECT_EQ(agreed.skew_ms(), 0);
 }
 
 TEST_F(AgreedClockTest, nobody_is_called_wrong_without_a_majority) {
     agreed.set_members({1, 2});
-    hear(2, DAY_MS);
-    EXPECT_EQ(agreed.wrong_by_ms(), 0) << "of two, either may be wrong";
+    record(2, DAY_MS);
+    EXPECT_EQ(agreed.skew_ms(), 0) << "of two, either may be wrong";
     EXPECT_GE(room(), DAY_MS) << "so what the other one says passes";
     agreed.set_members({1, 2, 3, 4, 5});
     EXPECT_EQ(agreed.latest_block_ns(), UINT64_MAX);
-    hear(3, DAY_MS);
-    EXPECT_EQ(agreed.wrong_by_ms(), 0);
-    hear(4, DAY_MS);
-    EXPECT_EQ(agreed.wrong_by_ms(), -DAY_MS);
+    record(3, DAY_MS);
+    EXPECT_EQ(agreed.skew_ms(), 0);
+    record(4, DAY_MS);
+    EXPECT_EQ(agreed.skew_ms(), -DAY_MS);
 }
 
 TEST_F(AgreedClockTest, a_member_that_is_away_still_counts_and_one_that_left_does_not) {
     agreed.set_members({1, 2, 3});
-    hear(2, 0);
-    hear(3, 0);
+    record(2, 0);
+    record(3, 0);
     own.monotonic_ms += 3'600'000;
     own.off_ms = DAY_MS;
-    EXPECT_EQ(agreed.wrong_by_ms(), DAY_MS);
+    EXPECT_EQ(agreed.skew_ms(), DAY_MS);
     agreed.set_members({1, 2});
-    EXPECT_EQ(agreed.wrong_by_ms(), 0);
+    EXPECT_EQ(agreed.skew_ms(), 0);
 }
 
 TEST_F(AgreedClockTest, what_waited_on_its_way_does_not_make_a_clock_wrong) {
     agreed.set_members({1, 2, 3});
     for (int i = 0; i < 3; ++i) {
-        hear(2, 0);
-        hear(3, 0);
+        record(2, 0);
+        record(3, 0);
     }
-    hear(2, -MINUTE_MS);
-    hear(3, -MINUTE_MS);
-    EXPECT_EQ(agreed.wrong_by_ms(), 0);
+    record(2, -MINUTE_MS);
+    record(3, -MINUTE_MS);
+    EXPECT_EQ(agreed.skew_ms(), 0);
     EXPECT_EQ(room(), AgreedClock::BOUND_MS);
 }
 
 TEST_F(AgreedClockTest, takes_any_number_a_member_may_say) {
     agreed.set_members({1, 2, 3});
-    hear(2, 0);
-    agreed.hear(3, UINT64_MAX);
+    record(2, 0);
+    agreed.record(3, UINT64_MAX);
     EXPECT_EQ(off(), 0);
-    agreed.hear(3, 0);
+    agreed.record(3, 0);
     EXPECT_EQ(off(), 0);
 }
 

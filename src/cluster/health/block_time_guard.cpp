@@ -12,8 +12,8 @@ namespace {
 
 /// A leader whose clock is behind its newest block adds a nanosecond.
 constexpr uint64_t STEP_NS = 1'000'000;
-constexpr uint64_t PATIENCE_MS = 1'000;
-constexpr uint64_t DEAF_TIMEOUTS = 4;
+constexpr uint64_t REJECTION_GRACE_MS = 1'000;
+constexpr uint64_t IGNORED_ELECTION_TIMEOUTS = 4;
 
 }  // namespace
 
@@ -39,7 +39,7 @@ uint64_t block_time_ns(BytesView encoded, const types::ChainConfig& config) {
     return header ? block_time_ns(*header, config) : 0;
 }
 
-bool BlockTimeGuard::too_late(uint64_t time_ns, uint64_t parent_ns) const {
+bool BlockTimeGuard::is_too_far_ahead(uint64_t time_ns, uint64_t parent_ns) const {
     return time_ns > parts_.clock.latest_block_ns() && time_ns > parent_ns + STEP_NS &&
            time_ns > parts_.head_time() + STEP_NS;
 }
@@ -49,7 +49,7 @@ bool BlockTimeGuard::admits(const raft::Message& message, uint64_t now_ms) {
     if (append == nullptr) {
         return true;
     }
-    if (append->term == deaf_term_ && now_ms < deaf_until_ms_) {
+    if (append->term == ignored_term_ && now_ms < ignored_until_ms_) {
         return false;
     }
     uint64_t newest_ns = newest_ns_;
@@ -59,29 +59,29 @@ bool BlockTimeGuard::admits(const raft::Message& message, uint64_t now_ms) {
         }
         const uint64_t time_ns = parts_.time_of(*entry.payload);
         const bool is_new = entry.term == append->term && entry.index > append->leader_commit;
-        if (is_new && too_late(time_ns, newest_ns)) {
-            refuse(message, time_ns, now_ms);
+        if (is_new && is_too_far_ahead(time_ns, newest_ns)) {
+            reject(message, time_ns, now_ms);
             return false;
         }
         newest_ns = std::max(newest_ns, time_ns);
-        refusing_since_ms_ = 0;
+        rejecting_since_ms_ = 0;
     }
     newest_ns_ = newest_ns;
     return true;
 }
 
-void BlockTimeGuard::refuse(const raft::Message& message, uint64_t time_ns, uint64_t now_ms) {
-    if (refusing_since_ms_ == 0) {
-        refusing_since_ms_ = now_ms;
+void BlockTimeGuard::reject(const raft::Message& message, uint64_t time_ns, uint64_t now_ms) {
+    if (rejecting_since_ms_ == 0) {
+        rejecting_since_ms_ = now_ms;
         logger::warn("raft",
                      "member {} proposes blocks from {} s ahead of the members' clocks, which are "
                      "refused: set its clock (NTP)",
                      message.from,
                      (time_ns - std::min(time_ns, parts_.clock.unix_ns())) / NS_PER_SECOND);
-    } else if (now_ms - refusing_since_ms_ >= PATIENCE_MS) {
-        refusing_since_ms_ = 0;
-        deaf_term_ = std::get<raft::AppendEntries>(message.body).term;
-        deaf_until_ms_ = now_ms + DEAF_TIMEOUTS * election_timeout_ms_;
+    } else if (now_ms - rejecting_since_ms_ >= REJECTION_GRACE_MS) {
+        rejecting_since_ms_ = 0;
+        ignored_term_ = std::get<raft::AppendEntries>(message.body).term;
+        ignored_until_ms_ = now_ms + IGNORED_ELECTION_TIMEOUTS * election_timeout_ms_;
     }
 }
 

@@ -40,15 +40,15 @@ class BlockTimeGuard {
     [[nodiscard]] bool admits(const raft::Message& message, uint64_t now_ms);
 
   private:
-    [[nodiscard]] bool too_late(uint64_t time_ns, uint64_t parent_ns) const;
-    void refuse(const raft::Message& message, uint64_t time_ns, uint64_t now_ms);
+    [[nodiscard]] bool is_too_far_ahead(uint64_t time_ns, uint64_t parent_ns) const;
+    void reject(const raft::Message& message, uint64_t time_ns, uint64_t now_ms);
 
     const Parts parts_;
     const uint64_t election_timeout_ms_;
-    uint64_t newest_ns_ = 0;          // Of the blocks that passed.
-    uint64_t refusing_since_ms_ = 0;  // 0: the last block passed.
-    raft::Term deaf_term_ = 0;
-    uint64_t deaf_until_ms_ = 0;
+    uint64_t newest_ns_ = 0;           // Of the blocks that passed.
+    uint64_t rejecting_since_ms_ = 0;  // 0: the last block passed.
+    raft::Term ignored_term_ = 0;
+    uint64_t ignored_until_ms_ = 0;
 };
 
 }  // namespace otento::health

@@ -13,7 +13,7 @@ constexpr uint64_t NOW_S = 1'800'000'000;
 constexpr uint64_t DAY_S = 86'400;
 constexpr uint64_t ELECTION_MS = 300;
 
-class StillClock final : public Clock {
+class FixedClock final : public Clock {
   public:
     [[nodiscard]] uint64_t monotonic_ns() const noexcept override { return NS_PER_SECOND; }
     [[nodiscard]] uint64_t unix_ns() const noexcept override { return NOW_S * NS_PER_SECOND; }
@@ -24,7 +24,7 @@ struct BlockTimeGuardTest : ::testing::Test {
     BlockTimeGuardTest() {
         logger::set_level(logger::Level::error);
         agreed.set_members({1, 2, 3});
-        agreed.hear(3, NOW_S * 1000);
+        agreed.record(3, NOW_S * 1000);
     }
     static raft::Entry block(raft::Index index, raft::Term term, uint64_t second) {
         Bytes payload(8);
@@ -42,7 +42,7 @@ struct BlockTimeGuardTest : ::testing::Test {
                             now_ms);
     }
 
-    StillClock own;
+    FixedClock own;
     AgreedClock agreed{own};
     uint64_t head_s = 0;
     uint64_t now_ms = 1000;

@@ -9,50 +9,50 @@ constexpr size_t BLOCKS_MAX = 1000;  // Others are found again by whoever reads 
 
 }  // namespace
 
-void ChainHealth::hear(const chain::ChainDamage& damage) {
-    content_.with([&](Content& content) {
+void ChainHealth::report(const chain::ChainDamage& damage) {
+    state_.with([&](State& state) {
         if (damage.block) {
-            if (content.care.repair_block) {
-                content.care.repair_block(*damage.block);
-            } else if (content.blocks.size() < BLOCKS_MAX) {
-                content.blocks.insert(*damage.block);
+            if (state.handlers.repair_block) {
+                state.handlers.repair_block(*damage.block);
+            } else if (state.blocks.size() < BLOCKS_MAX) {
+                state.blocks.insert(*damage.block);
             }
             return;
         }
-        if (!content.damage.empty()) {
+        if (!state.damage.empty()) {
             return;
         }
-        content.damage = damage.text;
+        state.damage = damage.text;
         logger::error("chain", "the database is damaged: {}", damage.text);
-        if (content.care.replace_chain) {
-            content.care.replace_chain(damage.text);
+        if (state.handlers.replace_chain) {
+            state.handlers.replace_chain(damage.text);
         }
     });
 }
 
-void ChainHealth::hand_to(Care care) {
-    content_.with([&](Content& content) {
-        content.care = std::move(care);
-        if (content.care.repair_block) {
-            for (const uint64_t number : std::exchange(content.blocks, {})) {
-                content.care.repair_block(number);
+void ChainHealth::set_handlers(Handlers handlers) {
+    state_.with([&](State& state) {
+        state.handlers = std::move(handlers);
+        if (state.handlers.repair_block) {
+            for (const uint64_t number : std::exchange(state.blocks, {})) {
+                state.handlers.repair_block(number);
             }
         }
-        if (content.care.replace_chain && !content.damage.empty()) {
-            content.care.replace_chain(content.damage);
+        if (state.handlers.replace_chain && !state.damage.empty()) {
+            state.handlers.replace_chain(state.damage);
         }
     });
 }
 
-void ChainHealth::forget() {
-    content_.with([](Content& content) {
-        content.damage.clear();
-        content.blocks.clear();
+void ChainHealth::clear() {
+    state_.with([](State& state) {
+        state.damage.clear();
+        state.blocks.clear();
     });
 }
 
 std::string ChainHealth::damage() const {
-    return content_.with([](const Content& content) { return content.damage; });
+    return state_.with([](const State& state) { return state.damage; });
 }
 
 }  // namespace otento::health

@@ -15,30 +15,30 @@ namespace otento::health {
 /// Thread-safe.
 class ChainHealth {
   public:
-    struct Care {
+    struct Handlers {
         std::function<void(uint64_t number)>
             repair_block{};  ///< Each time somebody cannot read it.
         std::function<void(std::string why)> replace_chain{};  ///< Once.
     };
 
     /// For ChainOptions::on_damage.
-    void hear(const chain::ChainDamage& damage);
+    void report(const chain::ChainDamage& damage);
     /// From here on; what was heard before is passed on at once. The functions must not block, and
     /// are not called any more once another Care, or none, has taken over.
-    void hand_to(Care care);
+    void set_handlers(Handlers handlers);
 
     /// Another database is in the place of the one that was spoken of.
-    void forget();
+    void clear();
     /// Why the database has to be replaced; empty: it has not.
     [[nodiscard]] std::string damage() const;
 
   private:
-    struct Content {
-        Care care;
+    struct State {
+        Handlers handlers;
         std::string damage;         ///< The first that was met.
         std::set<uint64_t> blocks;  ///< Heard of while nobody took care.
     };
-    Guarded<Content> content_;
+    Guarded<State> state_;
 };
 
 }  // namespace otento::health

@@ -7,29 +7,29 @@
 namespace otento::health {
 namespace {
 
-constexpr std::chrono::seconds NEWS_LAST{3};  // They come once a second.
-constexpr std::chrono::seconds BEHIND{2};     // News are a second old, and our look is, too.
+constexpr std::chrono::seconds PEER_STATUS_LIFETIME{3};  // They come once a second.
+constexpr std::chrono::seconds LAG_ALLOWED{2};  // News are a second old, and our look is, too.
 
 }  // namespace
 
-std::vector<consensus::Sighting> MemberWatch::look(const std::vector<p2p::PeerStatus>& peers,
-                                                   const chain::ChainView& view,
-                                                   std::chrono::steady_clock::time_point now) {
+std::vector<consensus::Sighting> MemberWatch::update(const std::vector<p2p::PeerStatus>& peers,
+                                                     const chain::ChainView& view,
+                                                     std::chrono::steady_clock::time_point now) {
     // The blocks that a member in sync has by now, whatever comes in the meantime.
-    if (looks_.empty() || now - looks_.back().at >= std::chrono::seconds(1)) {
-        looks_.push_back({.at = now, .blocks = view.head_number() + 1});
+    if (samples_.empty() || now - samples_.back().at >= std::chrono::seconds(1)) {
+        samples_.push_back({.at = now, .blocks = view.head_number() + 1});
     }
-    const auto young =
-        std::ranges::find_if(looks_, [now](const Look& look) { return now - look.at < BEHIND; });
-    if (young - looks_.begin() > 1) {
-        looks_.erase(looks_.begin(), young - 1);
+    const auto recent = std::ranges::find_if(
+        samples_, [now](const Sample& sample) { return now - sample.at < LAG_ALLOWED; });
+    if (recent - samples_.begin() > 1) {
+        samples_.erase(samples_.begin(), recent - 1);
     }
-    const uint64_t expected = looks_.front().blocks;
+    const uint64_t expected = samples_.front().blocks;
 
     std::vector<consensus::Sighting> out;
     for (const p2p::PeerStatus& peer : peers) {
         consensus::Sighting& one = out.emplace_back(consensus::Sighting{.raft_id = peer.raft_id});
-        if (!peer.news || now - peer.heard > NEWS_LAST) {
+        if (!peer.news || now - peer.heard > PEER_STATUS_LIFETIME) {
             continue;
         }
         one.answers = true;
@@ -38,7 +38,7 @@ std::vector<consensus::Sighting> MemberWatch::look(const std::vector<p2p::PeerSt
             one.other_chain = ours && *ours && **ours != peer.news->head;
         }
         one.in_sync = peer.news->blocks >= expected && !one.other_chain;
-        if (one.other_chain && told_.insert(peer.raft_id).second) {
+        if (one.other_chain && logged_.insert(peer.raft_id).second) {
             logger::error("node",
                           "member {} has another block {} than we have: one of us has a copy of "
                           "another ledger. Compare eth_getBlockByNumber of all members",

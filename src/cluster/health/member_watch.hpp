@@ -14,17 +14,17 @@ class MemberWatch {
   public:
     /// Every second or more often. Whose newest block is another than ours at that height is told
     /// to the log, once.
-    [[nodiscard]] std::vector<consensus::Sighting> look(const std::vector<p2p::PeerStatus>& peers,
-                                                        const chain::ChainView& view,
-                                                        std::chrono::steady_clock::time_point now);
+    [[nodiscard]] std::vector<consensus::Sighting> update(
+        const std::vector<p2p::PeerStatus>& peers, const chain::ChainView& view,
+        std::chrono::steady_clock::time_point now);
 
   private:
-    struct Look {
+    struct Sample {
         std::chrono::steady_clock::time_point at{};
         uint64_t blocks = 0;
     };
-    std::vector<Look> looks_;  ///< The newest last; of the last moments.
-    std::set<uint64_t> told_;
+    std::vector<Sample> samples_;  ///< The newest last; of the last moments.
+    std::set<uint64_t> logged_;
 };
 
 }  // namespace otento::health

@@ -1,11 +1,11 @@
 #include <server/backend/backend.hpp>
 
-#include <cluster/health/doubts.hpp>
+#include <cluster/health/log_trust.hpp>
 #include <common/base/hex.hpp>
 #include <common/base/printable.hpp>
 #include <ledger/chain/lost_view.hpp>
 #include <ledger/config/enode.hpp>
-#include <server/backend/answer_time.hpp>
+#include <server/backend/displayed_time.hpp>
 #include <server/backend/metrics.hpp>
 
 #include <fmt/core.h>
@@ -17,7 +17,7 @@ namespace {
 
 /// Entries a node in service may be behind what it knows to be committed.
 constexpr uint64_t READY_LAG_MAX = 16;
-constexpr uint64_t HELD_UP_MAX_MS = 500;
+constexpr uint64_t STALL_MAX_MS = 500;
 
 std::string role_word(const raft::Configuration& configuration, raft::NodeId id,
                       const ordering::Leadership& leadership) {
@@ -97,7 +97,7 @@ std::string NodeBackend::rejection_reason() const {
 }
 
 void NodeBackend::submit_transaction(Bytes encoded, std::function<void(rpc::SubmitAnswer)> done) {
-    parts_.entrance.submit(
+    parts_.admission.submit(
         std::move(encoded), rejection_reason(),
         [done = std::move(done)](const Hash& hash, const txpool::Outcome& outcome) {
             done({.accepted = outcome.has_value(),
@@ -193,7 +193,7 @@ std::string NodeBackend::raft_role() const {
     }
     const auto status = parts_.orderer.status();
     ordering::Leadership leadership = status->leadership;
-    if (parts_.orderer.held_up_ms() > HELD_UP_MAX_MS) {
+    if (parts_.orderer.stalled_ms() > STALL_MAX_MS) {
         leadership.leader = 0;  // Somebody else may lead by now.
     }
     return role_word(status->configuration, options_.raft_id, leadership);
@@ -349,7 +349,7 @@ rpc::Readiness NodeBackend::readiness() const {
     if (!status->failed.empty()) {
         return not_ready(status->failed);
     }
-    if (parts_.orderer.held_up_ms() > HELD_UP_MAX_MS) {
+    if (parts_.orderer.stalled_ms() > STALL_MAX_MS) {
         return not_ready(
             "waits for its disk, or was asleep, and has not heard from the others since");
     }
@@ -362,7 +362,7 @@ rpc::Readiness NodeBackend::readiness() const {
     if (std::string reason = outside_reason(); !reason.empty()) {
         return not_ready(std::move(reason));
     }
-    if (std::string reason = health::describe_doubt(*status); !reason.empty()) {
+    if (std::string reason = health::describe_log_trust(*status); !reason.empty()) {
         return not_ready(std::move(reason));
     }
     if (status->configuration.find(options_.raft_id) == nullptr) {
@@ -412,7 +412,7 @@ std::string NodeBackend::metrics() const {
 }
 
 jsonrpc::BlockTime NodeBackend::time_of(const types::Header& header) const {
-    return answer_time(header, parts_.chain.config(), options_.seconds);
+    return displayed_time(header, parts_.chain.config(), options_.seconds);
 }
 
 }  // namespace otento::backend

@@ -4,8 +4,8 @@
 
 #include <cluster/p2p/network.hpp>
 #include <server/rpc/backend.hpp>
-#include <server/runtime/entrance.hpp>
 #include <server/runtime/orderer_host.hpp>
+#include <server/runtime/transaction_admission.hpp>
 
 namespace otento::backend {
 
@@ -17,7 +17,7 @@ struct BackendOptions {
     uint64_t network_id = 0;
     uint64_t raft_id = 0;
     rpc::NodeInfo info;    ///< Where this node thinks it is; the members know better.
-    bool seconds = false;  ///< See answer_time().
+    bool seconds = false;  ///< See displayed_time().
     /// Runs a task soon on a thread that may take its time; false: too much waits.
     std::function<bool(std::function<void()>)> run_elsewhere;
     /// What the other members say about us if we are none of them; empty: nothing of the kind.
@@ -35,7 +35,7 @@ class NodeBackend final : public rpc::Backend {
     struct Parts {
         const chain::Chain& chain;
         std::shared_ptr<const txpool::PoolIndex> pool;
-        runtime::Entrance& entrance;
+        runtime::TransactionAdmission& admission;
         runtime::RelayHost& relay;
         runtime::OrdererHost& orderer;
         runtime::LedgerHost& ledger;

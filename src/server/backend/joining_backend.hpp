@@ -3,7 +3,7 @@
 
 #include <ledger/chain/chain.hpp>
 #include <ledger/chain/lost_view.hpp>
-#include <server/backend/answer_time.hpp>
+#include <server/backend/displayed_time.hpp>
 #include <server/backend/metrics.hpp>
 #include <server/rpc/backend.hpp>
 
@@ -18,7 +18,7 @@ class JoiningBackend final : public rpc::Backend {
         std::string client_version;
         uint64_t network_id = 0;
         rpc::NodeInfo info;
-        bool seconds = false;  ///< See answer_time().
+        bool seconds = false;  ///< See displayed_time().
         bool lost = false;     ///< The chain had more than it has now.
     };
     explicit JoiningBackend(Parts parts) : parts_(std::move(parts)) {}
@@ -90,7 +90,7 @@ class JoiningBackend final : public rpc::Backend {
         return metrics_text(readings);
     }
     [[nodiscard]] jsonrpc::BlockTime time_of(const types::Header& header) const override {
-        return answer_time(header, parts_.chain.config(), parts_.seconds);
+        return displayed_time(header, parts_.chain.config(), parts_.seconds);
     }
 
   private:

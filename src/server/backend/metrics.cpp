@@ -1,6 +1,6 @@
 #include <server/backend/metrics.hpp>
 
-#include <cluster/health/fitness.hpp>
+#include <cluster/health/leader_eligibility.hpp>
 
 #include <prometheus/text_serializer.h>
 
@@ -129,7 +129,7 @@ void add_raft(Families& out, const Readings& readings) {
     out.gauge("otento_raft_log_repairing", "1 while lost entries are fetched from peers",
               uint64_t{status.doubt == ordering::Doubt::log_damaged});
     std::vector<std::pair<std::string, uint64_t>> unfit;
-    for (const std::string_view reason : health::UNFIT_REASONS) {
+    for (const std::string_view reason : health::INELIGIBILITY_REASONS) {
         unfit.emplace_back(reason, status.unfit == reason);
     }
     out.by("reason", "otento_unfit", "1 while this node leaves leading to others, for that reason",

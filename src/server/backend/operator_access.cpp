@@ -82,12 +82,12 @@ Result<std::unique_ptr<jwt::Authorizer>, std::string> open_provider(
     auto out = std::make_unique<jwt::Authorizer>(
         read, jwt::Rules{.issuer = options.issuer, .audience = options.audience}, clock);
     // A provider may be away for a while; a file that is wrong stays so.
-    if (const std::string trouble = out->trouble(); !trouble.empty()) {
+    if (const std::string problem = out->trouble(); !problem.empty()) {
         if (!is_url(options.jwks)) {
-            return Err("--authrpc.jwks: " + trouble);
+            return Err("--authrpc.jwks: " + problem);
         }
         logger::warn("start", "  --authrpc.jwks: {}; tried again when somebody brings a token",
-                     trouble);
+                     problem);
     }
     return out;
 }
@@ -97,13 +97,13 @@ Result<std::unique_ptr<jwt::Authorizer>, std::string> open_secret(const std::str
     TRY_VOID(make_secret(path));
     auto out = std::make_unique<jwt::Authorizer>([path] { return read_secret(path); }, jwt::Rules{},
                                                  clock);
-    if (const std::string trouble = out->trouble(); !trouble.empty()) {
-        return Err("--authrpc.jwtsecret: " + trouble);
+    if (const std::string problem = out->trouble(); !problem.empty()) {
+        return Err("--authrpc.jwtsecret: " + problem);
     }
     return out;
 }
 
-Result<std::shared_ptr<net::TlsTerminator>, std::string> open_door(
+Result<std::shared_ptr<net::TlsTerminator>, std::string> open_tls_terminator(
     const config::OperatorPortOptions& options) {
     if (options.tls_certificate.empty() != options.tls_key.empty()) {
         return Err(std::string("--authrpc.tlscert and --authrpc.tlskey need each other"));
@@ -128,7 +128,7 @@ Result<OperatorAccess, std::string> open_operator_access(const config::OperatorP
         return Err(std::string("--authrpc.jwks and --authrpc.jwtsecret exclude each other"));
     }
     OperatorAccess out;
-    TRY(out.door, open_door(options));
+    TRY(out.tls, open_tls_terminator(options));
     if (!options.client_ca.empty()) {
         out.requires_certificate = true;
         out.summary = "a client certificate of " + options.client_ca;
@@ -142,7 +142,7 @@ Result<OperatorAccess, std::string> open_operator_access(const config::OperatorP
         TRY(out.authorizer, open_secret(path, clock));
         out.summary += (out.summary.empty() ? "" : " and ") + ("a token by the secret of " + path);
     }
-    if (options.listener.enabled && out.authorizer && !out.door &&
+    if (options.listener.enabled && out.authorizer && !out.tls &&
         !is_loopback(options.listener.host)) {
         logger::warn("start",
                      "  --authrpc.addr {}: tokens travel there for everybody to read; "

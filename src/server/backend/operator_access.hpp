@@ -12,7 +12,7 @@
 namespace otento::backend {
 
 struct OperatorAccess {
-    std::shared_ptr<net::TlsTerminator> door;     ///< Null: plain HTTP.
+    std::shared_ptr<net::TlsTerminator> tls;      ///< Null: plain HTTP.
     std::unique_ptr<jwt::Authorizer> authorizer;  ///< Null: the certificate is enough.
     std::string summary;                          ///< What to bring, for the log.
     bool requires_certificate = false;

@@ -9,8 +9,8 @@ TEST(ArchivedLog, has_what_every_block_of_it_is_archived_of) {
     ArchivedLog log;
     log.archived(100);
     EXPECT_EQ(log.until(), 0U) << "nobody knows which entries these blocks were";
-    log.note(50, 110, 1'000);
-    log.note(70, 130, 2'000);
+    log.record(50, 110, 1'000);
+    log.record(70, 130, 2'000);
     log.archived(109);
     EXPECT_EQ(log.until(), 0U);
     EXPECT_EQ(log.behind_ms(4'000), 3'000U);
@@ -24,11 +24,11 @@ TEST(ArchivedLog, has_what_every_block_of_it_is_archived_of) {
 TEST(ArchivedLog, stays_small_while_an_archive_stands_still) {
     ArchivedLog log;
     for (uint64_t i = 1; i < 100'000; ++i) {
-        log.note(i, i, i);
+        log.record(i, i, i);
     }
     log.archived(100'000);
     EXPECT_EQ(log.until(), 1'000U) << "the oldest ones count";
-    log.note(100'000, 100'000, 100'000);
+    log.record(100'000, 100'000, 100'000);
     log.archived(100'000);
     EXPECT_EQ(log.until(), 100'000U);
 }

@@ -16,19 +16,20 @@ namespace {
 
 constexpr size_t ORDER_INBOX_CAPACITY = 10'000;
 constexpr uint32_t LEASE_S = 3;
-constexpr uint64_t LEASE_MARGIN_MS = 500;  // Before it runs out in etcd, it has run out here.
-constexpr uint64_t LOOK_AGAIN_MS = 1'000;  // Where no bell rings.
+constexpr uint64_t LEASE_MARGIN_MS = 500;     // Before it runs out in etcd, it has run out here.
+constexpr uint64_t POLL_INTERVAL_MS = 1'000;  // Where no bell rings.
 constexpr uint64_t RETRY_MS = 100;
 constexpr uint64_t HEALTH_EVERY_MS = 100;
-constexpr uint64_t CUT_EVERY_MS = 5'000;
+constexpr uint64_t COMPACT_EVERY_MS = 5'000;
 constexpr uint64_t ARCHIVE_LATE_MS = 60'000;
 constexpr uint64_t HOLD_MS = 30'000;
 constexpr uint64_t ABSENT_MS = 3'600'000;
 constexpr uint64_t ABSTAIN_MS = 3'000;  // Whoever hands over lets others lead.
-constexpr uint64_t LOST_MS = 3'000;  // So long without an answer of etcd, nobody knows who leads.
-constexpr size_t READ_MOST = 32;
+constexpr uint64_t CONTACT_TIMEOUT_MS =
+    3'000;  // So long without an answer of etcd, nobody knows who leads.
+constexpr size_t READ_ENTRIES_MAX = 32;
 constexpr ordering::Index UNAPPLIED_MAX = 1'000;
-constexpr size_t WRITE_MOST = 50;  // A transaction of etcd's takes 128 steps.
+constexpr size_t WRITE_ENTRIES_MAX = 50;  // A transaction of etcd's takes 128 steps.
 constexpr size_t WRITE_BYTES_MAX = size_t{1} << 20;
 constexpr std::string_view NOT_APPROVED =
     "the ledger's permissions do not approve this node, so it neither leads nor accepts "
@@ -43,11 +44,11 @@ EtcdHost::EtcdHost(EtcdHostOptions options, EtcdHooks hooks, Clock& clock)
       clock_(clock),
       inbox_(ORDER_INBOX_CAPACITY),
       log_(options_.order, stopping_),
-      everybody_(options_.everybody),
+      all_members_(options_.all_members),
       delivered_(options_.applied),
       applied_(options_.applied) {
-    presume_alive(everybody_);
-    count_living();
+    presume_alive(all_members_);
+    update_live_members();
     reported_ = options_.applied;
     publish();
 }
@@ -65,13 +66,13 @@ void EtcdHost::start(ordering::OrdererEvents& events, p2p::Network& network) {
     thread_ = std::thread([this] { run(); });
 }
 
-void EtcdHost::hand_over(uint64_t patience_ms) {
+void EtcdHost::transfer_leadership(uint64_t timeout_ms) {
     const auto leading = [this] { return status()->leads(); };
     if (!leading() || status()->configuration.members.size() < 2) {
         return;
     }
-    inbox_.push_always(HandOver{});
-    const uint64_t deadline = now_ms() + patience_ms;
+    inbox_.push_always(TransferLeadership{});
+    const uint64_t deadline = now_ms() + timeout_ms;
     while (leading() && now_ms() < deadline) {
         std::this_thread::sleep_for(std::chrono::milliseconds(5));
     }
@@ -80,7 +81,7 @@ void EtcdHost::hand_over(uint64_t patience_ms) {
 void EtcdHost::stop() {
     stopping_ = true;
     inbox_.close();
-    lease_bell_.close();
+    lease_wakeup_.close();
     for (std::thread* const thread : {&thread_, &watch_thread_, &lease_thread_}) {
         if (thread->joinable()) {
             thread->join();
@@ -106,7 +107,7 @@ Result<void, ordering::ProposeError> EtcdHost::propose(ordering::Payload block,
 }
 
 /// A leader that slept until its lease had run out has no other way to know at once.
-uint64_t EtcdHost::held_up_ms() const noexcept {
+uint64_t EtcdHost::stalled_ms() const noexcept {
     const uint64_t until = lease().until_ms;
     const uint64_t now = now_ms();
     return status()->leads() ? now - std::min(until, now) : 0;
@@ -120,8 +121,8 @@ void EtcdHost::change_membership(consensus::MemberRequest /*request*/,
                   "has a vote"});
 }
 
-void EtcdHost::catch_up(uint64_t patience_ms, consensus::ReadService::Done done) {
-    Message message = CatchUp{.deadline_ms = now_ms() + patience_ms, .done = std::move(done)};
+void EtcdHost::catch_up(uint64_t timeout_ms, consensus::ReadService::Done done) {
+    Message message = CatchUp{.deadline_ms = now_ms() + timeout_ms, .done = std::move(done)};
     if (!inbox_.try_push(std::move(message))) {
         std::get<CatchUp>(message).done(false);
     }
@@ -149,14 +150,14 @@ void EtcdHost::applied(ordering::Index index) {
 
 void EtcdHost::keep_lease() {
     etcd::LedgerLog log(options_.order, stopping_);
-    std::optional<etcd::LiveMember> told;
+    std::optional<etcd::LiveMember> reported;
     std::vector<etcd::LiveMember> known;
     while (!stopping_) {
         const uint64_t began = now_ms();
         std::string id = lease().id;
         if (id.empty()) {
             id = log.grant_lease(LEASE_S).value_or(std::string());
-            told.reset();
+            reported.reset();
         } else if (const auto renewed = log.renew_lease(id); !renewed) {
             id = renewed.error().kind == etcd::Failure::lease_expired ? std::string() : id;
             lease_.with([&](Lease& lease) { lease.id = id; });
@@ -171,19 +172,19 @@ void EtcdHost::keep_lease() {
             });
             const etcd::LiveMember self{
                 .id = options_.own.id, .applied = reported_, .address = options_.own.address};
-            if (told != self && log.report(self, id)) {
-                told = self;
+            if (reported != self && log.report(self, id)) {
+                reported = self;
             }
             auto all = log.living();
             if (all && std::ranges::find(*all, self) == all->end()) {
-                told.reset();  // A restore of etcd has brought back an older report.
+                reported.reset();  // A restore of etcd has brought back an older report.
             }
             if (all && *all != known) {
                 known = *all;
-                inbox_.push_always(LiveMember{.all = *std::move(all)});
+                inbox_.push_always(LiveMembers{.all = *std::move(all)});
             }
         }
-        (void)lease_bell_.wait_for(
+        (void)lease_wakeup_.wait_for(
             std::chrono::milliseconds(id.empty() ? RETRY_MS : LEASE_S * 1'000 / 3));
     }
     // What we hold is free at once for the others.
@@ -198,10 +199,10 @@ void EtcdHost::watch() {
     while (!stopping_) {
         // Whatever it has missed is found by looking, so it begins with what is new from now on.
         log.watch([this](bool of_leader) {
-            (void)inbox_.try_push(Bell{.entry = true, .leader = of_leader});
+            (void)inbox_.try_push(Notification{.entry = true, .leader = of_leader});
             return !stopping_;
         });
-        (void)inbox_.try_push(Bell{.entry = true, .leader = true});
+        (void)inbox_.try_push(Notification{.entry = true, .leader = true});
         std::this_thread::sleep_for(std::chrono::milliseconds(RETRY_MS));
     }
 }
@@ -211,19 +212,20 @@ void EtcdHost::watch() {
 void EtcdHost::run() {
     bool open = true;
     while (open) {
-        uint64_t next = halted() ? now_ms() + LOOK_AGAIN_MS : std::min(look_at_ms_, health_at_ms_);
+        uint64_t next =
+            halted() ? now_ms() + POLL_INTERVAL_MS : std::min(poll_at_ms_, health_at_ms_);
         for (const CatchUp& read : reads_) {
             next = std::min(next, read.deadline_ms);
         }
         std::vector<Message> messages =
-            inbox_.wait_until(bell_.entry && !halted() ? std::chrono::steady_clock::time_point()
-                                                       : runtime::time_point_of_ms(next));
+            inbox_.wait_until(pending_.entry && !halted() ? std::chrono::steady_clock::time_point()
+                                                          : runtime::time_point_of_ms(next));
         open = !inbox_.closed() || !messages.empty();
         for (Message& message : messages) {
             handle(message);
         }
         if (!stopping_ && !halted()) {
-            turn();
+            step();
         } else {
             for (CatchUp& read : std::exchange(reads_, {})) {
                 read.done(false);
@@ -237,81 +239,81 @@ void EtcdHost::run() {
 }
 
 void EtcdHost::handle(Message& message) {
-    std::visit(
-        Overloaded{
-            [this](Proposal& proposal) {
-                if (leads() && proposal.term == leadership_.term) {
-                    proposals_.push_back(std::move(proposal));
-                } else {
-                    events_->on_proposal_refused(std::move(proposal.block),
-                                                 ordering::ProposeError::not_leader);
-                }
-            },
-            [this](CatchUp& read) { reads_.push_back(std::move(read)); },
-            [this](const Describe& wanted) {
-                wanted.done(wanted.index <= delivered_
-                                ? std::optional(ordering::SnapshotMeta{.index = wanted.index,
-                                                                       .term = delivered_term_,
-                                                                       .configuration = everybody_})
-                                : std::nullopt);
-            },
-            [this](const Hold& hold) {
-                const uint64_t now = now_ms();
-                held_ = now < held_until_ms_ ? std::min(held_, hold.index) : hold.index;
-                held_until_ms_ = now + HOLD_MS;
-            },
-            [this](Expel& expel) {
-                expelled_ = std::move(expel.reason);
-                lose_leadership();
-            },
-            [this](const Applied& applied) {
-                applied_ = applied.index;
-                bell_.entry = bell_.entry || head_ > delivered_;
-            },
-            [this](const Bell& bell) {
-                bell_.entry = bell_.entry || bell.entry;
-                bell_.leader = bell_.leader || bell.leader;
-            },
-            [this](const HandOver&) {
-                if (won_) {
-                    resign();
-                    abstain_until_ms_ = now_ms() + ABSTAIN_MS;
-                }
-            },
-            [this](const Archived& archived) {
-                asking_archive_ = false;
-                archived_.archived(archived.block.value_or(0));
-            },
-            [this](LiveMember& living) {
-                heard_ = std::move(living.all);
-                count_living();
-            },
-        },
-        message);
+    std::visit(Overloaded{
+                   [this](Proposal& proposal) {
+                       if (leads() && proposal.term == leadership_.term) {
+                           proposals_.push_back(std::move(proposal));
+                       } else {
+                           events_->on_proposal_refused(std::move(proposal.block),
+                                                        ordering::ProposeError::not_leader);
+                       }
+                   },
+                   [this](CatchUp& read) { reads_.push_back(std::move(read)); },
+                   [this](const Describe& wanted) {
+                       wanted.done(wanted.index <= delivered_
+                                       ? std::optional(
+                                             ordering::SnapshotMeta{.index = wanted.index,
+                                                                    .term = delivered_term_,
+                                                                    .configuration = all_members_})
+                                       : std::nullopt);
+                   },
+                   [this](const Hold& hold) {
+                       const uint64_t now = now_ms();
+                       held_ = now < held_until_ms_ ? std::min(held_, hold.index) : hold.index;
+                       held_until_ms_ = now + HOLD_MS;
+                   },
+                   [this](Expel& expel) {
+                       expelled_ = std::move(expel.reason);
+                       lose_leadership();
+                   },
+                   [this](const Applied& applied) {
+                       applied_ = applied.index;
+                       pending_.entry = pending_.entry || head_ > delivered_;
+                   },
+                   [this](const Notification& notification) {
+                       pending_.entry = pending_.entry || notification.entry;
+                       pending_.leader = pending_.leader || notification.leader;
+                   },
+                   [this](const TransferLeadership&) {
+                       if (won_) {
+                           resign();
+                           abstain_until_ms_ = now_ms() + ABSTAIN_MS;
+                       }
+                   },
+                   [this](const Archived& archived) {
+                       querying_archive_ = false;
+                       archived_.archived(archived.block.value_or(0));
+                   },
+                   [this](LiveMembers& live) {
+                       reported_members_ = std::move(live.all);
+                       update_live_members();
+                   },
+               },
+               message);
 }
 
-void EtcdHost::turn() {
+void EtcdHost::step() {
     const uint64_t now = now_ms();
-    if (now >= look_at_ms_) {
-        look_at_ms_ = now + LOOK_AGAIN_MS;
-        bell_ = {.entry = true, .leader = true};
-        if (check_log_end(heard_) == LogEnd::lost) {
+    if (now >= poll_at_ms_) {
+        poll_at_ms_ = now + POLL_INTERVAL_MS;
+        pending_ = {.entry = true, .leader = true};
+        if (check_log_end(reported_members_) == LogEnd::lost) {
             return;
         }
     }
-    if (won_ && (lease().id != won_by_ || now >= lease().until_ms)) {
+    if (won_ && (lease().id != won_lease_ || now >= lease().until_ms)) {
         logger::warn("order", "this node leads no longer: etcd has not answered in time");
         lose_leadership();
     }
     if (!presumed_until_ms_.empty()) {
-        count_living();
+        update_live_members();
     }
     check_health();
-    if (std::exchange(bell_.entry, false)) {
+    if (std::exchange(pending_.entry, false)) {
         static_cast<void>(read_log());
     }
-    if (!won_ && std::exchange(bell_.leader, false)) {
-        look_for_leader();
+    if (!won_ && std::exchange(pending_.leader, false)) {
+        check_leader();
     }
     if (!expelled_.empty()) {
         return;
@@ -320,23 +322,23 @@ void EtcdHost::turn() {
         begin_term();
     }
     write();
-    answer_reads();
-    look_after_log();
-    if (now > contact_ms_ + LOST_MS && leadership_.leader != 0) {
+    serve_reads();
+    maintain_log();
+    if (now > contact_ms_ + CONTACT_TIMEOUT_MS && leadership_.leader != 0) {
         lose_leadership();
     }
 }
 
-void EtcdHost::note(const etcd::Failure& failure) {
-    look_at_ms_ = std::min(look_at_ms_, now_ms() + RETRY_MS);
-    if (std::exchange(trouble_, failure.text) != failure.text && !stopping_) {
+void EtcdHost::record_failure(const etcd::Failure& failure) {
+    poll_at_ms_ = std::min(poll_at_ms_, now_ms() + RETRY_MS);
+    if (std::exchange(last_error_, failure.text) != failure.text && !stopping_) {
         logger::warn("order", "etcd: {}", failure.text);
     }
 }
 
-void EtcdHost::note_contact() {
+void EtcdHost::record_contact() {
     contact_ms_ = now_ms();
-    if (!full_ && !std::exchange(trouble_, {}).empty()) {
+    if (!full_ && !std::exchange(last_error_, {}).empty()) {
         logger::info("order", "etcd answers again");
     }
 }
@@ -349,12 +351,12 @@ bool EtcdHost::read_log() {
         head_ = std::max(head_, delivered_ + 1);  // There is more than is applied.
         return false;
     }
-    const auto found = log_.read(delivered_ + 1, READ_MOST);
+    const auto found = log_.read(delivered_ + 1, READ_ENTRIES_MAX);
     if (!found) {
-        note(found.error());
+        record_failure(found.error());
         return false;
     }
-    note_contact();
+    record_contact();
     if (found->empty()) {
         head_ = delivered_;
         return true;
@@ -369,7 +371,7 @@ bool EtcdHost::read_log() {
         return false;
     }
     deliver(*found);
-    bell_.entry = true;
+    pending_.entry = true;
     return false;
 }
 
@@ -385,17 +387,17 @@ void EtcdHost::deliver(const std::vector<raft::Entry>& entries) {
         }
         // Those of before are behind what we were told at the start.
         if (entry.type == raft::EntryType::configuration && payload != nullptr &&
-            entry.index > options_.everybody_until) {
+            entry.index > options_.all_members_index) {
             if (auto members = raft::decode_configuration(*payload)) {
                 presume_alive(*members);
-                everybody_ = *std::move(members);
-                hooks_.remember(delivered_term_, everybody_);
-                count_living();
-                tell_network();
+                all_members_ = *std::move(members);
+                hooks_.save_members(delivered_term_, all_members_);
+                update_live_members();
+                update_network();
             }
         }
         if (entry.term != std::exchange(delivered_term_, entry.term)) {
-            hooks_.remember(delivered_term_, everybody_);
+            hooks_.save_members(delivered_term_, all_members_);
         }
         out.push_back({.index = entry.index,
                        .term = entry.term,
@@ -409,53 +411,53 @@ void EtcdHost::deliver(const std::vector<raft::Entry>& entries) {
 }
 
 /// The leader's work besides, now and then.
-void EtcdHost::look_after_log() {
+void EtcdHost::maintain_log() {
     const uint64_t now = now_ms();
     if (!leads()) {
         seen_ms_.clear();
         return;
     }
-    if (now < cut_at_ms_) {
+    if (now < compact_at_ms_) {
         return;
     }
-    cut_at_ms_ = now + CUT_EVERY_MS;
-    if (const auto living = log_.living()) {
-        cut_log(*living);
-        forget_absent(*living);
+    compact_at_ms_ = now + COMPACT_EVERY_MS;
+    if (const auto live = log_.living()) {
+        compact_log(*live);
+        remove_absent_members(*live);
     }
 }
 
 /// The state behind the log is on the disks of those who live, and its blocks are in the archive;
 /// some length of it saves requests.
-void EtcdHost::cut_log(const std::vector<etcd::LiveMember>& living) {
+void EtcdHost::compact_log(const std::vector<etcd::LiveMember>& live) {
     ordering::Index slowest = now_ms() < held_until_ms_ ? std::min(held_, applied_) : applied_;
-    for (const etcd::LiveMember& one : living) {
+    for (const etcd::LiveMember& one : live) {
         slowest = std::min(slowest, one.applied);
     }
     const uint64_t kept = full_ ? 0 : options_.log_entries_kept;
-    if (hooks_.ask_archive && slowest > cut_ + 2 * kept) {
-        ask_archive();
+    if (hooks_.query_archive && slowest > compacted_ + 2 * kept) {
+        query_archive();
         slowest = std::min(slowest, archived_.until());
     }
-    if (slowest > cut_ + 2 * kept && log_.cut(slowest - kept)) {
-        cut_ = slowest - kept;
-        logger::info("order", "log cut, it begins at entry {}", cut_);
+    if (slowest > compacted_ + 2 * kept && log_.cut(slowest - kept)) {
+        compacted_ = slowest - kept;
+        logger::info("order", "log cut, it begins at entry {}", compacted_);
     }
 }
 
 /// What it says holds for the next cut.
-void EtcdHost::ask_archive() {
+void EtcdHost::query_archive() {
     const uint64_t now = now_ms();
-    archived_.note(applied_, hooks_.head(), now);
-    if (archived_.behind_ms(now) > ARCHIVE_LATE_MS && now > archive_told_ms_ + ARCHIVE_LATE_MS) {
-        archive_told_ms_ = now;
+    archived_.record(applied_, hooks_.head(), now);
+    if (archived_.behind_ms(now) > ARCHIVE_LATE_MS && now > archive_warned_ms_ + ARCHIVE_LATE_MS) {
+        archive_warned_ms_ = now;
         logger::warn("order",
                      "the log in etcd grows: the archive lacks blocks that are {} s old. Does "
                      "'otento archive' run?",
                      archived_.behind_ms(now) / 1'000);
     }
-    if (!std::exchange(asking_archive_, true)) {
-        hooks_.ask_archive([this](std::optional<uint64_t> block) {
+    if (!std::exchange(querying_archive_, true)) {
+        hooks_.query_archive([this](std::optional<uint64_t> block) {
             inbox_.push_always(Archived{.block = block});
         });
     }
@@ -463,15 +465,15 @@ void EtcdHost::ask_archive() {
 
 /// Every new disk is a new member, and the list of them must not grow for ever. Whoever comes back
 /// after that gets another id.
-void EtcdHost::forget_absent(const std::vector<etcd::LiveMember>& living) {
+void EtcdHost::remove_absent_members(const std::vector<etcd::LiveMember>& live) {
     const uint64_t now = now_ms();
-    for (const etcd::LiveMember& one : living) {
+    for (const etcd::LiveMember& one : live) {
         seen_ms_[one.id] = now;
     }
     const auto absent = [&](const raft::Member& member) {
         return now > seen_ms_.try_emplace(member.id, now).first->second + ABSENT_MS;
     };
-    if (std::ranges::none_of(everybody_.members, absent)) {
+    if (std::ranges::none_of(all_members_.members, absent)) {
         return;
     }
     static_cast<void>(log_.enter([&](const raft::Configuration& known) {
@@ -487,7 +489,7 @@ void EtcdHost::forget_absent(const std::vector<etcd::LiveMember>& living) {
 
 // --- Leading
 
-void EtcdHost::tell_leadership(const ordering::Leadership& now) {
+void EtcdHost::set_leadership(const ordering::Leadership& now) {
     if (now == leadership_) {
         return;
     }
@@ -501,8 +503,8 @@ void EtcdHost::tell_leadership(const ordering::Leadership& now) {
 void EtcdHost::lose_leadership() {
     won_.reset();
     proposals_.clear();
-    bell_.leader = true;
-    tell_leadership({.role = raft::Role::follower, .term = leadership_.term, .leader = 0});
+    pending_.leader = true;
+    set_leadership({.role = raft::Role::follower, .term = leadership_.term, .leader = 0});
 }
 
 void EtcdHost::resign() {
@@ -512,66 +514,67 @@ void EtcdHost::resign() {
     }
 }
 
-void EtcdHost::look_for_leader() {
+void EtcdHost::check_leader() {
     const auto found = log_.leader();
     if (!found) {
-        note(found.error());
+        record_failure(found.error());
         return;
     }
-    note_contact();
+    record_contact();
     if (found->id == options_.own.id && found->lease == lease().id) {
         // Ours, by a request whose answer was lost: we cannot lead by it, nor must it keep others.
         static_cast<void>(log_.revoke_lease(found->lease));
-        (void)lease_bell_.try_push(true);  // For another one.
-        bell_.leader = true;
-        look_at_ms_ = std::min(look_at_ms_, now_ms() + RETRY_MS);
+        (void)lease_wakeup_.try_push(true);  // For another one.
+        pending_.leader = true;
+        poll_at_ms_ = std::min(poll_at_ms_, now_ms() + RETRY_MS);
     } else if (found->id == 0) {
         campaign();
     } else {
-        tell_leadership({.role = raft::Role::follower, .term = found->term, .leader = found->id});
+        set_leadership({.role = raft::Role::follower, .term = found->term, .leader = found->id});
     }
 }
 
 void EtcdHost::campaign() {
     const Lease held = lease();
-    const bool somebody_else = living_.members.size() > 1;
+    const bool has_peers = live_members_.members.size() > 1;
     const uint64_t now = now_ms();
     if (excluded_ || held.id.empty() || now >= held.until_ms ||
-        (somebody_else && (!fitness_.fit() || now < abstain_until_ms_))) {
-        look_at_ms_ = std::min(look_at_ms_, now + RETRY_MS);
+        (has_peers && (!eligibility_.eligible() || now < abstain_until_ms_))) {
+        poll_at_ms_ = std::min(poll_at_ms_, now + RETRY_MS);
         return;
     }
     // After a restore of etcd, only the other nodes may have the entries that it has lost.
-    const auto living = log_.living();
-    if (!living) {
-        note(living.error());
+    const auto live = log_.living();
+    if (!live) {
+        record_failure(live.error());
         return;
     }
-    if (check_log_end(*living) != LogEnd::intact) {
+    if (check_log_end(*live) != LogEnd::intact) {
         return;
     }
     ++campaigns_;
     auto won = log_.campaign(options_.own.id, held.id);
     if (!won) {
-        note(won.error());  // It may be ours; then nobody leads until the lease has run out.
+        record_failure(
+            won.error());  // It may be ours; then nobody leads until the lease has run out.
         return;
     }
-    bell_.leader = true;
+    pending_.leader = true;
     won_ = *std::move(won);
-    won_by_ = held.id;
+    won_lease_ = held.id;
 }
 
 /// Whatever was written before us comes first; an entry of our own says where our term begins.
 void EtcdHost::begin_term() {
     if (!read_log()) {
-        look_at_ms_ = std::min(look_at_ms_, now_ms() + RETRY_MS);
+        poll_at_ms_ = std::min(poll_at_ms_, now_ms() + RETRY_MS);
         return;
     }
     const raft::Entry first{
         .index = delivered_ + 1, .term = won_->term, .type = raft::EntryType::noop};
     const auto written = log_.append({&first, 1}, *won_);
     if (!written) {
-        note(written.error());
+        record_failure(written.error());
         return;
     }
     if (!*written) {
@@ -579,10 +582,10 @@ void EtcdHost::begin_term() {
         if (leader && (leader->id != options_.own.id || leader->term != won_->term)) {
             lose_leadership();
         }
-        bell_.entry = true;  // Somebody has come in between.
+        pending_.entry = true;  // Somebody has come in between.
         return;
     }
-    tell_leadership({.role = raft::Role::leader, .term = won_->term, .leader = options_.own.id});
+    set_leadership({.role = raft::Role::leader, .term = won_->term, .leader = options_.own.id});
     deliver({first});
 }
 
@@ -592,7 +595,8 @@ void EtcdHost::write() {
         size_t bytes = 0;
         for (const Proposal& proposal : proposals_) {
             bytes += proposal.block->size();
-            if (!entries.empty() && (bytes > WRITE_BYTES_MAX || entries.size() == WRITE_MOST)) {
+            if (!entries.empty() &&
+                (bytes > WRITE_BYTES_MAX || entries.size() == WRITE_ENTRIES_MAX)) {
                 break;
             }
             entries.push_back({.index = delivered_ + 1 + entries.size(),
@@ -603,7 +607,7 @@ void EtcdHost::write() {
         const auto written = log_.append(entries, *won_);
         if (written && *written) {
             full_ = false;
-            note_contact();
+            record_contact();
             deliver(entries);
             continue;
         }
@@ -612,9 +616,9 @@ void EtcdHost::write() {
                 logger::error("order",
                               "etcd has no room: compact and defragment it, then disarm its alarm. "
                               "What was accepted is written as soon as it takes it");
-                cut_at_ms_ = 0;
+                compact_at_ms_ = 0;
             }
-            note(written.error());
+            record_failure(written.error());
             return;
         }
         // An index was taken: by a node that came, or by ourselves, without hearing of it.
@@ -622,7 +626,7 @@ void EtcdHost::write() {
         static_cast<void>(read_log());
         const auto leader = log_.leader();
         if (!leader) {
-            note(leader.error());
+            record_failure(leader.error());
             return;
         }
         if (leader->id != options_.own.id || leader->term != leadership_.term) {
@@ -641,7 +645,7 @@ void EtcdHost::check_health() {
         return;
     }
     health_at_ms_ = now + HEALTH_EVERY_MS;
-    const bool excluded = hooks_.excluded && hooks_.excluded(living_);
+    const bool excluded = hooks_.excluded && hooks_.excluded(live_members_);
     if (std::exchange(excluded_, excluded) != excluded) {
         if (excluded) {
             logger::warn("order", "{}", NOT_APPROVED);
@@ -650,15 +654,15 @@ void EtcdHost::check_health() {
             logger::info("order", "the ledger's permissions no longer exclude this node");
         }
     }
-    if (!fitness_.look(hooks_.symptoms(living_), now)) {
+    if (!eligibility_.update(hooks_.health_signals(live_members_), now)) {
         return;
     }
-    if (fitness_.fit()) {
+    if (eligibility_.eligible()) {
         logger::info("order", "this node may lead again");
         return;
     }
-    logger::warn("order", "this node leaves leading to the others: {}", fitness_.text());
-    if (living_.members.size() > 1) {
+    logger::warn("order", "this node leaves leading to the others: {}", eligibility_.text());
+    if (live_members_.members.size() > 1) {
         resign();
     }
 }
@@ -669,42 +673,42 @@ void EtcdHost::check_health() {
 void EtcdHost::presume_alive(const raft::Configuration& members) {
     const uint64_t until = now_ms() + LEASE_S * 1'000;
     for (const raft::Member& member : members.members) {
-        if (everybody_.find(member.id) == nullptr || events_ == nullptr) {
+        if (all_members_.find(member.id) == nullptr || events_ == nullptr) {
             presumed_until_ms_[member.id] = until;
         }
     }
 }
 
-void EtcdHost::count_living() {
+void EtcdHost::update_live_members() {
     const uint64_t now = now_ms();
     std::erase_if(presumed_until_ms_, [now](const auto& one) { return now >= one.second; });
     std::map<ordering::NodeId, Bytes> found{{options_.own.id, options_.own.address}};
-    for (const etcd::LiveMember& one : heard_) {
+    for (const etcd::LiveMember& one : reported_members_) {
         found.try_emplace(one.id, one.address);
     }
-    for (const raft::Member& member : everybody_.members) {
+    for (const raft::Member& member : all_members_.members) {
         if (presumed_until_ms_.contains(member.id)) {
             found.try_emplace(member.id, member.address);
         }
     }
-    raft::Configuration living{.epoch = everybody_.epoch};
+    raft::Configuration live{.epoch = all_members_.epoch};
     for (auto& [id, address] : found) {
-        living.members.push_back({.id = id, .voter = true, .address = std::move(address)});
+        live.members.push_back({.id = id, .voter = true, .address = std::move(address)});
     }
-    if (living != living_) {
-        living_ = std::move(living);
+    if (live != live_members_) {
+        live_members_ = std::move(live);
         if (network_ != nullptr) {
-            tell_network();
+            update_network();
         }
     }
 }
 
 /// Also of those who are away, who are let in as soon as they are back. Whoever has lost its disk
 /// has another key at the same place.
-void EtcdHost::tell_network() {
+void EtcdHost::update_network() {
     std::vector<p2p::Endpoint> endpoints;
-    for (const raft::Member& known : std::views::reverse(everybody_.members)) {
-        const raft::Member* const alive = living_.find(known.id);
+    for (const raft::Member& known : std::views::reverse(all_members_.members)) {
+        const raft::Member* const alive = live_members_.find(known.id);
         auto endpoint = sync::to_endpoint(alive == nullptr ? known : *alive);
         const bool is_new =
             endpoint && std::ranges::none_of(endpoints, [&](const p2p::Endpoint& other) {
@@ -717,18 +721,18 @@ void EtcdHost::tell_network() {
     network_->set_members(std::move(endpoints));
 }
 
-void EtcdHost::answer_reads() {
+void EtcdHost::serve_reads() {
     const uint64_t now = now_ms();
     if (std::ranges::any_of(reads_, [](const CatchUp& read) { return !read.until; })) {
         // Asked after the readers came, whatever it is has all that was there then.
         if (const auto last = log_.last()) {
-            note_contact();
-            bell_.entry = bell_.entry || *last > delivered_;
+            record_contact();
+            pending_.entry = pending_.entry || *last > delivered_;
             for (CatchUp& read : reads_) {
                 read.until = read.until.value_or(*last);
             }
         } else {
-            note(last.error());
+            record_failure(last.error());
         }
     }
     std::erase_if(reads_, [&](CatchUp& read) {
@@ -748,19 +752,19 @@ void EtcdHost::publish() {
     out->commit_index = delivered_;
     out->commit_term = delivered_term_;
     out->leader_commit_index = std::max(head_, delivered_);
-    out->catch_up_index = options_.everybody_until;
+    out->catch_up_index = options_.all_members_index;
     out->last_index = delivered_;
     out->last_term = delivered_term_;
     out->persisted_index = delivered_;
     out->elections = campaigns_;
     out->leader_changes = changes_;
-    out->configuration = living_;
+    out->configuration = live_members_;
     out->commits_alone = leads();
     out->log_full = full_;
     out->failed = excluded_ && expelled_.empty() ? NOT_APPROVED : expelled_;
-    out->trouble = trouble_.empty() ? std::string() : "etcd: " + trouble_;
-    out->unfit = fitness_.word();
-    out->unfit_text = fitness_.text();
+    out->trouble = last_error_.empty() ? std::string() : "etcd: " + last_error_;
+    out->unfit = eligibility_.reason();
+    out->unfit_text = eligibility_.text();
     status_.set(std::move(out));
 }
 

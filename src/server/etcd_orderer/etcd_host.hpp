@@ -6,7 +6,7 @@
 #pragma once
 
 #include <cluster/etcd/ledger_log.hpp>
-#include <cluster/health/fitness.hpp>
+#include <cluster/health/leader_eligibility.hpp>
 #include <common/base/clock.hpp>
 #include <common/base/inbox.hpp>
 #include <server/etcd_orderer/archived_log.hpp>
@@ -23,10 +23,10 @@ namespace otento::etcd_orderer {
 struct EtcdHostOptions {
     etcd::Order order{};
     raft::Member own;
-    ordering::Index applied = 0;          ///< What the state has.
-    raft::Configuration everybody{};      ///< Whoever took part,
-    ordering::Index everybody_until = 0;  ///< up to here.
-    uint64_t log_entries_kept = 10'000;   ///< Behind the slowest one that lives.
+    ordering::Index applied = 0;            ///< What the state has.
+    raft::Configuration all_members{};      ///< Whoever took part,
+    ordering::Index all_members_index = 0;  ///< up to here.
+    uint64_t log_entries_kept = 10'000;     ///< Behind the slowest one that lives.
 };
 
 /// What the host has others do.
@@ -34,14 +34,14 @@ struct EtcdHooks {
     /// The log begins behind our state. Called once.
     std::function<void()> fetch_state;
     /// What speaks against our leading. Ten times a second at most.
-    std::function<health::Symptoms(const raft::Configuration& members)> symptoms;
+    std::function<health::HealthSignals(const raft::Configuration& members)> health_signals;
     /// Returns whether the ledger's node permissions exclude this node. May be null.
     std::function<bool(const raft::Configuration& members)> excluded;
     std::function<uint64_t()> head;  ///< Newest block that the state has.
     /// Finds out the archive's, later; empty: nobody knows. Null: there is no archive.
-    std::function<void(std::function<void(std::optional<uint64_t>)> done)> ask_archive;
+    std::function<void(std::function<void(std::optional<uint64_t>)> done)> query_archive;
     /// Of the newest term, and of whoever takes part: for a way back to Raft.
-    std::function<void(ordering::Term term, const raft::Configuration& everybody)> remember;
+    std::function<void(ordering::Term term, const raft::Configuration& all_members)> save_members;
 };
 
 /// Returns the error for a log in etcd that ends at `last` although a node has applied `applied`.
@@ -53,7 +53,7 @@ class EtcdHost final : public runtime::OrdererHost {
     ~EtcdHost() override;
 
     void start(ordering::OrdererEvents& events, p2p::Network& network) override;
-    void hand_over(uint64_t patience_ms) override;
+    void transfer_leadership(uint64_t timeout_ms) override;
     void stop() override;
 
     [[nodiscard]] Result<void, ordering::ProposeError> propose(ordering::Payload block,
@@ -64,10 +64,10 @@ class EtcdHost final : public runtime::OrdererHost {
     [[nodiscard]] std::shared_ptr<const consensus::AutopilotReport> autopilot() const override {
         return nullptr;
     }
-    [[nodiscard]] uint64_t held_up_ms() const noexcept override;
+    [[nodiscard]] uint64_t stalled_ms() const noexcept override;
     void change_membership(consensus::MemberRequest request,
                            consensus::MembershipService::Done done) override;
-    void catch_up(uint64_t patience_ms, consensus::ReadService::Done done) override;
+    void catch_up(uint64_t timeout_ms, consensus::ReadService::Done done) override;
     void hold_log(ordering::Index index) override;
     void expel(std::string reason) override;
     void describe(ordering::Index index,
@@ -97,19 +97,19 @@ class EtcdHost final : public runtime::OrdererHost {
     struct Applied {
         ordering::Index index = 0;
     };
-    struct Bell {
+    struct Notification {
         bool entry = false;   ///< There is one more.
         bool leader = false;  ///< It has changed.
     };
-    struct HandOver {};
-    struct LiveMember {
+    struct TransferLeadership {};
+    struct LiveMembers {
         std::vector<etcd::LiveMember> all;
     };
     struct Archived {
         std::optional<uint64_t> block;
     };
-    using Message = std::variant<Proposal, CatchUp, Describe, Hold, Expel, Applied, Bell, HandOver,
-                                 LiveMember, Archived>;
+    using Message = std::variant<Proposal, CatchUp, Describe, Hold, Expel, Applied, Notification,
+                                 TransferLeadership, LiveMembers, Archived>;
     struct Lease {
         std::string id{};
         uint64_t until_ms = 0;  ///< By our clock, on the safe side.
@@ -119,34 +119,34 @@ class EtcdHost final : public runtime::OrdererHost {
     void keep_lease();
     void watch();
     void handle(Message& message);
-    void turn();
+    void step();
 
     /// True if all of it was read.
     [[nodiscard]] bool read_log();
     enum class LogEnd : uint8_t { intact, lost, unknown };
     /// Reads where the log ends. Halts this node and returns `lost` if that is before an entry that
     /// a running node has applied. Returns `unknown` if etcd does not respond.
-    [[nodiscard]] LogEnd check_log_end(const std::vector<etcd::LiveMember>& living);
+    [[nodiscard]] LogEnd check_log_end(const std::vector<etcd::LiveMember>& live);
     [[nodiscard]] bool halted() const noexcept { return !expelled_.empty() || fetching_; }
     void resign();
     void deliver(const std::vector<raft::Entry>& entries);
-    void look_for_leader();
+    void check_leader();
     void campaign();
     void begin_term();
     void write();
     void lose_leadership();
-    void tell_leadership(const ordering::Leadership& now);
-    void answer_reads();
-    void look_after_log();
-    void cut_log(const std::vector<etcd::LiveMember>& living);
-    void ask_archive();
-    void forget_absent(const std::vector<etcd::LiveMember>& living);
+    void set_leadership(const ordering::Leadership& now);
+    void serve_reads();
+    void maintain_log();
+    void compact_log(const std::vector<etcd::LiveMember>& live);
+    void query_archive();
+    void remove_absent_members(const std::vector<etcd::LiveMember>& live);
     void check_health();
-    void count_living();
+    void update_live_members();
     void presume_alive(const raft::Configuration& members);
-    void tell_network();
-    void note(const etcd::Failure& failure);
-    void note_contact();
+    void update_network();
+    void record_failure(const etcd::Failure& failure);
+    void record_contact();
     void publish();
     [[nodiscard]] bool leads() const noexcept { return leadership_.role == raft::Role::leader; }
     [[nodiscard]] Lease lease() const {
@@ -161,48 +161,48 @@ class EtcdHost final : public runtime::OrdererHost {
     p2p::Network* network_ = nullptr;
     std::atomic<bool> stopping_{false};
     Inbox<Message> inbox_;
-    Inbox<bool> lease_bell_{1};  // Closed to stop.
+    Inbox<bool> lease_wakeup_{1};  // Closed to stop.
     Published<ordering::Status> status_;
     Guarded<Lease> lease_;                      // The keeper's.
     std::atomic<ordering::Index> reported_{0};  // What is applied, for the keeper.
 
     // The main thread's.
     etcd::LedgerLog log_;
-    raft::Configuration everybody_;
-    raft::Configuration living_;
-    std::vector<etcd::LiveMember> heard_;  ///< As etcd has them.
+    raft::Configuration all_members_;
+    raft::Configuration live_members_;
+    std::vector<etcd::LiveMember> reported_members_;  ///< As etcd has them.
     /// Whoever has just come, or was there when we came, until etcd could tell.
     std::map<ordering::NodeId, uint64_t> presumed_until_ms_;
     ordering::Leadership leadership_{};
     std::optional<etcd::Leadership> won_;  ///< Ours; it leads once its first entry is written.
-    std::string won_by_;                   ///< The lease.
+    std::string won_lease_;                ///< The lease.
     std::deque<Proposal> proposals_;
     std::vector<CatchUp> reads_;
     ordering::Index delivered_;
     ordering::Term delivered_term_ = 0;
     ordering::Index applied_;
     ordering::Index head_ = 0;  ///< As heard.
-    ordering::Index cut_ = 0;
+    ordering::Index compacted_ = 0;
     ordering::Index held_ = 0;
     uint64_t held_until_ms_ = 0;
     ArchivedLog archived_;
-    bool asking_archive_ = false;
-    uint64_t archive_told_ms_ = 0;
+    bool querying_archive_ = false;
+    uint64_t archive_warned_ms_ = 0;
     std::map<ordering::NodeId, uint64_t> seen_ms_;  ///< By us, while we lead.
-    Bell bell_{.entry = true, .leader = true};
-    uint64_t look_at_ms_ = 0;
+    Notification pending_{.entry = true, .leader = true};
+    uint64_t poll_at_ms_ = 0;
     uint64_t health_at_ms_ = 0;
-    uint64_t cut_at_ms_ = 0;
+    uint64_t compact_at_ms_ = 0;
     uint64_t abstain_until_ms_ = 0;
     uint64_t contact_ms_ = 0;
-    std::string trouble_;
+    std::string last_error_;
     bool full_ = false;
     bool fetching_ = false;
     std::string expelled_;
     bool excluded_ = false;  ///< By the ledger's node permissions. The node still applies blocks.
     uint64_t campaigns_ = 0;
     uint64_t changes_ = 0;
-    health::Fitness fitness_;
+    health::LeaderEligibility eligibility_;
 
     std::thread thread_;
     std::thread lease_thread_;

@@ -18,15 +18,15 @@ std::string describe_lost_entries(ordering::Index last, ordering::Index applied)
         last, applied);
 }
 
-EtcdHost::LogEnd EtcdHost::check_log_end(const std::vector<etcd::LiveMember>& living) {
+EtcdHost::LogEnd EtcdHost::check_log_end(const std::vector<etcd::LiveMember>& live) {
     ordering::Index newest = delivered_;
-    for (const etcd::LiveMember& one : living) {
+    for (const etcd::LiveMember& one : live) {
         newest = std::max(newest, one.applied);
     }
     // Reads are linearizable, so an intact log has every entry that was applied before this one.
     const auto last = log_.last();
     if (!last) {
-        note(last.error());
+        record_failure(last.error());
         return LogEnd::unknown;
     }
     if (*last >= newest) {

@@ -37,7 +37,7 @@ class NoNetwork final : public p2p::Network {
 };
 
 /// What a ledger hears.
-class Ears final : public ordering::OrdererEvents {
+class EventRecorder final : public ordering::OrdererEvents {
   public:
     void on_committed(std::vector<ordering::Committed> entries) override {
         const std::lock_guard lock(mutex_);
@@ -120,7 +120,7 @@ class OrdererHostTest : public testing::TestWithParam<Kind> {
         hooks.sightings = [] { return std::vector<consensus::Sighting>{}; };
         hooks.missing_blocks = [] { return uint64_t{0}; };
         hooks.removed = [] {};
-        hooks.symptoms = [](const raft::Configuration&) { return health::Symptoms{}; };
+        hooks.health_signals = [](const raft::Configuration&) { return health::HealthSignals{}; };
         hooks.admits = [](const raft::Message&, uint64_t) { return true; };
         hooks.log_failed = [](const std::string&) {};
         return std::make_unique<runtime::RaftHost>(*std::move(replica), sync::MemberDirectory({}),
@@ -135,8 +135,8 @@ class OrdererHostTest : public testing::TestWithParam<Kind> {
             std::string("/") + testing::UnitTest::GetInstance()->current_test_info()->name();
         EtcdHooks hooks;
         hooks.fetch_state = [] {};
-        hooks.symptoms = [](const raft::Configuration&) { return health::Symptoms{}; };
-        hooks.remember = [](ordering::Term, const raft::Configuration&) {};
+        hooks.health_signals = [](const raft::Configuration&) { return health::HealthSignals{}; };
+        hooks.save_members = [](ordering::Term, const raft::Configuration&) {};
         return std::make_unique<EtcdHost>(std::move(options), std::move(hooks), clock);
     }
 
@@ -146,7 +146,7 @@ class OrdererHostTest : public testing::TestWithParam<Kind> {
 };
 
 TEST_P(OrdererHostTest, gives_back_what_was_proposed_once_and_in_order) {
-    Ears ledger;
+    EventRecorder ledger;
     const auto host = open(0);
     host->start(ledger, network);
     const ordering::Term term = ledger.await_lead();
@@ -179,7 +179,7 @@ TEST_P(OrdererHostTest, goes_on_behind_what_is_applied_in_a_later_term) {
     ordering::Term before = 0;
     ordering::Index applied = 0;
     {
-        Ears ledger;
+        EventRecorder ledger;
         const auto host = open(0);
         host->start(ledger, network);
         before = ledger.await_lead();
@@ -190,7 +190,7 @@ TEST_P(OrdererHostTest, goes_on_behind_what_is_applied_in_a_later_term) {
         applied = entries[entries.size() - 2].index;  // The last one is lost with the process.
         host->stop();
     }
-    Ears ledger;
+    EventRecorder ledger;
     const auto host = open(applied);
     host->start(ledger, network);
     EXPECT_GT(ledger.await_lead(), before);
@@ -201,7 +201,7 @@ TEST_P(OrdererHostTest, goes_on_behind_what_is_applied_in_a_later_term) {
 }
 
 TEST_P(OrdererHostTest, tells_who_waits_that_nothing_comes_of_it) {
-    Ears ledger;
+    EventRecorder ledger;
     const auto host = open(0);
     host->start(ledger, network);
     const ordering::Term term = ledger.await_lead();

@@ -154,8 +154,9 @@ Result<void, std::string> Node::Parts::open_order() {
             raft->applied(index);
             announcer.wake();
         });
-    entrance = std::make_unique<runtime::Entrance>(
-        runtime::Entrance::Parts{*chain, *raft, pool_index, pool->limits(), *ledger, clock});
+    admission =
+        std::make_unique<runtime::TransactionAdmission>(runtime::TransactionAdmission::Parts{
+            *chain, *raft, pool_index, pool->limits(), *ledger, clock});
     return {};
 }
 
@@ -206,7 +207,7 @@ Result<void, std::string> Node::Parts::listen_p2p() {
         return news;
     };
     network_options.hear_news = [this](uint64_t from, const p2p::News& news) {
-        agreed_clock.hear(from, news.unix_ms);
+        agreed_clock.record(from, news.unix_ms);
         receive_status(from, news);
         if (news.awaited_block != 0) {
             ledger->await_block(news.awaited_block);
@@ -233,7 +234,7 @@ Result<void, std::string> Node::Parts::listen_p2p() {
         std::filesystem::exists(datadir.root + "/permissioned-nodes.json", ignored);
     permissions =
         std::make_unique<runtime::Permissions>(datadir.root, options.permissioned && by_file);
-    ledger_nodes.refresh(*chain->view());
+    contract_allowlist.refresh(*chain->view());
     const auto maybe_removed = [this] {
         if (options.order.empty()) {  // Nobody is removed from etcd's.
             static_cast<void>(maintenance.run([this] { wait_to_return(); }));
@@ -255,7 +256,7 @@ Result<void, std::string> Node::Parts::listen_p2p() {
     router = std::make_unique<runtime::FrameRouter>(
         runtime::FrameRouter::Parts{*raft, *ledger, *relay, *state_server, *chain, maybe_removed,
                                     accept_handoff, founders, options.accept_join_token,
-                                    *permissions, ledger_nodes, on_log_lost, joined_later},
+                                    *permissions, contract_allowlist, on_log_lost, joined_later},
         std::move(known_logs));
     auto started = p2p::Network::start(std::move(network_options), endpoints, *router);
     if (!started) {
@@ -348,7 +349,7 @@ void Node::stop() {
     Parts& parts = *parts_;
     announce_stop();
     parts.hand_on_before_stop();
-    parts.health.hand_to({});
+    parts.health.set_handlers({});
     parts.maintenance.stop();
     parts.renewal.with([](auto& current) { return std::exchange(current, nullptr); }).reset();
     parts.block_fetcher.reset();
@@ -359,7 +360,7 @@ void Node::stop() {
         joiner->stop();
     }
     if (parts.raft && parts.network) {
-        parts.raft->hand_over(HAND_OVER_MS);
+        parts.raft->transfer_leadership(HAND_OVER_MS);
     }
     if (parts.relay) {  // Who waits for a receipt hears in time that it comes later.
         parts.relay->end_waits(parts.clock.monotonic_ns() + END_WAITS_NS);
@@ -377,7 +378,7 @@ void Node::stop() {
         parts.network->stop();
     }
     if (parts.ledger) {
-        parts.entrance->stop();
+        parts.admission->stop();
         parts.ledger->stop();
         parts.relay->stop();
     }
@@ -391,7 +392,7 @@ void Node::stop() {
         logger::info("stop", "stopped at block {}", parts.chain->head_number());
         parts.joining_backend.reset();
         parts.backend.reset();
-        parts.entrance.reset();
+        parts.admission.reset();
         parts.ledger.reset();
         parts.relay.reset();
         parts.pool.reset();

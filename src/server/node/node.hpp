@@ -48,7 +48,7 @@ class Node {
     /// Leaves the cluster for good, if enough members stay. Takes a few seconds.
     void leave();
     /// What has failed with a disk, so that it goes on by halves until it is stopped and started
-    /// again; empty: nothing. See disk_trouble.hpp.
+    /// again; empty: nothing. See probe_disk.hpp.
     [[nodiscard]] std::string storage_failure() const;
     /// Hands over leadership, answers what is in flight, writes what the next start would redo.
     void stop();

@@ -55,7 +55,7 @@ Result<void, std::string> Node::Parts::open_chain() {
     TRY_VOID(datadir::add_permission_config(genesis.config, options, datadir));
     network_id = options.network_id.value_or(genesis.config.chain_id);
     chain::ChainOptions wanted = datadir::chain_options(options, datadir, genesis);
-    wanted.on_damage = [this](const chain::ChainDamage& damage) { health.hear(damage); };
+    wanted.on_damage = [this](const chain::ChainDamage& damage) { health.report(damage); };
     auto opened = chain::Chain::open(wanted);
     if (!opened && !is_damage(opened.error().error)) {
         return Err(text_of(opened.error(), datadir));
@@ -111,7 +111,7 @@ Result<void, std::string> Node::Parts::update_kept_genesis() {
 Result<void, std::string> Node::Parts::meet_damage(const std::string& damage) {
     const Substitute substitute = find_substitute(*disk, log_directory(), datadir);
     if (chain && (!substitute.members.empty() || !substitute.exists())) {
-        health.hear({.block = std::nullopt, .text = damage});
+        health.report({.block = std::nullopt, .text = damage});
         return {};
     }
     if (!substitute.exists()) {
@@ -121,7 +121,7 @@ Result<void, std::string> Node::Parts::meet_damage(const std::string& damage) {
             damage, datadir.root));
     }
     chain.reset();
-    health.forget();
+    health.clear();
     if (substitute.replayed == 0) {
         TRY_VOID(storage::write_durably(datadir.fetch_wanted(), {}));
     }
@@ -174,12 +174,12 @@ std::vector<p2p::Endpoint> Node::Parts::members_by_log() {
 
 /// From here on damage is seen to.
 void Node::Parts::watch_chain() {
-    health.hand_to({.repair_block = [this](uint64_t number) { block_fetcher->repair(number); },
-                    .replace_chain =
-                        [this](std::string why) {
-                            static_cast<void>(maintenance.run(
-                                [this, why = std::move(why)] { replace_chain(why); }));
-                        }});
+    health.set_handlers({.repair_block = [this](uint64_t number) { block_fetcher->repair(number); },
+                         .replace_chain =
+                             [this](std::string why) {
+                                 static_cast<void>(maintenance.run(
+                                     [this, why = std::move(why)] { replace_chain(why); }));
+                             }});
     static_cast<void>(maintenance.run([this] { check_chain(); }));
 }
 
@@ -190,13 +190,13 @@ void Node::Parts::follow_permissions() {
     if (!ledger || !raft || !chain->config().permissions) {
         return;
     }
-    ledger_nodes.refresh(*chain->view());
+    contract_allowlist.refresh(*chain->view());
     if (!options.order.empty()) {
         return;  // etcd ordering removes no member. An excluded node withdraws by itself.
     }
     const auto status = raft->status();
     const uint64_t now_ms = clock.monotonic_ns() / NS_PER_MS;
-    for (const uint64_t id : ledger_nodes.unwelcome(status->configuration)) {
+    for (const uint64_t id : contract_allowlist.unapproved_members(status->configuration)) {
         const bool is_ours = id == status->self || status->leadership.role == raft::Role::leader;
         if (is_ours && now_ms >= sent_away_ms + PAUSE_MS) {
             sent_away_ms = now_ms;
@@ -216,7 +216,7 @@ void Node::Parts::check_chain() {
     }
     const auto whole = store.verify();
     if (!whole && whole.error().code == database::StoreError::corrupt) {
-        health.hear({.block = std::nullopt, .text = whole.error().text});
+        health.report({.block = std::nullopt, .text = whole.error().text});
     }
 }
 
@@ -261,7 +261,7 @@ void Node::Parts::renew_state(const std::vector<p2p::Endpoint>& members) {
     const auto yield = [this, head = uint64_t{0}]() mutable {
         const uint64_t now = ledger->status()->head;
         if (now == head && pool_index->counts().executable != 0) {
-            raft->hand_over(HAND_OVER_MS);
+            raft->transfer_leadership(HAND_OVER_MS);
         }
         head = now;
     };

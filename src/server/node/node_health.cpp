@@ -8,7 +8,9 @@
 namespace otento::node {
 
 void Node::Parts::watch_health(runtime::RaftHooks& hooks) {
-    hooks.symptoms = [this](const raft::Configuration& members) { return symptoms(members); };
+    hooks.health_signals = [this](const raft::Configuration& members) {
+        return health_signals(members);
+    };
     hooks.log_failed = [this](const std::string& reason) { fail_storage(reason); };
     const auto guard = std::make_shared<health::BlockTimeGuard>(
         health::BlockTimeGuard::Parts{
@@ -27,14 +29,14 @@ void Node::Parts::watch_health(runtime::RaftHooks& hooks) {
 }
 
 /// On the raft thread.
-health::Symptoms Node::Parts::symptoms(const raft::Configuration& members) {
+health::HealthSignals Node::Parts::health_signals(const raft::Configuration& members) {
     std::vector<uint64_t> ids;
     for (const raft::Member& member : members.members) {
         ids.push_back(member.id);
     }
     agreed_clock.set_members(ids);
-    health::Symptoms out;
-    out.clock_ms = agreed_clock.wrong_by_ms();
+    health::HealthSignals out;
+    out.clock_ms = agreed_clock.skew_ms();
     const auto status = ledger->status();
     if (const auto failure = chain->store().failure()) {
         out.state = failure->text;

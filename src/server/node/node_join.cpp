@@ -328,7 +328,7 @@ bool Node::Parts::take_over_from_removed(sync::HandoffRequest given,
         sync::accept_handoff(
             std::move(transactions),
             [this](Bytes encoded, txpool::SubmitDone one) {
-                entrance->accept_handoff(
+                admission->accept_handoff(
                     std::move(encoded),
                     [one = std::move(one)](const Hash&, const txpool::Outcome& outcome) {
                         one(outcome);
@@ -435,7 +435,7 @@ runtime::RaftHooks Node::Parts::raft_hooks() {
         restart();
     };
     out.sightings = [this, watch = health::MemberWatch()]() mutable {
-        return watch.look(network->peers(), *chain->view(), std::chrono::steady_clock::now());
+        return watch.update(network->peers(), *chain->view(), std::chrono::steady_clock::now());
     };
     out.missing_blocks = [this] { return chain::missing_blocks(*chain->view()); };
     out.removed = [this] { static_cast<void>(maintenance.run([this] { wait_to_return(); })); };

@@ -313,9 +313,11 @@ Result<std::unique_ptr<runtime::OrdererHost>, std::string> Node::Parts::open_etc
     wanted.order = std::move(order);
     etcd_orderer::EtcdHooks hooks;
     hooks.fetch_state = raft_hooks().fetch_state;
-    hooks.symptoms = [this](const raft::Configuration& members) { return symptoms(members); };
+    hooks.health_signals = [this](const raft::Configuration& members) {
+        return health_signals(members);
+    };
     hooks.excluded = [this](const raft::Configuration& members) {
-        return ledger_nodes.excludes(public_key, members);
+        return contract_allowlist.excludes(public_key, members);
     };
     hooks.remember = [this](ordering::Term term, const raft::Configuration& all) {
         const Bytes record = encode_base({.index = 0, .term = term, .configuration = all});

@@ -23,7 +23,6 @@
 #include <server/node/node.hpp>
 #include <server/rpc/http_gateway.hpp>
 #include <server/runtime/announcer.hpp>
-#include <server/runtime/entrance.hpp>
 #include <server/runtime/frame_router.hpp>
 #include <server/runtime/head_report.hpp>
 #include <server/runtime/ledger_host.hpp>
@@ -31,6 +30,7 @@
 #include <server/runtime/raft_host.hpp>
 #include <server/runtime/task_threads.hpp>
 #include <server/runtime/thread_pool.hpp>
+#include <server/runtime/transaction_admission.hpp>
 
 #include <atomic>
 
@@ -89,10 +89,10 @@ struct Node::Parts {
     runtime::Announcer announcer;
     runtime::HeadReport head_report;  ///< The announcer's.
     std::unique_ptr<runtime::LedgerHost> ledger;
-    std::unique_ptr<runtime::Entrance> entrance;
+    std::unique_ptr<runtime::TransactionAdmission> admission;
     std::unique_ptr<sync::StateServer> state_server;
     std::unique_ptr<runtime::Permissions> permissions;
-    runtime::LedgerNodes ledger_nodes;
+    runtime::ContractAllowlist contract_allowlist;
     uint64_t sent_away_ms = 0;  ///< The announcer's: when it last told a member to leave.
     health::ChainAgreement agreement;
     Published<std::vector<p2p::Endpoint>> discovered;  ///< The members that other nodes report.
@@ -181,7 +181,7 @@ struct Node::Parts {
     void hand_on_before_stop() const;
     [[nodiscard]] runtime::RaftHooks raft_hooks();
     void watch_health(runtime::RaftHooks& hooks);
-    [[nodiscard]] health::Symptoms symptoms(const raft::Configuration& members);
+    [[nodiscard]] health::HealthSignals health_signals(const raft::Configuration& members);
     void fail_storage(const std::string& reason);
     void restart() {
         restart_wanted = true;

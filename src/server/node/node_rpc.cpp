@@ -111,7 +111,7 @@ Result<void, std::string> Node::Parts::open_port(RpcPort& port, const RpcPort& m
     served.virtual_hosts = options.http_virtual_hosts;
     if (&port == &auth) {
         served.virtual_hosts = options.auth.virtual_hosts;
-        served.door = access.door;
+        served.door = access.tls;
         if (access.authorizer) {
             served.refusal = [this](std::string_view authorization) {
                 return access.authorizer->refusal(authorization);
@@ -133,7 +133,7 @@ Result<void, std::string> Node::Parts::open_port(RpcPort& port, const RpcPort& m
     port.server = *std::move(started);
     if (&port == &auth) {
         logger::info("start", "  for operators: {}://{}:{}, all modules; bring {}",
-                     access.door ? "https" : "http", wanted.host, port.server->port(),
+                     access.tls ? "https" : "http", wanted.host, port.server->port(),
                      access.summary);
     } else {
         logger::info("start", "8 rpc: {}://{}:{}, ready when in sync", &port == &ws ? "ws" : "http",
@@ -165,7 +165,7 @@ Result<void, std::string> Node::Parts::listen_rpc() {
                 .chain_notice = [this] { return chain_notice(); },
                 .replay_notice = [this] { return replay_notice(); },
                 .identity_notice = [this] { return identity_notice(); }},
-            backend::NodeBackend::Parts{*chain, pool_index, *entrance, *relay, *raft, *ledger,
+            backend::NodeBackend::Parts{*chain, pool_index, *admission, *relay, *raft, *ledger,
                                         *network, *accounts});
     }
     shown = joining ? static_cast<rpc::Backend*>(joining_backend.get()) : backend.get();
@@ -173,8 +173,8 @@ Result<void, std::string> Node::Parts::listen_rpc() {
                                                  [this] { announcer.wake(); });
     announcer.start([this] {
         const auto status = ledger ? ledger->status() : nullptr;
-        const auto news = status ? head_report.look(status->head, status->transactions_applied,
-                                                    clock.monotonic_ns() / 1'000'000)
+        const auto news = status ? head_report.update(status->head, status->transactions_applied,
+                                                      clock.monotonic_ns() / 1'000'000)
                                  : std::nullopt;
         if (news) {
             logger::info("ledger", "{}", *news);
@@ -182,7 +182,7 @@ Result<void, std::string> Node::Parts::listen_rpc() {
         follow_permissions();
         // The last blocks before a pause wake nobody when their line is due.
         return std::min(interests->announce(),
-                        std::chrono::milliseconds(runtime::HeadReport::PAUSE_MS));
+                        std::chrono::milliseconds(runtime::HeadReport::INTERVAL_MS));
     });
     if (options.auth.listener.enabled || options.auth.token_required_from != "none") {
         TRY(access, open_operator_access(options.auth, datadir.jwt_secret(), clock));

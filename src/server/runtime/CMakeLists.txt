@@ -1,10 +1,10 @@
 otento_module(runtime
   DEPS health sync
   EXCEPTIONS
-  SOURCES announcer.cpp commit_waits.cpp compaction_policy.cpp entrance.cpp frame_router.cpp head_report.cpp
-    ledger_host.cpp ledger_nodes.cpp log_index_host.cpp permissions.cpp raft_host.cpp relay_host.cpp task_threads.cpp
-    thread_pool.cpp
-  TESTS commit_waits_test.cpp compaction_policy_test.cpp head_report_test.cpp ledger_host_test.cpp ledger_nodes_test.cpp
-    permissions_test.cpp thread_pool_test.cpp
+  SOURCES announcer.cpp commit_waits.cpp compaction_policy.cpp contract_allowlist.cpp frame_router.cpp head_report.cpp
+    ledger_host.cpp log_index_host.cpp permissions.cpp raft_host.cpp relay_host.cpp task_threads.cpp thread_pool.cpp
+    transaction_admission.cpp
+  TESTS commit_waits_test.cpp compaction_policy_test.cpp contract_allowlist_test.cpp head_report_test.cpp
+    ledger_host_test.cpp permissions_test.cpp thread_pool_test.cpp
   TEST_SOURCES ../../ledger/chain/testing/fixture.cpp ../../cluster/storage/testing/sim_disk.cpp
   TEST_DEPS permission_genesis)

@@ -7,11 +7,11 @@
 namespace otento::runtime {
 
 void Announcer::start(Announce announce) {
-    thread_ = std::thread([this, tell = std::move(announce)] {
+    thread_ = std::thread([this, callback = std::move(announce)] {
         while (!woken_.closed()) {
             std::chrono::milliseconds pause = std::chrono::seconds(1);
             try {
-                pause = tell();
+                pause = callback();
             } catch (const std::exception& error) {
                 // Out of memory, most likely; everybody is told as soon as there is some.
                 logger::error("rpc", "subscribers are not told error={}", error.what());

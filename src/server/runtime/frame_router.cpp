@@ -154,7 +154,7 @@ void FrameRouter::answer_who(const p2p::Question& question, const sync::JoinRequ
     sync::JoinResponse known = describe();
     const BytesView wanted = bytes_of(parts_.join_token);
     const bool has_token = !wanted.empty() && equal_in_constant_time(who.token, wanted);
-    const bool approved = parts_.ledger_nodes.approves(question.node_key);
+    const bool approved = parts_.contract_allowlist.approves(question.node_key);
     const auto respond = [describe, answer](const consensus::MemberAnswer& outcome) {
         sync::JoinResponse told = describe();
         told.text = outcome.text;
@@ -220,7 +220,7 @@ bool FrameRouter::is_evicted(const p2p::NodeKey& node_key) const {
 bool FrameRouter::permits(const p2p::NodeKey& node_key) {
     // Where the ledger says who may connect, no file does.
     const auto by_ledger =
-        parts_.ledger_nodes.permits(node_key, parts_.raft.status()->configuration);
+        parts_.contract_allowlist.permits(node_key, parts_.raft.status()->configuration);
     // This node cannot see the approval of a later member before that member has updated it.
     return by_ledger ? *by_ledger || parts_.joined_later(node_key)
                      : parts_.permissions.permits(node_key);

@@ -6,8 +6,8 @@
 #include <cluster/sync/known_logs.hpp>
 #include <cluster/sync/requests.hpp>
 #include <cluster/sync/state_server.hpp>
+#include <server/runtime/contract_allowlist.hpp>
 #include <server/runtime/ledger_host.hpp>
-#include <server/runtime/ledger_nodes.hpp>
 #include <server/runtime/orderer_host.hpp>
 #include <server/runtime/permissions.hpp>
 
@@ -33,7 +33,7 @@ class FrameRouter final : public p2p::NetworkEvents {
         std::function<sync::InitialMembers()> founders;
         std::string join_token;    ///< Adds whoever brings it; empty: nobody.
         Permissions& permissions;  ///< The network thread's.
-        const LedgerNodes& ledger_nodes;
+        const ContractAllowlist& contract_allowlist;
         std::function<void()> log_lost;  ///< A member knows this node's ID with another Raft log.
         /// Returns true for a member that joined after the end of this node's log.
         std::function<bool(const p2p::NodeKey&)> joined_later;

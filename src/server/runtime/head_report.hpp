@@ -9,18 +9,18 @@ namespace otento::runtime {
 
 class HeadReport {
   public:
-    static constexpr uint64_t PAUSE_MS = 5'000;
+    static constexpr uint64_t INTERVAL_MS = 5'000;
 
     /// What to say just now, if anything: the first block after a pause at once, those that follow
     /// together.
     /// @param transactions  Applied since the start.
-    [[nodiscard]] std::optional<std::string> look(uint64_t head, uint64_t transactions,
-                                                  uint64_t now_ms);
+    [[nodiscard]] std::optional<std::string> update(uint64_t head, uint64_t transactions,
+                                                    uint64_t now_ms);
 
   private:
     std::optional<uint64_t> head_;  ///< Told, or there from the start.
     uint64_t transactions_ = 0;
-    uint64_t told_ms_ = 0;
+    uint64_t reported_ms_ = 0;
 };
 
 }  // namespace otento::runtime

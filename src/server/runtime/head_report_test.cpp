@@ -7,16 +7,17 @@ namespace {
 
 TEST(HeadReport, tells_the_first_block_at_once_and_the_next_ones_together) {
     HeadReport report;
-    EXPECT_EQ(report.look(7, 0, 1'000), std::nullopt) << "they were there before";
-    EXPECT_EQ(report.look(8, 3, 2'000), "block 8: 1 new, 3 transactions");
-    EXPECT_EQ(report.look(10, 5, 2'000 + HeadReport::PAUSE_MS - 1), std::nullopt);
-    EXPECT_EQ(report.look(11, 9, 2'000 + HeadReport::PAUSE_MS), "block 11: 3 new, 6 transactions");
+    EXPECT_EQ(report.update(7, 0, 1'000), std::nullopt) << "they were there before";
+    EXPECT_EQ(report.update(8, 3, 2'000), "block 8: 1 new, 3 transactions");
+    EXPECT_EQ(report.update(10, 5, 2'000 + HeadReport::INTERVAL_MS - 1), std::nullopt);
+    EXPECT_EQ(report.update(11, 9, 2'000 + HeadReport::INTERVAL_MS),
+              "block 11: 3 new, 6 transactions");
 }
 
 TEST(HeadReport, says_nothing_while_nothing_happens) {
     HeadReport report;
     for (uint64_t now = 0; now < 100'000; now += 1'000) {
-        EXPECT_EQ(report.look(7, 3, now), std::nullopt);
+        EXPECT_EQ(report.update(7, 3, now), std::nullopt);
     }
 }
 

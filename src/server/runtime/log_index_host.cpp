@@ -16,7 +16,7 @@ LogIndexHost::~LogIndexHost() {
 void LogIndexHost::run(const chain::Chain& chain) {
     constexpr std::chrono::seconds PAUSE{1};
     constexpr std::chrono::seconds PAUSE_AFTER_ERROR{60};
-    constexpr uint64_t SEGMENTS_PER_LINE = 256;  // Some seconds of catching up.
+    constexpr uint64_t SEGMENTS_PER_LOG_LINE = 256;  // Some seconds of catching up.
     step_back();
     chain::LogIndexer indexer = chain.log_indexer();
     uint64_t in_a_row = 0;
@@ -24,7 +24,7 @@ void LogIndexHost::run(const chain::Chain& chain) {
         const uint64_t head = chain.view()->head_number();
         const auto more = indexer.step(head);
         if (more && *more) {
-            if (++in_a_row % SEGMENTS_PER_LINE == 0) {
+            if (++in_a_row % SEGMENTS_PER_LOG_LINE == 0) {
                 logger::info("chain", "indexing logs: block {} of {}", indexer.next(), head);
             }
             continue;
@@ -32,7 +32,7 @@ void LogIndexHost::run(const chain::Chain& chain) {
         if (!more) {
             logger::warn("chain", "logs are not indexed for a minute, searches may be slower: {}",
                          more.error());
-        } else if (in_a_row >= SEGMENTS_PER_LINE) {
+        } else if (in_a_row >= SEGMENTS_PER_LOG_LINE) {
             logger::info("chain", "indexing logs: done");
         }
         in_a_row = 0;

@@ -19,23 +19,23 @@ class OrdererHost : public ordering::Orderer {
   public:
     /// The threads start here. Both outlive them.
     virtual void start(ordering::OrdererEvents& events, p2p::Network& network) = 0;
-    /// Hands leadership to another member if we lead, waiting up to `patience_ms`. For planned
+    /// Hands leadership to another member if we lead, waiting up to `timeout_ms`. For planned
     /// stops.
-    virtual void hand_over(uint64_t patience_ms) = 0;
+    virtual void transfer_leadership(uint64_t timeout_ms) = 0;
     virtual void stop() = 0;
 
     /// As of the last second; null where nobody has one.
     [[nodiscard]] virtual std::shared_ptr<const consensus::AutopilotReport> autopilot() const = 0;
     /// For how long its thread has heard nobody, since it writes its vote to a slow disk or the
     /// process was asleep. Its status is that old at least.
-    [[nodiscard]] virtual uint64_t held_up_ms() const noexcept = 0;
+    [[nodiscard]] virtual uint64_t stalled_ms() const noexcept = 0;
 
     /// Serves a request about the membership; `done` is called once.
     virtual void change_membership(consensus::MemberRequest request,
                                    consensus::MembershipService::Done done) = 0;
-    /// `done` is told whether this node has applied, within `patience_ms`, everything that was
+    /// `done` is told whether this node has applied, within `timeout_ms`, everything that was
     /// committed when this was called.
-    virtual void catch_up(uint64_t patience_ms, consensus::ReadService::Done done) = 0;
+    virtual void catch_up(uint64_t timeout_ms, consensus::ReadService::Done done) = 0;
     /// Keeps the log from `index` on for a while, for a member that fetches the state.
     virtual void hold_log(ordering::Index index) = 0;
     /// Ends our part in the cluster until the next start, and says why.

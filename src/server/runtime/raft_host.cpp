@@ -46,7 +46,7 @@ void RaftHost::start(ordering::OrdererEvents& events, p2p::Network& network) {
     thread_ = std::thread([this] { run(); });
 }
 
-void RaftHost::hand_over(uint64_t patience_ms) {
+void RaftHost::transfer_leadership(uint64_t timeout_ms) {
     const auto leads = [this] {
         const auto now = status();
         return now->leadership.role == raft::Role::leader && now->failed.empty();
@@ -55,7 +55,7 @@ void RaftHost::hand_over(uint64_t patience_ms) {
         return;
     }
     inbox_.push_always(HandOver{});
-    const uint64_t deadline = now_ms() + patience_ms;
+    const uint64_t deadline = now_ms() + timeout_ms;
     while (leads() && now_ms() < deadline) {
         std::this_thread::sleep_for(std::chrono::milliseconds(5));
     }
@@ -87,8 +87,8 @@ Result<void, ordering::ProposeError> RaftHost::propose(ordering::Payload block,
     return {};
 }
 
-uint64_t RaftHost::held_up_ms() const noexcept {
-    return attention_.lacks_ms(now_ms());
+uint64_t RaftHost::stalled_ms() const noexcept {
+    return stall_detector_.stalled_ms(now_ms());
 }
 
 void RaftHost::add_discovered(const std::vector<p2p::Endpoint>& members) {
@@ -122,8 +122,8 @@ void RaftHost::receive_answer(uint64_t from, Bytes frame) {
     (void)inbox_.try_push(MemberFrame{.from = from, .is_answer = true, .bytes = std::move(frame)});
 }
 
-void RaftHost::catch_up(uint64_t patience_ms, consensus::ReadService::Done done) {
-    Message message = CatchUp{.deadline_ms = now_ms() + patience_ms, .done = std::move(done)};
+void RaftHost::catch_up(uint64_t timeout_ms, consensus::ReadService::Done done) {
+    Message message = CatchUp{.deadline_ms = now_ms() + timeout_ms, .done = std::move(done)};
     if (!inbox_.try_push(std::move(message))) {
         std::get<CatchUp>(message).done(false);
     }
@@ -163,7 +163,7 @@ void RaftHost::run() {
                                               : time_point_of_ms(deadline_ms_));
         open = !inbox_.closed() || !messages.empty();
         const uint64_t now = now_ms();
-        attention_.works_since(now);
+        stall_detector_.busy_since(now);
         replica_->set_time(now);
         for (Message& message : messages) {
             handle(message);
@@ -182,10 +182,10 @@ void RaftHost::run() {
         if (stalled) {
             deadline_ms_ = now + GRACE_MS;  // What it says of itself is from before.
         } else {
-            attention_.rests_until(deadline_ms_);
+            stall_detector_.idle_until(deadline_ms_);
         }
     }
-    attention_.rests_until(UINT64_MAX);
+    stall_detector_.idle_until(UINT64_MAX);
     membership_.stop();
     reads_.stop();
 }
@@ -202,8 +202,8 @@ std::shared_ptr<const ordering::Status> RaftHost::make_status() const {
     if (!out->failed.empty()) {
         out->failed = "raft log: " + out->failed;
     }
-    out->unfit = fitness_.word();
-    out->unfit_text = fitness_.text();
+    out->unfit = eligibility_.reason();
+    out->unfit_text = eligibility_.text();
     return out;
 }
 
@@ -220,19 +220,19 @@ void RaftHost::check_health(uint64_t now_ms) {
         return;
     }
     look_at_ms_ = now_ms + LOOK_EVERY_MS;
-    health::Symptoms symptoms = hooks_.symptoms(replica_->raft().configuration());
-    symptoms.log_full = replica_->disk_full();
-    symptoms.outpaced_ms = replica_->outpaced_ms();
-    symptoms.unapplied_ms = delivered_ > applied_ ? now_ms - applied_at_ms_ : 0;
-    if (!fitness_.look(symptoms, now_ms)) {
+    health::HealthSignals health_signals = hooks_.health_signals(replica_->raft().configuration());
+    health_signals.log_full = replica_->disk_full();
+    health_signals.outpaced_ms = replica_->outpaced_ms();
+    health_signals.unapplied_ms = delivered_ > applied_ ? now_ms - applied_at_ms_ : 0;
+    if (!eligibility_.update(health_signals, now_ms)) {
         return;
     }
-    if (fitness_.fit()) {
+    if (eligibility_.eligible()) {
         logger::info("raft", "this node may lead again");
     } else {
-        logger::warn("raft", "this node leaves leading to the others: {}", fitness_.text());
+        logger::warn("raft", "this node leaves leading to the others: {}", eligibility_.text());
     }
-    replica_->set_fitness(fitness_.fit());
+    replica_->set_fitness(eligibility_.eligible());
 }
 
 void RaftHost::note_applied(ordering::Index index) {

@@ -4,8 +4,8 @@
 
 #include <cluster/consensus/membership_service.hpp>
 #include <cluster/consensus/read_service.hpp>
-#include <cluster/health/attention.hpp>
-#include <cluster/health/fitness.hpp>
+#include <cluster/health/leader_eligibility.hpp>
+#include <cluster/health/stall_detector.hpp>
 #include <cluster/ordering/replica.hpp>
 #include <cluster/p2p/network.hpp>
 #include <cluster/sync/member_directory.hpp>
@@ -37,7 +37,7 @@ struct RaftHooks {
     std::function<void()> removed;
     /// What speaks against our leading besides the raft log. Asked ten times a second, on the raft
     /// thread.
-    std::function<health::Symptoms(const raft::Configuration& members)> symptoms;
+    std::function<health::HealthSignals(const raft::Configuration& members)> health_signals;
     /// False: the message is to count as lost. On the raft thread.
     std::function<bool(const raft::Message& message, uint64_t now_ms)> admits;
     /// The raft log has failed and only a new start helps. Called once, on the raft thread.
@@ -65,7 +65,7 @@ class RaftHost final : public OrdererHost,
     ~RaftHost() override;
 
     void start(ordering::OrdererEvents& events, p2p::Network& network) override;
-    void hand_over(uint64_t patience_ms) override;
+    void transfer_leadership(uint64_t timeout_ms) override;
     void stop() override;
 
     // From any thread.
@@ -77,7 +77,7 @@ class RaftHost final : public OrdererHost,
     [[nodiscard]] std::shared_ptr<const consensus::AutopilotReport> autopilot() const override {
         return autopilot_.get();
     }
-    [[nodiscard]] uint64_t held_up_ms() const noexcept override;
+    [[nodiscard]] uint64_t stalled_ms() const noexcept override;
     void add_discovered(const std::vector<p2p::Endpoint>& members) override;
     void lost(uint64_t raft_id) override;
     void receive(uint64_t from, Bytes frame) override;
@@ -85,7 +85,7 @@ class RaftHost final : public OrdererHost,
                            consensus::MembershipService::Done done) override;
     void receive_request(uint64_t from, Bytes frame) override;
     void receive_answer(uint64_t from, Bytes frame) override;
-    void catch_up(uint64_t patience_ms, consensus::ReadService::Done done) override;
+    void catch_up(uint64_t timeout_ms, consensus::ReadService::Done done) override;
     void receive_read(uint64_t from, bool is_answer, Bytes frame) override;
     void hold_log(ordering::Index index) override;
     void expel(std::string reason) override;
@@ -199,7 +199,7 @@ class RaftHost final : public OrdererHost,
     Inbox<storage::SyncJob> syncs_;
     uint64_t deadline_ms_ = 0;
     bool stalled_ = false;
-    health::Attention attention_;
+    health::StallDetector stall_detector_;
     bool more_committed_ = false;
     Published<ordering::Status> status_;
     Published<consensus::AutopilotReport> autopilot_;
@@ -212,7 +212,7 @@ class RaftHost final : public OrdererHost,
     bool removed_ = false;
     bool expelled_ = false;
     bool log_failed_ = false;
-    health::Fitness fitness_;
+    health::LeaderEligibility eligibility_;
     uint64_t look_at_ms_ = 0;
     ordering::Index delivered_ = 0;
     ordering::Index applied_ = 0;

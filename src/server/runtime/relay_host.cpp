@@ -1,6 +1,6 @@
 #include <server/runtime/relay_host.hpp>
 
-#include <cluster/health/doubts.hpp>
+#include <cluster/health/log_trust.hpp>
 #include <common/base/clock.hpp>
 
 #include <common/base/overloaded.hpp>
@@ -61,9 +61,9 @@ void RelayHost::accept(std::vector<Accepted> batch) {
     }
 }
 
-void RelayHost::refuse(const Hash& hash, txpool::Rejection refusal, consensus::Relay::Done done) {
+void RelayHost::refuse(const Hash& hash, txpool::Rejection rejection, consensus::Relay::Done done) {
     inbox_.push_always(
-        Refused{.hash = hash, .refusal = std::move(refusal), .done = std::move(done)});
+        Rejected{.hash = hash, .rejection = std::move(rejection), .done = std::move(done)});
 }
 
 void RelayHost::committed(std::vector<Hash> hashes) {
@@ -96,7 +96,7 @@ txpool::Outcome RelayHost::admits() const {
     if (members.empty() || network == nullptr) {
         return {};
     }
-    if (crowded_) {
+    if (overloaded_) {
         return Err(txpool::Closed{.why = txpool::Closed::Why::crowded});
     }
     // What no other disk has is answered for when it is in a block.
@@ -109,12 +109,12 @@ txpool::Outcome RelayHost::admits() const {
 }
 
 std::vector<types::EncodedTransaction> RelayHost::unsettled() {
-    ListUnsettled question;
-    auto answer = question.answer.get_future();
-    if (!inbox_.try_push(std::move(question))) {
+    ListUnsettled request;
+    auto response = request.response.get_future();
+    if (!inbox_.try_push(std::move(request))) {
         return {};
     }
-    return answer.get();
+    return response.get();
 }
 
 void RelayHost::settle(std::vector<Hash> hashes) {
@@ -140,7 +140,7 @@ void RelayHost::find_copy(const Hash& hash,
 void RelayHost::run() {
     bool open = true;
     while (open) {
-        std::vector<Message> messages = inbox_.wait_until(to_time_point(next_look_ns()));
+        std::vector<Message> messages = inbox_.wait_until(to_time_point(next_wakeup_ns()));
         open = !inbox_.closed() || !messages.empty();
         // Before all else: what is refused or committed may have been accepted before.
         take_accepted();
@@ -148,23 +148,23 @@ void RelayHost::run() {
         relay_.run();
         waits_.expire(clock_.monotonic_ns());
         unsettled_count_ = relay_.unsettled_count();
-        crowded_ = relay_.is_crowded();
+        overloaded_ = relay_.is_crowded();
     }
 }
 
 /// Also tells accept() until when nobody needs to be woken.
-uint64_t RelayHost::next_look_ns() {
+uint64_t RelayHost::next_wakeup_ns() {
     const uint64_t quiet_until_ns = relay_.next_frame_ns();
     quiet_until_ns_ = quiet_until_ns;
     quiet_below_ = relay_.missing_for_frame();
     const uint64_t now_ns = clock_.monotonic_ns();
     const uint64_t deadline_ns = std::min(relay_.next_deadline_ns(), waits_.next_deadline_ns());
     // Whatever came before that was told has woken nobody.
-    const size_t came = accepted_.with([](const auto& waiting) { return waiting.size(); });
-    if (quiet_until_ns > now_ns && came < quiet_below_) {
+    const size_t pending = accepted_.with([](const auto& waiting) { return waiting.size(); });
+    if (quiet_until_ns > now_ns && pending < quiet_below_) {
         return std::min(deadline_ns, quiet_until_ns);
     }
-    return came != 0 ? now_ns : deadline_ns;
+    return pending != 0 ? now_ns : deadline_ns;
 }
 
 void RelayHost::take_accepted() {
@@ -179,16 +179,16 @@ void RelayHost::handle(Message& message) {
     std::visit(
         Overloaded{
             [](const Wake&) {},
-            [this](Refused& refused) {
-                relay_.refuse(refused.hash, std::move(refused.refusal), refused.done);
+            [this](Rejected& rejected) {
+                relay_.refuse(rejected.hash, std::move(rejected.rejection), rejected.done);
             },
             [this](const Committed& committed) {
                 relay_.on_committed(committed.hashes);
                 waits_.on_committed(committed.hashes);
             },
             [this](const ordering::Leadership& now) { relay_.on_leadership(now); },
-            [this](const Received& received) { hear(received); },
-            [this](ListUnsettled& question) { question.answer.set_value(relay_.unsettled()); },
+            [this](const Received& received) { handle_frame(received); },
+            [this](ListUnsettled& request) { request.response.set_value(relay_.unsettled()); },
             [this](const Settle& settle) { relay_.settle(settle.hashes); },
             [this](Await& wanted) { await(wanted); },
             [this](const EndWaits& end) { waits_.end_by(end.deadline_ns); },
@@ -206,11 +206,11 @@ void RelayHost::await(Await& wanted) {
     }
 }
 
-void RelayHost::hear(const Received& received) {
+void RelayHost::handle_frame(const Received& received) {
     if (received.channel == p2p::Channel::keep) {
         // A node with an emptied log may turn out to be a stranger to the ledger, and two of them
         // would confirm each other. The sender asks again when there is a leader.
-        if (!health::may_be_stranger(*orderer_.status())) {
+        if (!health::is_unverified(*orderer_.status())) {
             relay_.on_keep(received.from, received.frame);
         }
     } else if (received.channel == p2p::Channel::kept) {

@@ -41,7 +41,7 @@ class RelayHost final : private consensus::RelayPort {
         consensus::Relay::Done done;
     };
     void accept(std::vector<Accepted> batch);
-    void refuse(const Hash& hash, txpool::Rejection refusal, consensus::Relay::Done done);
+    void refuse(const Hash& hash, txpool::Rejection rejection, consensus::Relay::Done done);
     void committed(std::vector<Hash> hashes);
     void on_leadership(const ordering::Leadership& leadership);
     /// A frame of accepted transactions, or about them, from an authenticated member.
@@ -65,9 +65,9 @@ class RelayHost final : private consensus::RelayPort {
     void find_copy(const Hash& hash, std::function<void(std::optional<ordering::NodeId>)> done);
 
   private:
-    struct Refused {
+    struct Rejected {
         Hash hash;
-        txpool::Rejection refusal;
+        txpool::Rejection rejection;
         consensus::Relay::Done done;
     };
     struct Committed {
@@ -79,7 +79,7 @@ class RelayHost final : private consensus::RelayPort {
         Bytes frame;
     };
     struct ListUnsettled {
-        std::promise<std::vector<types::EncodedTransaction>> answer;
+        std::promise<std::vector<types::EncodedTransaction>> response;
     };
     struct Settle {
         std::vector<Hash> hashes;
@@ -97,15 +97,15 @@ class RelayHost final : private consensus::RelayPort {
         std::function<void(std::optional<ordering::NodeId>)> done;
     };
     struct Wake {};
-    using Message = std::variant<Wake, Refused, Committed, ordering::Leadership, Received,
+    using Message = std::variant<Wake, Rejected, Committed, ordering::Leadership, Received,
                                  ListUnsettled, Settle, Await, EndWaits, FindCopy>;
 
     void run();
-    [[nodiscard]] uint64_t next_look_ns();
+    [[nodiscard]] uint64_t next_wakeup_ns();
     void take_accepted();
     void handle(Message& message);
     void await(Await& wanted);
-    void hear(const Received& received);
+    void handle_frame(const Received& received);
 
     // RelayPort, for the relay thread; the first three for any.
     [[nodiscard]] std::vector<ordering::NodeId> others() const override;
@@ -134,7 +134,7 @@ class RelayHost final : private consensus::RelayPort {
     consensus::Relay relay_;
     CommitWaits waits_;
     std::atomic<size_t> unsettled_count_{0};
-    std::atomic<bool> crowded_{false};
+    std::atomic<bool> overloaded_{false};
     Inbox<Message> inbox_;
     std::thread thread_;
 };

@@ -10,7 +10,7 @@ namespace otento::backend {
 /// libraries fail on the size of the number.
 /// @param seconds  --http.seconds: seconds for those chains as well, with the nanoseconds beside
 ///                 them.
-[[nodiscard]] jsonrpc::BlockTime answer_time(const types::Header& header,
-                                             const types::ChainConfig& config, bool seconds);
+[[nodiscard]] jsonrpc::BlockTime displayed_time(const types::Header& header,
+                                                const types::ChainConfig& config, bool seconds);
 
 }  // namespace otento::backend

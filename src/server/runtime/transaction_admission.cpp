@@ -1,6 +1,6 @@
-#include <server/runtime/entrance.hpp>
+#include <server/runtime/transaction_admission.hpp>
 
-#include <cluster/health/doubts.hpp>
+#include <cluster/health/log_trust.hpp>
 #include <common/base/clock.hpp>
 #include <common/base/thread_class.hpp>
 #include <common/crypto/keccak.hpp>
@@ -12,10 +12,10 @@
 namespace otento::runtime {
 namespace {
 
-constexpr size_t CROWD_MAX = 10'000;
+constexpr size_t QUEUE_CAPACITY = 10'000;
 /// Of which each is worth waiting for.
-constexpr size_t TOGETHER_MAX = 64;
-constexpr uint64_t ALONE_NS = NS_PER_MS;
+constexpr size_t RECOVERY_BATCH_MAX = 64;
+constexpr uint64_t IDLE_GAP_NS = NS_PER_MS;
 
 txpool::Outcome closed(std::string why) {
     return Err(txpool::Closed{.why = txpool::Closed::Why::outside, .detail = std::move(why)});
@@ -23,15 +23,15 @@ txpool::Outcome closed(std::string why) {
 
 }  // namespace
 
-Entrance::Entrance(Parts parts)
-    : parts_(std::move(parts)), crowd_(CROWD_MAX), thread_([this] { run(); }) {}
+TransactionAdmission::TransactionAdmission(Parts parts)
+    : parts_(std::move(parts)), queue_(QUEUE_CAPACITY), thread_([this] { run(); }) {}
 
-Entrance::~Entrance() {
+TransactionAdmission::~TransactionAdmission() {
     stop();
 }
 
-void Entrance::stop() {
-    crowd_.close();
+void TransactionAdmission::stop() {
+    queue_.close();
     if (thread_.joinable()) {
         thread_.join();
     }
@@ -39,17 +39,17 @@ void Entrance::stop() {
 
 /// Whether a transaction need be looked at: whoever offers more than commits must not cost the
 /// signatures of what is refused anyway.
-txpool::Outcome Entrance::look_at_door(std::string outside) const {
-    if (!outside.empty()) {
-        return closed(std::move(outside));
+txpool::Outcome TransactionAdmission::precheck(std::string rejection) const {
+    if (!rejection.empty()) {
+        return closed(std::move(rejection));
     }
     // What takes part in nothing is no second disk either, and two such nodes are no cluster.
     const auto status = parts_.orderer.status();
     if (!status->failed.empty()) {
         return closed(status->failed);
     }
-    if (health::confirms_nothing(*status)) {
-        return closed(health::describe_doubt(*status));
+    if (health::rejects_transactions(*status)) {
+        return closed(health::describe_log_trust(*status));
     }
     if (txpool::room_in(parts_.pool->counts(), parts_.limits) == 0) {
         return Err(txpool::PoolError::pool_full);
@@ -57,8 +57,8 @@ txpool::Outcome Entrance::look_at_door(std::string outside) const {
     return {};
 }
 
-void Entrance::submit(Bytes encoded, std::string outside, Done done) {
-    auto admitted = look_at_door(std::move(outside));
+void TransactionAdmission::submit(Bytes encoded, std::string rejection, Done done) {
+    auto admitted = precheck(std::move(rejection));
     if (admitted) {
         accept_handoff(std::move(encoded), std::move(done));
         return;
@@ -69,42 +69,43 @@ void Entrance::submit(Bytes encoded, std::string outside, Done done) {
         [hash, done = std::move(done)](const txpool::Outcome& outcome) { done(hash, outcome); });
 }
 
-bool Entrance::comes_alone() {
+bool TransactionAdmission::arrives_when_idle() {
     const uint64_t now = parts_.clock.monotonic_ns();
-    return last_arrival_ns_.exchange(now) + ALONE_NS < now && waiting_ == 0;
+    return last_arrival_ns_.exchange(now) + IDLE_GAP_NS < now && waiting_ == 0;
 }
 
-void Entrance::accept_handoff(Bytes encoded, Done done) {
+void TransactionAdmission::accept_handoff(Bytes encoded, Done done) {
     Arrival arrival{.tx = {.encoded = std::make_shared<const Bytes>(std::move(encoded)),
                            .hash = {},
                            .accepted_ms = parts_.clock.unix_ns() / NS_PER_MS},
                     .done = std::move(done)};
-    if (!comes_alone()) {
+    if (!arrives_when_idle()) {
         ++waiting_;
-        if (crowd_.try_push(std::move(arrival))) {
+        if (queue_.try_push(std::move(arrival))) {
             return;
         }
         --waiting_;
     }
-    let_in({&arrival, 1});  // NOLINT(bugprone-use-after-move): a full inbox takes nothing.
+    recover_and_submit(
+        {&arrival, 1});  // NOLINT(bugprone-use-after-move): a full inbox takes nothing.
 }
 
-void Entrance::run() {
+void TransactionAdmission::run() {
     batch_thread_wakeups();
     while (true) {
-        std::vector<Arrival> arrivals = crowd_.wait_until(to_time_point(UINT64_MAX));
-        if (arrivals.empty() && crowd_.closed()) {
+        std::vector<Arrival> arrivals = queue_.wait_until(to_time_point(UINT64_MAX));
+        if (arrivals.empty() && queue_.closed()) {
             return;
         }
-        for (size_t i = 0; i < arrivals.size(); i += TOGETHER_MAX) {
-            const size_t count = std::min(TOGETHER_MAX, arrivals.size() - i);
-            let_in(std::span(arrivals).subspan(i, count));
+        for (size_t i = 0; i < arrivals.size(); i += RECOVERY_BATCH_MAX) {
+            const size_t count = std::min(RECOVERY_BATCH_MAX, arrivals.size() - i);
+            recover_and_submit(std::span(arrivals).subspan(i, count));
             waiting_ -= count;
         }
     }
 }
 
-void Entrance::let_in(std::span<Arrival> arrivals) {
+void TransactionAdmission::recover_and_submit(std::span<Arrival> arrivals) {
     const auto view = parts_.chain.view();
     const auto rules = execution::rules_at(view->config(), view->head_number() + 1,
                                            parts_.clock.unix_ns() / NS_PER_SECOND);

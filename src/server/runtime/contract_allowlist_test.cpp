@@ -1,4 +1,4 @@
-#include <server/runtime/ledger_nodes.hpp>
+#include <server/runtime/contract_allowlist.hpp>
 
 #include <cluster/consensus/member.hpp>
 #include <common/base/hex.hpp>
@@ -29,9 +29,9 @@ raft::Configuration cluster_of(std::string_view digits) {
 }
 
 /// Node 1 is approved from the beginning, by the administrators' organisation.
-class LedgerNodesTest : public ::testing::Test {
+class ContractAllowlistTest : public ::testing::Test {
   protected:
-    void look() {
+    void update() {
         types::Genesis genesis = chain::testing::genesis();
         test_chain_.add_to(genesis);
         genesis.config.permissions = test_chain_.rules;
@@ -47,41 +47,41 @@ class LedgerNodesTest : public ::testing::Test {
 
     chain::testing::TempFolder folder_;
     permission_genesis::testing::TestChain test_chain_;
-    LedgerNodes nodes_;
+    ContractAllowlist nodes_;
     int looks_ = 0;
 };
 
-TEST_F(LedgerNodesTest, count_once_most_voters_are_entered) {
+TEST_F(ContractAllowlistTest, count_once_most_voters_are_entered) {
     const raft::Configuration members = cluster_of("12");
     EXPECT_EQ(nodes_.permits(node_key('9'), members), std::nullopt) << "nobody has looked";
-    look();
+    update();
     EXPECT_EQ(nodes_.permits(node_key('9'), members), std::nullopt) << "node 2 would be locked out";
-    EXPECT_TRUE(nodes_.unwelcome(members).empty());
+    EXPECT_TRUE(nodes_.unapproved_members(members).empty());
     EXPECT_TRUE(nodes_.approves(node_key('1'))) << "also while the list is not enforced";
     EXPECT_FALSE(nodes_.approves(node_key('2')));
     add('2');
-    look();
+    update();
     EXPECT_EQ(nodes_.permits(node_key('9'), members), false);
     EXPECT_TRUE(nodes_.approves(node_key('2')));
 }
 
-TEST_F(LedgerNodesTest, tell_who_has_to_leave_and_let_it_stay_until_then) {
+TEST_F(ContractAllowlistTest, tell_who_has_to_leave_and_let_it_stay_until_then) {
     add('2');
     ASSERT_EQ(
         test_chain_.send(account(1), "updateNodeStatus(string,string,string,uint16,uint16,uint256)",
                          {"ACME", key('2'), "h", uint256{1}, uint256{2}, uint256{1}}),
         "");
-    look();
-    EXPECT_EQ(nodes_.unwelcome(cluster_of("12")), std::vector<uint64_t>{2});
+    update();
+    EXPECT_EQ(nodes_.unapproved_members(cluster_of("12")), std::vector<uint64_t>{2});
     EXPECT_EQ(nodes_.permits(node_key('2'), cluster_of("12")), true) << "its vote still counts";
     EXPECT_EQ(nodes_.permits(node_key('2'), cluster_of("1")), false);
     EXPECT_EQ(nodes_.permits(node_key('2'), cluster_of("789")), false)
         << "after a restore with new keys";
 }
 
-TEST_F(LedgerNodesTest, an_unlisted_member_does_not_turn_the_list_off) {
+TEST_F(ContractAllowlistTest, an_unlisted_member_does_not_turn_the_list_off) {
     add('2');
-    look();
+    update();
     raft::Configuration members = cluster_of("128");
     EXPECT_EQ(nodes_.permits(node_key('9'), members), false);
     EXPECT_EQ(nodes_.permits(node_key('8'), members), true) << "its vote counts";

@@ -16,7 +16,7 @@ namespace otento::runtime {
 /// The list is enforced once it has most of the cluster's voters. The first entry therefore locks
 /// out no member, one unlisted member cannot turn the list off, and a ledger whose nodes come and
 /// go with new keys can leave it empty. A node that is listed but not approved is always rejected.
-class LedgerNodes {
+class ContractAllowlist {
   public:
     /// Looks at the newest state. One thread at a time.
     void refresh(const chain::ChainView& view);
@@ -33,16 +33,17 @@ class LedgerNodes {
                                 const raft::Configuration& members) const;
     /// Raft ids of members that are not approved any more, and of whom the cluster does not know
     /// yet that they go.
-    [[nodiscard]] std::vector<uint64_t> unwelcome(const raft::Configuration& members) const;
+    [[nodiscard]] std::vector<uint64_t> unapproved_members(
+        const raft::Configuration& members) const;
 
   private:
-    using Entered = std::map<p2p::NodeKey, bool>;  ///< Whether it is approved.
+    using Approvals = std::map<p2p::NodeKey, bool>;  ///< Whether it is approved.
     /// Returns whether a listed node is approved, or nothing for a node that is not listed.
     [[nodiscard]] std::optional<bool> find(const p2p::NodeKey& node_key) const;
     [[nodiscard]] bool is_enforced(const raft::Configuration& members) const;
 
-    Published<Entered> entered_;
-    Hash known_;  ///< Root of what the contract held then.
+    Published<Approvals> approvals_;
+    Hash storage_root_;  ///< Root of what the contract held then.
 };
 
 }  // namespace otento::runtime

@@ -11,7 +11,7 @@ namespace otento::runtime {
 
 /// Any thread may call it. A transaction that comes alone is recovered by whoever brings it; a
 /// crowd by a thread of its own, together, at a quarter of the price. Both keep their order.
-class Entrance {
+class TransactionAdmission {
   public:
     struct Parts {
         const chain::Chain& chain;
@@ -24,13 +24,13 @@ class Entrance {
     /// Called at once, on the entrance's own thread, or as LedgerHost::submit says.
     using Done = std::function<void(const Hash&, const txpool::Outcome&)>;
 
-    explicit Entrance(Parts parts);
-    Entrance(const Entrance&) = delete;
-    Entrance& operator=(const Entrance&) = delete;
-    ~Entrance();
+    explicit TransactionAdmission(Parts parts);
+    TransactionAdmission(const TransactionAdmission&) = delete;
+    TransactionAdmission& operator=(const TransactionAdmission&) = delete;
+    ~TransactionAdmission();
 
-    /// @param outside  Why this node is no member; empty: it is one, or may be.
-    void submit(Bytes encoded, std::string outside, Done done);
+    /// @param rejection  Why this node is no member; empty: it is one, or may be.
+    void submit(Bytes encoded, std::string rejection, Done done);
     /// What a removed member has promised to a client comes in as long as there is room for it.
     void accept_handoff(Bytes encoded, Done done);
     /// Those who wait are let in first. Later ones are on their own.
@@ -42,15 +42,15 @@ class Entrance {
         Done done;
     };
 
-    [[nodiscard]] txpool::Outcome look_at_door(std::string outside) const;
-    [[nodiscard]] bool comes_alone();
+    [[nodiscard]] txpool::Outcome precheck(std::string rejection) const;
+    [[nodiscard]] bool arrives_when_idle();
     void run();
-    void let_in(std::span<Arrival> arrivals);
+    void recover_and_submit(std::span<Arrival> arrivals);
 
     Parts parts_;
     std::atomic<uint64_t> last_arrival_ns_ = 0;
     std::atomic<size_t> waiting_ = 0;  ///< In the crowd, or being recovered.
-    Inbox<Arrival> crowd_;
+    Inbox<Arrival> queue_;
     std::thread thread_;
 };
 

@@ -1,4 +1,4 @@
-#include <server/backend/answer_time.hpp>
+#include <server/backend/displayed_time.hpp>
 
 #include <gtest/gtest.h>
 
@@ -21,22 +21,23 @@ types::Header header(uint64_t number, uint64_t timestamp) {
     return out;
 }
 
-TEST(AnswerTime, shows_a_chain_of_goquorum_as_it_is_unless_asked) {
-    const auto time = answer_time(header(3, NANOS), goquorum_chain(), false);
+TEST(DisplayedTime, shows_a_chain_of_goquorum_as_it_is_unless_asked) {
+    const auto time = displayed_time(header(3, NANOS), goquorum_chain(), false);
     EXPECT_EQ(time.timestamp, NANOS);
     EXPECT_FALSE(time.nanos);
 }
 
-TEST(AnswerTime, gives_seconds_and_keeps_the_nanoseconds) {
-    const auto time = answer_time(header(3, NANOS), goquorum_chain(), true);
+TEST(DisplayedTime, gives_seconds_and_keeps_the_nanoseconds) {
+    const auto time = displayed_time(header(3, NANOS), goquorum_chain(), true);
     EXPECT_EQ(time.timestamp, 1'540'477'000U);
     EXPECT_EQ(time.nanos, NANOS);
 }
 
-TEST(AnswerTime, leaves_seconds_alone) {
-    const auto behind_the_switch = answer_time(header(10, 1'540'477'000), goquorum_chain(), true);
+TEST(DisplayedTime, leaves_seconds_alone) {
+    const auto behind_the_switch =
+        displayed_time(header(10, 1'540'477'000), goquorum_chain(), true);
     EXPECT_EQ(behind_the_switch.timestamp, 1'540'477'000U);
-    EXPECT_EQ(answer_time(header(3, 7), {}, true).timestamp, 7U);
+    EXPECT_EQ(displayed_time(header(3, 7), {}, true).timestamp, 7U);
 }
 
 }  // namespace

@@ -1,11 +1,11 @@
-#include <server/backend/answer_time.hpp>
+#include <server/backend/displayed_time.hpp>
 
 #include <cluster/consensus/seal.hpp>
 
 namespace otento::backend {
 
-jsonrpc::BlockTime answer_time(const types::Header& header, const types::ChainConfig& config,
-                               bool seconds) {
+jsonrpc::BlockTime displayed_time(const types::Header& header, const types::ChainConfig& config,
+                                  bool seconds) {
     if (const auto seal = consensus::read_seal(header)) {
         return {.timestamp = header.timestamp, .nanos = seal->timestamp_ns};
     }

@@ -11,11 +11,11 @@
 namespace otento::health {
 
 /// The words for what may be wrong, as metrics have them.
-constexpr std::array<std::string_view, 5> UNFIT_REASONS = {"log", "disk", "state", "clock",
-                                                           "rules"};
+constexpr std::array<std::string_view, 5> INELIGIBILITY_REASONS = {"log", "disk", "state", "clock",
+                                                                   "rules"};
 
 /// What is seen of a node's parts at one moment. A healthy one leaves all as it is here.
-struct Symptoms {
+struct HealthSignals {
     bool log_full = false;      ///< The raft log takes no entry for want of room.
     uint64_t outpaced_ms = 0;   ///< For how long a majority's disks have been done before ours.
     std::string state;          ///< Why the ledger writes nothing.
@@ -25,24 +25,24 @@ struct Symptoms {
 };
 
 /// One owner, without a clock of its own.
-class Fitness {
+class LeaderEligibility {
   public:
     static constexpr uint64_t OUTPACED_MS = 300;
     static constexpr uint64_t UNAPPLIED_MS = 3'000;
     /// So long without a symptom and it may lead again: leadership does not follow every hiccup.
-    static constexpr uint64_t REST_MS = 5'000;
+    static constexpr uint64_t RECOVERY_MS = 5'000;
 
     /// @return  True if fit() has changed.
-    [[nodiscard]] bool look(const Symptoms& symptoms, uint64_t now_ms);
+    [[nodiscard]] bool update(const HealthSignals& signals, uint64_t now_ms);
 
-    [[nodiscard]] bool fit() const noexcept { return word_.empty(); }
-    /// One of UNFIT_REASONS; empty: nothing speaks against leading.
-    [[nodiscard]] std::string_view word() const noexcept { return word_; }
+    [[nodiscard]] bool eligible() const noexcept { return reason_.empty(); }
+    /// One of INELIGIBILITY_REASONS; empty: nothing speaks against leading.
+    [[nodiscard]] std::string_view reason() const noexcept { return reason_; }
     /// The same in words for people.
     [[nodiscard]] const std::string& text() const noexcept { return text_; }
 
   private:
-    std::string_view word_;
+    std::string_view reason_;
     std::string text_;
     uint64_t last_ms_ = 0;  // When a symptom was seen.
 };

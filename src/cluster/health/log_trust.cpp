@@ -1,4 +1,4 @@
-#include <cluster/health/doubts.hpp>
+#include <cluster/health/log_trust.hpp>
 
 #include <cluster/consensus/member.hpp>
 
@@ -51,7 +51,7 @@ std::string describe_situation(ordering::Doubt doubt) {
 
 }  // namespace
 
-std::string describe_doubt(const ordering::Status& status) {
+std::string describe_log_trust(const ordering::Status& status) {
     if (status.leadership.leader != 0) {
         switch (status.doubt) {
             case ordering::Doubt::none:
@@ -72,16 +72,16 @@ std::string describe_doubt(const ordering::Status& status) {
         describe_situation(status.doubt), name_awaited(status), name_flag(status));
 }
 
-bool may_be_stranger(const ordering::Status& status) noexcept {
+bool is_unverified(const ordering::Status& status) noexcept {
     return !status.failed.empty() ||
            (status.doubt != ordering::Doubt::none && status.leadership.leader == 0);
 }
 
-bool confirms_nothing(const ordering::Status& status) noexcept {
+bool rejects_transactions(const ordering::Status& status) noexcept {
     // Founders that find each other at once lead within the first election timeout: what they take
     // until then is answered when they do.
-    const bool founds = status.doubt == ordering::Doubt::log_empty && status.awaited.empty();
-    return may_be_stranger(status) && !founds;
+    const bool bootstrapping = status.doubt == ordering::Doubt::log_empty && status.awaited.empty();
+    return is_unverified(status) && !bootstrapping;
 }
 
 }  // namespace otento::health

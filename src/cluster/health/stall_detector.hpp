@@ -9,12 +9,12 @@
 namespace otento::health {
 
 /// Its thread tells; anybody asks.
-class Attention {
+class StallDetector {
   public:
     /// It has nothing to do before that, and is woken when there is.
-    void rests_until(uint64_t ms) noexcept { due_ms_ = ms; }
-    void works_since(uint64_t ms) noexcept { due_ms_ = std::min<uint64_t>(due_ms_, ms); }
-    [[nodiscard]] uint64_t lacks_ms(uint64_t now_ms) const noexcept {
+    void idle_until(uint64_t ms) noexcept { due_ms_ = ms; }
+    void busy_since(uint64_t ms) noexcept { due_ms_ = std::min<uint64_t>(due_ms_, ms); }
+    [[nodiscard]] uint64_t stalled_ms(uint64_t now_ms) const noexcept {
         const uint64_t due = due_ms_;
         return now_ms - std::min(due, now_ms);
     }

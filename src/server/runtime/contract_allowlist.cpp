@@ -1,4 +1,4 @@
-#include <server/runtime/ledger_nodes.hpp>
+#include <server/runtime/contract_allowlist.hpp>
 
 #include <cluster/consensus/membership.hpp>
 #include <common/base/hex.hpp>
@@ -9,7 +9,7 @@
 
 namespace otento::runtime {
 
-void LedgerNodes::refresh(const chain::ChainView& view) {
+void ContractAllowlist::refresh(const chain::ChainView& view) {
     const auto& rules = view.config().permissions;
     if (!rules || view.head_number() < rules->from_block) {
         return;
@@ -17,7 +17,7 @@ void LedgerNodes::refresh(const chain::ChainView& view) {
     const auto state = view.state_at(view.head_number());
     const auto contract = state && *state ? (*state)->account(rules->nodes)
                                           : state::Found<types::Account>(std::nullopt);
-    if (!contract || !*contract || (*contract)->storage_root == known_) {
+    if (!contract || !*contract || (*contract)->storage_root == storage_root_) {
         return;  // What cannot be read changes nothing.
     }
     auto nodes = (*state)->read(
@@ -25,25 +25,25 @@ void LedgerNodes::refresh(const chain::ChainView& view) {
     if (!nodes) {
         return;
     }
-    known_ = (*contract)->storage_root;
-    Entered entered;
+    storage_root_ = (*contract)->storage_root;
+    Approvals approvals;
     for (const permission::Node& node : *nodes) {
         if (const auto key = fixed_from_hex<64>(node.key)) {
-            entered[*key] = node.status == permission::APPROVED;
+            approvals[*key] = node.status == permission::APPROVED;
         }
     }
-    logger::info("p2p", "{} nodes are entered on the ledger, {} of them approved", entered.size(),
-                 std::ranges::count(entered, true, &Entered::value_type::second));
-    entered_.set(std::make_shared<const Entered>(std::move(entered)));
+    logger::info("p2p", "{} nodes are entered on the ledger, {} of them approved", approvals.size(),
+                 std::ranges::count(approvals, true, &Approvals::value_type::second));
+    approvals_.set(std::make_shared<const Approvals>(std::move(approvals)));
 }
 
-std::optional<bool> LedgerNodes::find(const p2p::NodeKey& node_key) const {
-    const auto entered = entered_.get();
-    return entered && entered->contains(node_key) ? std::optional(entered->at(node_key))
-                                                  : std::nullopt;
+std::optional<bool> ContractAllowlist::find(const p2p::NodeKey& node_key) const {
+    const auto approvals = approvals_.get();
+    return approvals && approvals->contains(node_key) ? std::optional(approvals->at(node_key))
+                                                      : std::nullopt;
 }
 
-bool LedgerNodes::is_enforced(const raft::Configuration& members) const {
+bool ContractAllowlist::is_enforced(const raft::Configuration& members) const {
     const auto listed = std::ranges::count_if(members.members, [this](const raft::Member& member) {
         const auto address = consensus::decode_member(member.address);
         return member.voter && address && find(address->node_key).has_value();
@@ -51,9 +51,9 @@ bool LedgerNodes::is_enforced(const raft::Configuration& members) const {
     return 2 * static_cast<size_t>(listed) > members.voters();
 }
 
-std::optional<bool> LedgerNodes::permits(const p2p::NodeKey& node_key,
-                                         const raft::Configuration& members) const {
-    if (!entered_.get()) {
+std::optional<bool> ContractAllowlist::permits(const p2p::NodeKey& node_key,
+                                               const raft::Configuration& members) const {
+    if (!approvals_.get()) {
         return std::nullopt;
     }
     const std::optional<bool> approved = find(node_key);
@@ -67,16 +67,18 @@ std::optional<bool> LedgerNodes::permits(const p2p::NodeKey& node_key,
     return approved.has_value() || (member && members.is_voter(member->raft_id));
 }
 
-bool LedgerNodes::approves(const p2p::NodeKey& node_key) const {
+bool ContractAllowlist::approves(const p2p::NodeKey& node_key) const {
     return find(node_key).value_or(false);
 }
 
-bool LedgerNodes::excludes(const p2p::NodeKey& node_key, const raft::Configuration& members) const {
+bool ContractAllowlist::excludes(const p2p::NodeKey& node_key,
+                                 const raft::Configuration& members) const {
     const std::optional<bool> approved = find(node_key);
     return approved ? !*approved : is_enforced(members);
 }
 
-std::vector<uint64_t> LedgerNodes::unwelcome(const raft::Configuration& members) const {
+std::vector<uint64_t> ContractAllowlist::unapproved_members(
+    const raft::Configuration& members) const {
     std::vector<uint64_t> out;
     for (const raft::Member& member : members.members) {
         const auto address = consensus::decode_member(member.address);

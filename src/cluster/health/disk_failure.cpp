@@ -1,0 +1,53 @@
+#include <cluster/health/disk_failure.hpp>
+
+#include <server/datadir/datadir.hpp>
+
+#include <algorithm>
+
+namespace otento::health {
+namespace {
+
+storage::DiskResult<void> probe_folder(storage::Disk& disk, const std::string& folder) {
+    const std::string path = folder + "/trial.tmp";
+    const auto write = [&]() -> storage::DiskResult<void> {
+        TRY(const auto file, disk.open(path, storage::OpenMode::open_or_create));
+        TRY_VOID(file->preallocate(PROBE_BYTES));
+        return file->sync();
+    };
+    auto written = write();
+    static_cast<void>(disk.remove(path));
+    return written;
+}
+
+}  // namespace
+
+std::optional<storage::DiskError> probe_disk(storage::Disk& disk,
+                                             const std::vector<std::string>& folders) {
+    for (const std::string& folder : folders) {
+        if (auto probed = probe_folder(disk, folder); !probed) {
+            return std::move(probed).error();
+        }
+    }
+    return std::nullopt;
+}
+
+bool is_transient(const std::optional<storage::DiskError>& error) noexcept {
+    return error &&
+           (error->code == storage::DiskError::no_space || error->code == storage::DiskError::io);
+}
+
+std::optional<storage::DiskError> probe_disk(const config::NodeOptions& options) {
+    const auto disk = storage::make_posix_disk();
+    return probe_disk(
+        *disk, {Datadir{.root = options.datadir}.geth(), datadir::raft_log_directory(options)});
+}
+
+uint64_t RestartBackoff::next_ms(uint64_t now_ms) {
+    const bool good = first_ || now_ms - last_ms_ >= RESET_AFTER_MS;
+    pause_ms_ = good ? 0 : std::clamp(2 * pause_ms_, FIRST_MS, LONGEST_MS);
+    first_ = false;
+    last_ms_ = now_ms + pause_ms_;
+    return pause_ms_;
+}
+
+}  // namespace otento::health
