@@ -9,7 +9,8 @@ namespace otento::apps {
 void configure_allocator() {
 #ifdef OTENTO_MIMALLOC
     constexpr long DECOMMIT_DELAY_MS = 100;
-    mi_option_set_default(mi_option_decommit_delay, DECOMMIT_DELAY_MS);  // The environment wins.
+    // An environment variable can override this default.
+    mi_option_set_default(mi_option_decommit_delay, DECOMMIT_DELAY_MS);
 #endif
 }
 

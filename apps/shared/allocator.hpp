@@ -1,12 +1,11 @@
-// How programs that make blocks use memory.
+// Tunes the memory allocator for programs that execute blocks.
 #pragma once
 
 namespace otento::apps {
 
-/// Memory freed after a block is needed again for the next one. Giving it back to the system after
-/// the allocator's own 25 ms and faulting it in again cost a fifth of what a block takes besides
-/// signatures; it goes back after the time of two blocks instead. After a second, a node under
-/// load would hold 12 MB more.
+/// Makes mimalloc keep freed memory for 100 ms, about two block intervals, because the next block
+/// needs it again. With the default of 25 ms, page faults took a fifth of a block's processing time
+/// apart from signatures. With one second, a node under load would hold 12 MB more.
 void configure_allocator();
 
 }  // namespace otento::apps

@@ -1,4 +1,4 @@
-// What the subcommands share in telling their user something.
+// Error output and logging setup that all subcommands share.
 #include <apps/shared/commands.hpp>
 
 #include <common/base/logger.hpp>
@@ -44,7 +44,8 @@ int misused(std::string_view message, const cli::Command* command) {
 }
 
 void print_json(std::string_view json) {
-    // Writers of JSON escape what is below U+0020 only.
+    // The JSON writer escapes only characters below U+0020, so escape the other control characters
+    // here.
     fmt::print("{}\n", printable_lines(json));
     std::fflush(stdout);
 }

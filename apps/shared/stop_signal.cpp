@@ -28,7 +28,7 @@ bool pause_ms(uint32_t ms) {
     const timespec wait{.tv_sec = static_cast<time_t>(ms / 1000),
                         .tv_nsec = static_cast<long>(ms % 1000) * 1'000'000};
     if (!stop_wanted()) {
-        nanosleep(&wait, nullptr);  // A signal ends it.
+        nanosleep(&wait, nullptr);  // A signal interrupts the sleep.
     }
     return !stop_wanted();
 }

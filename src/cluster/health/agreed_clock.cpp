@@ -7,8 +7,9 @@
 namespace otento::health {
 namespace {
 
-constexpr int64_t UNIX_MS_MAX = int64_t{1} << 50;  // A peer may say anything: no sum overflows.
-/// Without being set, two good clocks come apart by a few seconds a day.
+// Caps the time that a peer reports, so that no sum overflows.
+constexpr int64_t UNIX_MS_MAX = int64_t{1} << 50;
+/// How long a clock reading counts. Two unsynchronized clocks drift apart by a few seconds a day.
 constexpr int64_t READING_LIFETIME_MS = 86'400'000;
 
 }  // namespace

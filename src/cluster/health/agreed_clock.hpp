@@ -1,9 +1,9 @@
-// The time that the members agree on. Each member tells the others once a second what its wall
-// clock says; the middle of all of them, ours included, is what blocks go by, so that one machine
-// with a wrong clock does not move the chain's time.
+// The time that a majority of the members agrees on. Each member sends its wall clock to the others
+// once a second. Block timestamps follow the median, so one wrong clock cannot move the chain's
+// time.
 //
-// What a clock says is kept relative to our monotonic clock: it goes on to count when its machine
-// is away, and when our own wall clock jumps.
+// Each reading is stored as an offset from the local monotonic clock. It therefore stays valid
+// while its member is unreachable and when the local wall clock jumps.
 #pragma once
 
 #include <common/base/clock.hpp>
@@ -16,34 +16,38 @@
 
 namespace otento::health {
 
-/// The ledger's clock. Thread-safe.
+/// The clock for block timestamps: the local wall clock, corrected when a majority of the members
+/// disagrees with it. Thread-safe.
 class AgreedClock final : public Clock {
   public:
-    /// How far a clock may be from the agreed time, and a block ahead of it. Ethereum's nodes take
-    /// blocks from up to 15 s ahead, so that is what contracts have to bear.
+    /// How far a clock may differ from the agreed time, and how far a block may be ahead of it.
+    /// Ethereum nodes accept blocks up to 15 s ahead, so contracts must already tolerate that much.
     static constexpr int64_t BOUND_MS = 15'000;
 
-    /// @param own  Outlives this one.
+    /// @param own  The local system clock. It must outlive this object.
     explicit AgreedClock(const Clock& own) : own_(own) {}
 
-    /// Whose clocks count, ours among them. Until it is told, ours alone does.
+    /// Sets the members whose clocks count, including this node. Before the first call, only the
+    /// local clock counts.
     void set_members(const std::vector<uint64_t>& raft_ids);
-    /// Another member's wall clock, as it arrived.
+    /// Records the wall clock time that another member has just reported.
     void record(uint64_t raft_id, uint64_t unix_ms);
 
     [[nodiscard]] uint64_t monotonic_ns() const noexcept override { return own_.monotonic_ns(); }
-    /// What our wall clock says, or the agreed time where a majority says that ours is wrong.
+    /// Returns the local wall clock time, or the agreed time if the two differ by more than
+    /// BOUND_MS.
     [[nodiscard]] uint64_t unix_ns() const noexcept override;
 
-    /// By how much our clock is ahead of the agreed time (negative: behind) where that is over the
-    /// bound; 0: it is right, or nobody can tell.
+    /// Returns how far the local clock is ahead of the agreed time (negative: behind). Returns 0 if
+    /// the difference is within BOUND_MS or the clocks of a majority are not known.
     [[nodiscard]] int64_t skew_ms() const;
-    /// The latest time that a block may say now; UINT64_MAX: a majority of the clocks is not known.
+    /// Returns the latest Unix timestamp that a new block may have now, or UINT64_MAX if the clocks
+    /// of a majority are not known.
     [[nodiscard]] uint64_t latest_block_ns() const;
 
   private:
-    /// Clocks as Unix time minus our monotonic time, in milliseconds. What waits on its way arrives
-    /// with less than was true: the latest of a few readings is the best one.
+    /// The last readings of one member's clock, as Unix time minus local monotonic time in
+    /// milliseconds. Network delay only lowers a reading, so the highest one is the most accurate.
     struct Reading {
         std::array<int64_t, 3> recent{};
         uint64_t received_ms = 0;
@@ -52,7 +56,8 @@ class AgreedClock final : public Clock {
         size_t members = 1;
         std::map<uint64_t, Reading> others;
     };
-    /// The middle: one value, or two where the number of known clocks leaves a choice.
+    /// The median of the known clock offsets, and the local clock's offset, in milliseconds. `low`
+    /// and `high` differ if the number of known clocks allows more than one median.
     struct Median {
         int64_t low = 0;
         int64_t high = 0;

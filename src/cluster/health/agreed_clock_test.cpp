@@ -11,7 +11,7 @@ constexpr uint64_t NOW_MS = 1'800'000'000'000;
 constexpr int64_t MINUTE_MS = 60'000;
 constexpr int64_t DAY_MS = 86'400'000;
 
-/// Both clocks in a test's hand.
+/// A clock whose wall time and monotonic time the test sets.
 class TestClock final : public Clock {
   public:
     [[nodiscard]] uint64_t monotonic_ns() const noexcept override {
@@ -26,12 +26,12 @@ class TestClock final : public Clock {
 };
 
 struct AgreedClockTest : ::testing::Test {
-    /// Another member's clock, so much off the true time.
+    /// Reports another member's clock with the given error.
     void record(uint64_t raft_id, int64_t off_ms) {
         agreed.record(raft_id, static_cast<uint64_t>(static_cast<int64_t>(true_ms()) + off_ms));
     }
     [[nodiscard]] uint64_t true_ms() const { return NOW_MS + own.monotonic_ms; }
-    /// How far the ledger's time is off the true one.
+    /// Returns how far the agreed time is from the true time, in milliseconds.
     [[nodiscard]] int64_t off() const {
         return static_cast<int64_t>(agreed.unix_ns() / NS_PER_MS) - static_cast<int64_t>(true_ms());
     }
@@ -44,7 +44,7 @@ struct AgreedClockTest : ::testing::Test {
     AgreedClock agreed{own};
 };
 
-TEST_F(AgreedClockTest, alone_our_own_clock_is_right) {
+TEST_F(AgreedClockTest, a_single_node_trusts_its_own_clock) {
     own.off_ms = DAY_MS;
     EXPECT_EQ(off(), DAY_MS);
     EXPECT_EQ(agreed.skew_ms(), 0);
@@ -90,7 +90,7 @@ TEST_F(AgreedClockTest, clocks_that_are_all_wrong_alike_are_right) {
     EXPECT_EQ(agreed.skew_ms(), 0);
 }
 
-TEST_F(AgreedClockTest, nobody_is_called_wrong_without_a_majority) {
+TEST_F(AgreedClockTest, no_clock_is_corrected_without_a_majority) {
     agreed.set_members({1, 2});
     record(2, DAY_MS);
     EXPECT_EQ(agreed.skew_ms(), 0) << "of two, either may be wrong";
@@ -114,7 +114,7 @@ TEST_F(AgreedClockTest, a_member_that_is_away_still_counts_and_one_that_left_doe
     EXPECT_EQ(agreed.skew_ms(), 0);
 }
 
-TEST_F(AgreedClockTest, what_waited_on_its_way_does_not_make_a_clock_wrong) {
+TEST_F(AgreedClockTest, a_delayed_reading_does_not_skew_a_clock) {
     agreed.set_members({1, 2, 3});
     for (int i = 0; i < 3; ++i) {
         record(2, 0);
@@ -126,7 +126,7 @@ TEST_F(AgreedClockTest, what_waited_on_its_way_does_not_make_a_clock_wrong) {
     EXPECT_EQ(room(), AgreedClock::BOUND_MS);
 }
 
-TEST_F(AgreedClockTest, takes_any_number_a_member_may_say) {
+TEST_F(AgreedClockTest, accepts_any_reported_time) {
     agreed.set_members({1, 2, 3});
     record(2, 0);
     agreed.record(3, UINT64_MAX);

@@ -10,7 +10,8 @@
 namespace otento::health {
 namespace {
 
-/// A leader whose clock is behind its newest block adds a nanosecond.
+/// How far a block may always be ahead of its parent. A leader whose clock is behind the head block
+/// adds one nanosecond per block.
 constexpr uint64_t STEP_NS = 1'000'000;
 constexpr uint64_t REJECTION_GRACE_MS = 1'000;
 constexpr uint64_t IGNORED_ELECTION_TIMEOUTS = 4;

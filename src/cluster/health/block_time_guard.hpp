@@ -1,5 +1,6 @@
-// Refuses what a leader with a wrong clock proposes, before it is in our log: a committed block is
-// committed for all, and the chain's time never goes back.
+// Rejects blocks from a leader whose clock is too far ahead, before they enter the local Raft log.
+// Later would be too late: every member must apply a committed block, and block timestamps never
+// decrease.
 #pragma once
 
 #include <cluster/health/agreed_clock.hpp>
@@ -11,32 +12,33 @@
 
 namespace otento::health {
 
-/// When a block was sealed.
+/// Returns the time at which a block was sealed, in Unix nanoseconds.
 [[nodiscard]] uint64_t block_time_ns(const types::Header& header, const types::ChainConfig& config);
-/// The same by the block's RLP, of which only the header is read; 0 if it is none.
+/// Returns the time at which an RLP-encoded block was sealed, in Unix nanoseconds, or 0 if the
+/// bytes are not a block. Decodes only the header.
 [[nodiscard]] uint64_t block_time_ns(BytesView encoded, const types::ChainConfig& config);
 
-/// The raft thread's.
+/// Filters incoming Raft messages by the timestamps of their blocks. Only the Raft thread uses it.
 class BlockTimeGuard {
   public:
     struct Parts {
         const AgreedClock& clock;
-        /// block_time_ns of our chain.
+        /// Returns an encoded block's timestamp in Unix nanoseconds, under this chain's rules.
         std::function<uint64_t(BytesView)> time_of;
-        /// When the newest block of our chain was sealed; from any thread.
+        /// Returns the head block's timestamp in Unix nanoseconds. Must be thread-safe.
         std::function<uint64_t()> head_time;
     };
-    /// @param election_timeout_ms  The longest.
+    /// @param election_timeout_ms  The upper bound of the Raft election timeout.
     BlockTimeGuard(Parts parts, uint64_t election_timeout_ms)
         : parts_(std::move(parts)), election_timeout_ms_(election_timeout_ms) {}
 
-    /// False for a message that counts as lost: it brings a new block from later than the members'
-    /// clocks allow. A leader that goes on so for a while is not heard at all for some election
-    /// timeouts, since it does not know that it is alone with its time.
+    /// Returns false if the caller must drop the message because it has a new block that is too far
+    /// ahead of the agreed time. A leader that keeps sending such blocks for a second is ignored
+    /// for several election timeouts, so that another member takes over.
     ///
-    /// Old blocks pass whatever they say, and so does what another leader proposed: somebody has
-    /// it, and may need us to commit what is behind it. A chain that is ahead of its members'
-    /// clocks goes on in the smallest steps.
+    /// Committed blocks and blocks of earlier terms always pass: another member already has them,
+    /// and may need this node to commit later entries. If the chain is already ahead of the clocks,
+    /// a block passes if it advances the time by at most a millisecond.
     [[nodiscard]] bool admits(const raft::Message& message, uint64_t now_ms);
 
   private:
@@ -45,8 +47,8 @@ class BlockTimeGuard {
 
     const Parts parts_;
     const uint64_t election_timeout_ms_;
-    uint64_t newest_ns_ = 0;           // Of the blocks that passed.
-    uint64_t rejecting_since_ms_ = 0;  // 0: the last block passed.
+    uint64_t newest_ns_ = 0;           // The latest timestamp among the admitted blocks.
+    uint64_t rejecting_since_ms_ = 0;  // When rejections began; 0 if the last block was admitted.
     raft::Term ignored_term_ = 0;
     uint64_t ignored_until_ms_ = 0;
 };

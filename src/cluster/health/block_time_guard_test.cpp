@@ -19,7 +19,8 @@ class FixedClock final : public Clock {
     [[nodiscard]] uint64_t unix_ns() const noexcept override { return NOW_S * NS_PER_SECOND; }
 };
 
-/// A follower of three members whose clocks agree; blocks are their times.
+/// Tests a follower in a cluster of three whose clocks agree. Each fake block contains only its
+/// timestamp.
 struct BlockTimeGuardTest : ::testing::Test {
     BlockTimeGuardTest() {
         logger::set_level(logger::Level::error);
@@ -64,10 +65,10 @@ TEST_F(BlockTimeGuardTest, a_block_may_be_ahead_up_to_the_bound) {
 
 TEST_F(BlockTimeGuardTest, blocks_of_the_past_are_never_refused) {
     EXPECT_TRUE(admits({block(1, 5, 0), block(2, 5, NOW_S - DAY_S)}));
-    EXPECT_TRUE(admits({block(3, 3, NOW_S + DAY_S)})) << "an earlier leader's: somebody has it";
+    EXPECT_TRUE(admits({block(3, 3, NOW_S + DAY_S)})) << "a block of an earlier term";
 }
 
-TEST_F(BlockTimeGuardTest, what_is_committed_is_committed) {
+TEST_F(BlockTimeGuardTest, committed_blocks_and_blocks_of_earlier_terms_pass) {
     EXPECT_TRUE(admits({block(1, 5, NOW_S + DAY_S)}, /*commit=*/1));
     EXPECT_TRUE(admits({block(2, 5, NOW_S + DAY_S)}, 1)) << "the chain is there already";
     EXPECT_FALSE(admits({block(3, 5, NOW_S + 2 * DAY_S)}, 1));
@@ -79,7 +80,7 @@ TEST_F(BlockTimeGuardTest, a_chain_that_is_ahead_goes_on_after_a_restart) {
     EXPECT_FALSE(admits({block(8, 5, NOW_S + DAY_S + 1)}));
 }
 
-TEST_F(BlockTimeGuardTest, a_leader_that_does_not_learn_is_not_heard_for_an_election) {
+TEST_F(BlockTimeGuardTest, a_leader_that_persists_is_ignored_for_an_election) {
     for (; now_ms < 2000; now_ms += 50) {
         EXPECT_FALSE(admits({block(1, 5, NOW_S + DAY_S)}));
         EXPECT_TRUE(admits({})) << "heartbeats pass at first";
@@ -91,7 +92,7 @@ TEST_F(BlockTimeGuardTest, a_leader_that_does_not_learn_is_not_heard_for_an_elec
     EXPECT_TRUE(admits({}));
 }
 
-TEST_F(BlockTimeGuardTest, votes_and_answers_pass) {
+TEST_F(BlockTimeGuardTest, votes_and_responses_pass) {
     EXPECT_TRUE(guard.admits({.from = 2, .to = 1, .body = raft::RequestVote{.term = 9}}, now_ms));
 }
 

@@ -35,8 +35,9 @@ void ChainAgreement::receive(uint64_t raft_id, const p2p::News& news, uint64_t n
     reports_[raft_id] = {.news = news, .received_ms = now_ms};
 }
 
-/// A follower compares itself with its leader. A leader, or a node that knows none, is in the wrong
-/// if most of the voters that it hears contradict it. A halted member is no witness.
+/// Returns why this node's chain is not the cluster's, or an empty string. A follower compares
+/// itself with its leader. A leader, or a node without one, is wrong if most of the reporting
+/// voters contradict it. Reports from halted members are ignored.
 std::string ChainAgreement::compare_history(const OwnChain& ours,
                                             const ordering::Status& own) const {
     const bool hears_leader = reports_.contains(own.leadership.leader);

@@ -25,18 +25,20 @@ struct Disagreement {
     friend bool operator==(const Disagreement&, const Disagreement&) = default;
 };
 
-/// This node's side of the comparison.
+/// This node's chain position and rules digest, which are compared with those of its peers.
 struct OwnChain {
-    /// Includes entries without a block, which the view's index does not. Read it before the view.
+    /// The last applied Raft entry, including entries without a block, which the view's index
+    /// omits. Read it before taking the view.
     uint64_t applied_index = 0;
     std::shared_ptr<const chain::ChainView> view;
     Hash rules;
 };
 
-/// The network thread owns it. Any thread may call current().
+/// Detects that this node's chain or rules differ from those of its peers. The network thread owns
+/// it. Any thread may call current().
 class ChainAgreement {
   public:
-    /// A status that is older than this no longer counts.
+    /// A peer's status report is ignored once it is older than this.
     static constexpr uint64_t STATUS_LIFETIME_MS = 3'000;
 
     /// Records the latest status of a member.
@@ -44,6 +46,7 @@ class ChainAgreement {
     /// Compares the recorded statuses with this node's chain, and logs what has changed.
     void compare(const OwnChain& ours, const ordering::Status& own, uint64_t now_ms);
 
+    /// Returns the result of the latest comparison.
     [[nodiscard]] Disagreement current() const;
 
   private:

@@ -5,7 +5,8 @@
 namespace otento::health {
 namespace {
 
-constexpr size_t BLOCKS_MAX = 1000;  // Others are found again by whoever reads them.
+// Maximum number of damaged blocks to remember. Further ones are reported again when they are read.
+constexpr size_t BLOCKS_MAX = 1000;
 
 }  // namespace
 

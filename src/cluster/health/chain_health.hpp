@@ -1,6 +1,5 @@
-// What is known to be damaged in the chain's database, and who sees to it. A damaged block is
-// repaired by itself, from another member; anything else means that the database has to be
-// replaced.
+// Records damage in the chain database and passes it to the repair handlers. A damaged block is
+// fetched again from another member. Any other damage means that the database must be replaced.
 #pragma once
 
 #include <common/base/inbox.hpp>
@@ -12,31 +11,32 @@
 
 namespace otento::health {
 
-/// Thread-safe.
+/// Collects reports of damage in the chain database. Thread-safe.
 class ChainHealth {
   public:
     struct Handlers {
-        std::function<void(uint64_t number)>
-            repair_block{};  ///< Each time somebody cannot read it.
-        std::function<void(std::string why)> replace_chain{};  ///< Once.
+        /// Fetches a damaged block again. Called each time a read of that block fails.
+        std::function<void(uint64_t number)> repair_block{};
+        /// Replaces the whole database. Called once, with a description of the damage.
+        std::function<void(std::string why)> replace_chain{};
     };
 
-    /// For ChainOptions::on_damage.
+    /// Records damage and calls the matching handler. Pass it as ChainOptions::on_damage.
     void report(const chain::ChainDamage& damage);
-    /// From here on; what was heard before is passed on at once. The functions must not block, and
-    /// are not called any more once another Care, or none, has taken over.
+    /// Installs the repair handlers and passes them any damage that was reported earlier. Handlers
+    /// must not block. The previous handlers are not called after this returns.
     void set_handlers(Handlers handlers);
 
-    /// Another database is in the place of the one that was spoken of.
+    /// Discards all recorded damage. Call it after the database has been replaced.
     void clear();
-    /// Why the database has to be replaced; empty: it has not.
+    /// Returns why the database must be replaced, or an empty string if it need not be.
     [[nodiscard]] std::string damage() const;
 
   private:
     struct State {
         Handlers handlers;
-        std::string damage;         ///< The first that was met.
-        std::set<uint64_t> blocks;  ///< Heard of while nobody took care.
+        std::string damage;         ///< The first reported damage that requires a new database.
+        std::set<uint64_t> blocks;  ///< Damaged blocks reported while no handler was installed.
     };
     Guarded<State> state_;
 };

@@ -1,4 +1,4 @@
-// Who hears of damage in the chain's database.
+// Tests which repair handler receives each kind of database damage.
 #include <cluster/health/chain_health.hpp>
 
 #include <gtest/gtest.h>
@@ -16,13 +16,13 @@ struct Calls {
     }
 };
 
-TEST(ChainHealth, a_damaged_block_does_not_condemn_the_database) {
+TEST(ChainHealth, a_damaged_block_does_not_replace_the_database) {
     ChainHealth health;
     Calls calls;
     health.set_handlers(calls.handlers());
     health.report({.block = 7, .text = "body"});
     health.report({.block = 7, .text = "body"});
-    EXPECT_EQ(calls.blocks, (std::vector<uint64_t>{7, 7})) << "each time somebody asks";
+    EXPECT_EQ(calls.blocks, (std::vector<uint64_t>{7, 7})) << "once for each failed read";
     EXPECT_TRUE(calls.chains.empty());
     EXPECT_EQ(health.damage(), "");
 }
@@ -37,7 +37,7 @@ TEST(ChainHealth, a_database_is_replaced_once) {
     EXPECT_EQ(health.damage(), "account");
 }
 
-TEST(ChainHealth, what_is_met_before_anybody_cares_is_passed_on) {
+TEST(ChainHealth, earlier_damage_is_passed_to_new_handlers) {
     ChainHealth health;
     health.report({.block = 3, .text = "header"});
     health.report({.block = std::nullopt, .text = "index"});

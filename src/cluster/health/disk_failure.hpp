@@ -1,5 +1,5 @@
-// Disks that fail or are full, and what a node does about it: it waits until they take something
-// again, and is started anew.
+// Detects a full or failing disk. The node waits until the disk accepts writes again, and then
+// restarts.
 #pragma once
 
 #include <cluster/storage/disk.hpp>
@@ -11,34 +11,36 @@
 
 namespace otento::health {
 
-/// What a file in each of the folders is tried with.
+/// Size of the temporary file that probe_disk() writes in each folder.
 constexpr uint64_t PROBE_BYTES = 8 << 20;
 
-/// Why one of the folders takes no file of PROBE_BYTES just now; empty: they all do.
+/// Writes and removes a file of PROBE_BYTES in each folder. Returns the first error, or nothing if
+/// all writes succeed.
 [[nodiscard]] std::optional<storage::DiskError> probe_disk(storage::Disk& disk,
                                                            const std::vector<std::string>& folders);
-/// The same of all folders that a node with these options writes to.
+/// Probes every folder that a node with these options writes to, and returns the first error.
 [[nodiscard]] std::optional<storage::DiskError> probe_disk(const config::NodeOptions& options);
 
-/// Whether it may pass by itself where a node has not run yet. A missing permission or folder is a
-/// slip then; under a node that runs it is a disk that was taken away or made read-only.
+/// Returns true if a disk error at startup may clear by itself: the disk is full or has an I/O
+/// error. At startup, a missing folder or permission is a configuration mistake.
 [[nodiscard]] bool is_transient(const std::optional<storage::DiskError>& error) noexcept;
 
-/// How long to wait before a node is started anew after trouble: not at all after a long good run,
-/// else longer each time.
+/// Exponential backoff between restarts after disk failures. The first restart, and one after
+/// RESET_AFTER_MS without a failure, is immediate.
 class RestartBackoff {
   public:
     static constexpr uint64_t FIRST_MS = 1'000;
     static constexpr uint64_t LONGEST_MS = 30'000;
     static constexpr uint64_t RESET_AFTER_MS = 300'000;
 
-    /// @param now_ms  Monotonic.
+    /// Returns how long to wait before the next restart.
+    /// @param now_ms  The current monotonic time.
     [[nodiscard]] uint64_t next_ms(uint64_t now_ms);
 
   private:
     bool first_ = true;
     uint64_t pause_ms_ = 0;
-    uint64_t last_ms_ = 0;  // When the last pause was to end.
+    uint64_t last_ms_ = 0;  // The monotonic time at which the last wait ends.
 };
 
 }  // namespace otento::health

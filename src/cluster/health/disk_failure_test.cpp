@@ -9,7 +9,7 @@ namespace {
 
 using storage::testing::SimDisk;
 
-TEST(DiskFailure, is_told_while_it_lasts) {
+TEST(DiskFailure, is_reported_while_it_lasts) {
     SimDisk disk(1);
     EXPECT_FALSE(probe_disk(disk, {"a", "b"}));
     disk.set_free_bytes(PROBE_BYTES - 1);
@@ -17,7 +17,7 @@ TEST(DiskFailure, is_told_while_it_lasts) {
     EXPECT_EQ(probe_disk(disk, {"a"})->code, storage::DiskError::no_space);
     EXPECT_TRUE(is_transient(probe_disk(disk, {"a"})));
     disk.set_free_bytes(PROBE_BYTES);
-    EXPECT_FALSE(probe_disk(disk, {"a", "b"})) << "what it tried with is gone again";
+    EXPECT_FALSE(probe_disk(disk, {"a", "b"})) << "the probe file was removed";
     disk.set_error_chance(0, 1000);
     EXPECT_TRUE(is_transient(probe_disk(disk, {"a"})));
     disk.set_error_chance(0, 0);
@@ -25,7 +25,7 @@ TEST(DiskFailure, is_told_while_it_lasts) {
     EXPECT_FALSE(disk.exists("a/trial.tmp"));
 }
 
-TEST(DiskFailure, a_folder_that_is_not_there_is_a_slip_before_the_first_start) {
+TEST(DiskFailure, a_missing_folder_is_not_transient) {
     const auto disk = storage::make_posix_disk();
     const auto error = probe_disk(*disk, {"/nowhere/at/all"});
     EXPECT_TRUE(error) << "under a node that runs the disk has gone";
@@ -33,7 +33,7 @@ TEST(DiskFailure, a_folder_that_is_not_there_is_a_slip_before_the_first_start) {
     EXPECT_FALSE(is_transient(std::nullopt));
 }
 
-TEST(RestartBackoff, grow_while_it_does_not_help_and_begin_anew_after_a_good_run) {
+TEST(RestartBackoff, grows_with_each_failure_and_resets_after_a_long_run) {
     RestartBackoff pauses;
     uint64_t now = 1;
     EXPECT_EQ(pauses.next_ms(now), 0U) << "the first time at once";

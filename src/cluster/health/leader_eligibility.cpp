@@ -12,7 +12,7 @@ struct Finding {
     std::string text;
 };
 
-/// The worst first: it is the one that is told.
+/// Returns the most serious problem in the signals, or an empty finding.
 Finding find(const HealthSignals& signals) {
     if (signals.log_full) {
         return {"log", "there is no room for its raft log"};

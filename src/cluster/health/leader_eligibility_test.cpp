@@ -17,7 +17,7 @@ TEST(LeaderEligibility, a_healthy_node_may_lead) {
     EXPECT_EQ(eligibility.text(), "");
 }
 
-TEST(LeaderEligibility, every_symptom_is_a_reason_with_a_word_and_a_sentence) {
+TEST(LeaderEligibility, every_problem_has_a_reason_label_and_a_description) {
     const std::pair<std::string_view, HealthSignals> reasons[] = {
         {"log", {.log_full = true, .state = {}}},
         {"disk", {.outpaced_ms = LeaderEligibility::OUTPACED_MS, .state = {}}},
@@ -31,11 +31,11 @@ TEST(LeaderEligibility, every_symptom_is_a_reason_with_a_word_and_a_sentence) {
         EXPECT_FALSE(eligibility.eligible());
         EXPECT_EQ(eligibility.reason(), reason);
         EXPECT_NE(eligibility.text(), "");
-        EXPECT_FALSE(eligibility.update(signals, 2)) << "told once";
+        EXPECT_FALSE(eligibility.update(signals, 2)) << "the change is reported once";
     }
 }
 
-TEST(LeaderEligibility, comes_back_after_a_rest_and_not_between_two_hiccups) {
+TEST(LeaderEligibility, recovers_only_after_a_period_without_problems) {
     LeaderEligibility eligibility;
     const HealthSignals slow{.outpaced_ms = LeaderEligibility::OUTPACED_MS, .state = {}};
     uint64_t now = 1;
@@ -50,7 +50,7 @@ TEST(LeaderEligibility, comes_back_after_a_rest_and_not_between_two_hiccups) {
     EXPECT_TRUE(eligibility.eligible());
 }
 
-TEST(LeaderEligibility, says_how_wrong_the_clock_is) {
+TEST(LeaderEligibility, reports_the_clock_skew) {
     LeaderEligibility eligibility;
     ASSERT_TRUE(eligibility.update({.state = {}, .clock_ms = 86'400'000}, 1));
     EXPECT_EQ(eligibility.text(), "its clock is 86400 s ahead of that of the members");

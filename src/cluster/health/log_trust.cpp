@@ -7,7 +7,7 @@
 namespace otento::health {
 namespace {
 
-/// `member 2 (10.0.0.2:30303) and member 3 (…)`
+/// Lists the awaited members, such as "member 2 (10.0.0.2:30303) and member 3 (...)".
 std::string name_awaited(const ordering::Status& status) {
     std::string out;
     for (const raft::NodeId id : status.awaited) {
@@ -23,7 +23,7 @@ std::string name_awaited(const ordering::Status& status) {
     return out;
 }
 
-/// `--members.gone 2,3`
+/// Returns the flag that excludes the awaited members, such as "--members.gone 2,3".
 std::string name_flag(const ordering::Status& status) {
     std::string out = "--members.gone ";
     for (const raft::NodeId id : status.awaited) {
@@ -78,8 +78,8 @@ bool is_unverified(const ordering::Status& status) noexcept {
 }
 
 bool rejects_transactions(const ordering::Status& status) noexcept {
-    // Founders that find each other at once lead within the first election timeout: what they take
-    // until then is answered when they do.
+    // Initial members that reach each other elect a leader within the first election timeout.
+    // Transactions accepted before then are acknowledged after the election.
     const bool bootstrapping = status.doubt == ordering::Doubt::log_empty && status.awaited.empty();
     return is_unverified(status) && !bootstrapping;
 }

@@ -1,5 +1,5 @@
-// In words for operators: what a member waits for that may have forgotten what it promised, or
-// whose fellows may.
+// Decides what a member may do while its Raft log, or a peer's, may have lost acknowledged entries
+// or votes, and describes that state for operators.
 #pragma once
 
 #include <cluster/ordering/orderer.hpp>
@@ -8,14 +8,17 @@
 
 namespace otento::health {
 
-/// Why nothing of this member counts yet, and who has to come; empty where there is no doubt.
+/// Returns a status message that says why this member waits, and for which members, while a Raft
+/// log is not trusted. Returns an empty string if the logs are trusted.
 [[nodiscard]] std::string describe_log_trust(const ordering::Status& status);
 
-/// What it writes down for others is no second copy yet: nobody has confirmed that it belongs to
-/// the present ledger.
+/// Returns true if this member's orderer has failed, or its log is untrusted and no leader has
+/// confirmed that it belongs to the current cluster. Such a member must not acknowledge copies of
+/// other members' transactions.
 [[nodiscard]] bool is_unverified(const ordering::Status& status) noexcept;
 
-/// A member that has to be taken for a stranger to the present ledger: it takes no transactions.
+/// Returns true if this member must reject client transactions because its membership is
+/// unverified. A new cluster that waits for no member is exempt.
 [[nodiscard]] bool rejects_transactions(const ordering::Status& status) noexcept;
 
 }  // namespace otento::health

@@ -22,7 +22,7 @@ ordering::Status status(Doubt doubt, std::vector<raft::NodeId> awaited) {
     return out;
 }
 
-TEST(LogTrust, a_founder_names_those_who_are_missing_and_the_way_out) {
+TEST(LogTrust, an_initial_member_names_the_missing_members_and_the_remedy) {
     const std::string text = describe_log_trust(status(Doubt::log_empty, {2, 3}));
     EXPECT_EQ(text,
               "the first election needs all members; waiting for member 2 (10.0.0.2:30303) and "
@@ -30,14 +30,14 @@ TEST(LogTrust, a_founder_names_those_who_are_missing_and_the_way_out) {
               "every node with --members.gone 2,3");
 }
 
-TEST(LogTrust, a_copy_is_told_from_a_damaged_log) {
+TEST(LogTrust, a_copied_log_and_a_damaged_log_have_different_messages) {
     EXPECT_NE(describe_log_trust(status(Doubt::log_copied, {2})).find("is a copy"),
               std::string::npos);
     EXPECT_NE(describe_log_trust(status(Doubt::log_damaged, {2})).find("was lost"),
               std::string::npos);
 }
 
-TEST(LogTrust, a_sound_member_waits_for_those_whose_word_is_needed_and_else_says_nothing) {
+TEST(LogTrust, a_trusted_member_has_a_message_only_while_it_awaits_others) {
     EXPECT_NE(describe_log_trust(status(Doubt::none, {3})).find("member 3"), std::string::npos);
     EXPECT_EQ(describe_log_trust(status(Doubt::none, {})), "");
     ordering::Status led = status(Doubt::none, {});
@@ -47,14 +47,14 @@ TEST(LogTrust, a_sound_member_waits_for_those_whose_word_is_needed_and_else_says
     EXPECT_EQ(describe_log_trust(led), "catching up with the other members");
 }
 
-TEST(LogTrust, who_may_have_forgotten_takes_no_transactions_until_it_is_led) {
+TEST(LogTrust, an_untrusted_member_rejects_transactions_until_it_has_a_leader) {
     EXPECT_TRUE(rejects_transactions(status(Doubt::log_copied, {})));
     EXPECT_TRUE(rejects_transactions(status(Doubt::log_empty, {3})));
-    EXPECT_FALSE(rejects_transactions(status(Doubt::log_empty, {}))) << "a ledger that just begins";
+    EXPECT_FALSE(rejects_transactions(status(Doubt::log_empty, {}))) << "a new cluster";
     EXPECT_FALSE(rejects_transactions(status(Doubt::none, {3})));
     ordering::Status led = status(Doubt::log_copied, {});
     led.leadership.leader = 2;
-    EXPECT_FALSE(rejects_transactions(led)) << "the leader answers for them";
+    EXPECT_FALSE(rejects_transactions(led)) << "the leader has verified this member";
 }
 
 }  // namespace

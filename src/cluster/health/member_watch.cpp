@@ -7,15 +7,18 @@
 namespace otento::health {
 namespace {
 
-constexpr std::chrono::seconds PEER_STATUS_LIFETIME{3};  // They come once a second.
-constexpr std::chrono::seconds LAG_ALLOWED{2};  // News are a second old, and our look is, too.
+// A peer whose status is older than this counts as unreachable. Peers send one each second.
+constexpr std::chrono::seconds PEER_STATUS_LIFETIME{3};
+// How far a peer may lag and still be in sync. Its status and the local sample may each be a second
+// old.
+constexpr std::chrono::seconds LAG_ALLOWED{2};
 
 }  // namespace
 
 std::vector<consensus::Sighting> MemberWatch::update(const std::vector<p2p::PeerStatus>& peers,
                                                      const chain::ChainView& view,
                                                      std::chrono::steady_clock::time_point now) {
-    // The blocks that a member in sync has by now, whatever comes in the meantime.
+    // A peer is in sync if it has the blocks that this node had LAG_ALLOWED ago.
     if (samples_.empty() || now - samples_.back().at >= std::chrono::seconds(1)) {
         samples_.push_back({.at = now, .blocks = view.head_number() + 1});
     }

@@ -1,4 +1,5 @@
-// How the other members do, by what they say of themselves once a second.
+// Judges whether the other members are reachable and in sync, from the status that each sends once
+// a second.
 #pragma once
 
 #include <cluster/consensus/pilot.hpp>
@@ -9,11 +10,11 @@
 
 namespace otento::health {
 
-/// One owner.
+/// Turns peer statuses into the autopilot's input. Not thread-safe.
 class MemberWatch {
   public:
-    /// Every second or more often. Whose newest block is another than ours at that height is told
-    /// to the log, once.
+    /// Returns for each peer whether it responds, is in sync, or has a different chain. Logs an
+    /// error once per peer with a different chain. Call it at least once a second.
     [[nodiscard]] std::vector<consensus::Sighting> update(
         const std::vector<p2p::PeerStatus>& peers, const chain::ChainView& view,
         std::chrono::steady_clock::time_point now);
@@ -23,7 +24,7 @@ class MemberWatch {
         std::chrono::steady_clock::time_point at{};
         uint64_t blocks = 0;
     };
-    std::vector<Sample> samples_;  ///< The newest last; of the last moments.
+    std::vector<Sample> samples_;  ///< The local chain length over the last seconds, oldest first.
     std::set<uint64_t> logged_;
 };
 

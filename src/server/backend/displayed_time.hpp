@@ -1,4 +1,4 @@
-// How JSON-RPC answers show the time of a block.
+// How JSON-RPC responses show the timestamp of a block.
 #pragma once
 
 #include <common/jsonrpc/forms.hpp>
@@ -6,10 +6,10 @@
 
 namespace otento::backend {
 
-/// Chains of GoQuorum count nanoseconds where every other Ethereum chain counts seconds, and most
-/// libraries fail on the size of the number.
-/// @param seconds  --http.seconds: seconds for those chains as well, with the nanoseconds beside
-///                 them.
+/// Returns a block's timestamp as JSON-RPC shows it. GoQuorum's Raft chains count nanoseconds
+/// instead of seconds, and most client libraries fail on numbers that large.
+/// @param seconds  The value of --http.seconds. If true, such timestamps are shown in seconds, with
+/// the nanoseconds in a separate field.
 [[nodiscard]] jsonrpc::BlockTime displayed_time(const types::Header& header,
                                                 const types::ChainConfig& config, bool seconds);
 

@@ -21,7 +21,7 @@ types::Header header(uint64_t number, uint64_t timestamp) {
     return out;
 }
 
-TEST(DisplayedTime, shows_a_chain_of_goquorum_as_it_is_unless_asked) {
+TEST(DisplayedTime, shows_goquorum_nanoseconds_unchanged_by_default) {
     const auto time = displayed_time(header(3, NANOS), goquorum_chain(), false);
     EXPECT_EQ(time.timestamp, NANOS);
     EXPECT_FALSE(time.nanos);

@@ -11,14 +11,14 @@
 namespace otento::backend {
 namespace {
 
-/// What stands around names and belongs to none: commas, blanks and quotes, in ASCII and as
-/// Japanese and Chinese keyboards and word processors write them.
+/// The characters that separate module names: commas, spaces and quotes, both in ASCII and in the
+/// forms that Japanese and Chinese keyboards and word processors produce.
 constexpr std::string_view SEPARATORS[] = {
     ",",      ";",      " ",      "\t",     "\r",     "\n",     "\"",
     "'",      "`",      "\u00a0", "\u3000", "\uff0c", "\u3001", "\uff64",
     "\uff1b", "\u201c", "\u201d", "\u2018", "\u2019", "\uff02", "\uff07"};
 
-/// Bytes of the separator that `text` begins with; 0: of none.
+/// Returns the length in bytes of the separator at the start of `text`, or 0 if there is none.
 size_t separator_size(std::string_view text) {
     const auto* const found = std::ranges::find_if(
         SEPARATORS, [text](std::string_view separator) { return text.starts_with(separator); });
@@ -61,7 +61,7 @@ ModuleChoice choose_modules(std::span<const std::string> named,
             });
             if (known != existing.end()) {
                 add_once(out.served, *known);
-            } else if (name != "rpc") {  // Always on.
+            } else if (name != "rpc") {  // The rpc module is always enabled.
                 add_once(unknown, printable(name));
             }
         }

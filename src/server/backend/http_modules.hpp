@@ -1,4 +1,4 @@
-// Which RPC modules the HTTP port serves, from what an operator has written behind --http.api.
+// Parses the list of RPC modules that an operator gives in --http.api and similar flags.
 #pragma once
 
 #include <span>
@@ -9,12 +9,14 @@ namespace otento::backend {
 
 struct ModuleChoice {
     std::vector<std::string> served;
-    std::string notice;  ///< What was asked for and is not served, in one sentence; empty: nothing.
+    /// A warning if the list has unknown modules or is empty; otherwise an empty string.
+    std::string notice;
 };
 
-/// @param named  As the flag has them: the case of letters, blanks, quotes and the commas of other
-///               keyboards do not matter.
-/// @param existing  rpc::all_modules().
+/// Returns the existing modules that a flag names.
+/// @param named  The flag's values. Letter case, spaces, quotes and full-width commas are
+/// tolerated.
+/// @param existing  All modules that the node has, from rpc::all_modules().
 [[nodiscard]] ModuleChoice choose_modules(std::span<const std::string> named,
                                           std::span<const std::string> existing);
 

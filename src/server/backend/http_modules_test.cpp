@@ -9,7 +9,7 @@ using Names = std::vector<std::string>;
 
 const Names EXISTING{"eth", "net", "raft", "web3"};
 
-TEST(HttpModules, names_count_however_they_are_written) {
+TEST(HttpModules, accepts_any_case_and_separator) {
     const Names wanted{"eth", "net", "raft"};
     for (const Names& named :
          {Names{"eth", "net", "raft"}, Names{"ETH", "Net", "RAFT"}, Names{"eth", " net", "raft\r"},
@@ -22,7 +22,7 @@ TEST(HttpModules, names_count_however_they_are_written) {
     }
 }
 
-TEST(HttpModules, what_is_not_served_is_said) {
+TEST(HttpModules, warns_of_unknown_modules) {
     const ModuleChoice some = choose_modules(Names{"eth", "rfat", "shh", "*", "ｎｅｔ"}, EXISTING);
     EXPECT_EQ(some.served, Names{"eth"});
     EXPECT_EQ(some.notice,

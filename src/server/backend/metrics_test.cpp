@@ -1,4 +1,4 @@
-// What a scraper sees in each of a node's situations.
+// Tests the metrics that a node reports as leader, as follower and while joining.
 #include <server/backend/metrics.hpp>
 
 #include <gtest/gtest.h>
@@ -9,7 +9,7 @@
 namespace otento::backend {
 namespace {
 
-/// Samples by name with labels.
+/// Parses the metrics into a map from each name, with its labels, to its value.
 std::map<std::string, std::string> scrape(const Readings& readings) {
     std::istringstream text(metrics_text(readings));
     std::map<std::string, std::string> out;
@@ -32,7 +32,7 @@ std::string of_peer(const Readings& readings, const std::string& name, int peer)
     return sample(readings, name + "{peer=\"" + std::to_string(peer) + "\"}");
 }
 
-/// Member 1 of three, connected to both others.
+/// Returns the readings of member 1 of three, which is connected to both others.
 Readings member() {
     Readings out;
     out.orderer.self = 1;
@@ -52,7 +52,7 @@ Readings follower() {
     return out;
 }
 
-/// Member 2 is in sync, member 3 silent and behind.
+/// Returns the readings of a leader. Member 2 is in sync, and member 3 is unresponsive and behind.
 Readings leader() {
     Readings out = member();
     out.orderer.leadership = {.role = raft::Role::leader, .term = 2, .leader = 1};
@@ -61,17 +61,17 @@ Readings leader() {
     return out;
 }
 
-TEST(Metrics, leader_tells_how_far_each_member_is) {
+TEST(Metrics, the_leader_reports_each_members_lag) {
     const Readings now = leader();
     EXPECT_EQ(sample(now, "otento_raft_is_leader"), "1");
     EXPECT_EQ(of_peer(now, "otento_raft_peer_lag_entries", 2), "0");
     EXPECT_EQ(of_peer(now, "otento_raft_peer_active", 2), "1");
     EXPECT_EQ(of_peer(now, "otento_raft_peer_lag_entries", 3), "80");
     EXPECT_EQ(of_peer(now, "otento_raft_peer_active", 3), "0");
-    EXPECT_EQ(of_peer(now, "otento_raft_peer_active", 1), "absent") << "that is we";
+    EXPECT_EQ(of_peer(now, "otento_raft_peer_active", 1), "absent") << "that is this node";
 }
 
-TEST(Metrics, a_member_that_leads_no_more_says_nothing_old_of_the_others) {
+TEST(Metrics, a_former_leader_reports_no_stale_lag) {
     (void)metrics_text(leader());
     Readings now = follower();
     EXPECT_EQ(of_peer(now, "otento_raft_peer_lag_entries", 3), "0");
@@ -92,7 +92,7 @@ TEST(Metrics, every_role_has_the_same_names) {
     EXPECT_EQ(names(leader()), names(follower()));
 }
 
-TEST(Metrics, removed_members_are_gone) {
+TEST(Metrics, removed_members_have_no_samples) {
     Readings now = leader();
     now.orderer.configuration.members.pop_back();
     now.peers.pop_back();

@@ -1,4 +1,4 @@
-// How many files this process may have open, sockets among them, and who gets how many.
+// Manages the process's limit on open file descriptors, which includes sockets.
 #pragma once
 
 #include <cstddef>
@@ -7,18 +7,18 @@
 
 namespace otento::backend {
 
-/// What a node has use for: half of it for HTTP connections, a quarter for the key-value store, the
-/// rest for members, the raft log and all else.
+/// The number of file descriptors that a node can use: half for HTTP connections, a quarter for the
+/// key-value store, and the rest for peers, the Raft log and other files.
 constexpr uint64_t OPEN_FILES_WANTED = 2048;
 
-/// Raises the limit to what the system permits, and says so in the log where that is too little.
-/// Before anything else is opened.
+/// Raises the soft limit on open files to the hard limit, and logs a warning if that is below
+/// OPEN_FILES_WANTED. Call it before opening any file.
 void raise_open_files_limit();
 
 /// Returns why the limit is too low for a node to start, or an empty string.
 [[nodiscard]] std::string open_files_problem();
 
-/// HTTP connections that the limit has room for, at most `wanted`.
+/// Returns how many HTTP connections the limit on open files allows, up to `wanted`.
 [[nodiscard]] size_t connections_max(size_t wanted);
 
 }  // namespace otento::backend

@@ -19,7 +19,8 @@ bool is_loopback(std::string_view host) {
     return host == "localhost" || host.starts_with("127.") || host == "::1";
 }
 
-/// Whoever could change keys on their way would be an operator.
+/// Returns false for a plain HTTP URL on another machine. An attacker who replaced the signing keys
+/// in transit could issue operator tokens.
 bool is_safe_url(std::string_view url) {
     constexpr std::string_view PLAIN = "http://";
     if (!url.starts_with(PLAIN)) {
@@ -34,7 +35,7 @@ Result<std::string, std::string> read_text(const std::string& path) {
     return text ? Result<std::string, std::string>(*std::move(text)) : Err(text.error().message);
 }
 
-/// geth's file: 32 bytes in hex.
+/// Reads a JWT secret in geth's format: 32 bytes in hexadecimal.
 Result<jwt::Keys, std::string> read_secret(const std::string& path) {
     TRY(std::string text, read_text(path));
     const size_t from = text.find_first_not_of(" \t\n");
@@ -81,7 +82,7 @@ Result<std::unique_ptr<jwt::Authorizer>, std::string> open_provider(
     };
     auto out = std::make_unique<jwt::Authorizer>(
         read, jwt::Rules{.issuer = options.issuer, .audience = options.audience}, clock);
-    // A provider may be away for a while; a file that is wrong stays so.
+    // An identity provider may be down temporarily, but an invalid file is a configuration error.
     if (const std::string problem = out->trouble(); !problem.empty()) {
         if (!is_url(options.jwks)) {
             return Err("--authrpc.jwks: " + problem);

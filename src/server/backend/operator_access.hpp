@@ -1,4 +1,4 @@
-// Who may ask at the operators' port (--authrpc): tokens, client certificates, or both.
+// Authentication for the operator port (--authrpc): JSON Web Tokens, client certificates, or both.
 #pragma once
 
 #include <common/jwt/authorizer.hpp>
@@ -11,16 +11,18 @@
 
 namespace otento::backend {
 
+/// The means by which the node authenticates operators.
 struct OperatorAccess {
-    std::shared_ptr<net::TlsTerminator> tls;      ///< Null: plain HTTP.
-    std::unique_ptr<jwt::Authorizer> authorizer;  ///< Null: the certificate is enough.
-    std::string summary;                          ///< What to bring, for the log.
+    std::shared_ptr<net::TlsTerminator> tls;  ///< Terminates TLS; null if the port uses plain HTTP.
+    /// Verifies tokens; null if a client certificate is sufficient.
+    std::unique_ptr<jwt::Authorizer> authorizer;
+    std::string summary;  ///< Describes the required credentials, for the startup log.
     bool requires_certificate = false;
 };
 
-/// Reads what the options name. Where they name no way to prove who asks, a secret of our own is
-/// made at `secret_path` and kept there, as geth does it.
-/// @param clock  Outlives the result.
+/// Loads the certificates, keys and secrets that the options name. If they name no authentication
+/// method, it uses the JWT secret at `secret_path` and creates it if necessary, as geth does.
+/// @param clock  Must outlive the result.
 [[nodiscard]] Result<OperatorAccess, std::string> open_operator_access(
     const config::OperatorPortOptions& options, const std::string& secret_path, const Clock& clock);
 

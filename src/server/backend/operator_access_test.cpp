@@ -36,7 +36,7 @@ TEST_F(OperatorAccessTest, makes_a_secret_once_and_only_for_its_owner) {
     EXPECT_EQ(error({}), "--authrpc.jwtsecret: " + secret + ": want 64 hexadecimal digits");
 }
 
-TEST_F(OperatorAccessTest, a_provider_needs_an_audience_and_a_way_that_nobody_changes) {
+TEST_F(OperatorAccessTest, a_provider_needs_an_audience_and_https) {
     EXPECT_NE(error({.jwks = "https://login.example/keys"}).find("--authrpc.audience"),
               std::string::npos);
     EXPECT_NE(error({.jwks = "http://login.example/keys", .audience = "ledger"}).find("https://"),
@@ -48,7 +48,7 @@ TEST_F(OperatorAccessTest, a_provider_needs_an_audience_and_a_way_that_nobody_ch
               std::string::npos);
 }
 
-TEST_F(OperatorAccessTest, says_which_flags_belong_together) {
+TEST_F(OperatorAccessTest, reports_flags_that_must_be_used_together) {
     EXPECT_NE(error({.tls_certificate = "x"}).find("need each other"), std::string::npos);
     EXPECT_NE(error({.client_ca = "x"}).find("needs --authrpc.tlscert"), std::string::npos);
     EXPECT_FALSE(std::filesystem::exists(secret));

@@ -1,4 +1,4 @@
-// A digest of the consensus rules of a chain, by which members compare their genesis files.
+// A digest of a chain's consensus rules, which members exchange to compare their genesis files.
 #pragma once
 
 #include <ledger/types/genesis.hpp>

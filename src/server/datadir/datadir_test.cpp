@@ -25,8 +25,9 @@ class DatadirTest : public ::testing::Test {
     config::NodeOptions options;
 };
 
-// A package names the operator's document at every start; what an import has found stands in ours.
-TEST_F(DatadirTest, another_document_does_not_hide_what_an_import_has_found) {
+// The packaged service passes --genesis at every start. Rules that an import has detected are
+// stored only in the data directory's copy, and must still apply.
+TEST_F(DatadirTest, the_genesis_flag_does_not_hide_rules_detected_by_an_import) {
     constexpr std::string_view PLAIN =
         R"({"config": {"chainId": 9, "isQuorum": true, "maxCodeSize": 35}, "alloc": {},
             "difficulty": "0x0", "gasLimit": "0xE0000000"})";

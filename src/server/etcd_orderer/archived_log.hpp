@@ -1,4 +1,5 @@
-// Up to which log entry an archive has the blocks, by what it says of blocks.
+// Translates the archive's head block number into a log index, so that the etcd log is compacted
+// only where the archive has the blocks.
 #pragma once
 
 #include <cluster/ordering/orderer.hpp>
@@ -8,23 +9,27 @@
 
 namespace otento::etcd_orderer {
 
+/// Tracks up to which log entry all blocks are archived. Not thread-safe.
 class ArchivedLog {
   public:
-    /// The state had `block` when it had applied `entry`, or a later one. In order.
+    /// Records that all blocks in the log up to `entry` have a number of at most `block`. Call it
+    /// with increasing entries.
     void record(ordering::Index entry, uint64_t block, uint64_t now_ms) {
         if (checkpoints_.size() < CHECKPOINTS_MAX &&
             (checkpoints_.empty() || checkpoints_.back().entry < entry)) {
             checkpoints_.push_back({.entry = entry, .block = block, .at_ms = now_ms});
         }
     }
+    /// Records that the archive has all blocks up to `block`.
     void archived(uint64_t block) {
         while (!checkpoints_.empty() && checkpoints_.front().block <= block) {
             until_ = checkpoints_.front().entry;
             checkpoints_.pop_front();
         }
     }
+    /// Returns the last log entry up to which all blocks are known to be archived.
     [[nodiscard]] ordering::Index until() const noexcept { return until_; }
-    /// For how long the archive has lacked a block that it was to have.
+    /// Returns how long the oldest recorded block has waited to be archived, or 0 if none waits.
     [[nodiscard]] uint64_t behind_ms(uint64_t now_ms) const noexcept {
         return checkpoints_.empty() ? 0 : now_ms - checkpoints_.front().at_ms;
     }

@@ -5,10 +5,10 @@
 namespace otento::etcd_orderer {
 namespace {
 
-TEST(ArchivedLog, has_what_every_block_of_it_is_archived_of) {
+TEST(ArchivedLog, advances_to_the_last_entry_whose_blocks_are_archived) {
     ArchivedLog log;
     log.archived(100);
-    EXPECT_EQ(log.until(), 0U) << "nobody knows which entries these blocks were";
+    EXPECT_EQ(log.until(), 0U) << "no entry was recorded for these blocks";
     log.record(50, 110, 1'000);
     log.record(70, 130, 2'000);
     log.archived(109);

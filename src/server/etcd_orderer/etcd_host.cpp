@@ -16,20 +16,23 @@ namespace {
 
 constexpr size_t ORDER_INBOX_CAPACITY = 10'000;
 constexpr uint32_t LEASE_S = 3;
-constexpr uint64_t LEASE_MARGIN_MS = 500;     // Before it runs out in etcd, it has run out here.
-constexpr uint64_t POLL_INTERVAL_MS = 1'000;  // Where no bell rings.
+// The node treats its lease as expired this much earlier than etcd does.
+constexpr uint64_t LEASE_MARGIN_MS = 500;
+// How often to poll etcd if no watch notification arrives.
+constexpr uint64_t POLL_INTERVAL_MS = 1'000;
 constexpr uint64_t RETRY_MS = 100;
 constexpr uint64_t HEALTH_EVERY_MS = 100;
 constexpr uint64_t COMPACT_EVERY_MS = 5'000;
 constexpr uint64_t ARCHIVE_LATE_MS = 60'000;
 constexpr uint64_t HOLD_MS = 30'000;
 constexpr uint64_t ABSENT_MS = 3'600'000;
-constexpr uint64_t ABSTAIN_MS = 3'000;  // Whoever hands over lets others lead.
+// How long a node does not campaign after it has transferred leadership.
+constexpr uint64_t ABSTAIN_MS = 3'000;
 constexpr uint64_t CONTACT_TIMEOUT_MS =
-    3'000;  // So long without an answer of etcd, nobody knows who leads.
+    3'000;  // After this long without a response from etcd, the leader counts as unknown.
 constexpr size_t READ_ENTRIES_MAX = 32;
 constexpr ordering::Index UNAPPLIED_MAX = 1'000;
-constexpr size_t WRITE_ENTRIES_MAX = 50;  // A transaction of etcd's takes 128 steps.
+constexpr size_t WRITE_ENTRIES_MAX = 50;  // An etcd transaction may have at most 128 operations.
 constexpr size_t WRITE_BYTES_MAX = size_t{1} << 20;
 constexpr std::string_view NOT_APPROVED =
     "the ledger's permissions do not approve this node, so it neither leads nor accepts "
@@ -106,7 +109,8 @@ Result<void, ordering::ProposeError> EtcdHost::propose(ordering::Payload block,
     return {};
 }
 
-/// A leader that slept until its lease had run out has no other way to know at once.
+/// Returns how long ago a leader's lease expired, or 0. This is how a leader that was suspended
+/// notices the stall immediately.
 uint64_t EtcdHost::stalled_ms() const noexcept {
     const uint64_t until = lease().until_ms;
     const uint64_t now = now_ms();
@@ -162,7 +166,7 @@ void EtcdHost::keep_lease() {
             id = renewed.error().kind == etcd::Failure::lease_expired ? std::string() : id;
             lease_.with([&](Lease& lease) { lease.id = id; });
             if (id.empty()) {
-                continue;  // Whatever was held by it is gone; a new one at once.
+                continue;  // The lease and its keys have expired. Request a new lease immediately.
             }
             id.clear();
         }
@@ -187,7 +191,7 @@ void EtcdHost::keep_lease() {
         (void)lease_wakeup_.wait_for(
             std::chrono::milliseconds(id.empty() ? RETRY_MS : LEASE_S * 1'000 / 3));
     }
-    // What we hold is free at once for the others.
+    // Revoking the lease lets another member become leader immediately.
     if (const std::string id = lease().id; !id.empty()) {
         const std::atomic<bool> never{false};
         static_cast<void>(etcd::LedgerLog(options_.order, never).revoke_lease(id));
@@ -197,7 +201,8 @@ void EtcdHost::keep_lease() {
 void EtcdHost::watch() {
     etcd::LedgerLog log(options_.order, stopping_);
     while (!stopping_) {
-        // Whatever it has missed is found by looking, so it begins with what is new from now on.
+        // The watch starts at the current revision. The poll triggered below finds any missed
+        // change.
         log.watch([this](bool of_leader) {
             (void)inbox_.try_push(Notification{.entry = true, .leader = of_leader});
             return !stopping_;
@@ -345,10 +350,10 @@ void EtcdHost::record_contact() {
 
 // --- The log
 
-/// Some at a time: where blocks come as fast as they are read, other things have their turn, too.
+/// Reads one batch only, so that a steady stream of blocks does not starve the thread's other work.
 bool EtcdHost::read_log() {
     if (delivered_ >= applied_ + UNAPPLIED_MAX) {
-        head_ = std::max(head_, delivered_ + 1);  // There is more than is applied.
+        head_ = std::max(head_, delivered_ + 1);  // Read again once more entries are applied.
         return false;
     }
     const auto found = log_.read(delivered_ + 1, READ_ENTRIES_MAX);
@@ -379,13 +384,14 @@ void EtcdHost::deliver(const std::vector<raft::Entry>& entries) {
     std::vector<ordering::Committed> out;
     for (const raft::Entry& entry : entries) {
         ordering::Payload payload = entry.payload;
-        // One of ours whose answer was lost: the ledger knows it by its bytes.
+        // This node's proposal was written, but etcd's response may have been lost. Deliver the
+        // original payload, which the ledger thread recognizes.
         if (!proposals_.empty() && payload != nullptr && entry.term == leadership_.term &&
             (payload == proposals_.front().block || *payload == *proposals_.front().block)) {
             payload = std::move(proposals_.front().block);
             proposals_.pop_front();
         }
-        // Those of before are behind what we were told at the start.
+        // Earlier membership entries are already part of the member list read at startup.
         if (entry.type == raft::EntryType::configuration && payload != nullptr &&
             entry.index > options_.all_members_index) {
             if (auto members = raft::decode_configuration(*payload)) {
@@ -410,7 +416,7 @@ void EtcdHost::deliver(const std::vector<raft::Entry>& entries) {
     events_->on_committed(std::move(out));
 }
 
-/// The leader's work besides, now and then.
+/// Periodically compacts the log and removes absent members, if this node is the leader.
 void EtcdHost::maintain_log() {
     const uint64_t now = now_ms();
     if (!leads()) {
@@ -427,8 +433,8 @@ void EtcdHost::maintain_log() {
     }
 }
 
-/// The state behind the log is on the disks of those who live, and its blocks are in the archive;
-/// some length of it saves requests.
+/// Deletes old log entries that every live member has applied and whose blocks are archived. It
+/// keeps some applied entries, and deletes in large steps to save requests.
 void EtcdHost::compact_log(const std::vector<etcd::LiveMember>& live) {
     ordering::Index slowest = now_ms() < held_until_ms_ ? std::min(held_, applied_) : applied_;
     for (const etcd::LiveMember& one : live) {
@@ -445,7 +451,7 @@ void EtcdHost::compact_log(const std::vector<etcd::LiveMember>& live) {
     }
 }
 
-/// What it says holds for the next cut.
+/// Starts reading the archive's head. The result limits the next compaction.
 void EtcdHost::query_archive() {
     const uint64_t now = now_ms();
     archived_.record(applied_, hooks_.head(), now);
@@ -463,8 +469,9 @@ void EtcdHost::query_archive() {
     }
 }
 
-/// Every new disk is a new member, and the list of them must not grow for ever. Whoever comes back
-/// after that gets another id.
+/// Unregisters members that have been absent for ABSENT_MS. Every new data directory registers a
+/// new member, so the list would otherwise grow without limit. A member that returns later gets a
+/// new ID.
 void EtcdHost::remove_absent_members(const std::vector<etcd::LiveMember>& live) {
     const uint64_t now = now_ms();
     for (const etcd::LiveMember& one : live) {
@@ -480,7 +487,7 @@ void EtcdHost::remove_absent_members(const std::vector<etcd::LiveMember>& live) 
         raft::Configuration out = known;
         std::erase_if(out.members, absent);
         if (out.members.size() != known.members.size()) {
-            // Ids are not used twice: the highest one says where to go on.
+            // IDs are never reused, so record where numbering continues.
             out.removed = {consensus::highest_id(known) + 1};
         }
         return out;
@@ -522,9 +529,10 @@ void EtcdHost::check_leader() {
     }
     record_contact();
     if (found->id == options_.own.id && found->lease == lease().id) {
-        // Ours, by a request whose answer was lost: we cannot lead by it, nor must it keep others.
+        // This node won an election but lost the response, so it cannot lead. Revoke the lease so
+        // that the leader key does not block the other members.
         static_cast<void>(log_.revoke_lease(found->lease));
-        (void)lease_wakeup_.try_push(true);  // For another one.
+        (void)lease_wakeup_.try_push(true);  // Makes the lease thread request a new lease.
         pending_.leader = true;
         poll_at_ms_ = std::min(poll_at_ms_, now_ms() + RETRY_MS);
     } else if (found->id == 0) {
@@ -555,8 +563,8 @@ void EtcdHost::campaign() {
     ++campaigns_;
     auto won = log_.campaign(options_.own.id, held.id);
     if (!won) {
-        record_failure(
-            won.error());  // It may be ours; then nobody leads until the lease has run out.
+        // The campaign may have succeeded. In that case no node leads until its lease ends.
+        record_failure(won.error());
         return;
     }
     pending_.leader = true;
@@ -564,7 +572,8 @@ void EtcdHost::campaign() {
     won_lease_ = held.id;
 }
 
-/// Whatever was written before us comes first; an entry of our own says where our term begins.
+/// Makes this node the leader after it has won an election: reads the log to its end, and then
+/// appends an empty entry that starts the new term.
 void EtcdHost::begin_term() {
     if (!read_log()) {
         poll_at_ms_ = std::min(poll_at_ms_, now_ms() + RETRY_MS);
@@ -582,7 +591,7 @@ void EtcdHost::begin_term() {
         if (leader && (leader->id != options_.own.id || leader->term != won_->term)) {
             lose_leadership();
         }
-        pending_.entry = true;  // Somebody has come in between.
+        pending_.entry = true;  // Another node has appended an entry first.
         return;
     }
     set_leadership({.role = raft::Role::leader, .term = won_->term, .leader = options_.own.id});
@@ -621,7 +630,8 @@ void EtcdHost::write() {
             record_failure(written.error());
             return;
         }
-        // An index was taken: by a node that came, or by ourselves, without hearing of it.
+        // The index is already used, either by a node that registered or by an earlier write of
+        // this node whose response was lost.
         const ordering::Index before = delivered_;
         static_cast<void>(read_log());
         const auto leader = log_.leader();
@@ -667,9 +677,10 @@ void EtcdHost::check_health() {
     }
 }
 
-// --- The others
+// --- Members
 
-/// Who comes is there before etcd says so.
+/// Treats new members as live for one lease period, because they register before their lease
+/// appears in etcd.
 void EtcdHost::presume_alive(const raft::Configuration& members) {
     const uint64_t until = now_ms() + LEASE_S * 1'000;
     for (const raft::Member& member : members.members) {
@@ -703,8 +714,9 @@ void EtcdHost::update_live_members() {
     }
 }
 
-/// Also of those who are away, who are let in as soon as they are back. Whoever has lost its disk
-/// has another key at the same place.
+/// Passes all registered members to the network, so that an offline member can connect as soon as
+/// it returns. If two share an address, the newer one wins: a node that has lost its disk returns
+/// with a new key.
 void EtcdHost::update_network() {
     std::vector<p2p::Endpoint> endpoints;
     for (const raft::Member& known : std::views::reverse(all_members_.members)) {
@@ -724,7 +736,8 @@ void EtcdHost::update_network() {
 void EtcdHost::serve_reads() {
     const uint64_t now = now_ms();
     if (std::ranges::any_of(reads_, [](const CatchUp& read) { return !read.until; })) {
-        // Asked after the readers came, whatever it is has all that was there then.
+        // The log's end is read after these requests arrived, so it covers everything that was
+        // committed before them.
         if (const auto last = log_.last()) {
             record_contact();
             pending_.entry = pending_.entry || *last > delivered_;

@@ -1,8 +1,9 @@
-// An etcd as the orderer of the ledger. One thread reads, leads and writes; one keeps our lease and
-// hears who else lives; one watches for news.
+// Orders blocks through an etcd cluster. The main thread reads the log, campaigns and writes. A
+// second thread renews this node's lease and lists the live members. A third watches for changes.
 //
-// Whoever lives is a member, and any of them may lead: there are no votes, and nothing of theirs is
-// at stake when they go. What makes two leaders harmless is in etcd/ledger_log.hpp.
+// Every node with a live lease is a member and may lead. Nodes do not vote, so a node can leave
+// without endangering the log. etcd/ledger_log.hpp explains why two simultaneous leaders are
+// harmless.
 #pragma once
 
 #include <cluster/etcd/ledger_log.hpp>
@@ -23,30 +24,37 @@ namespace otento::etcd_orderer {
 struct EtcdHostOptions {
     etcd::Order order{};
     raft::Member own;
-    ordering::Index applied = 0;            ///< What the state has.
-    raft::Configuration all_members{};      ///< Whoever took part,
-    ordering::Index all_members_index = 0;  ///< up to here.
-    uint64_t log_entries_kept = 10'000;     ///< Behind the slowest one that lives.
+    ordering::Index applied = 0;        ///< The last log entry that the local state has applied.
+    raft::Configuration all_members{};  ///< All registered members, whether or not they are live.
+    ordering::Index all_members_index = 0;  ///< The log index up to which `all_members` is current.
+    /// How many entries compaction keeps before the last one that the slowest live member has
+    /// applied.
+    uint64_t log_entries_kept = 10'000;
 };
 
-/// What the host has others do.
+/// Callbacks through which EtcdHost uses the rest of the node.
 struct EtcdHooks {
-    /// The log begins behind our state. Called once.
+    /// Starts fetching the state from another member, because etcd no longer has the next entry
+    /// that this node needs. Called once.
     std::function<void()> fetch_state;
-    /// What speaks against our leading. Ten times a second at most.
+    /// Returns the health signals that decide whether this node may lead. Called at most ten times
+    /// a second.
     std::function<health::HealthSignals(const raft::Configuration& members)> health_signals;
     /// Returns whether the ledger's node permissions exclude this node. May be null.
     std::function<bool(const raft::Configuration& members)> excluded;
-    std::function<uint64_t()> head;  ///< Newest block that the state has.
-    /// Finds out the archive's, later; empty: nobody knows. Null: there is no archive.
+    std::function<uint64_t()> head;  ///< Returns the number of the local head block.
+    /// Reads the archive's head block number in the background and passes it to `done`, or passes
+    /// nothing if it is unknown. Null if the node has no archive.
     std::function<void(std::function<void(std::optional<uint64_t>)> done)> query_archive;
-    /// Of the newest term, and of whoever takes part: for a way back to Raft.
+    /// Stores the latest term and member list on disk, so that the cluster can later return to
+    /// Raft.
     std::function<void(ordering::Term term, const raft::Configuration& all_members)> save_members;
 };
 
 /// Returns the error for a log in etcd that ends at `last` although a node has applied `applied`.
 [[nodiscard]] std::string describe_lost_entries(ordering::Index last, ordering::Index applied);
 
+/// The OrdererHost that keeps the block log in etcd. Thread-safe.
 class EtcdHost final : public runtime::OrdererHost {
   public:
     EtcdHost(EtcdHostOptions options, EtcdHooks hooks, Clock& clock);
@@ -82,7 +90,8 @@ class EtcdHost final : public runtime::OrdererHost {
     struct CatchUp {
         uint64_t deadline_ms = 0;
         consensus::ReadService::Done done;
-        std::optional<ordering::Index> until{};  ///< Not asked yet.
+        /// The log index that the read waits for; empty until etcd has been queried.
+        std::optional<ordering::Index> until{};
     };
     struct Describe {
         ordering::Index index = 0;
@@ -98,8 +107,8 @@ class EtcdHost final : public runtime::OrdererHost {
         ordering::Index index = 0;
     };
     struct Notification {
-        bool entry = false;   ///< There is one more.
-        bool leader = false;  ///< It has changed.
+        bool entry = false;   ///< The log may have new entries.
+        bool leader = false;  ///< The leader may have changed.
     };
     struct TransferLeadership {};
     struct LiveMembers {
@@ -112,7 +121,8 @@ class EtcdHost final : public runtime::OrdererHost {
                                  TransferLeadership, LiveMembers, Archived>;
     struct Lease {
         std::string id{};
-        uint64_t until_ms = 0;  ///< By our clock, on the safe side.
+        /// When the lease expires in local monotonic time, less a safety margin.
+        uint64_t until_ms = 0;
     };
 
     void run();
@@ -121,7 +131,8 @@ class EtcdHost final : public runtime::OrdererHost {
     void handle(Message& message);
     void step();
 
-    /// True if all of it was read.
+    /// Reads and delivers the next batch of log entries. Returns true if there was nothing left to
+    /// read.
     [[nodiscard]] bool read_log();
     enum class LogEnd : uint8_t { intact, lost, unknown };
     /// Reads where the log ends. Halts this node and returns `lost` if that is before an entry that
@@ -161,34 +172,38 @@ class EtcdHost final : public runtime::OrdererHost {
     p2p::Network* network_ = nullptr;
     std::atomic<bool> stopping_{false};
     Inbox<Message> inbox_;
-    Inbox<bool> lease_wakeup_{1};  // Closed to stop.
+    Inbox<bool> lease_wakeup_{1};  // Wakes the lease thread. Closing it stops that thread.
     Published<ordering::Status> status_;
-    Guarded<Lease> lease_;                      // The keeper's.
-    std::atomic<ordering::Index> reported_{0};  // What is applied, for the keeper.
+    Guarded<Lease> lease_;  // This node's lease. Only the lease thread writes it.
+    // The applied index that the lease thread reports to etcd.
+    std::atomic<ordering::Index> reported_{0};
 
-    // The main thread's.
+    // Only the main thread uses the following members.
     etcd::LedgerLog log_;
     raft::Configuration all_members_;
     raft::Configuration live_members_;
-    std::vector<etcd::LiveMember> reported_members_;  ///< As etcd has them.
-    /// Whoever has just come, or was there when we came, until etcd could tell.
+    std::vector<etcd::LiveMember> reported_members_;  ///< The live members as last read from etcd.
+    /// For each new member, and each member known at startup, the time until which it counts as
+    /// live without a lease in etcd.
     std::map<ordering::NodeId, uint64_t> presumed_until_ms_;
     ordering::Leadership leadership_{};
-    std::optional<etcd::Leadership> won_;  ///< Ours; it leads once its first entry is written.
-    std::string won_lease_;                ///< The lease.
+    /// The election that this node has won. It leads once it has written the term's first entry.
+    std::optional<etcd::Leadership> won_;
+    std::string won_lease_;  ///< The ID of the lease with which the election was won.
     std::deque<Proposal> proposals_;
     std::vector<CatchUp> reads_;
     ordering::Index delivered_;
     ordering::Term delivered_term_ = 0;
     ordering::Index applied_;
-    ordering::Index head_ = 0;  ///< As heard.
+    ordering::Index head_ = 0;  ///< The highest log index known to exist in etcd.
     ordering::Index compacted_ = 0;
     ordering::Index held_ = 0;
     uint64_t held_until_ms_ = 0;
     ArchivedLog archived_;
     bool querying_archive_ = false;
     uint64_t archive_warned_ms_ = 0;
-    std::map<ordering::NodeId, uint64_t> seen_ms_;  ///< By us, while we lead.
+    /// When each member was last seen live. Tracked only while this node leads.
+    std::map<ordering::NodeId, uint64_t> seen_ms_;
     Notification pending_{.entry = true, .leader = true};
     uint64_t poll_at_ms_ = 0;
     uint64_t health_at_ms_ = 0;
@@ -199,7 +214,8 @@ class EtcdHost final : public runtime::OrdererHost {
     bool full_ = false;
     bool fetching_ = false;
     std::string expelled_;
-    bool excluded_ = false;  ///< By the ledger's node permissions. The node still applies blocks.
+    /// True while the permission contracts exclude this node. It still applies blocks.
+    bool excluded_ = false;
     uint64_t campaigns_ = 0;
     uint64_t changes_ = 0;
     health::LeaderEligibility eligibility_;

@@ -1,5 +1,4 @@
-// What a ledger and a node may expect of whoever orders the blocks: the same of the built-in Raft
-// and of an etcd.
+// Runs the same tests of the OrdererHost contract against the built-in Raft and against etcd.
 #include <cluster/etcd/testing/server.hpp>
 #include <ledger/chain/testing/fixture.hpp>
 #include <server/etcd_orderer/etcd_host.hpp>
@@ -36,7 +35,7 @@ class NoNetwork final : public p2p::Network {
     void stop() override {}
 };
 
-/// What a ledger hears.
+/// Records the events that an orderer sends to the ledger thread.
 class EventRecorder final : public ordering::OrdererEvents {
   public:
     void on_committed(std::vector<ordering::Committed> entries) override {
@@ -87,7 +86,7 @@ class OrdererHostTest : public testing::TestWithParam<Kind> {
     static void SetUpTestSuite() { server_ = std::make_unique<etcd::testing::Server>(); }
     static void TearDownTestSuite() { server_.reset(); }
 
-    /// The only member of a cluster of its own; the next one goes on where it was.
+    /// Starts a host as the only member of its cluster. A later call continues the same log.
     std::unique_ptr<runtime::OrdererHost> open(ordering::Index applied) {
         return GetParam() == Kind::raft ? open_raft(applied) : open_etcd(applied);
     }
@@ -145,7 +144,7 @@ class OrdererHostTest : public testing::TestWithParam<Kind> {
     std::unique_ptr<storage::Disk> disk_ = storage::make_posix_disk();
 };
 
-TEST_P(OrdererHostTest, gives_back_what_was_proposed_once_and_in_order) {
+TEST_P(OrdererHostTest, delivers_each_proposal_once_and_in_order) {
     EventRecorder ledger;
     const auto host = open(0);
     host->start(ledger, network);
@@ -175,7 +174,7 @@ TEST_P(OrdererHostTest, gives_back_what_was_proposed_once_and_in_order) {
     EXPECT_EQ(host->propose(block(0), term).error(), ordering::ProposeError::stopped);
 }
 
-TEST_P(OrdererHostTest, goes_on_behind_what_is_applied_in_a_later_term) {
+TEST_P(OrdererHostTest, resumes_after_the_applied_entry_in_a_later_term) {
     ordering::Term before = 0;
     ordering::Index applied = 0;
     {
@@ -200,7 +199,7 @@ TEST_P(OrdererHostTest, goes_on_behind_what_is_applied_in_a_later_term) {
     EXPECT_EQ(entries.front().term, before);
 }
 
-TEST_P(OrdererHostTest, tells_who_waits_that_nothing_comes_of_it) {
+TEST_P(OrdererHostTest, fails_a_read_that_cannot_catch_up) {
     EventRecorder ledger;
     const auto host = open(0);
     host->start(ledger, network);

@@ -9,8 +9,9 @@
 
 namespace otento::lifecycle {
 
-/// Starts one thread. A request to the archive can block for a long time, so the destructor does
-/// not wait for the thread; it only ensures that the callback is not called any more.
+/// Polls the archive's generation on its own thread. A request to the archive can block for a long
+/// time, so the destructor does not wait for the thread. It only ensures that the callback is not
+/// called again.
 class ArchiveWatch {
   public:
     using Callback = std::function<void(const ArchivedGeneration&)>;

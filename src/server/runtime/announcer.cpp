@@ -13,7 +13,7 @@ void Announcer::start(Announce announce) {
             try {
                 pause = callback();
             } catch (const std::exception& error) {
-                // Out of memory, most likely; everybody is told as soon as there is some.
+                // The likely cause is lack of memory. The next call sends the missed notifications.
                 logger::error("rpc", "subscribers are not told error={}", error.what());
             }
             static_cast<void>(woken_.wait_until(std::chrono::steady_clock::now() + pause));

@@ -1,4 +1,4 @@
-// The thread that tells subscribers what is new.
+// The thread that sends notifications to RPC subscribers.
 #pragma once
 
 #include <common/base/inbox.hpp>
@@ -9,9 +9,11 @@
 
 namespace otento::runtime {
 
+/// Runs a callback on its own thread, periodically and whenever wake() is called.
 class Announcer {
   public:
-    /// @return  When to be called again if nobody wakes.
+    /// Sends pending notifications, and returns how long to wait before the next call unless wake()
+    /// is called.
     using Announce = std::function<std::chrono::milliseconds()>;
 
     Announcer() = default;
@@ -20,14 +22,15 @@ class Announcer {
     ~Announcer() { stop(); }
 
     void start(Announce announce);
-    /// Any thread, also before start() and after stop().
+    /// Makes the thread run the callback soon. Any thread may call it, even before start() or after
+    /// stop().
     void wake() { static_cast<void>(woken_.try_push(Wake{})); }
     void stop();
 
   private:
     struct Wake {};
 
-    Inbox<Wake> woken_{1};  ///< Several calls at a time are one.
+    Inbox<Wake> woken_{1};  ///< Has capacity 1, so that concurrent wake-ups are merged.
     std::thread thread_;
 };
 

@@ -1,5 +1,5 @@
-// Calls that wait for a transaction to be in a block: answered when it is committed, or when their
-// time is up.
+// RPC calls that wait for a transaction to be committed. Each completes on commit or at its
+// deadline.
 #pragma once
 
 #include <common/base/bytes.hpp>
@@ -13,20 +13,22 @@
 
 namespace otento::runtime {
 
-/// One owner. Has no clock; times are monotonic.
+/// The set of callbacks that wait for transactions to be committed. Not thread-safe. The caller
+/// supplies monotonic times.
 class CommitWaits {
   public:
     using Done = std::function<void()>;
     static constexpr size_t COUNT_MAX = 10'000;
 
-    /// `done` is called once; at once if too many wait.
+    /// Registers `done` to be called once, when the transaction commits or the deadline passes.
+    /// Calls it immediately if COUNT_MAX callbacks already wait.
     void add(const Hash& tx_hash, uint64_t deadline_ns, Done done);
     void on_committed(std::span<const Hash> tx_hashes);
-    /// Answers those whose time is up.
+    /// Calls and removes the callbacks whose deadline has passed.
     void expire(uint64_t now_ns);
-    /// Nobody waits longer, from here on.
+    /// Caps the deadline of all current and future waits. Used at shutdown.
     void end_by(uint64_t deadline_ns) noexcept { end_ns_ = deadline_ns; }
-    /// UINT64_MAX if nobody waits.
+    /// Returns the earliest deadline, or UINT64_MAX if no callback waits.
     [[nodiscard]] uint64_t next_deadline_ns() const noexcept {
         return by_deadline_.empty() ? UINT64_MAX : std::min(end_ns_, by_deadline_.begin()->first);
     }

@@ -30,7 +30,7 @@ class CommitWaitsTest : public ::testing::Test {
     std::string answered;
 };
 
-TEST_F(CommitWaitsTest, all_that_wait_for_a_transaction_hear_of_it_once) {
+TEST_F(CommitWaitsTest, every_waiter_for_a_transaction_is_called_once) {
     add(1, 100, 'a');
     add(2, 100, 'b');
     add(1, 50, 'c');
@@ -44,7 +44,7 @@ TEST_F(CommitWaitsTest, all_that_wait_for_a_transaction_hear_of_it_once) {
     EXPECT_EQ(waits.next_deadline_ns(), UINT64_MAX);
 }
 
-TEST_F(CommitWaitsTest, time_runs_out_for_each_by_itself) {
+TEST_F(CommitWaitsTest, each_wait_has_its_own_deadline) {
     add(1, 100, 'a');
     add(1, 50, 'b');
     EXPECT_EQ(waits.next_deadline_ns(), 50u);
@@ -57,7 +57,7 @@ TEST_F(CommitWaitsTest, time_runs_out_for_each_by_itself) {
     EXPECT_EQ(answered, "ba");
 }
 
-TEST_F(CommitWaitsTest, a_node_that_stops_lets_nobody_wait_for_long) {
+TEST_F(CommitWaitsTest, shutdown_caps_all_deadlines) {
     add(1, 100, 'a');
     waits.end_by(20);
     add(2, 100, 'b');
@@ -66,7 +66,7 @@ TEST_F(CommitWaitsTest, a_node_that_stops_lets_nobody_wait_for_long) {
     EXPECT_EQ(answered, "ab");
 }
 
-TEST_F(CommitWaitsTest, who_finds_no_place_is_answered_at_once) {
+TEST_F(CommitWaitsTest, a_wait_over_the_limit_completes_immediately) {
     for (size_t i = 0; i < CommitWaits::COUNT_MAX; ++i) {
         add(1, 100, 'x');
     }

@@ -15,7 +15,7 @@ ordering::Index CompactionPolicy::begin(const LogExtent& log, uint64_t now_ms) c
     if (log.too_large && log.state > log.first) {
         return std::max(wanted, log.first + (log.state - log.first) / 2);
     }
-    // Whoever fetches may not hold the log for ever.
+    // A member that fetches the state must not block compaction indefinitely.
     const bool held =
         now_ms < held_until_ms_ && held_from_ < wanted && log.state - held_from_ < HELD_MAX * kept_;
     return held ? held_from_ : wanted;

@@ -7,13 +7,13 @@ namespace {
 
 constexpr uint64_t KEPT = 100;
 
-TEST(CompactionPolicy, keeps_so_many_entries_behind_the_state) {
+TEST(CompactionPolicy, keeps_the_configured_number_of_applied_entries) {
     const CompactionPolicy policy(KEPT);
     EXPECT_EQ(policy.begin({.first = 1, .state = 50}, 0), 0u);
     EXPECT_EQ(policy.begin({.first = 1, .state = 1'000}, 0), 900u);
 }
 
-TEST(CompactionPolicy, a_cut_is_due_only_when_it_takes_as_many_as_it_keeps) {
+TEST(CompactionPolicy, compaction_is_due_when_it_removes_as_many_entries_as_it_keeps) {
     const CompactionPolicy policy(KEPT);
     EXPECT_FALSE(policy.due({.first = 1, .state = 200}, 0));
     EXPECT_TRUE(policy.due({.first = 1, .state = 201}, 0));
@@ -48,7 +48,7 @@ TEST(CompactionPolicy, a_hold_that_has_ended_does_not_come_back_with_the_next) {
     EXPECT_EQ(policy.begin({.first = 1, .state = 1'000}, CompactionPolicy::HOLD_MS), 600u);
 }
 
-TEST(CompactionPolicy, nobody_holds_the_log_without_limit) {
+TEST(CompactionPolicy, a_hold_has_a_size_limit) {
     CompactionPolicy policy(KEPT);
     policy.hold(1, 0);
     const uint64_t far = CompactionPolicy::HELD_MAX * KEPT;

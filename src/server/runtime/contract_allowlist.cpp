@@ -18,7 +18,7 @@ void ContractAllowlist::refresh(const chain::ChainView& view) {
     const auto contract = state && *state ? (*state)->account(rules->nodes)
                                           : state::Found<types::Account>(std::nullopt);
     if (!contract || !*contract || (*contract)->storage_root == storage_root_) {
-        return;  // What cannot be read changes nothing.
+        return;  // The contract is unchanged or unreadable, so the cached list stays.
     }
     auto nodes = (*state)->read(
         [&](const state::StateView& at) { return permission::Registry(*rules, at).nodes(); });

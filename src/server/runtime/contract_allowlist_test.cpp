@@ -28,7 +28,7 @@ raft::Configuration cluster_of(std::string_view digits) {
     return out;
 }
 
-/// Node 1 is approved from the beginning, by the administrators' organisation.
+/// Provides a chain whose genesis approves node 1 in the administrators' organisation.
 class ContractAllowlistTest : public ::testing::Test {
   protected:
     void update() {
@@ -51,9 +51,9 @@ class ContractAllowlistTest : public ::testing::Test {
     int looks_ = 0;
 };
 
-TEST_F(ContractAllowlistTest, count_once_most_voters_are_entered) {
+TEST_F(ContractAllowlistTest, is_enforced_once_most_voters_are_listed) {
     const raft::Configuration members = cluster_of("12");
-    EXPECT_EQ(nodes_.permits(node_key('9'), members), std::nullopt) << "nobody has looked";
+    EXPECT_EQ(nodes_.permits(node_key('9'), members), std::nullopt) << "the list is not loaded yet";
     update();
     EXPECT_EQ(nodes_.permits(node_key('9'), members), std::nullopt) << "node 2 would be locked out";
     EXPECT_TRUE(nodes_.unapproved_members(members).empty());
@@ -65,7 +65,7 @@ TEST_F(ContractAllowlistTest, count_once_most_voters_are_entered) {
     EXPECT_TRUE(nodes_.approves(node_key('2')));
 }
 
-TEST_F(ContractAllowlistTest, tell_who_has_to_leave_and_let_it_stay_until_then) {
+TEST_F(ContractAllowlistTest, an_unapproved_member_stays_connected_until_it_is_removed) {
     add('2');
     ASSERT_EQ(
         test_chain_.send(account(1), "updateNodeStatus(string,string,string,uint16,uint16,uint256)",

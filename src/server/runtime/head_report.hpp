@@ -1,4 +1,4 @@
-// The log's line on new blocks: a node that works is seen to work, and an idle one is silent.
+// Builds the periodic log line about new blocks. An idle node logs nothing.
 #pragma once
 
 #include <cstdint>
@@ -11,14 +11,15 @@ class HeadReport {
   public:
     static constexpr uint64_t INTERVAL_MS = 5'000;
 
-    /// What to say just now, if anything: the first block after a pause at once, those that follow
-    /// together.
-    /// @param transactions  Applied since the start.
+    /// Returns a log line about the blocks since the last line, or nothing. The first block after
+    /// an idle period is reported immediately, and later ones once per INTERVAL_MS.
+    /// @param transactions  The number of transactions applied since the node started.
     [[nodiscard]] std::optional<std::string> update(uint64_t head, uint64_t transactions,
                                                     uint64_t now_ms);
 
   private:
-    std::optional<uint64_t> head_;  ///< Told, or there from the start.
+    /// The last reported head block number, or the head at startup.
+    std::optional<uint64_t> head_;
     uint64_t transactions_ = 0;
     uint64_t reported_ms_ = 0;
 };

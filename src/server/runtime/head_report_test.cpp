@@ -5,7 +5,7 @@
 namespace otento::runtime {
 namespace {
 
-TEST(HeadReport, tells_the_first_block_at_once_and_the_next_ones_together) {
+TEST(HeadReport, reports_the_first_block_immediately_and_later_ones_together) {
     HeadReport report;
     EXPECT_EQ(report.update(7, 0, 1'000), std::nullopt) << "they were there before";
     EXPECT_EQ(report.update(8, 3, 2'000), "block 8: 1 new, 3 transactions");
@@ -14,7 +14,7 @@ TEST(HeadReport, tells_the_first_block_at_once_and_the_next_ones_together) {
               "block 11: 3 new, 6 transactions");
 }
 
-TEST(HeadReport, says_nothing_while_nothing_happens) {
+TEST(HeadReport, reports_nothing_without_new_blocks) {
     HeadReport report;
     for (uint64_t now = 0; now < 100'000; now += 1'000) {
         EXPECT_EQ(report.update(7, 3, now), std::nullopt);

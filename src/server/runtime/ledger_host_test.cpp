@@ -1,5 +1,5 @@
-// A client's transaction through the ledger and the relay thread: when it is answered, and that an
-// error leaves nothing behind. The other members are what the test says.
+// Follows a client's transaction through the ledger and relay threads. The tests check when it is
+// acknowledged, and that a rejected transaction leaves no trace. The other members are fakes.
 #include <cluster/storage/testing/sim_disk.hpp>
 #include <ledger/chain/testing/fixture.hpp>
 #include <server/runtime/ledger_host.hpp>
@@ -18,7 +18,7 @@ using storage::testing::SimDisk;
 
 constexpr auto PATIENCE = std::chrono::seconds(120);
 
-/// Three voters; this node is 1 and follows 2.
+/// A fake orderer for three voters. This node is member 1, and member 2 is the leader.
 class FixedOrderer final : public ordering::Orderer {
   public:
     FixedOrderer() {
@@ -66,7 +66,7 @@ class FakeNetwork final : public p2p::Network {
     [[nodiscard]] std::optional<uint64_t> understands(uint64_t) const override {
         return connected ? std::optional(p2p::KEEPS_TRANSACTIONS) : std::nullopt;
     }
-    /// Of the next frame that was sent.
+    /// Waits for the next frame that the node sends, and returns what it contains.
     consensus::KeepFrame wait_frame() {
         std::unique_lock lock(mutex_);
         EXPECT_TRUE(changed_.wait_for(lock, PATIENCE, [&] { return !frames_.empty(); }));
@@ -132,7 +132,8 @@ class LedgerHostTest : public testing::Test {
     static types::RecoveredPtr transaction(uint64_t nonce) {
         return transfer(key(1), nonce, key(2).address, 1);
     }
-    /// Gets the words of a refusal, or none.
+    /// Submits a transaction. The result receives the rejection message, or an empty string on
+    /// success.
     using Answer = std::shared_ptr<std::promise<std::string>>;
     static txpool::SubmitDone tell(Answer answer) {
         return [answer = std::move(answer)](const txpool::Outcome& outcome) {
@@ -152,7 +153,7 @@ class LedgerHostTest : public testing::Test {
     }
 };
 
-TEST_F(LedgerHostTest, a_hash_leaves_when_another_member_has_the_transaction) {
+TEST_F(LedgerHostTest, a_transaction_is_acknowledged_once_another_member_has_it) {
     auto first = submit(0);
     const consensus::KeepFrame frame = network.wait_frame();
     EXPECT_EQ(frame.transactions.at(0).hash, transaction(0)->hash);
@@ -162,10 +163,10 @@ TEST_F(LedgerHostTest, a_hash_leaves_when_another_member_has_the_transaction) {
     confirm(frame);
     EXPECT_EQ(answer_of(first), "");
     EXPECT_EQ(answer_of(again), "already known");
-    EXPECT_EQ(relay.unsettled().size(), 1U) << "and is this node's to answer for until committed";
+    EXPECT_EQ(relay.unsettled().size(), 1U) << "this node is responsible for it until it commits";
 }
 
-TEST_F(LedgerHostTest, who_reaches_nobody_takes_nothing_and_says_so) {
+TEST_F(LedgerHostTest, an_isolated_node_rejects_new_transactions) {
     network.connected = false;
     auto refused = submit(0);
     EXPECT_NE(answer_of(refused).find("reaches no other member"), std::string::npos);
@@ -175,13 +176,13 @@ TEST_F(LedgerHostTest, who_reaches_nobody_takes_nothing_and_says_so) {
     auto taken = submit(0);
     const consensus::KeepFrame frame = network.wait_frame();
     network.connected = false;
-    auto known = submit(0);  // It is here: an error would not be true.
+    auto known = submit(0);  // The node already has it, so an error would be wrong.
     confirm(frame);
     EXPECT_EQ(answer_of(taken), "");
     EXPECT_EQ(answer_of(known), "already known");
 }
 
-TEST_F(LedgerHostTest, what_the_journal_does_not_take_is_nowhere) {
+TEST_F(LedgerHostTest, a_transaction_that_cannot_be_journaled_leaves_no_trace) {
     disk.set_free_bytes(0);
     auto refused = submit(0);
     EXPECT_NE(answer_of(refused).find("cannot write transactions down (no space left)"),
@@ -193,13 +194,13 @@ TEST_F(LedgerHostTest, what_the_journal_does_not_take_is_nowhere) {
     EXPECT_EQ(relay.unsettled().size(), 0U);
 }
 
-/// Two of three disks were emptied, and the two nodes meet before the third one comes and knows
-/// them for strangers: what they write down for each other is no second copy.
-TEST_F(LedgerHostTest, an_emptied_node_confirms_no_copy_before_somebody_leads_it) {
+/// Two of three members have lost their disks, and connect to each other before the third can
+/// reject them. They must not acknowledge copies of each other's transactions.
+TEST_F(LedgerHostTest, an_emptied_node_acknowledges_no_copy_until_it_has_a_leader) {
     const auto be_asked_to_keep = [this](uint64_t number) {
         const std::vector<types::EncodedTransaction> transactions{*transaction(number)};
         relay.receive(2, p2p::Channel::keep, consensus::encode_keep(number, transactions));
-        static_cast<void>(relay.unsettled());  // The relay thread has been there.
+        static_cast<void>(relay.unsettled());  // Waits for the relay thread.
     };
     orderer.change([](ordering::Status& status) {
         status.doubt = ordering::Doubt::log_empty;
@@ -213,7 +214,7 @@ TEST_F(LedgerHostTest, an_emptied_node_confirms_no_copy_before_somebody_leads_it
     EXPECT_GE(network.confirmations(), 1U);
 }
 
-TEST_F(LedgerHostTest, a_refusal_at_the_door_is_none_for_what_is_here) {
+TEST_F(LedgerHostTest, admission_does_not_reject_a_known_transaction) {
     const auto refuse = [this](uint64_t nonce) {
         const auto answer = std::make_shared<std::promise<std::string>>();
         ledger.refuse(transaction(nonce)->hash, txpool::PoolError::pool_full, tell(answer));

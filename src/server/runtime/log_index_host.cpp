@@ -16,7 +16,7 @@ LogIndexHost::~LogIndexHost() {
 void LogIndexHost::run(const chain::Chain& chain) {
     constexpr std::chrono::seconds PAUSE{1};
     constexpr std::chrono::seconds PAUSE_AFTER_ERROR{60};
-    constexpr uint64_t SEGMENTS_PER_LOG_LINE = 256;  // Some seconds of catching up.
+    constexpr uint64_t SEGMENTS_PER_LOG_LINE = 256;  // Gives a progress line every few seconds.
     step_back();
     chain::LogIndexer indexer = chain.log_indexer();
     uint64_t in_a_row = 0;

@@ -1,4 +1,4 @@
-// The thread that keeps the index of logs close behind the head.
+// The thread that adds new blocks to the event log index that eth_getLogs uses.
 #pragma once
 
 #include <common/base/inbox.hpp>
@@ -10,7 +10,7 @@ namespace otento::runtime {
 
 class LogIndexHost {
   public:
-    /// @param chain  Outlives the host.
+    /// Starts the indexing thread. `chain` must outlive this object.
     explicit LogIndexHost(const chain::Chain& chain);
     LogIndexHost(const LogIndexHost&) = delete;
     LogIndexHost& operator=(const LogIndexHost&) = delete;
@@ -21,7 +21,7 @@ class LogIndexHost {
 
     void run(const chain::Chain& chain);
 
-    Inbox<Nothing> stop_{0};  ///< Only ever closed.
+    Inbox<Nothing> stop_{0};  ///< Carries no messages. Closing it stops the thread.
     std::thread thread_;
 };
 

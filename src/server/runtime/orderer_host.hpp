@@ -1,5 +1,5 @@
-// What the rest of a node asks of whoever orders its blocks, beside the port of the ledger: the
-// built-in Raft (raft_host.hpp) or an etcd (etcd_host.hpp).
+// The interface through which a node controls its orderer, which is either the built-in Raft
+// (raft_host.hpp) or an etcd cluster (etcd_orderer/etcd_host.hpp).
 #pragma once
 
 #include <cluster/consensus/membership_service.hpp>
@@ -14,44 +14,48 @@
 
 namespace otento::runtime {
 
-/// Thread-safe.
+/// Runs the threads of the component that orders blocks. Thread-safe.
 class OrdererHost : public ordering::Orderer {
   public:
-    /// The threads start here. Both outlive them.
+    /// Starts the orderer's threads. `events` and `network` must outlive them.
     virtual void start(ordering::OrdererEvents& events, p2p::Network& network) = 0;
-    /// Hands leadership to another member if we lead, waiting up to `timeout_ms`. For planned
-    /// stops.
+    /// Transfers leadership to another member if this node is the leader, and waits up to
+    /// `timeout_ms` for that. Used before a planned stop.
     virtual void transfer_leadership(uint64_t timeout_ms) = 0;
     virtual void stop() = 0;
 
-    /// As of the last second; null where nobody has one.
+    /// Returns the autopilot's latest report, which is about a second old at most, or null if there
+    /// is none.
     [[nodiscard]] virtual std::shared_ptr<const consensus::AutopilotReport> autopilot() const = 0;
-    /// For how long its thread has heard nobody, since it writes its vote to a slow disk or the
-    /// process was asleep. Its status is that old at least.
+    /// Returns how long the orderer's thread has processed no messages, because of a slow disk or a
+    /// suspended process. status() is at least that old.
     [[nodiscard]] virtual uint64_t stalled_ms() const noexcept = 0;
 
-    /// Serves a request about the membership; `done` is called once.
+    /// Requests a change of the cluster's membership, and calls `done` once with the result.
     virtual void change_membership(consensus::MemberRequest request,
                                    consensus::MembershipService::Done done) = 0;
-    /// `done` is told whether this node has applied, within `timeout_ms`, everything that was
-    /// committed when this was called.
+    /// Calls `done(true)` once this node has applied everything that was committed at the time of
+    /// the call, or `done(false)` if that takes longer than `timeout_ms`.
     virtual void catch_up(uint64_t timeout_ms, consensus::ReadService::Done done) = 0;
-    /// Keeps the log from `index` on for a while, for a member that fetches the state.
+    /// Delays compaction of the log entries from `index` on, for a member that is fetching the
+    /// state.
     virtual void hold_log(ordering::Index index) = 0;
-    /// Ends our part in the cluster until the next start, and says why.
+    /// Stops this node from taking part in consensus until it restarts. status() reports `reason`.
     virtual void expel(std::string reason) = 0;
-    /// What the log says about a delivered entry; empty if it has been cut off. `done` is called
-    /// once, unless the host stops before.
+    /// Calls `done` with the term and membership at a delivered log entry, or with nothing if the
+    /// entry has been compacted. `done` is called once, unless the host stops first.
     virtual void describe(ordering::Index index,
                           std::function<void(std::optional<ordering::SnapshotMeta>)> done) = 0;
-    /// The ledger has applied everything up to `index`.
+    /// Reports that the ledger thread has applied all log entries up to `index`.
     virtual void applied(ordering::Index index) = 0;
 
-    /// Takes the members that other nodes report, which the log may not name yet.
+    /// Adds the addresses of members that other nodes report but that the local log may not name
+    /// yet.
     virtual void add_discovered(const std::vector<p2p::Endpoint>& /*members*/) {}
-    /// No connection leads to that member any more.
+    /// Reports that the last connection to a member has closed.
     virtual void lost(uint64_t /*raft_id*/) {}
-    // Frames from authenticated members, which mean something to Raft.
+    // The following functions deliver frames from authenticated members. Only the Raft host uses
+    // them.
     virtual void receive(uint64_t /*from*/, Bytes /*frame*/) {}
     virtual void receive_request(uint64_t /*from*/, Bytes /*frame*/) {}
     virtual void receive_answer(uint64_t /*from*/, Bytes /*frame*/) {}

@@ -14,7 +14,8 @@
 namespace otento::runtime {
 namespace {
 
-constexpr size_t RELAY_INBOX_CAPACITY = 10'000;  // Frames of members, which send again.
+// Frames beyond this limit are dropped, and their senders retry.
+constexpr size_t RELAY_INBOX_CAPACITY = 10'000;
 
 }  // namespace
 
@@ -50,7 +51,8 @@ void RelayHost::stop() {
 // --- Any thread
 // -------------------------------------------------------------------------------------------
 
-/// Most come while the relay waits for the answer to its last frame, or for a crowd to gather.
+/// Queues accepted transactions. It avoids waking the relay thread while that waits for an
+/// acknowledgement or for a batch to fill.
 void RelayHost::accept(std::vector<Accepted> batch) {
     const size_t count = accepted_.with([&](std::vector<Accepted>& waiting) {
         std::ranges::move(batch, std::back_inserter(waiting));
@@ -99,7 +101,7 @@ txpool::Outcome RelayHost::admits() const {
     if (overloaded_) {
         return Err(txpool::Closed{.why = txpool::Closed::Why::crowded});
     }
-    // What no other disk has is answered for when it is in a block.
+    // A node that reaches no member can accept a transaction only if it can commit it alone.
     if (!orderer_.status()->commits_alone &&
         std::ranges::none_of(members,
                              [&](ordering::NodeId member) { return network->reaches(member); })) {
@@ -142,7 +144,7 @@ void RelayHost::run() {
     while (open) {
         std::vector<Message> messages = inbox_.wait_until(to_time_point(next_wakeup_ns()));
         open = !inbox_.closed() || !messages.empty();
-        // Before all else: what is refused or committed may have been accepted before.
+        // This comes first, because a message below may reject or commit one of these transactions.
         take_accepted();
         std::ranges::for_each(messages, [this](Message& message) { handle(message); });
         relay_.run();
@@ -152,14 +154,15 @@ void RelayHost::run() {
     }
 }
 
-/// Also tells accept() until when nobody needs to be woken.
+/// Returns when the relay thread must wake next, and publishes until when accept() need not wake
+/// it.
 uint64_t RelayHost::next_wakeup_ns() {
     const uint64_t quiet_until_ns = relay_.next_frame_ns();
     quiet_until_ns_ = quiet_until_ns;
     quiet_below_ = relay_.missing_for_frame();
     const uint64_t now_ns = clock_.monotonic_ns();
     const uint64_t deadline_ns = std::min(relay_.next_deadline_ns(), waits_.next_deadline_ns());
-    // Whatever came before that was told has woken nobody.
+    // Transactions queued before these values were published may not have woken the thread.
     const size_t pending = accepted_.with([](const auto& waiting) { return waiting.size(); });
     if (quiet_until_ns > now_ns && pending < quiet_below_) {
         return std::min(deadline_ns, quiet_until_ns);
@@ -197,7 +200,8 @@ void RelayHost::handle(Message& message) {
         message);
 }
 
-/// What is committed from here on is told by a message behind this one.
+/// Completes or registers a wait for a commit. No commit is missed, because later commits arrive as
+/// later messages.
 void RelayHost::await(Await& wanted) {
     if (is_committed(wanted.hash)) {
         wanted.done();
@@ -208,23 +212,23 @@ void RelayHost::await(Await& wanted) {
 
 void RelayHost::handle_frame(const Received& received) {
     if (received.channel == p2p::Channel::keep) {
-        // A node with an emptied log may turn out to be a stranger to the ledger, and two of them
-        // would confirm each other. The sender asks again when there is a leader.
+        // A node with an empty log may turn out not to belong to the cluster, and two such nodes
+        // must not acknowledge each other. The sender retries when there is a leader.
         if (!health::is_unverified(*orderer_.status())) {
             relay_.on_keep(received.from, received.frame);
         }
     } else if (received.channel == p2p::Channel::kept) {
         relay_.on_kept(received.from, received.frame);
     } else {
-        // A member of the release before answers for them itself.
+        // Members of older releases use this channel, and stay responsible for the transactions.
         offer(consensus::decode_transactions(received.frame, clock_.unix_ns() / NS_PER_MS));
     }
 }
 
-// --- What the relay sees
-// ----------------------------------------------------------------------------------
+// --- RelayPort
 
-/// Voters before learners. A cluster with no voter but this node commits alone.
+/// Returns the other members, voters first. Returns none if this node is the only voter, because it
+/// then commits alone.
 std::vector<ordering::NodeId> RelayHost::others() const {
     const auto status = orderer_.status();
     std::vector<ordering::NodeId> voters;
@@ -277,7 +281,7 @@ size_t RelayHost::room_in_pool() const {
 
 bool RelayHost::is_committed(const Hash& hash) const {
     const auto found = chain_.view()->find_transaction(hash);
-    return found && *found;  // What cannot be read may not be there.
+    return found && *found;  // A read error counts as not committed.
 }
 
 bool RelayHost::is_possible(const types::EncodedTransaction& tx) const {
@@ -289,7 +293,7 @@ bool RelayHost::is_possible(const types::EncodedTransaction& tx) const {
         return false;
     }
     const auto next = chain::next_nonce(*view, taken[0]->sender);
-    return !next || *next <= taken[0]->tx.nonce;  // What cannot be read is not used up.
+    return !next || *next <= taken[0]->tx.nonce;  // After a read error, assume the nonce is unused.
 }
 
 }  // namespace otento::runtime

@@ -1,5 +1,5 @@
-// The relay thread: hosts consensus::Relay, which is never kept waiting by blocks, and is its port
-// to the members, the pool and the chain.
+// The relay thread. It runs consensus::Relay, which copies accepted transactions to other members,
+// and gives it access to the network, the pool and the chain. Block execution never delays it.
 #pragma once
 
 #include <cluster/consensus/relay.hpp>
@@ -18,11 +18,13 @@ namespace otento::runtime {
 
 class LedgerHost;
 
+/// Owns the relay thread and passes messages from other threads to consensus::Relay.
 class RelayHost final : private consensus::RelayPort {
   public:
     struct Parts {
         const chain::Chain& chain;
-        const txpool::TxPool& pool;  ///< Read before any thread has started; its index later.
+        /// The constructor reads the pool. Afterwards only its thread-safe index is used.
+        const txpool::TxPool& pool;
         std::unique_ptr<txpool::Journal> copies;
         const ordering::Orderer& orderer;
         Clock& clock;
@@ -30,11 +32,13 @@ class RelayHost final : private consensus::RelayPort {
     RelayHost(const consensus::RelayOptions& options, Parts parts);
     ~RelayHost() override;
 
-    /// The thread starts here. Both outlive it.
+    /// Starts the relay thread. `ledger` and `network` must outlive it.
     void start(LedgerHost& ledger, p2p::Network& network);
     void stop();
 
-    // From any thread.
+    // Any thread may call the following functions.
+    /// A transaction that is in the local pool and journal, and waits to be copied to another
+    /// member. `again` is true if a client had already submitted it.
     struct Accepted {
         types::EncodedTransaction tx;
         bool again = false;
@@ -44,24 +48,27 @@ class RelayHost final : private consensus::RelayPort {
     void refuse(const Hash& hash, txpool::Rejection rejection, consensus::Relay::Done done);
     void committed(std::vector<Hash> hashes);
     void on_leadership(const ordering::Leadership& leadership);
-    /// A frame of accepted transactions, or about them, from an authenticated member.
+    /// Delivers a frame from an authenticated member that carries or acknowledges transactions.
     void receive(uint64_t from, p2p::Channel channel, Bytes frame);
-    /// To every other member that takes them.
+    /// Sends a block's sender-recovery hints to every other member that supports them.
     void spread(const consensus::HintsFrame& hints) const;
-    /// Whether a new transaction can be taken now.
+    /// Returns an error if the node cannot accept a new transaction now, because the relay is
+    /// overloaded or no other member is reachable.
     [[nodiscard]] txpool::Outcome admits() const;
 
-    /// Blocks until the relay thread has answered; empty when it has ended.
+    /// Returns the transactions that this node has accepted and that are not committed yet. Blocks
+    /// until the relay thread responds, and returns an empty list if it has stopped.
     [[nodiscard]] std::vector<types::EncodedTransaction> unsettled();
     void settle(std::vector<Hash> hashes);
     [[nodiscard]] size_t unsettled_count() const noexcept { return unsettled_count_; }
 
-    /// `done` is called once, on the relay thread: when the transaction is committed, if it is
-    /// already, or at the deadline; never after stop().
+    /// Calls `done` once on the relay thread, as soon as the transaction is committed or the
+    /// deadline passes. It is never called after stop().
     void await_commit(const Hash& hash, uint64_t deadline_ns, CommitWaits::Done done);
-    /// The node stops: no call may wait longer.
+    /// Caps the deadline of all await_commit() calls, because the node is stopping.
     void end_waits(uint64_t deadline_ns);
-    /// `done` is told on the relay thread what Relay::keeps_for() says.
+    /// Calls `done` on the relay thread with the member for which this node stores a copy of the
+    /// transaction, or with nothing if it stores none.
     void find_copy(const Hash& hash, std::function<void(std::optional<ordering::NodeId>)> done);
 
   private:
@@ -107,7 +114,7 @@ class RelayHost final : private consensus::RelayPort {
     void await(Await& wanted);
     void handle_frame(const Received& received);
 
-    // RelayPort, for the relay thread; the first three for any.
+    // These implement RelayPort for the relay thread. The first three are thread-safe.
     [[nodiscard]] std::vector<ordering::NodeId> others() const override;
     [[nodiscard]] consensus::Contact contact(ordering::NodeId member) const override;
     [[nodiscard]] bool takes_hints(ordering::NodeId member) const override;
@@ -119,9 +126,13 @@ class RelayHost final : private consensus::RelayPort {
     [[nodiscard]] bool is_committed(const Hash& hash) const override;
     [[nodiscard]] bool is_possible(const types::EncodedTransaction& tx) const override;
 
-    Guarded<std::vector<Accepted>> accepted_;  ///< For the relay thread, which may not hurry.
-    std::atomic<uint64_t> quiet_until_ns_{0};  ///< It looks by itself then at the latest.
-    std::atomic<size_t> quiet_below_{0};       ///< So many it wants to hear of earlier.
+    /// Accepted transactions that the relay thread has not collected yet.
+    Guarded<std::vector<Accepted>> accepted_;
+    /// The monotonic time at which the relay thread next wakes by itself. Before then, accept()
+    /// wakes it only for a full batch.
+    std::atomic<uint64_t> quiet_until_ns_{0};
+    /// The number of pending transactions at which accept() wakes the relay thread early.
+    std::atomic<size_t> quiet_below_{0};
 
     const consensus::RelayOptions options_;
     const chain::Chain& chain_;

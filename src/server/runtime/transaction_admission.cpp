@@ -13,8 +13,9 @@ namespace otento::runtime {
 namespace {
 
 constexpr size_t QUEUE_CAPACITY = 10'000;
-/// Of which each is worth waiting for.
+/// Maximum number of transactions per sender-recovery batch.
 constexpr size_t RECOVERY_BATCH_MAX = 64;
+/// A transaction that arrives this long after the previous one is not queued for a batch.
 constexpr uint64_t IDLE_GAP_NS = NS_PER_MS;
 
 txpool::Outcome closed(std::string why) {
@@ -37,13 +38,13 @@ void TransactionAdmission::stop() {
     }
 }
 
-/// Whether a transaction need be looked at: whoever offers more than commits must not cost the
-/// signatures of what is refused anyway.
+/// Returns an error if the node would reject any transaction now. It runs before sender recovery,
+/// so that an overloaded node spends no time on the signatures of rejected transactions.
 txpool::Outcome TransactionAdmission::precheck(std::string rejection) const {
     if (!rejection.empty()) {
         return closed(std::move(rejection));
     }
-    // What takes part in nothing is no second disk either, and two such nodes are no cluster.
+    // A node that is outside consensus cannot store a transaction durably for the cluster.
     const auto status = parts_.orderer.status();
     if (!status->failed.empty()) {
         return closed(status->failed);

@@ -1,4 +1,5 @@
-// Where transactions come into this node: from its clients, and from members that were removed.
+// Admits transactions from clients and from removed members: checks that the node can accept them,
+// decodes them and recovers their senders.
 #pragma once
 
 #include <common/base/inbox.hpp>
@@ -9,8 +10,10 @@
 
 namespace otento::runtime {
 
-/// Any thread may call it. A transaction that comes alone is recovered by whoever brings it; a
-/// crowd by a thread of its own, together, at a quarter of the price. Both keep their order.
+/// Validates incoming transactions and passes them to the ledger thread in order. Thread-safe.
+///
+/// When the node is idle, the calling thread recovers the sender. Under load, a dedicated thread
+/// recovers senders in batches, which takes a quarter of the CPU time.
 class TransactionAdmission {
   public:
     struct Parts {
@@ -21,7 +24,8 @@ class TransactionAdmission {
         LedgerHost& ledger;
         Clock& clock;
     };
-    /// Called at once, on the entrance's own thread, or as LedgerHost::submit says.
+    /// Receives a transaction's hash and whether it was accepted. It may run on the calling thread,
+    /// the admission thread, the ledger thread or the relay thread.
     using Done = std::function<void(const Hash&, const txpool::Outcome&)>;
 
     explicit TransactionAdmission(Parts parts);
@@ -29,16 +33,19 @@ class TransactionAdmission {
     TransactionAdmission& operator=(const TransactionAdmission&) = delete;
     ~TransactionAdmission();
 
-    /// @param rejection  Why this node is no member; empty: it is one, or may be.
+    /// Submits an encoded transaction from a client.
+    /// @param rejection  Why this node accepts no transactions at present; empty if it does.
     void submit(Bytes encoded, std::string rejection, Done done);
-    /// What a removed member has promised to a client comes in as long as there is room for it.
+    /// Submits a transaction that a removed member had already acknowledged to a client. It skips
+    /// the checks of submit(), so it is accepted while the pool has space.
     void accept_handoff(Bytes encoded, Done done);
-    /// Those who wait are let in first. Later ones are on their own.
+    /// Processes the queued transactions and ends the thread. Later transactions are processed on
+    /// the calling thread.
     void stop();
 
   private:
     struct Arrival {
-        types::EncodedTransaction tx;  ///< Without its hash.
+        types::EncodedTransaction tx;  ///< The transaction. Its hash is not computed yet.
         Done done;
     };
 
@@ -49,7 +56,8 @@ class TransactionAdmission {
 
     Parts parts_;
     std::atomic<uint64_t> last_arrival_ns_ = 0;
-    std::atomic<size_t> waiting_ = 0;  ///< In the crowd, or being recovered.
+    /// How many transactions are queued or having their senders recovered.
+    std::atomic<size_t> waiting_ = 0;
     Inbox<Arrival> queue_;
     std::thread thread_;
 };
