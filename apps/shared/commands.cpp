@@ -53,7 +53,9 @@ void print_json(std::string_view json) {
 bool prepare_log(const config::CommandLine& line) {
     logger::set_level(to_level(config::log_level(line.options.verbosity)));
     if (!line.options.log_file.empty() && !logger::add_file(line.options.log_file)) {
-        fail(fmt::format("cannot open the log file {}", line.options.log_file));
+        fail(fmt::format(
+            "cannot open the log file {}: check that its directory exists and is writable",
+            line.options.log_file));
         return false;
     }
     for (const std::string& notice : line.notices) {

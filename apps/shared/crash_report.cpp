@@ -28,8 +28,8 @@ void say(std::string_view text) noexcept {
 void report(int signal) {
     say(headline());
     say(sigabbrev_np(signal));
-    say(".\nThis is a defect of Otento, please report it with these lines. Nothing that was "
-        "acknowledged is lost: start it again.\n");
+    say(".\nThis is a bug in Otento. Please report it and include these lines. No acknowledged "
+        "transaction is lost, and you can start the program again.\n");
     std::array<void*, FRAMES_MAX> frames{};
     backtrace_symbols_fd(frames.data(), backtrace(frames.data(), FRAMES_MAX), STDERR_FILENO);
     static_cast<void>(std::raise(signal));

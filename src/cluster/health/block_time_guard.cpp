@@ -75,8 +75,8 @@ void BlockTimeGuard::reject(const raft::Message& message, uint64_t time_ns, uint
     if (rejecting_since_ms_ == 0) {
         rejecting_since_ms_ = now_ms;
         logger::warn("raft",
-                     "member {} proposes blocks from {} s ahead of the members' clocks, which are "
-                     "refused: set its clock (NTP)",
+                     "rejecting blocks from member {}: their timestamps are {} s ahead of the "
+                     "other members' clocks. Synchronize that member's clock (NTP)",
                      message.from,
                      (time_ns - std::min(time_ns, parts_.clock.unix_ns())) / NS_PER_SECOND);
     } else if (now_ms - rejecting_since_ms_ >= REJECTION_GRACE_MS) {

@@ -24,7 +24,7 @@ void ChainHealth::report(const chain::ChainDamage& damage) {
             return;
         }
         state.damage = damage.text;
-        logger::error("chain", "the database is damaged: {}", damage.text);
+        logger::error("chain", "the chain database is damaged: {}", damage.text);
         if (state.handlers.replace_chain) {
             state.handlers.replace_chain(damage.text);
         }

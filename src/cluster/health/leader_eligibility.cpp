@@ -15,24 +15,24 @@ struct Finding {
 /// Returns the most serious problem in the signals, or an empty finding.
 Finding find(const HealthSignals& signals) {
     if (signals.log_full) {
-        return {"log", "there is no room for its raft log"};
+        return {"log", "the disk has no space for the Raft log"};
     }
     if (!signals.state.empty()) {
         return {"state", signals.state};
     }
     if (signals.unapplied_ms >= LeaderEligibility::UNAPPLIED_MS) {
-        return {"state", "it does not get on with what is committed"};
+        return {"state", "applying committed entries has stalled"};
     }
     if (signals.rules_differ) {
         return {"rules", "a majority of the voters has another fork schedule or other chain rules"};
     }
     if (signals.clock_ms != 0) {
-        return {"clock", fmt::format("its clock is {} s {} that of the members",
+        return {"clock", fmt::format("this node's clock is {} s {} the other members' clocks",
                                      std::abs(signals.clock_ms) / 1000,
                                      signals.clock_ms > 0 ? "ahead of" : "behind")};
     }
     if (signals.outpaced_ms >= LeaderEligibility::OUTPACED_MS) {
-        return {"disk", "its disk is slower than those of the others"};
+        return {"disk", "this node's disk is slower than those of the other members"};
     }
     return {};
 }

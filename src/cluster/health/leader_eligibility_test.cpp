@@ -53,7 +53,8 @@ TEST(LeaderEligibility, recovers_only_after_a_period_without_problems) {
 TEST(LeaderEligibility, reports_the_clock_skew) {
     LeaderEligibility eligibility;
     ASSERT_TRUE(eligibility.update({.state = {}, .clock_ms = 86'400'000}, 1));
-    EXPECT_EQ(eligibility.text(), "its clock is 86400 s ahead of that of the members");
+    EXPECT_EQ(eligibility.text(),
+              "this node's clock is 86400 s ahead of the other members' clocks");
 }
 
 }  // namespace

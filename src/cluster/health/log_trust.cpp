@@ -37,16 +37,17 @@ std::string describe_situation(ordering::Doubt doubt) {
         case ordering::Doubt::log_empty:
             return "the first election needs all members";
         case ordering::Doubt::log_copied:
-            return "this data directory is a copy, which may be older than what the node has "
-                   "confirmed: the others have to elect a leader, or all members to be there";
+            return "this data directory is a copy and may lack Raft entries that the node has "
+                   "acknowledged, so the other members must elect a leader or all members must be "
+                   "online";
         case ordering::Doubt::log_damaged:
-            return "part of the raft log was lost: the others have to elect a leader, or all "
-                   "members "
-                   "to be there";
+            return "part of the raft log was lost, so the other members must elect a leader or all "
+                   "members must be online";
         case ordering::Doubt::none:
             break;
     }
-    return "other members may have forgotten what they confirmed, so all have to be there";
+    return "other members may have lost Raft entries that they acknowledged, so all members must "
+           "be online to elect a leader";
 }
 
 }  // namespace

@@ -42,10 +42,11 @@ std::vector<consensus::Sighting> MemberWatch::update(const std::vector<p2p::Peer
         }
         one.in_sync = peer.news->blocks >= expected && !one.other_chain;
         if (one.other_chain && logged_.insert(peer.raft_id).second) {
-            logger::error("node",
-                          "member {} has another block {} than we have: one of us has a copy of "
-                          "another ledger. Compare eth_getBlockByNumber of all members",
-                          peer.raft_id, peer.news->blocks - 1);
+            logger::error(
+                "node",
+                "member {} has a different block {} than this node, so one of the two has the data "
+                "of another chain. Compare eth_getBlockByNumber on all members to find out which",
+                peer.raft_id, peer.news->blocks - 1);
         }
     }
     return out;

@@ -65,8 +65,8 @@ std::string NodeBackend::removed_reason() const {
         return {};
     }
     return fmt::format(
-        "this node (raft ID {}) was removed from the cluster; it comes back under a "
-        "new ID once raft_addPeer has been run on a member",
+        "this node (raft ID {}) was removed from the cluster; it rejoins under a new ID once "
+        "raft_addPeer has been called on a member",
         options_.raft_id);
 }
 

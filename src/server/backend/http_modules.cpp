@@ -67,11 +67,12 @@ ModuleChoice choose_modules(std::span<const std::string> named,
         }
     }
     if (!unknown.empty()) {
-        out.notice = fmt::format("no such module, not served: {}; there are {}",
+        out.notice = fmt::format("ignoring unknown RPC modules: {}; the available modules are {}",
                                  fmt::join(unknown, ", "), fmt::join(existing, ", "));
     } else if (out.served.empty()) {
-        out.notice = fmt::format("no module is named, so none is served; there are {}",
-                                 fmt::join(existing, ", "));
+        out.notice = fmt::format(
+            "the list names no RPC module, so none is served; the available modules are {}",
+            fmt::join(existing, ", "));
     }
     return out;
 }

@@ -26,11 +26,13 @@ TEST(HttpModules, warns_of_unknown_modules) {
     const ModuleChoice some = choose_modules(Names{"eth", "rfat", "shh", "*", "ｎｅｔ"}, EXISTING);
     EXPECT_EQ(some.served, Names{"eth"});
     EXPECT_EQ(some.notice,
-              "no such module, not served: rfat, shh, *, ｎｅｔ; there are eth, net, raft, web3");
+              "ignoring unknown RPC modules: rfat, shh, *, ｎｅｔ; the available modules are eth, "
+              "net, raft, web3");
     EXPECT_EQ(choose_modules(Names{"e\x1b[2J"}, EXISTING).notice.find('\x1b'), std::string::npos);
     for (const Names& none : {Names{}, Names{""}, Names{" , "}}) {
         EXPECT_EQ(choose_modules(none, EXISTING).notice,
-                  "no module is named, so none is served; there are eth, net, raft, web3");
+                  "the list names no RPC module, so none is served; the available modules are eth, "
+                  "net, raft, web3");
     }
 }
 

@@ -27,7 +27,8 @@ class JoiningBackend final : public rpc::Backend {
         if (parts_.lost) {
             return std::make_shared<const chain::LostView>(
                 parts_.chain.view(),
-                "this node's chain was lost and comes from another member: ask another node");
+                "this node's chain was lost and is being fetched from another member: send the "
+                "request to another node");
         }
         return parts_.chain.view();
     }
@@ -74,12 +75,11 @@ class JoiningBackend final : public rpc::Backend {
               .error = "node not part of raft cluster. operations not allowed"});
     }
     [[nodiscard]] rpc::Readiness readiness() const override {
-        return {
-            .ready = false,
-            .reason = (parts_.lost ? "this node's chain was lost and comes from another member, "
-                                     "which has to be up: "
-                                   : "") +
-                      parts_.progress()};
+        return {.ready = false,
+                .reason = (parts_.lost ? "this node's chain was lost and must be fetched from "
+                                         "another running member: "
+                                       : "") +
+                          parts_.progress()};
     }
     [[nodiscard]] std::string metrics() const override {
         const auto view = parts_.chain.view();

@@ -100,33 +100,46 @@ void add_raft_peers(Families& out, const Readings& readings) {
                                            : link != readings.peers.end() && link->raft_connected);
     }
     out.by_peer("otento_raft_peer_lag_entries",
-                "Entries this node has yet to bring to a member; only the leader brings any",
+                "Number of log entries that the leader has yet to replicate to the member; 0 on "
+                "nodes that are not the leader",
                 MetricType::Gauge, lag);
     out.by_peer("otento_raft_peer_active",
-                "1 if the member answered lately: the leader, elsewhere the keep-alives",
+                "1 if the member responded to this leader recently; on other nodes, 1 if the Raft "
+                "connection to it is up",
                 MetricType::Gauge, active);
 }
 
 void add_raft(Families& out, const Readings& readings) {
     const ordering::Status& status = readings.orderer;
-    out.gauge("otento_raft_term", "Current raft term", status.leadership.term);
-    out.gauge("otento_raft_is_leader", "1 at the leader",
+    out.gauge("otento_raft_term", "Current Raft term of this node", status.leadership.term);
+    out.gauge("otento_raft_is_leader", "1 if this node is the leader, otherwise 0",
               uint64_t{status.leadership.role == raft::Role::leader});
-    out.gauge("otento_raft_leader_id", "Raft id of the known leader, 0 if none",
+    out.gauge("otento_raft_leader_id",
+              "Raft ID of the current leader, or 0 if this node knows of none",
               status.leadership.leader);
-    out.gauge("otento_raft_commit_index", "Highest log entry known to be committed",
+    out.gauge("otento_raft_commit_index",
+              "Index of the last log entry that this node knows to be committed",
               status.commit_index);
-    out.gauge("otento_raft_leader_commit_index", "Highest commit index heard from a leader",
+    out.gauge("otento_raft_leader_commit_index",
+              "Highest commit index that this node has received from a leader",
               status.leader_commit_index);
-    out.gauge("otento_raft_last_index", "Last log entry here", status.last_index);
-    out.gauge("otento_raft_persisted_index", "Last durable log entry here", status.persisted_index);
-    out.counter("otento_raft_elections_total", "Elections started by this node", status.elections);
-    out.counter("otento_raft_leader_changes_total", "Leaders seen since the start",
+    out.gauge("otento_raft_last_index", "Index of the last entry in this node's Raft log",
+              status.last_index);
+    out.gauge("otento_raft_persisted_index",
+              "Index of the last Raft log entry that this node has synced to disk",
+              status.persisted_index);
+    out.counter("otento_raft_elections_total", "Number of elections that this node has started",
+                status.elections);
+    out.counter("otento_raft_leader_changes_total",
+                "Number of leader changes that this node has seen since it started",
                 status.leader_changes);
-    out.counter("otento_raft_sync_seconds_sum", "Time spent in fdatasync of the log",
+    out.counter("otento_raft_sync_seconds_sum",
+                "Total time in seconds spent syncing the Raft log to disk (fdatasync)",
                 status.sync_seconds_sum);
-    out.counter("otento_raft_sync_count", "Syncs of the log", status.sync_count);
-    out.gauge("otento_raft_log_repairing", "1 while lost entries are fetched from peers",
+    out.counter("otento_raft_sync_count", "Number of times that the Raft log was synced to disk",
+                status.sync_count);
+    out.gauge("otento_raft_log_repairing",
+              "1 while this node fetches damaged Raft log entries from other members",
               uint64_t{status.doubt == ordering::Doubt::log_damaged});
     std::vector<std::pair<std::string, uint64_t>> unfit;
     for (const std::string_view reason : health::INELIGIBILITY_REASONS) {
@@ -140,54 +153,74 @@ void add_raft(Families& out, const Readings& readings) {
 void add_ledger(Families& out, const Readings& readings) {
     const consensus::LedgerStatus& status = readings.ledger;
     out.gauge("otento_head_block", "Number of the newest applied block", status.head);
-    out.gauge("otento_applied_index", "Log entry the state stands for", status.applied_index);
-    out.gauge("otento_apply_backlog_entries", "Committed entries not applied yet",
+    out.gauge("otento_applied_index", "Index of the last log entry applied to the state",
+              status.applied_index);
+    out.gauge("otento_apply_backlog_entries",
+              "Number of committed log entries that are not applied yet",
               uint64_t{status.apply_backlog});
-    out.counter("otento_blocks_minted_total", "Blocks proposed by this node", status.blocks_minted);
-    out.counter("otento_blocks_applied_total", "Blocks applied since the start",
+    out.counter("otento_blocks_minted_total",
+                "Number of blocks that this node has proposed as leader", status.blocks_minted);
+    out.counter("otento_blocks_applied_total", "Number of blocks applied since the node started",
                 status.blocks_applied);
-    out.counter("otento_transactions_applied_total", "Transactions in them",
+    out.counter("otento_transactions_applied_total",
+                "Number of transactions applied since the node started",
                 status.transactions_applied);
     out.counter("otento_senders_hinted_total",
-                "Senders in blocks that were checked by the leader's hints, not recovered",
+                "Number of transaction senders verified with a hint from the leader instead of a "
+                "full signature recovery",
                 status.senders_hinted);
-    out.counter("otento_noop_blocks_total", "Committed blocks that extended nothing",
-                status.noop_blocks);
-    out.counter("otento_proposals_lost_total", "Own blocks dropped before commit",
+    out.counter(
+        "otento_noop_blocks_total",
+        "Number of committed blocks that were skipped because they did not extend the chain",
+        status.noop_blocks);
+    out.counter("otento_proposals_lost_total",
+                "Number of blocks that this node proposed and that were discarded before commit",
                 status.proposals_lost);
-    out.gauge("otento_speculative_blocks", "Own blocks proposed and not committed",
+    out.gauge("otento_speculative_blocks",
+              "Number of blocks that this node has proposed and that are not committed yet",
               uint64_t{status.speculative_blocks});
-    out.gauge("otento_halted", "1 if this node applies no further blocks",
+    out.gauge("otento_halted",
+              "1 if this node has halted and applies no more blocks; /readyz gives the reason",
               uint64_t{status.state == consensus::LedgerState::halted});
-    out.gauge("otento_pool_executable", "Transactions ready for a block",
+    out.gauge("otento_pool_executable",
+              "Number of transactions in the pool that are ready for a block",
               uint64_t{readings.pool.executable});
-    out.gauge("otento_pool_queued", "Transactions behind a nonce gap",
+    out.gauge("otento_pool_queued",
+              "Number of transactions in the pool that wait for a transaction with a lower nonce",
               uint64_t{readings.pool.queued});
-    out.gauge("otento_pool_bytes", "Memory of the pool's transactions",
+    out.gauge("otento_pool_bytes", "Memory used by the transactions in the pool, in bytes",
               uint64_t{readings.pool.bytes});
 }
 
 void add_process(Families& out, const Readings& readings) {
-    out.gauge("otento_ready", "1 if /readyz says 200", uint64_t{readings.ready});
+    out.gauge("otento_ready", "1 if /readyz returns HTTP 200, otherwise 0",
+              uint64_t{readings.ready});
     const chain::Chain* const chain = readings.chain;
     const auto store = chain != nullptr ? chain->store().statistics() : database::StoreStatistics{};
-    out.gauge("otento_missing_blocks", "Old blocks still to be fetched after joining",
+    out.gauge("otento_missing_blocks",
+              "Number of historical blocks that this node still has to fetch after joining",
               chain != nullptr ? chain::missing_blocks(*chain->view()) : 0);
-    out.gauge("otento_log_index_blocks", "Blocks whose logs are in the index of eth_getLogs",
+    out.gauge("otento_log_index_blocks",
+              "Number of blocks covered by the event log index that eth_getLogs uses",
               chain != nullptr ? chain->log_index_blocks() : 0);
-    out.gauge("otento_store_memory_bytes", "Memory of the key-value store", store.memory_bytes);
-    out.gauge("otento_store_disk_bytes", "Table files of the key-value store", store.disk_bytes);
-    out.gauge("process_resident_memory_bytes", "Resident memory", resident_bytes());
+    out.gauge("otento_store_memory_bytes", "Memory used by the chain database, in bytes",
+              store.memory_bytes);
+    out.gauge("otento_store_disk_bytes",
+              "Size of the chain database's table files on disk, in bytes", store.disk_bytes);
+    out.gauge("process_resident_memory_bytes", "Resident memory of the process, in bytes",
+              resident_bytes());
     std::vector<std::pair<uint64_t, uint64_t>> connected;
     std::vector<std::pair<uint64_t, uint64_t>> dropped;
     for (const p2p::PeerStatus& peer : readings.peers) {
         connected.emplace_back(peer.raft_id, peer.raft_connected);
         dropped.emplace_back(peer.raft_id, peer.frames_dropped);
     }
-    out.by_peer("otento_peer_connected", "1 if the raft connection is up", MetricType::Gauge,
+    out.by_peer("otento_peer_connected",
+                "1 if the Raft connection to the member is up, otherwise 0", MetricType::Gauge,
                 connected);
     out.by_peer("otento_peer_frames_dropped_total",
-                "Frames not sent: the member was not connected, or its queue full",
+                "Number of frames to the member that were dropped because it was disconnected or "
+                "its send queue was full",
                 MetricType::Counter, dropped);
 }
 

@@ -26,8 +26,8 @@ void raise_open_files_limit() {
     if (const uint64_t files = limit(); files < OPEN_FILES_WANTED) {
         logger::warn(
             "start",
-            "this process may open {} files and has use for {}: it takes {} HTTP connections "
-            "at a time. Raise the hard limit (ulimit -Hn, LimitNOFILE)",
+            "this process may open only {} files instead of the recommended {}, so it accepts at "
+            "most {} HTTP connections at a time. Raise the hard limit (ulimit -Hn, LimitNOFILE)",
             files, OPEN_FILES_WANTED, connections_max(OPEN_FILES_WANTED / 2));
     }
 }

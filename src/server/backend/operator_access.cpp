@@ -45,7 +45,7 @@ Result<jwt::Keys, std::string> read_secret(const std::string& path) {
             ? std::nullopt
             : fixed_from_hex<32>(std::string_view(text).substr(from, to + 1 - from));
     if (!secret) {
-        return Err(path + ": want 64 hexadecimal digits");
+        return Err(path + ": the secret must be 64 hexadecimal digits");
     }
     return jwt::Keys::shared_secret(Bytes(secret->begin(), secret->end()));
 }
@@ -66,13 +66,13 @@ Result<std::unique_ptr<jwt::Authorizer>, std::string> open_provider(
     const config::OperatorPortOptions& options, const Clock& clock) {
     if (options.audience.empty()) {
         return Err(
-            std::string("--authrpc.jwks needs --authrpc.audience: without it a token that its "
-                        "provider made for any other program would do"));
+            std::string("--authrpc.jwks needs --authrpc.audience: without it, the node would "
+                        "accept tokens that the provider issued for any other application"));
     }
     if (!is_safe_url(options.jwks)) {
         return Err(
-            fmt::format("--authrpc.jwks {}: want https://, since whoever changes keys on "
-                        "their way may do everything here",
+            fmt::format("--authrpc.jwks {}: the URL must use https://, because an attacker who "
+                        "replaced the keys in transit would gain operator access",
                         options.jwks));
     }
     const auto read = [from = options.jwks]() -> Result<jwt::Keys, std::string> {
@@ -87,7 +87,8 @@ Result<std::unique_ptr<jwt::Authorizer>, std::string> open_provider(
         if (!is_url(options.jwks)) {
             return Err("--authrpc.jwks: " + problem);
         }
-        logger::warn("start", "  --authrpc.jwks: {}; tried again when somebody brings a token",
+        logger::warn("start",
+                     "  --authrpc.jwks: {}; the node retries when a client presents a token",
                      problem);
     }
     return out;
@@ -107,7 +108,7 @@ Result<std::unique_ptr<jwt::Authorizer>, std::string> open_secret(const std::str
 Result<std::shared_ptr<net::TlsTerminator>, std::string> open_tls_terminator(
     const config::OperatorPortOptions& options) {
     if (options.tls_certificate.empty() != options.tls_key.empty()) {
-        return Err(std::string("--authrpc.tlscert and --authrpc.tlskey need each other"));
+        return Err(std::string("--authrpc.tlscert and --authrpc.tlskey must be given together"));
     }
     if (options.tls_certificate.empty()) {
         return options.client_ca.empty()
@@ -126,28 +127,31 @@ Result<OperatorAccess, std::string> open_operator_access(const config::OperatorP
                                                          const std::string& secret_path,
                                                          const Clock& clock) {
     if (!options.jwks.empty() && !options.jwt_secret.empty()) {
-        return Err(std::string("--authrpc.jwks and --authrpc.jwtsecret exclude each other"));
+        return Err(std::string(
+            "--authrpc.jwks and --authrpc.jwtsecret cannot be used together: choose one"));
     }
     OperatorAccess out;
     TRY(out.tls, open_tls_terminator(options));
     if (!options.client_ca.empty()) {
         out.requires_certificate = true;
-        out.summary = "a client certificate of " + options.client_ca;
+        out.summary = "a client certificate issued by the CA in " + options.client_ca;
     }
     if (!options.jwks.empty()) {
         TRY(out.authorizer, open_provider(options, clock));
         out.summary += (out.summary.empty() ? "" : " and ") +
-                       fmt::format("a token for {} by {}", options.audience, options.jwks);
+                       fmt::format("a token for audience {} signed with a key from {}",
+                                   options.audience, options.jwks);
     } else if (options.client_ca.empty() || !options.jwt_secret.empty()) {
         const std::string path = options.jwt_secret.empty() ? secret_path : options.jwt_secret;
         TRY(out.authorizer, open_secret(path, clock));
-        out.summary += (out.summary.empty() ? "" : " and ") + ("a token by the secret of " + path);
+        out.summary +=
+            (out.summary.empty() ? "" : " and ") + ("a token signed with the secret in " + path);
     }
     if (options.listener.enabled && out.authorizer && !out.tls &&
         !is_loopback(options.listener.host)) {
         logger::warn("start",
-                     "  --authrpc.addr {}: tokens travel there for everybody to read; "
-                     "--authrpc.tlscert and --authrpc.tlskey keep them secret",
+                     "  --authrpc.addr {}: tokens are sent unencrypted over the network; set "
+                     "--authrpc.tlscert and --authrpc.tlskey to enable TLS",
                      options.listener.host);
     }
     return out;

@@ -33,7 +33,8 @@ TEST_F(OperatorAccessTest, makes_a_secret_once_and_only_for_its_owner) {
     EXPECT_EQ(error({}), "opened");
     EXPECT_EQ(text::read_text_file(secret).value(), made);
     ASSERT_TRUE(text::write_text_file(secret, "short", true));
-    EXPECT_EQ(error({}), "--authrpc.jwtsecret: " + secret + ": want 64 hexadecimal digits");
+    EXPECT_EQ(error({}),
+              "--authrpc.jwtsecret: " + secret + ": the secret must be 64 hexadecimal digits");
 }
 
 TEST_F(OperatorAccessTest, a_provider_needs_an_audience_and_https) {
@@ -44,12 +45,13 @@ TEST_F(OperatorAccessTest, a_provider_needs_an_audience_and_https) {
     EXPECT_NE(error({.jwks = folder + "/none", .audience = "ledger"})
                   .find("--authrpc.jwks: " + folder + "/none"),
               std::string::npos);
-    EXPECT_NE(error({.jwt_secret = secret, .jwks = "x", .audience = "y"}).find("exclude"),
-              std::string::npos);
+    EXPECT_NE(
+        error({.jwt_secret = secret, .jwks = "x", .audience = "y"}).find("cannot be used together"),
+        std::string::npos);
 }
 
 TEST_F(OperatorAccessTest, reports_flags_that_must_be_used_together) {
-    EXPECT_NE(error({.tls_certificate = "x"}).find("need each other"), std::string::npos);
+    EXPECT_NE(error({.tls_certificate = "x"}).find("must be given together"), std::string::npos);
     EXPECT_NE(error({.client_ca = "x"}).find("needs --authrpc.tlscert"), std::string::npos);
     EXPECT_FALSE(std::filesystem::exists(secret));
 }

@@ -48,8 +48,8 @@ std::string mismatch(std::string_view name, const std::optional<uint64_t>& have,
     };
     const uint64_t first = std::min(have.value_or(UINT64_MAX), want.value_or(UINT64_MAX));
     return fmt::format(
-        "mismatching {} in database (have {}, want {}, rewindto {}): blocks under the old rule are "
-        "in the chain",
+        "mismatching {} in database (have {}, want {}, rewindto {}): the chain already has blocks "
+        "under the old rule",
         name, text(have), text(want), first == 0 ? 0 : first - 1);
 }
 
@@ -67,8 +67,8 @@ std::string ownership_problem(const Datadir& datadir) {
         if (::stat(path.c_str(), &info) == 0 && ::access(path.c_str(), R_OK | W_OK | X_OK) != 0 &&
             errno == EACCES) {
             return fmt::format(
-                "{} belongs to {}, and {} may not write there: run as {}, or hand it over with "
-                "'chown -R {} {}'",
+                "{} belongs to user {}, and user {} may not write there: run as {}, or change the "
+                "owner with 'chown -R {} {}'",
                 path, user_name(info.st_uid), user_name(::geteuid()), user_name(info.st_uid),
                 user_name(::geteuid()), datadir.root);
         }
@@ -138,8 +138,8 @@ std::string text_of(const chain::ChainFailure& failure, const Datadir& datadir) 
     switch (failure.error) {
         case ChainError::genesis_mismatch:
             return fmt::format(
-                "{}: the genesis document is that of another chain than the one in "
-                "the data directory; take the right document or a new directory",
+                "{}: the genesis file belongs to a different chain than the one in the data "
+                "directory; use the matching genesis file or a new data directory",
                 failure.detail);
         case ChainError::no_genesis:
             return fmt::format(
@@ -186,12 +186,11 @@ Result<Datadir, std::string> open_datadir(const config::NodeOptions& options) {
         const Datadir datadir{.root = options.datadir};
         std::error_code error;
         if (fs::exists(datadir.root, error) && !fs::is_directory(datadir.root, error)) {
-            return Err(
-                fmt::format("{} is a file: --datadir names the folder of a chain", datadir.root));
+            return Err(fmt::format("{} is a file: --datadir must name a directory", datadir.root));
         }
         fs::create_directories(datadir.geth(), error);
         if (error) {
-            return Err(fmt::format("cannot create {}: {}; --datadir takes another folder",
+            return Err(fmt::format("cannot create {}: {}; choose another directory with --datadir",
                                    datadir.geth(), error.message()));
         }
     }
@@ -206,7 +205,7 @@ Result<Datadir, std::string> find_datadir(const config::NodeOptions& options) {
     std::error_code error;
     if (!fs::is_directory(datadir.root, error)) {
         return Err(
-            fmt::format("{} is not there: give --datadir the folder of a chain", datadir.root));
+            fmt::format("the data directory {} does not exist: check --datadir", datadir.root));
     }
     if (std::string problem = ownership_problem(datadir); !problem.empty()) {
         return Err(std::move(problem));
@@ -227,8 +226,9 @@ Result<std::optional<Hash>, std::string> find_node_key(const config::NodeOptions
             return Err(key.error().message);
         }
         if (!crypto::public_key(*key)) {
-            return Err(std::string(
-                "the node key is not a secp256k1 key: zero, or not below the group's order"));
+            return Err(
+                std::string("the node key is not a valid secp256k1 key: it must be greater than "
+                            "zero and less than the curve order"));
         }
         return *key;
     };
@@ -351,8 +351,8 @@ Result<OpenedChain, std::string> open_chain_for_import(const config::NodeOptions
                               document_of(out.genesis, config::print_genesis(out.genesis))));
     if (out.chain->applied_index() != 0) {
         return Err(
-            fmt::format("{} has gone on by consensus since its import (block {}): import "
-                        "into a new data directory",
+            fmt::format("{} has already run as a cluster member and reached block {}, so it cannot "
+                        "import blocks: import into a new data directory",
                         options.datadir, out.chain->head_number()));
     }
     if (!options.genesis.empty()) {
@@ -429,8 +429,8 @@ std::string rule_change_problem(const types::ChainConfig& stored, const types::C
     }
     if (stored.chain_id != wanted.chain_id) {
         return fmt::format(
-            "mismatching chain ID in database (have {}, want {}): the chain has blocks under the "
-            "old ID; take a new data directory",
+            "mismatching chain ID in database (have {}, want {}): the chain already has blocks "
+            "under the old ID; use a new data directory",
             stored.chain_id, wanted.chain_id);
     }
     if (stored.tx_gas_max != wanted.tx_gas_max && ours_began) {

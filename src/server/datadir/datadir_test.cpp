@@ -61,7 +61,7 @@ TEST_F(DatadirTest, a_file_is_no_data_directory) {
     options.datadir = folder.path("genesis.json");
     write(options.datadir, "{}");
     EXPECT_EQ(open_datadir(options).error(),
-              options.datadir + " is a file: --datadir names the folder of a chain");
+              options.datadir + " is a file: --datadir must name a directory");
 }
 
 }  // namespace

@@ -24,7 +24,8 @@ constexpr const char* GENESIS_GAS_LIMIT = "0xb2d05e00";                  // 3,00
 Result<void, std::string> write_file(const fs::path& path, const std::string& content,
                                      bool secret = false) {
     if (fs::exists(path)) {
-        return Err(fmt::format("{} exists already", path.string()));
+        return Err(fmt::format(
+            "{} already exists and is not overwritten: choose an empty directory", path.string()));
     }
     std::error_code error;
     fs::create_directories(path.parent_path(), error);

@@ -16,8 +16,8 @@ Result<void, std::string> unlock_accounts(const config::NodeOptions& options,
         return {};
     }
     if (options.password_file.empty()) {
-        return Err(
-            std::string("--unlock needs --password FILE: the node asks nobody at its start"));
+        return Err(std::string(
+            "--unlock needs --password FILE: the node does not prompt for passwords at startup"));
     }
     TRY(const auto passwords, keystore::read_passwords(options.password_file));
     for (size_t i = 0; i < options.unlock.size(); ++i) {
@@ -32,8 +32,8 @@ Result<void, std::string> unlock_accounts(const config::NodeOptions& options,
     }
     if (options.http.enabled && !options.allow_insecure_unlock) {
         logger::info("start",
-                     "  unlocked accounts sign over the local socket only; with "
-                     "--allow-insecure-unlock over HTTP, too");
+                     "  unlocked accounts sign only for IPC and operator port clients; add "
+                     "--allow-insecure-unlock to allow HTTP and WebSocket clients too");
     }
     return {};
 }

@@ -35,7 +35,7 @@ constexpr ordering::Index UNAPPLIED_MAX = 1'000;
 constexpr size_t WRITE_ENTRIES_MAX = 50;  // An etcd transaction may have at most 128 operations.
 constexpr size_t WRITE_BYTES_MAX = size_t{1} << 20;
 constexpr std::string_view NOT_APPROVED =
-    "the ledger's permissions do not approve this node, so it neither leads nor accepts "
+    "the permission contracts do not approve this node, so it neither leads nor accepts "
     "transactions. An administrator can approve it with quorumPermission_addNode or "
     "quorumPermission_updateNodeStatus";
 
@@ -121,8 +121,8 @@ void EtcdHost::change_membership(consensus::MemberRequest /*request*/,
                                  consensus::MembershipService::Done done) {
     done({.kind = consensus::MemberAnswer::refused,
           .raft_id = 0,
-          .text = "etcd orders this ledger (--order): nodes come and go by themselves, and none "
-                  "has a vote"});
+          .text = "membership cannot be changed by request because etcd orders this chain "
+                  "(--order): nodes join and leave automatically, and none has a vote"});
 }
 
 void EtcdHost::catch_up(uint64_t timeout_ms, consensus::ReadService::Done done) {
@@ -307,7 +307,9 @@ void EtcdHost::step() {
         }
     }
     if (won_ && (lease().id != won_lease_ || now >= lease().until_ms)) {
-        logger::warn("order", "this node leads no longer: etcd has not answered in time");
+        logger::warn(
+            "order",
+            "this node is no longer the leader: it could not renew its etcd lease in time");
         lose_leadership();
     }
     if (!presumed_until_ms_.empty()) {
@@ -344,7 +346,7 @@ void EtcdHost::record_failure(const etcd::Failure& failure) {
 void EtcdHost::record_contact() {
     contact_ms_ = now_ms();
     if (!full_ && !std::exchange(last_error_, {}).empty()) {
-        logger::info("order", "etcd answers again");
+        logger::info("order", "etcd is responding again");
     }
 }
 
@@ -369,8 +371,8 @@ bool EtcdHost::read_log() {
     if (found->front().index != delivered_ + 1) {
         fetching_ = true;
         logger::warn("order",
-                     "the log in etcd begins at entry {}, and this node has those up to {}: "
-                     "fetching the state",
+                     "the log in etcd begins at entry {}, but this node only has the entries up to "
+                     "{}: fetching the state from another member",
                      found->front().index, delivered_);
         hooks_.fetch_state();
         return false;
@@ -447,7 +449,7 @@ void EtcdHost::compact_log(const std::vector<etcd::LiveMember>& live) {
     }
     if (slowest > compacted_ + 2 * kept && log_.cut(slowest - kept)) {
         compacted_ = slowest - kept;
-        logger::info("order", "log cut, it begins at entry {}", compacted_);
+        logger::info("order", "log compacted, it now begins at entry {}", compacted_);
     }
 }
 
@@ -458,8 +460,8 @@ void EtcdHost::query_archive() {
     if (archived_.behind_ms(now) > ARCHIVE_LATE_MS && now > archive_warned_ms_ + ARCHIVE_LATE_MS) {
         archive_warned_ms_ = now;
         logger::warn("order",
-                     "the log in etcd grows: the archive lacks blocks that are {} s old. Does "
-                     "'otento archive' run?",
+                     "the log in etcd cannot be compacted because the archive lacks blocks that "
+                     "are {} s old. Check that 'otento archive' is running",
                      archived_.behind_ms(now) / 1'000);
     }
     if (!std::exchange(querying_archive_, true)) {
@@ -622,9 +624,10 @@ void EtcdHost::write() {
         }
         if (!written) {
             if (written.error().kind == etcd::Failure::no_space && !std::exchange(full_, true)) {
-                logger::error("order",
-                              "etcd has no room: compact and defragment it, then disarm its alarm. "
-                              "What was accepted is written as soon as it takes it");
+                logger::error(
+                    "order",
+                    "etcd is out of space: compact and defragment it, then disarm its alarm. "
+                    "Accepted transactions will be committed once etcd accepts writes again");
                 compact_at_ms_ = 0;
             }
             record_failure(written.error());
@@ -661,17 +664,17 @@ void EtcdHost::check_health() {
             logger::warn("order", "{}", NOT_APPROVED);
             resign();
         } else {
-            logger::info("order", "the ledger's permissions no longer exclude this node");
+            logger::info("order", "the permission contracts no longer exclude this node");
         }
     }
     if (!eligibility_.update(hooks_.health_signals(live_members_), now)) {
         return;
     }
     if (eligibility_.eligible()) {
-        logger::info("order", "this node may lead again");
+        logger::info("order", "this node is eligible for leadership again");
         return;
     }
-    logger::warn("order", "this node leaves leading to the others: {}", eligibility_.text());
+    logger::warn("order", "not eligible for leadership: {}", eligibility_.text());
     if (live_members_.members.size() > 1) {
         resign();
     }

@@ -22,8 +22,8 @@ ArchiveWatch::ArchiveWatch(ReadArchivedGeneration read, Callback on_read) {
                     callback(*archived);
                 } else if (callback && !failing) {
                     logger::warn("node",
-                                 "cannot check in the archive whether the ledger has been restored "
-                                 "elsewhere; the node continues: {}",
+                                 "cannot read the archive to check whether the cluster has been "
+                                 "restored elsewhere; the node continues: {}",
                                  archived.error());
                 }
             });

@@ -14,7 +14,8 @@ void Announcer::start(Announce announce) {
                 pause = callback();
             } catch (const std::exception& error) {
                 // The likely cause is lack of memory. The next call sends the missed notifications.
-                logger::error("rpc", "subscribers are not told error={}", error.what());
+                logger::error("rpc", "cannot notify RPC subscribers, will retry: error={}",
+                              error.what());
             }
             static_cast<void>(woken_.wait_until(std::chrono::steady_clock::now() + pause));
         }

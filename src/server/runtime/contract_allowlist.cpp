@@ -32,7 +32,8 @@ void ContractAllowlist::refresh(const chain::ChainView& view) {
             approvals[*key] = node.status == permission::APPROVED;
         }
     }
-    logger::info("p2p", "{} nodes are entered on the ledger, {} of them approved", approvals.size(),
+    logger::info("p2p", "the permission contracts list {} nodes, of which {} are approved",
+                 approvals.size(),
                  std::ranges::count(approvals, true, &Approvals::value_type::second));
     approvals_.set(std::make_shared<const Approvals>(std::move(approvals)));
 }

@@ -57,7 +57,7 @@ void FrameRouter::on_frame(uint64_t from, p2p::Channel channel, Bytes frame) {
 
 void FrameRouter::on_peer(uint64_t raft_id, bool connected) {
     told_twice_ = told_twice_ && !connected;
-    logger::info("p2p", "member {} is {}", raft_id, connected ? "connected" : "gone");
+    logger::info("p2p", "member {} is {}", raft_id, connected ? "connected" : "disconnected");
 }
 
 void FrameRouter::on_lost(uint64_t raft_id) {
@@ -73,10 +73,11 @@ bool FrameRouter::admit(uint64_t raft_id, uint64_t log_birth) {
         strange_logs_.erase(raft_id);
     } else if (strange_logs_[raft_id].birth != log_birth) {
         strange_logs_[raft_id] = {.birth = log_birth, .since = std::chrono::steady_clock::now()};
-        logger::warn("p2p",
-                     "member {} came with another raft log than before: it lost its log, or its "
-                     "node key is used twice. Remove raft ID {} and add the node again",
-                     raft_id, raft_id);
+        logger::warn(
+            "p2p",
+            "rejected member {}: it connected with another raft log than before. Either it lost "
+            "its log, or two nodes use its node key. Remove raft ID {} and add the node again",
+            raft_id, raft_id);
     }
     return admitted;
 }
@@ -86,20 +87,21 @@ void FrameRouter::on_refused(uint64_t raft_id, p2p::Refusal reason) {
         parts_.maybe_removed();
     }
     if (reason == p2p::Refusal::used_twice && !std::exchange(told_twice_, true)) {
-        logger::error("p2p",
-                      "another process with this node's key is connected to member {}: stop one of "
-                      "the two; this one takes no part as long as the other runs",
-                      raft_id);
+        logger::error(
+            "p2p",
+            "another process with this node's key is connected to member {}: stop one of the two. "
+            "This node cannot take part in the cluster while the other process runs",
+            raft_id);
     }
     if (reason != p2p::Refusal::other_log) {
         return;
     }
-    parts_.raft.expel(fmt::format(
-        "member {} knows this raft ID with another raft log: ours was lost, or another node uses "
-        "our key. This node does not vote. With a join token it rejoins by itself. Otherwise, on a "
-        "member run raft_removePeer({}), move the raft log away, start with --join, and add the "
-        "node again",
-        raft_id, parts_.raft.status()->self));
+    parts_.raft.expel(
+        fmt::format("member {} knows this raft ID with another raft log: either this node lost its "
+                    "log, or another node uses its key. This node does not vote. With a join token "
+                    "it rejoins by itself. Otherwise, on a member run raft_removePeer({}), move "
+                    "the raft log away, start with --join, and add the node again",
+                    raft_id, parts_.raft.status()->self));
     parts_.log_lost();
 }
 
@@ -193,8 +195,8 @@ void FrameRouter::answer_who(const p2p::Question& question, const sync::JoinRequ
     if (request.address.host.empty()) {
         request.address.host = known.seen_host;
     }
-    logger::info("p2p", "{} joins, {}", consensus::enode_text(request.address),
-                 approved ? "approved on the ledger" : "with the token");
+    logger::info("p2p", "adding {} to the cluster: {}", consensus::enode_text(request.address),
+                 approved ? "the permission contracts approve it" : "it has the join token");
     parts_.raft.change_membership(std::move(request), respond);
 }
 

@@ -182,7 +182,10 @@ void LedgerHost::flush_accepted() {
 
 void LedgerHost::refuse_unwritten(const txpool::TxPool::Unflushed& why) {
     if (!std::exchange(told_unwritten_, true)) {
-        logger::error("ledger", "no transactions are taken: {}", why.error.text);
+        logger::error(
+            "ledger",
+            "rejecting new transactions because the transaction journal cannot be written: {}",
+            why.error.text);
     }
     std::erase_if(accepted_, [&](RelayHost::Accepted& accepted) {
         if (ledger_.knows(accepted.tx.hash)) {

@@ -30,7 +30,9 @@ void LogIndexHost::run(const chain::Chain& chain) {
             continue;
         }
         if (!more) {
-            logger::warn("chain", "logs are not indexed for a minute, searches may be slower: {}",
+            logger::warn("chain",
+                         "cannot update the event log index, so eth_getLogs may be slower; "
+                         "retrying in a minute: {}",
                          more.error());
         } else if (in_a_row >= SEGMENTS_PER_LOG_LINE) {
             logger::info("chain", "indexing logs: done");

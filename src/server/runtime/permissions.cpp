@@ -69,15 +69,17 @@ void Permissions::take(List& list, std::string text) {
     }
     std::set<p2p::NodeKey> keys(read->keys.begin(), read->keys.end());
     for (const std::string& problem : read->problems) {
-        logger::warn("p2p", "{}; the entry is passed over", problem);
+        logger::warn("p2p", "{}; the entry is ignored", problem);
     }
     if (!read->problems.empty() && list.keys) {
         keys.merge(*list.keys);
-        logger::warn("p2p", "{}: until that is fixed, nodes of the former list stay in it",
+        logger::warn("p2p",
+                     "{}: until the invalid entries are fixed, all nodes of the previous version "
+                     "of this list stay in it",
                      list.path);
     }
     logger::info("p2p", "{}: {} nodes{}", list.path, keys.size(),
-                 keys.empty() && list.allows ? ", so nobody may connect" : "");
+                 keys.empty() && list.allows ? ", so no node may connect" : "");
     list.keys = std::move(keys);
     list.text = std::move(text);
     list.problem.clear();
@@ -91,12 +93,13 @@ void Permissions::hold(List& list, const std::string& problem) {
     list.problem = problem;
     if (list.keys) {
         logger::warn("p2p",
-                     "{}; the list that was read last holds ({} nodes); to empty it write []",
+                     "{}; the last valid version of the list stays in force ({} nodes). To empty "
+                     "the list, write [] into the file",
                      problem, list.keys->size());
     } else {
         logger::error("p2p",
-                      "{}; nobody is let in until it can be read: a JSON list of enode URLs, "
-                      "looked at every second",
+                      "{}; no node may connect until the file contains a JSON list of enode URLs. "
+                      "The file is checked every second",
                       problem);
     }
 }

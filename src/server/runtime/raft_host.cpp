@@ -153,7 +153,9 @@ void RaftHost::applied(ordering::Index index) {
 
 void RaftHost::run() {
     if (!raise_thread_priority()) {
-        logger::debug("raft", "no permission to raise thread priority (limit rtprio)");
+        logger::debug(
+            "raft",
+            "cannot raise the Raft thread's priority: the rtprio resource limit does not allow it");
     }
     bool open = true;
     deadline_ms_ = now_ms();
@@ -228,9 +230,9 @@ void RaftHost::check_health(uint64_t now_ms) {
         return;
     }
     if (eligibility_.eligible()) {
-        logger::info("raft", "this node may lead again");
+        logger::info("raft", "this node is eligible for leadership again");
     } else {
-        logger::warn("raft", "this node leaves leading to the others: {}", eligibility_.text());
+        logger::warn("raft", "not eligible for leadership: {}", eligibility_.text());
     }
     replica_->set_fitness(eligibility_.eligible());
 }
@@ -278,13 +280,16 @@ void RaftHost::announce_move() {
         return;
     }
     ++wanted.version;
-    logger::info("raft", "this node has moved, telling the others: {}",
+    logger::info("raft",
+                 "this node's address has changed; sending the new one to the other members: {}",
                  consensus::enode_text(wanted));
     membership_.ask(
         {.action = consensus::MemberAction::move, .asker = 0, .address = wanted},
         [](const consensus::MemberAnswer& answer) {
             if (answer.kind != consensus::MemberAnswer::done) {
-                logger::warn("raft", "the new address was not taken: {}", answer.text);
+                logger::warn("raft",
+                             "the cluster did not accept this node's new address, will retry: {}",
+                             answer.text);
             }
         },
         now);
@@ -327,7 +332,8 @@ void RaftHost::on_flushed(const Flushed& flushed) {
     }
     replica_->snapshot_taken(replica_->describe_snapshot(flushed.index),
                              compaction_.begin(log_behind(flushed.index), now_ms()));
-    logger::info("raft", "log cut, it begins at entry {}", replica_->raft().first_index());
+    logger::info("raft", "log compacted, it now begins at entry {}",
+                 replica_->raft().first_index());
 }
 
 std::vector<uint64_t> RaftHost::complete_members() const {
@@ -382,7 +388,7 @@ void RaftHost::send_read_response(uint64_t to, Bytes frame) {
 void RaftHost::receive(const Frame& frame) {
     auto message = raft::decode_message(frame.bytes);
     if (!message) {
-        logger::warn("raft", "dropped a malformed message of member {}", frame.from);
+        logger::warn("raft", "dropped a malformed Raft message from member {}", frame.from);
     } else if (hooks_.admits(*message, now_ms())) {
         replica_->receive(frame.from, *std::move(message));
     }
@@ -468,7 +474,9 @@ void RaftHost::carry_out(ordering::Outputs outputs) {
     }
     if (outputs.state_needed != 0 && !fetching_) {
         fetching_ = true;
-        logger::warn("raft", "this node is behind the log of the others: fetching the state");
+        logger::warn("raft",
+                     "the leader no longer has the log entries that this node needs: fetching the "
+                     "state from another member");
         hooks_.fetch_state();
     }
     if (outputs.failed && !expelled_ && replica_->curable() && !std::exchange(log_failed_, true)) {
