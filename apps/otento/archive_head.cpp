@@ -34,7 +34,7 @@ Result<std::string, std::string> last_line_of_tool(const std::vector<std::string
 
 }  // namespace
 
-node::ArchiveHead archive_head(const config::NodeOptions& options) {
+lifecycle::ArchiveHead archive_head(const config::NodeOptions& options) {
     if (options.archive.empty()) {
         return {};
     }
@@ -49,21 +49,21 @@ node::ArchiveHead archive_head(const config::NodeOptions& options) {
         };
 }
 
-node::ReadArchivedGeneration archived_generation(const config::NodeOptions& options) {
+lifecycle::ReadArchivedGeneration archived_generation(const config::NodeOptions& options) {
     if (options.archive.empty()) {
         return {};
     }
     std::vector<std::string> words = archive_head_command(options);
     words.emplace_back("--json");
-    return [words = std::move(words)]() -> Result<node::ArchivedGeneration, std::string> {
+    return [words = std::move(words)]() -> Result<lifecycle::ArchivedGeneration, std::string> {
         TRY(std::string last, last_line_of_tool(words));
         const auto document = jsonrpc::parse(std::move(last));
         if (!document) {
             return Err(std::string("otento-tools did not print JSON; install matching programs"));
         }
         const jsonrpc::Value root = document->root();
-        node::ArchivedGeneration out{.generation =
-                                         jsonrpc::number_of<uint64_t>(root, "generation")};
+        lifecycle::ArchivedGeneration out{.generation =
+                                              jsonrpc::number_of<uint64_t>(root, "generation")};
         for (const jsonrpc::Value member : jsonrpc::elements_of(root, "members")) {
             out.members.emplace_back(member.text());
         }

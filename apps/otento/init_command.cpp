@@ -2,12 +2,13 @@
 #include <apps/shared/commands.hpp>
 
 #include <common/base/logger.hpp>
-#include <server/node/node.hpp>
+#include <server/datadir/init.hpp>
 
 namespace otento::apps {
 
 int run_init(const config::CommandLine& line) {
-    const auto hash = node::init_datadir(line.options, line.positional[0], line.tool.public_rules);
+    const auto hash =
+        datadir::init_datadir(line.options, line.positional[0], line.tool.public_rules);
     if (!hash) {
         return fail(hash.error());
     }

@@ -1,11 +1,11 @@
 // otento: the ledger node. Picks the subcommand; everything else lives in src/, and what works with
 // ledgers from outside in otento-tools.
 #include <apps/otento/archive_head.hpp>
-#include <apps/otento/disk_patience.hpp>
 #include <apps/otento/program_beside.hpp>
 #include <apps/shared/allocator.hpp>
 #include <apps/shared/commands.hpp>
 #include <apps/shared/crash_report.hpp>
+#include <server/lifecycle/disk_retry.hpp>
 
 #include <common/base/logger.hpp>
 #include <common/cli/version.hpp>
@@ -47,7 +47,9 @@ void serve_on(node::Node& node, uint32_t seconds, const sigset_t& signals) {
         return;
     }
     node.announce_stop();
-    logger::info("stop", "asked to stop: not ready, serving on for {} s; a second signal ends it",
+    logger::info("stop",
+                 "asked to stop: reporting not ready and serving for {} more s; a second signal "
+                 "stops the node now",
                  seconds);
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(seconds);
     int signal = -1;
@@ -63,21 +65,21 @@ void serve_on(node::Node& node, uint32_t seconds, const sigset_t& signals) {
 int run_node(const config::NodeOptions& options) {
     const sigset_t signals = block_stop_signals();
     backend::raise_open_files_limit();
-    DiskPatience patience(options, signals);
+    lifecycle::DiskRetry retry(options, signals);
     for (;;) {
         auto node = node::Node::start(
             options, [] { ::kill(::getpid(), SIGUSR1); }, archive_head(options),
             archived_generation(options));
         if (!node) {
-            if (!patience.expects_better()) {
-                return fail(node.error());
+            if (!retry.should_retry()) {
+                return fail(to_string(node.error()));
             }
-            if (patience.wait_to_start(node.error()) != 0) {
+            if (retry.wait_to_start(node.error().text) != 0) {
                 return 0;
             }
             continue;
         }
-        patience.started();
+        retry.started();
         int signal = 0;
         while (!(*node)->wants_restart() && (*node)->failure().empty() &&
                (*node)->storage_failure().empty() && signal != SIGINT && signal != SIGTERM) {
@@ -92,7 +94,7 @@ int run_node(const config::NodeOptions& options) {
         const std::string failure = (*node)->failure();
         const std::string trouble = failure.empty() ? (*node)->storage_failure() : "";
         if (!trouble.empty() && signal != SIGINT && signal != SIGTERM) {
-            signal = patience.wait_to_restart(trouble);  // The node serves what it can meanwhile.
+            signal = retry.wait_to_restart(trouble);  // The node serves what it can meanwhile.
         }
         const bool again =
             ((*node)->wants_restart() || !trouble.empty()) && signal != SIGINT && signal != SIGTERM;

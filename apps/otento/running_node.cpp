@@ -15,7 +15,7 @@ Result<std::string, std::string> endpoint_of(const config::CommandLine& line) {
     if (line.options.datadir.empty()) {
         return Err(std::string("which node? Name an endpoint, or the data directory"));
     }
-    return node::ipc_path(line.options);
+    return datadir::ipc_path(line.options);
 }
 
 Result<Answers, std::string> ask_node(const std::string& endpoint, std::string_view calls,

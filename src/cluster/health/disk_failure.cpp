@@ -1,7 +1,5 @@
 #include <cluster/health/disk_failure.hpp>
 
-#include <server/datadir/datadir.hpp>
-
 #include <algorithm>
 
 namespace otento::health {
@@ -34,12 +32,6 @@ std::optional<storage::DiskError> probe_disk(storage::Disk& disk,
 bool is_transient(const std::optional<storage::DiskError>& error) noexcept {
     return error &&
            (error->code == storage::DiskError::no_space || error->code == storage::DiskError::io);
-}
-
-std::optional<storage::DiskError> probe_disk(const config::NodeOptions& options) {
-    const auto disk = storage::make_posix_disk();
-    return probe_disk(
-        *disk, {Datadir{.root = options.datadir}.geth(), datadir::raft_log_directory(options)});
 }
 
 uint64_t RestartBackoff::next_ms(uint64_t now_ms) {

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cluster/storage/disk.hpp>
-#include <ledger/config/options.hpp>
 
 #include <optional>
 #include <string>
@@ -18,9 +17,6 @@ constexpr uint64_t PROBE_BYTES = 8 << 20;
 /// all writes succeed.
 [[nodiscard]] std::optional<storage::DiskError> probe_disk(storage::Disk& disk,
                                                            const std::vector<std::string>& folders);
-/// Probes every folder that a node with these options writes to, and returns the first error.
-[[nodiscard]] std::optional<storage::DiskError> probe_disk(const config::NodeOptions& options);
-
 /// Returns true if a disk error at startup may clear by itself: the disk is full or has an I/O
 /// error. At startup, a missing folder or permission is a configuration mistake.
 [[nodiscard]] bool is_transient(const std::optional<storage::DiskError>& error) noexcept;

@@ -1,12 +1,12 @@
 #include <server/backend/backend.hpp>
 
-#include <cluster/health/log_trust.hpp>
 #include <common/base/hex.hpp>
 #include <common/base/printable.hpp>
 #include <ledger/chain/lost_view.hpp>
 #include <ledger/config/enode.hpp>
 #include <server/backend/displayed_time.hpp>
 #include <server/backend/metrics.hpp>
+#include <server/backend/readiness.hpp>
 
 #include <fmt/core.h>
 
@@ -14,10 +14,6 @@
 
 namespace otento::backend {
 namespace {
-
-/// Entries a node in service may be behind what it knows to be committed.
-constexpr uint64_t READY_LAG_MAX = 16;
-constexpr uint64_t STALL_MAX_MS = 500;
 
 std::string role_word(const raft::Configuration& configuration, raft::NodeId id,
                       const ordering::Leadership& leadership) {
@@ -76,7 +72,7 @@ std::string NodeBackend::removed_reason() const {
 std::string NodeBackend::outside_reason() const {
     std::string removed = removed_reason();
     if (removed.empty() && parts_.orderer.status()->leadership.leader == 0) {
-        return options_.stranger_notice();
+        return options_.non_member_notice();
     }
     return removed;
 }
@@ -319,87 +315,21 @@ void NodeBackend::change_membership(rpc::MembershipCall call,
 }
 
 rpc::Readiness NodeBackend::readiness() const {
-    const auto not_ready = [](std::string reason) {
-        return rpc::Readiness{.ready = false, .reason = std::move(reason)};
-    };
-    if (stopping_) {
-        return not_ready("shutting down");
-    }
-    const auto damage = options_.chain_notice();
-    if (damage && !damage->ready) {
-        return *damage;
-    }
+    auto damage = options_.chain_notice();
     const auto ledger = parts_.ledger.status();
-    switch (ledger->state) {
-        case consensus::LedgerState::running:
-            break;
-        case consensus::LedgerState::waiting:
-            return not_ready("cannot write: " + ledger->reason);
-        case consensus::LedgerState::halted:
-            return not_ready("applies no blocks: " + ledger->reason);
-    }
-    if (const auto failure = parts_.chain.store().failure()) {
-        return not_ready("cannot write: " + failure->text);
-    }
-    const auto identity = options_.identity_notice();
-    if (identity && !identity->ready) {
-        return *identity;
-    }
+    const auto failure = parts_.chain.store().failure();
+    auto identity = options_.identity_notice();
     const auto status = parts_.orderer.status();
-    if (!status->failed.empty()) {
-        return not_ready(status->failed);
-    }
-    if (parts_.orderer.stalled_ms() > STALL_MAX_MS) {
-        return not_ready(
-            "waits for its disk, or was asleep, and has not heard from the others since");
-    }
-    if (status->log_full && !status->trouble.empty()) {
-        return not_ready(status->trouble);
-    }
-    if (status->log_full) {
-        return not_ready("cannot write its raft log: there is no room on the disk");
-    }
-    if (std::string reason = outside_reason(); !reason.empty()) {
-        return not_ready(std::move(reason));
-    }
-    if (std::string reason = health::describe_log_trust(*status); !reason.empty()) {
-        return not_ready(std::move(reason));
-    }
-    if (status->configuration.find(options_.raft_id) == nullptr) {
-        return not_ready("joining: waiting for the leader");
-    }
-    if (status->leadership.leader == 0 && !status->trouble.empty()) {
-        return not_ready(status->trouble);
-    }
-    if (status->leadership.leader == 0) {
-        return not_ready(
-            "no leader is known; a majority of the members must be up. If they have moved or were "
-            "replaced, restart this node with --join HOST:PORT of a current member. If a majority "
-            "is lost for good, stop this node and run otento recover, with --archive if the ledger "
-            "has an archive");
-    }
-    const uint64_t applied = ledger->applied_index;
-    // After a start, even a small gap counts: the leader may not have those entries any more, and
-    // the node then restarts to fetch the state.
-    if (status->leader_commit_index == 0 || applied < status->catch_up_index ||
-        applied + READY_LAG_MAX < status->leader_commit_index) {
-        return not_ready(
-            fmt::format("catching up: entry {} of {}", applied, status->leader_commit_index));
-    }
-    if (damage) {
-        return *damage;
-    }
-    const uint64_t missing = chain::missing_blocks(*parts_.chain.view());
-    std::string reason = missing == 0
-                             ? "in sync"
-                             : fmt::format("in sync, fetching {} old blocks meanwhile", missing);
-    if (identity) {
-        reason += "; " + identity->reason;
-    }
-    if (!status->unfit_text.empty()) {
-        reason += "; leaves leading to the others: " + status->unfit_text;
-    }
-    return {.ready = true, .reason = std::move(reason)};
+    return assess_readiness({.stopping = stopping_,
+                             .damage = std::move(damage),
+                             .ledger = *ledger,
+                             .write_failure = failure ? std::optional(failure->text) : std::nullopt,
+                             .identity = std::move(identity),
+                             .orderer = *status,
+                             .stalled_ms = parts_.orderer.stalled_ms(),
+                             .non_member_reason = outside_reason(),
+                             .raft_id = options_.raft_id,
+                             .missing_blocks = chain::missing_blocks(*parts_.chain.view())});
 }
 
 std::string NodeBackend::metrics() const {

@@ -21,7 +21,7 @@ struct BackendOptions {
     /// Runs a task soon on a thread that may take its time; false: too much waits.
     std::function<bool(std::function<void()>)> run_elsewhere;
     /// What the other members say about us if we are none of them; empty: nothing of the kind.
-    std::function<std::string()> stranger_notice;
+    std::function<std::string()> non_member_notice;
     /// What damage of the chain's database means for readiness; empty: there is none.
     std::function<std::optional<rpc::Readiness>()> chain_notice;
     /// Why nothing can be said of the chain yet; empty: it can.

@@ -4,6 +4,7 @@
 #include <ledger/chain/chain.hpp>
 #include <ledger/chain/lost_view.hpp>
 #include <server/backend/displayed_time.hpp>
+#include <server/backend/error_codes.hpp>
 #include <server/backend/metrics.hpp>
 #include <server/rpc/backend.hpp>
 
@@ -79,7 +80,8 @@ class JoiningBackend final : public rpc::Backend {
                 .reason = (parts_.lost ? "this node's chain was lost and must be fetched from "
                                          "another running member: "
                                        : "") +
-                          parts_.progress()};
+                          parts_.progress(),
+                .code = JOINING.name};
     }
     [[nodiscard]] std::string metrics() const override {
         const auto view = parts_.chain.view();

@@ -131,7 +131,7 @@ Result<types::Genesis, std::string> load_whole_genesis(const std::string& path, 
 
 std::string text_of(const chain::ChainFailure& failure, const Datadir& datadir) {
     using chain::ChainError;
-    if (failure.detail.find("in use by another process") != std::string::npos) {
+    if (failure.locked) {
         return fmt::format("{} is in use by another process: stop the node that runs on it first",
                            datadir.root);
     }
@@ -154,6 +154,23 @@ std::string text_of(const chain::ChainFailure& failure, const Datadir& datadir) 
     }
     return failure.detail.empty() ? std::string(to_string(failure.error))
                                   : fmt::format("{}: {}", to_string(failure.error), failure.detail);
+}
+
+StartError start_error_of(const chain::ChainFailure& failure, const Datadir& datadir) {
+    std::string text = text_of(failure, datadir);
+    switch (failure.error) {
+        case chain::ChainError::genesis_mismatch:
+            return {GENESIS_MISMATCH, std::move(text)};
+        case chain::ChainError::no_genesis:
+        case chain::ChainError::bad_genesis:
+            return {GENESIS_UNUSABLE, std::move(text)};
+        case chain::ChainError::storage:
+            return {failure.locked ? DATADIR_IN_USE : DISK_FAILED, std::move(text)};
+        case chain::ChainError::corrupt:
+        case chain::ChainError::wrong_parent:
+            break;
+    }
+    return StartError(std::move(text));
 }
 
 chain::ChainOptions chain_options(const config::NodeOptions& options, const Datadir& datadir,

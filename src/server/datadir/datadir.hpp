@@ -5,6 +5,7 @@
 #include <ledger/chain/chain.hpp>
 #include <ledger/config/datadir.hpp>
 #include <ledger/config/options.hpp>
+#include <server/datadir/start_error.hpp>
 
 #include <optional>
 #include <string>
@@ -55,6 +56,9 @@ using config::Datadir;
                                                 chain::GenesisDocument genesis);
 /// Why it does not open, in one sentence for the operator.
 [[nodiscard]] std::string text_of(const chain::ChainFailure& failure, const Datadir& datadir);
+/// Converts a failure to open the chain into an error with a stable code and an operator message.
+[[nodiscard]] StartError start_error_of(const chain::ChainFailure& failure, const Datadir& datadir);
+
 /// Opens the chain of a data directory; creates block 0 if there is none yet.
 [[nodiscard]] Result<std::unique_ptr<chain::Chain>, std::string> open_chain(
     const config::NodeOptions& options, const Datadir& datadir, chain::GenesisDocument genesis);

@@ -1,6 +1,6 @@
 otento_module(etcd_orderer
   DEPS runtime etcd datadir
   EXCEPTIONS
-  SOURCES etcd_host.cpp etcd_host_log_end.cpp
+  SOURCES connection.cpp etcd_host.cpp etcd_host_log_end.cpp migration.cpp registration.cpp
   TESTS archived_log_test.cpp orderer_host_test.cpp
   TEST_SOURCES ../../ledger/chain/testing/fixture.cpp)

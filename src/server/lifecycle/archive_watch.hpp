@@ -1,9 +1,9 @@
-// Reads the generation of the ledger's archive at the start and then once a minute, so that a node
-// notices when the ledger has been restored and continued without it.
+// Reads the generation of the cluster's archive at the start and then once a minute, so that a node
+// notices when the cluster has been restored and continued without it.
 #pragma once
 
 #include <common/base/inbox.hpp>
-#include <server/node/node.hpp>
+#include <server/lifecycle/archive_queries.hpp>
 
 #include <atomic>
 

@@ -1,69 +1,57 @@
-// Composition root: one struct of parts, started step by step and stopped in reverse.
+// The composition root: creates a node's components, connects them, and stops them in order.
 //
-//   1 config   2 keys   3 storage   4 genesis or head   5 raft log   6 p2p listen   7 join   8 rpc
-//   listen
-//
-// then `/readyz` says 200 as soon as the node is in sync. One log line per step.
+// Startup logs one numbered line per step: 1 config, 2 keys, 3 storage, 4 chain, 5 Raft log or
+// etcd, 6 p2p listener, 7 members, 8 RPC listeners. /readyz returns 200 once the node is in sync.
 #pragma once
 
 #include <ledger/config/options.hpp>
+#include <server/datadir/start_error.hpp>
+#include <server/lifecycle/archive_queries.hpp>
 
 #include <functional>
 #include <memory>
-#include <optional>
 #include <string>
-#include <vector>
 
 namespace otento::node {
 
-/// Newest block of the archive that the node is told of; empty: it has none. May block.
-using ArchiveHead = std::function<Result<std::optional<uint64_t>, std::string>()>;
-
-/// The latest generation of the ledger that the archive has recorded.
-struct ArchivedGeneration {
-    uint64_t generation = 0;
-    std::vector<std::string> members{};  ///< The node keys of that generation's members, in hex.
-};
-/// Reads it from the archive. May block, and may outlive the node.
-using ReadArchivedGeneration = std::function<Result<ArchivedGeneration, std::string>()>;
-
+/// A running node. Only the program's main thread may call it.
 class Node {
   public:
-    /// Starts everything, or says in one sentence what to do about it.
-    /// @param wake  Called from any thread when one of the next three has something to say.
-    /// @param archive_head, archived_generation  Null: there is no archive.
-    [[nodiscard]] static Result<std::unique_ptr<Node>, std::string> start(
+    /// Starts all components, or returns why the node cannot start.
+    /// @param wake  Called from any thread when wants_restart(), failure() or storage_failure() may
+    ///              have changed.
+    /// @param archive_head, archived_generation  Null if the node has no archive.
+    [[nodiscard]] static Result<std::unique_ptr<Node>, datadir::StartError> start(
         const config::NodeOptions& options, std::function<void()> wake,
-        ArchiveHead archive_head = {}, ReadArchivedGeneration archived_generation = {});
+        lifecycle::ArchiveHead archive_head = {},
+        lifecycle::ReadArchivedGeneration archived_generation = {});
     ~Node();
     Node(const Node&) = delete;
     Node& operator=(const Node&) = delete;
 
-    /// True once a node that was joining has become a member: stop it and start it again.
+    /// Returns true if the caller must stop this node and start a new one, for example because it
+    /// has just joined a cluster or fetched a new state.
     [[nodiscard]] bool wants_restart() const;
-    /// Why it cannot go on; empty: it can.
+    /// Returns the error, with its code, because of which the program must exit, or an empty
+    /// string.
     [[nodiscard]] std::string failure() const;
-    /// /readyz says 503 from here on; everything else goes on.
-    void announce_stop();
-    /// Leaves the cluster for good, if enough members stay. Takes a few seconds.
-    void leave();
-    /// What has failed with a disk, so that it goes on by halves until it is stopped and started
-    /// again; empty: nothing. See probe_disk.hpp.
+    /// Returns the disk failure from which only a restart recovers, or an empty string. Until the
+    /// restart, the node serves what it can.
     [[nodiscard]] std::string storage_failure() const;
-    /// Hands over leadership, answers what is in flight, writes what the next start would redo.
+
+    /// Makes /readyz return 503 from now on. The node otherwise keeps serving.
+    void announce_stop();
+    /// Leaves the Raft cluster permanently if enough members remain. Blocks for up to a minute.
+    void leave();
+    /// Transfers leadership, completes requests in progress, stops all threads and flushes the
+    /// chain.
     void stop();
 
   private:
-    struct Parts;
-    explicit Node(std::unique_ptr<Parts> parts);
-    std::unique_ptr<Parts> parts_;
-};
+    struct Components;
+    explicit Node(std::unique_ptr<Components> components);
 
-/// `otento init GENESIS`: checks the document, makes block 0 and keeps the document in the data
-/// directory.
-/// @param public_rules  One of Ethereum's public clients is taken, too.
-[[nodiscard]] Result<std::string, std::string> init_datadir(const config::NodeOptions& options,
-                                                            const std::string& genesis_file,
-                                                            bool public_rules);
+    std::unique_ptr<Components> components_;
+};
 
 }  // namespace otento::node

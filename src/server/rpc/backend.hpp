@@ -99,6 +99,8 @@ struct AutopilotView {
 struct Readiness {
     bool ready = false;
     std::string reason;
+    /// The stable code of the reason: the name of a constant in server/backend/error_codes.hpp.
+    std::string_view code{};
 };
 
 /// Thread-safe. Nothing here waits for the consensus or ledger thread; what has to calls back.

@@ -132,8 +132,7 @@ class LedgerHostTest : public testing::Test {
     static types::RecoveredPtr transaction(uint64_t nonce) {
         return transfer(key(1), nonce, key(2).address, 1);
     }
-    /// Submits a transaction. The result receives the rejection message, or an empty string on
-    /// success.
+    /// Receives a transaction's rejection message, or an empty string if it was accepted.
     using Answer = std::shared_ptr<std::promise<std::string>>;
     static txpool::SubmitDone tell(Answer answer) {
         return [answer = std::move(answer)](const txpool::Outcome& outcome) {

@@ -14,6 +14,9 @@
 
 namespace otento::runtime {
 
+/// How long a node waits for another member to take over as leader.
+constexpr uint64_t LEADERSHIP_TRANSFER_TIMEOUT_MS = 1000;
+
 /// Runs the threads of the component that orders blocks. Thread-safe.
 class OrdererHost : public ordering::Orderer {
   public:

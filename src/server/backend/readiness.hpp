@@ -1,0 +1,35 @@
+// The rules that decide whether a member is ready to serve clients (/readyz).
+#pragma once
+
+#include <cluster/consensus/ledger.hpp>
+#include <cluster/ordering/orderer.hpp>
+#include <server/rpc/backend.hpp>
+
+#include <optional>
+#include <string>
+
+namespace otento::backend {
+
+/// An orderer thread that has stalled for longer than this may have missed an election.
+constexpr uint64_t STALL_MAX_MS = 500;
+
+/// The state of a member at one moment, from which its readiness is derived.
+struct ReadinessInputs {
+    bool stopping = false;
+    std::optional<rpc::Readiness> damage{};  ///< Set if the chain database is damaged.
+    const consensus::LedgerStatus& ledger;
+    std::optional<std::string> write_failure{};  ///< Set if the chain database rejects writes.
+    /// Set if the chain may not be the cluster's, or its rules differ from a peer's.
+    std::optional<rpc::Readiness> identity{};
+    const ordering::Status& orderer;
+    uint64_t stalled_ms = 0;          ///< How long the orderer's thread has been stalled.
+    std::string non_member_reason{};  ///< Why the node is not a member; empty if it may be one.
+    uint64_t raft_id = 0;
+    uint64_t missing_blocks = 0;  ///< How many historical blocks are still to be fetched.
+};
+
+/// Returns whether the member is ready, with the reason and its code from error_codes.hpp. If
+/// several reasons apply, the code is that of the most serious one.
+[[nodiscard]] rpc::Readiness assess_readiness(const ReadinessInputs& inputs);
+
+}  // namespace otento::backend

@@ -1,0 +1,61 @@
+#include <server/datadir/init.hpp>
+
+#include <common/base/hex.hpp>
+#include <common/base/logger.hpp>
+#include <ledger/config/genesis.hpp>
+#include <ledger/permission_genesis/administrators.hpp>
+#include <ledger/permission_genesis/contracts.hpp>
+#include <server/datadir/datadir.hpp>
+
+#include <fmt/core.h>
+
+#include <filesystem>
+
+namespace otento::datadir {
+
+Result<std::string, std::string> init_datadir(const config::NodeOptions& options,
+                                              const std::string& genesis_file, bool public_rules) {
+    TRY(const Datadir datadir, open_datadir(options));
+    std::vector<std::string> notices;
+    auto genesis = config::load_genesis(genesis_file, &notices);
+    if (!genesis) {
+        return Err(genesis.error().message);
+    }
+    if (const auto valid = config::validate_genesis(*genesis, public_rules); !valid) {
+        return Err(fmt::format("{}: {}", genesis_file, valid.error().message));
+    }
+    for (const std::string& notice : notices) {
+        logger::warn("init", "{}", notice);
+    }
+    TRY_VOID(permission_genesis::write_contracts(*genesis));
+    const std::string document = config::print_genesis(*genesis);
+    chain::ChainOptions wanted = chain_options(options, datadir, document_of(*genesis, document));
+    wanted.state.flat_cache_bytes = wanted.state.trie_cache_bytes = 1 << 20;  // No block runs.
+    TRY(const auto chain, open_chain(wanted, datadir));
+    std::error_code error;
+    if (std::filesystem::exists(datadir.genesis(), error) && chain->head_number() != 0) {
+        const auto stored = config::load_genesis(datadir.genesis());
+        if (!stored) {
+            return Err(stored.error().message);
+        }
+        const std::string problem =
+            rule_change_problem(stored->config, genesis->config, chain->head()->block->header);
+        if (!problem.empty()) {
+            if (stored->config.chain_id != genesis->config.chain_id) {
+                return Err(problem);
+            }
+            return Err(fmt::format(
+                "{}. If this node has missed a fork that the other members have, start it once "
+                "with --genesis {} instead. Otherwise keep the old rules, or use a new data "
+                "directory",
+                problem, genesis_file));
+        }
+    }
+    if (chain->head_number() == 0) {  // Later blocks may have added administrators.
+        permission_genesis::warn_of_few_administrators(genesis->config);
+    }
+    TRY_VOID(keep_document(datadir, document));
+    return to_hex0x(chain->genesis_hash());
+}
+
+}  // namespace otento::datadir

@@ -1,0 +1,49 @@
+#include <server/lifecycle/peer_settings.hpp>
+
+namespace otento::lifecycle {
+
+sync::Dialer PeerSettings::dialer() const {
+    return {.secret_key = keys_.secret_key,
+            .own_key = keys_.public_key,
+            .network_id = network_id(),
+            .genesis_hash = chain_.genesis_hash()};
+}
+
+p2p::NetworkOptions PeerSettings::network_options() const {
+    p2p::NetworkOptions out;
+    out.understands |= crypto::uses_hints() ? p2p::TAKES_HINTS : 0;
+    out.secret_key = keys_.secret_key;
+    out.network_id = network_id();
+    out.genesis_hash = chain_.genesis_hash();
+    out.listen_host = options_.listen_host;
+    out.p2p_port = options_.p2p_port;
+    out.raft_port = options_.raft_port;
+    return out;
+}
+
+Result<sync::JoinOptions, std::string> PeerSettings::join_options() const {
+    sync::JoinOptions out;
+    TRY(out.names, sync::JoinNames::parse(options_.join));
+    out.dialer = dialer();
+    out.own = {.raft_id = 0,
+               .node_key = keys_.public_key,
+               .host = options_.advertise_host,
+               .p2p_port = options_.p2p_port,
+               .raft_port = options_.raft_port,
+               .spare = options_.bootstrap_expect != 0};
+    out.token = options_.join_token;
+    out.files = {.joined = datadir_.joined(),
+                 .incoming = datadir_.incoming(),
+                 .fetch_wanted = datadir_.fetch_wanted()};
+    out.chain.path = datadir_.incoming();
+    out.chain.document = genesis_;
+    out.chain.document->first_block = chain_.first_block();
+    out.chain.history = options_.history_blocks;
+    out.block_bytes = options_.state_block_mb << 20;
+    const auto view = chain_.view();
+    out.have = {
+        .applied_index = 0, .number = view->head_number(), .block_hash = view->head()->hash};
+    return out;
+}
+
+}  // namespace otento::lifecycle

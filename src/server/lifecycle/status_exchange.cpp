@@ -1,0 +1,74 @@
+#include <server/lifecycle/status_exchange.hpp>
+
+#include <server/backend/error_codes.hpp>
+
+#include <fmt/core.h>
+
+namespace otento::lifecycle {
+
+health::OwnChain StatusExchange::own_chain() const {
+    return {.applied_index = parts_.ledger.status()->applied_index,
+            .view = parts_.chain.view(),
+            .rules = parts_.rules};
+}
+
+p2p::News StatusExchange::own_status() {
+    const auto view = parts_.chain.view();
+    agreement_.compare(own_chain(), *parts_.orderer.status(),
+                       parts_.clock.monotonic_ns() / NS_PER_MS);
+    const p2p::News status{
+        .missing_blocks = chain::missing_blocks(*view),
+        .awaited_block = parts_.confirmations.awaited(view->head_number()),
+        .blocks = view->head_number() + 1,
+        .head = view->head()->hash,
+        .applied_index = view->applied_index(),
+        .halted = parts_.ledger.status()->state == consensus::LedgerState::halted,
+        .rules = parts_.rules};
+    if (status.awaited_block != 0) {
+        parts_.ledger.await_block(status.awaited_block);
+    }
+    return status;
+}
+
+void StatusExchange::receive(uint64_t from, const p2p::News& status) {
+    parts_.clock.record(from, status.unix_ms);
+    const uint64_t now_ms = parts_.clock.monotonic_ns() / NS_PER_MS;
+    const auto own = parts_.orderer.status();
+    agreement_.receive(from, status, now_ms);
+    if (own->configuration.is_voter(from)) {  // Learners cannot change the verdict.
+        agreement_.compare(own_chain(), *own, now_ms);
+    }
+    if (status.awaited_block != 0) {
+        parts_.ledger.await_block(status.awaited_block);
+    }
+}
+
+std::optional<rpc::Readiness> identity_notice(const GenerationWatch& generation,
+                                              const StatusExchange& exchange,
+                                              const ClusterJoin& join) {
+    if (generation.is_superseded()) {
+        return rpc::Readiness{.ready = false,
+                              .reason = fmt::format("{} ({})", SUPERSEDED_MESSAGE, join.progress()),
+                              .code = backend::SUPERSEDED.name};
+    }
+    health::Disagreement difference = exchange.disagreement();
+    if (!difference.history.empty()) {
+        return rpc::Readiness{.ready = false,
+                              .reason = std::move(difference.history),
+                              .code = backend::CHAIN_DIVERGED.name};
+    }
+    if (generation.is_checking()) {
+        return rpc::Readiness{
+            .ready = false,
+            .reason = "starting: checking that the cluster has not been restored elsewhere",
+            .code = backend::STARTING.name};
+    }
+    if (!difference.rules.empty()) {
+        return rpc::Readiness{.ready = true,
+                              .reason = std::move(difference.rules),
+                              .code = backend::CHAIN_RULES_DIFFER.name};
+    }
+    return std::nullopt;
+}
+
+}  // namespace otento::lifecycle
