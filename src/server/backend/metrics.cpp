@@ -141,12 +141,17 @@ void add_raft(Families& out, const Readings& readings) {
     out.gauge("otento_raft_log_repairing",
               "1 while this node fetches damaged Raft log entries from other members",
               uint64_t{status.doubt == ordering::Doubt::log_damaged});
-    std::vector<std::pair<std::string, uint64_t>> unfit;
+    std::vector<std::pair<std::string, uint64_t>> ineligible;
     for (const std::string_view reason : health::INELIGIBILITY_REASONS) {
-        unfit.emplace_back(reason, status.unfit == reason);
+        ineligible.emplace_back(reason, status.unfit == reason);
     }
-    out.by("reason", "otento_unfit", "1 while this node leaves leading to others, for that reason",
-           MetricType::Gauge, unfit);
+    out.by(
+        "reason", "otento_leader_ineligible",
+        "1 while this node avoids leadership for the labeled reason: log (no space), disk (slow), "
+        "state (cannot apply blocks), clock (skewed) or rules (differ from the majority's)",
+        MetricType::Gauge, ineligible);
+    out.by("reason", "otento_unfit", "Alias of otento_leader_ineligible, with the same values",
+           MetricType::Gauge, ineligible);
     add_raft_peers(out, readings);
 }
 

@@ -113,6 +113,15 @@ TEST(Metrics, a_node_that_joins_has_a_chain_and_no_leader) {
     EXPECT_NE(sample(joining, "process_resident_memory_bytes"), "0");
 }
 
+TEST(Metrics, leader_ineligibility_has_a_standard_name_and_an_alias) {
+    Readings now = leader();
+    now.orderer.unfit = "clock";
+    for (const std::string name : {"otento_leader_ineligible", "otento_unfit"}) {
+        EXPECT_EQ(sample(now, name + "{reason=\"clock\"}"), "1") << name;
+        EXPECT_EQ(sample(now, name + "{reason=\"disk\"}"), "0") << name;
+    }
+}
+
 TEST(Metrics, totals_are_counters) {
     const std::string text = metrics_text(leader());
     EXPECT_NE(text.find("# TYPE otento_blocks_minted_total counter\n"), std::string::npos);
