@@ -1,4 +1,5 @@
-// otento enode: by which URL others know a node, also before its first start.
+// otento enode: prints the enode URL by which other nodes reach this one. The node need not be
+// running.
 #include <apps/shared/commands.hpp>
 
 #include <common/crypto/secp256k1.hpp>
@@ -17,14 +18,14 @@ int run_enode(const config::CommandLine& line) {
     }
     if (!*key) {
         return fail(
-            fmt::format("{0} has no node key yet: the first start makes one, or you do: "
+            fmt::format("{0} has no node key yet: start the node once to create one, or run: "
                         "openssl rand -hex 32 > {0}/geth/nodekey",
                         options.datadir));
     }
     if (options.advertise_host.empty()) {
         fmt::print(stderr,
-                   "notice: 127.0.0.1 stands for this machine; --advertise HOST says how "
-                   "others reach it\n");
+                   "notice: the URL uses 127.0.0.1; give --advertise HOST with the address at "
+                   "which other machines reach this node\n");
     }
     fmt::print("{}\n",
                config::to_string(

@@ -1,10 +1,10 @@
 // otento: the ledger node. Picks the subcommand; everything else lives in src/, and what works with
 // ledgers from outside in otento-tools.
-#include <apps/otento/archive_head.hpp>
-#include <apps/otento/program_beside.hpp>
 #include <apps/shared/allocator.hpp>
 #include <apps/shared/commands.hpp>
 #include <apps/shared/crash_report.hpp>
+#include <server/commands/archive_reader.hpp>
+#include <server/commands/sibling_program.hpp>
 #include <server/lifecycle/disk_retry.hpp>
 
 #include <common/base/logger.hpp>
@@ -68,8 +68,8 @@ int run_node(const config::NodeOptions& options) {
     lifecycle::DiskRetry retry(options, signals);
     for (;;) {
         auto node = node::Node::start(
-            options, [] { ::kill(::getpid(), SIGUSR1); }, archive_head(options),
-            archived_generation(options));
+            options, [] { ::kill(::getpid(), SIGUSR1); }, commands::archive_head(options),
+            commands::archived_generation(options));
         if (!node) {
             if (!retry.should_retry()) {
                 return fail(to_string(node.error()));
@@ -142,7 +142,8 @@ int run(std::span<const std::string> arguments) {
     const std::string_view name = line->command->name;
     const auto* const command = std::ranges::find(COMMANDS, name, &Command::name);
     if (command == std::end(COMMANDS) && !name.empty()) {
-        return become(name == "attach" ? "otento-console" : "otento-tools", arguments);
+        return fail(commands::exec_sibling(name == "attach" ? "otento-console" : "otento-tools",
+                                           arguments));
     }
     if (!prepare_log(*line)) {
         return 1;

@@ -1,6 +1,4 @@
-#include <apps/otento/program_beside.hpp>
-
-#include <apps/shared/commands.hpp>
+#include <server/commands/sibling_program.hpp>
 
 #include <fmt/core.h>
 
@@ -15,7 +13,7 @@
 #include <filesystem>
 #include <vector>
 
-namespace otento::apps {
+namespace otento::commands {
 namespace {
 
 std::string path_of(const char* name) {
@@ -24,7 +22,7 @@ std::string path_of(const char* name) {
     return error ? std::string(name) : std::string(self.parent_path() / name);
 }
 
-/// As the system takes them. Refers to the strings.
+/// Returns a null-terminated argv array that points into `words`.
 std::vector<char*> pointers_to(std::vector<std::string>& words) {
     std::vector<char*> out;
     for (std::string& word : words) {
@@ -43,14 +41,14 @@ std::vector<std::string> with_program(const std::string& program,
 
 }  // namespace
 
-int become(const char* name, std::span<const std::string> arguments) {
+std::string exec_sibling(const char* name, std::span<const std::string> arguments) {
     const std::string program = path_of(name);
     auto words = with_program(program, arguments);
     execvp(program.c_str(), pointers_to(words).data());
-    return fail(fmt::format("cannot run {}: {}", program, std::strerror(errno)));
+    return fmt::format("cannot run {}: {}", program, std::strerror(errno));
 }
 
-Said ask_beside(const char* name, std::span<const std::string> arguments) {
+ProgramOutput run_sibling(const char* name, std::span<const std::string> arguments) {
     const std::string program = path_of(name);
     std::array<int, 2> ends{};
     if (::pipe2(ends.data(), O_CLOEXEC) != 0) {
@@ -66,7 +64,8 @@ Said ask_beside(const char* name, std::span<const std::string> arguments) {
         posix_spawnp(&pid, program.c_str(), &files, nullptr, pointers_to(words).data(), environ);
     posix_spawn_file_actions_destroy(&files);
     ::close(ends[1]);
-    Said out{.text = failed == 0 ? "" : fmt::format("{}: {}", program, std::strerror(failed))};
+    ProgramOutput out{.text =
+                          failed == 0 ? "" : fmt::format("{}: {}", program, std::strerror(failed))};
     std::array<char, 512> part{};
     for (ssize_t size = 1; failed == 0 && size != 0;) {
         size = ::read(ends[0], part.data(), part.size());
@@ -83,4 +82,4 @@ Said ask_beside(const char* name, std::span<const std::string> arguments) {
     return out;
 }
 
-}  // namespace otento::apps
+}  // namespace otento::commands

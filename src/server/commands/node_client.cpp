@@ -1,0 +1,43 @@
+#include <server/commands/node_client.hpp>
+
+#include <common/base/printable.hpp>
+#include <common/client/transport.hpp>
+#include <server/datadir/datadir.hpp>
+
+#include <fmt/core.h>
+
+namespace otento::commands {
+
+Result<std::string, std::string> endpoint_of(const config::CommandLine& line) {
+    if (!line.positional.empty()) {
+        return line.positional[0];
+    }
+    if (line.options.datadir.empty()) {
+        return Err(std::string("no node was specified: give its endpoint, or --datadir DIR"));
+    }
+    return datadir::ipc_path(line.options);
+}
+
+Result<BatchResponse, std::string> call_node(const std::string& endpoint, std::string_view batch,
+                                             uint32_t timeout_ms) {
+    auto transport = client::open_transport(endpoint, {.timeout_ms = timeout_ms});
+    if (!transport) {
+        return Err(transport.error().detail);
+    }
+    auto response = (*transport)->exchange(batch);
+    if (!response) {
+        return Err(response.error().detail);
+    }
+    auto parsed = jsonrpc::parse(*std::move(response));
+    if (!parsed) {
+        return Err(fmt::format("{}: {}", (*transport)->endpoint(), to_string(parsed.error())));
+    }
+    return BatchResponse{.document = *std::move(parsed),
+                         .endpoint = std::string((*transport)->endpoint())};
+}
+
+std::string printable_field(jsonrpc::Value object, std::string_view key) {
+    return printable(jsonrpc::text_of(object, key));
+}
+
+}  // namespace otento::commands

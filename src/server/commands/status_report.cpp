@@ -1,0 +1,102 @@
+#include <server/commands/status_report.hpp>
+
+#include <common/base/printable.hpp>
+#include <common/jsonrpc/writer.hpp>
+#include <server/commands/node_client.hpp>
+
+#include <fmt/core.h>
+
+namespace otento::commands {
+
+namespace {
+
+constexpr std::string_view STATUS_REQUESTS =
+    R"([{"jsonrpc":"2.0","id":1,"method":"otento_status"},)"
+    R"({"jsonrpc":"2.0","id":2,"method":"raft_cluster"}])";
+
+std::string member_table(jsonrpc::Value members) {
+    if (members.size() == 0) {
+        return {};
+    }
+    std::string out = fmt::format("\n{:>7}  {:<9} {:<7} {:<40} {}\n", "raft ID", "role", "link",
+                                  "address", "node id");
+    for (const jsonrpc::Value member : members) {
+        const auto field = [member](std::string_view key) { return printable_field(member, key); };
+        const std::string address =
+            fmt::format("{} {}/{}", field("hostname"), field("p2pPort"), field("raftPort"));
+        out += fmt::format("{:>7}  {:<9} {:<7} {:<40} {}…\n", field("raftId"), field("role"),
+                           field("nodeActive") == "true" ? "up" : "down", address,
+                           field("nodeId").substr(0, 16));
+    }
+    return out;
+}
+
+void copy_members(jsonrpc::Value object, jsonrpc::Writer& out);
+
+void copy_value(jsonrpc::Value value, jsonrpc::Writer& out) {
+    if (value.is_string()) {
+        out.string(value.text());
+    } else if (value.is_object()) {
+        out.begin_object();
+        copy_members(value, out);
+        out.end_object();
+    } else if (value.is_array()) {
+        out.begin_array();
+        for (const jsonrpc::Value item : value) {
+            copy_value(item, out);
+        }
+        out.end_array();
+    } else {
+        out.raw(value.raw());
+    }
+}
+
+void copy_members(jsonrpc::Value object, jsonrpc::Writer& out) {
+    for (auto at = object.begin(); at != object.end(); ++at) {
+        // The writer does not escape keys, so skip any that would need it. Otento sends none.
+        const std::string_view name = at.key();
+        if (name.find_first_of("\"\\") == std::string_view::npos && printable(name) == name) {
+            out.key(name);
+            copy_value(*at, out);
+        }
+    }
+}
+
+}  // namespace
+
+StatusReport format_status(jsonrpc::Value status, jsonrpc::Value members) {
+    const auto field = [status](std::string_view key) { return printable_field(status, key); };
+    StatusReport out;
+    out.ready = field("ready") == "true";
+    const std::string role = field("role");
+    out.text = fmt::format("{}  raft ID {}, {}, block {}\n", field("version"), field("raftId"),
+                           role.empty() ? "not a member" : role, field("number"));
+    out.text += fmt::format("{}: {}\n", out.ready ? "ready" : "not ready", field("reason"));
+    out.text += member_table(members);
+
+    jsonrpc::Writer json;
+    json.begin_object();
+    copy_members(status, json);
+    json.key("members");
+    copy_value(members, json);
+    json.end_object();
+    out.json = json.take();
+    return out;
+}
+
+Result<StatusReport, std::string> fetch_status(const std::string& endpoint) {
+    TRY(const BatchResponse response, call_node(endpoint, STATUS_REQUESTS, 5'000));
+    const auto status = jsonrpc::result_of(response.document.root(), "1");
+    if (!status) {
+        return Err(fmt::format(
+            "{}: {}; over HTTP the modules otento and raft must be enabled (--http.api)",
+            response.endpoint, status.error()));
+    }
+    const auto members = jsonrpc::result_of(response.document.root(), "2");
+    if (!members) {
+        return Err(fmt::format("{}: {}", response.endpoint, members.error()));
+    }
+    return format_status(*status, *members);
+}
+
+}  // namespace otento::commands
