@@ -131,11 +131,11 @@ Result<types::Genesis, std::string> load_whole_genesis(const std::string& path, 
 
 std::string text_of(const chain::ChainFailure& failure, const Datadir& datadir) {
     using chain::ChainError;
-    if (failure.locked) {
-        return fmt::format("{} is in use by another process: stop the node that runs on it first",
-                           datadir.root);
-    }
     switch (failure.error) {
+        case ChainError::in_use:
+            return fmt::format(
+                "{} is in use by another process: stop the node that runs on it first",
+                datadir.root);
         case ChainError::genesis_mismatch:
             return fmt::format(
                 "{}: the genesis file belongs to a different chain than the one in the data "
@@ -164,8 +164,10 @@ StartError start_error_of(const chain::ChainFailure& failure, const Datadir& dat
         case chain::ChainError::no_genesis:
         case chain::ChainError::bad_genesis:
             return {GENESIS_UNUSABLE, std::move(text)};
+        case chain::ChainError::in_use:
+            return {DATADIR_IN_USE, std::move(text)};
         case chain::ChainError::storage:
-            return {failure.locked ? DATADIR_IN_USE : DISK_FAILED, std::move(text)};
+            return {DISK_FAILED, std::move(text)};
         case chain::ChainError::corrupt:
         case chain::ChainError::wrong_parent:
             break;

@@ -76,7 +76,7 @@ void MemberRemoval::wait_for_peers(const p2p::Network& network) const {
             return !asking->has_heard() && waited < REJECTION_TIMEOUT;
         }
         return std::ranges::any_of(network.peers(), [&](const p2p::PeerStatus& peer) {
-            if (peer.last_refusal == p2p::Refusal::not_member) {
+            if (peer.last_rejection == p2p::Refusal::not_member) {
                 return waited < REJECTION_TIMEOUT;
             }
             return !peer.p2p_connected && peer.last_error.empty() && waited < FIRST_CONTACT_TIMEOUT;
