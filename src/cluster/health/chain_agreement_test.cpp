@@ -60,7 +60,7 @@ TEST_F(ChainAgreementTest, a_node_that_skipped_blocks_is_told_apart_from_one_tha
     ahead.blocks = 3;
     ahead.applied_index = 6;
     EXPECT_EQ(after(ahead, ahead).history, "");
-    ahead.applied_index = 0;  // Release ec390ea does not report it.
+    ahead.applied_index = 0;  // Older releases do not report it.
     EXPECT_EQ(after(ahead, ahead).history, "");
     ahead.applied_index = 5;
     EXPECT_NE(after(ahead, ahead).history.find("skipped block 1"), std::string::npos);
@@ -78,7 +78,7 @@ TEST_F(ChainAgreementTest, other_rules_are_reported_and_outvote_the_node_only_as
     EXPECT_NE(after(same, scheduled).rules.find("member 3"), std::string::npos);
     EXPECT_FALSE(after(same, scheduled).outvoted_on_rules);
     EXPECT_TRUE(after(scheduled, scheduled).outvoted_on_rules);
-    scheduled.rules = {};  // Release ec390ea does not report them.
+    scheduled.rules = {};  // Older releases do not report them.
     EXPECT_EQ(after(scheduled, scheduled), Disagreement{});
 }
 

@@ -200,11 +200,12 @@ Result<void, std::string> RpcListeners::open_ipc() {
 
 Result<void, datadir::StartError> RpcListeners::start(const std::string& jwt_secret_path) {
     if (options_.auth.listener.enabled || options_.auth.token_required_from != "none") {
-        TRY(access_, with_code(datadir::INVALID_CONFIGURATION,
+        TRY(access_,
+            datadir::with_code(datadir::INVALID_CONFIGURATION,
                                open_operator_access(options_.auth, jwt_secret_path, parts_.clock)));
     }
-    TRY_VOID(with_code(datadir::PORT_UNAVAILABLE, open_ports()));
-    return with_code(datadir::PORT_UNAVAILABLE, open_ipc());
+    TRY_VOID(datadir::with_code(datadir::PORT_UNAVAILABLE, open_ports()));
+    return datadir::with_code(datadir::PORT_UNAVAILABLE, open_ipc());
 }
 
 void RpcListeners::stop() {

@@ -40,7 +40,7 @@ struct EtcdHooks {
     /// Returns the health signals that decide whether this node may lead. Called at most ten times
     /// a second.
     std::function<health::HealthSignals(const raft::Configuration& members)> health_signals;
-    /// Returns whether the ledger's node permissions exclude this node. May be null.
+    /// Returns whether the permission contracts exclude this node. May be null.
     std::function<bool(const raft::Configuration& members)> excluded;
     std::function<uint64_t()> head;  ///< Returns the number of the local head block.
     /// Reads the archive's head block number in the background and passes it to `done`, or passes

@@ -2,7 +2,7 @@
 
 #include <cluster/consensus/membership.hpp>
 #include <cluster/storage/durable_file.hpp>
-#include <cluster/sync/member_directory.hpp>
+#include <cluster/sync/join_file.hpp>
 #include <server/datadir/datadir.hpp>
 #include <server/etcd_orderer/connection.hpp>
 

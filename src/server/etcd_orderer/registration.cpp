@@ -166,13 +166,13 @@ Result<Registration, std::string> add_member(const RegisteringNode& node, const 
         return consensus::encode_member(own_address(node.options, order, node.public_key, id));
     };
     Registration out;
-    // Read before enter(): every node that joins later appears in an entry after this index.
+    // Read before registering, so that every later member appears after this index.
     TRY(out.all_members_index, retry_until_reachable([&] { return log.last(); }));
     if (out.all_members_index < node.chain.applied_index()) {
         return Err("--order: " +
                    describe_lost_entries(out.all_members_index, node.chain.applied_index()));
     }
-    // Checked before enter(), so that a rejected node does not become a member.
+    // Checked before registering, so that a rejected node does not become a member.
     TRY(const etcd::Index first, retry_until_reachable([&] { return log.first(); }));
     TRY(const bool continues, log_continues_chain(node, log, first));
     TRY(const uint64_t generation, sync::read_restored_generation(datadir));
@@ -214,9 +214,9 @@ Result<Registration, std::string> add_member(const RegisteringNode& node, const 
 
 Result<Registration, datadir::StartError> register_member(const RegisteringNode& node) {
     TRY(const etcd::Order order,
-        with_code(datadir::INVALID_CONFIGURATION, parse_order_flags(node.options)));
+        datadir::with_code(datadir::INVALID_CONFIGURATION, parse_order_flags(node.options)));
     etcd::LedgerLog log(order, never_stop());
-    TRY(const Hash genesis, with_code(datadir::ETCD_START_FAILED, open_log(node, log)));
+    TRY(const Hash genesis, datadir::with_code(datadir::ETCD_START_FAILED, open_log(node, log)));
     if (genesis != node.chain.genesis_hash()) {
         return datadir::start_error(
             datadir::GENESIS_MISMATCH,
@@ -224,7 +224,7 @@ Result<Registration, datadir::StartError> register_member(const RegisteringNode&
                         "genesis is {}: use another key, or start with that chain's genesis file",
                         order.prefix, to_hex0x(genesis), to_hex0x(node.chain.genesis_hash())));
     }
-    return with_code(datadir::ETCD_START_FAILED, add_member(node, order, log));
+    return datadir::with_code(datadir::ETCD_START_FAILED, add_member(node, order, log));
 }
 
 std::vector<sync::JoinTarget> live_member_addresses(const config::NodeOptions& options,

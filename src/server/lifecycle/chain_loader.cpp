@@ -4,7 +4,6 @@
 #include <cluster/sync/damaged_chain.hpp>
 #include <cluster/sync/join_file.hpp>
 #include <cluster/sync/log_reach.hpp>
-#include <cluster/sync/member_directory.hpp>
 #include <cluster/sync/state_fetch.hpp>
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
@@ -38,12 +37,14 @@ struct ChainLoader {
 
 /// Opens the chain database, or creates a new one in place of a damaged one.
 Result<void, datadir::StartError> ChainLoader::open() {
-    TRY_VOID(with_code(datadir::DISK_FAILED, sync::adopt_state(datadir.incoming(), datadir.chain(),
-                                                               datadir.former_chain())));
+    TRY_VOID(datadir::with_code(
+        datadir::DISK_FAILED,
+        sync::adopt_state(datadir.incoming(), datadir.chain(), datadir.former_chain())));
     TRY(loaded.genesis,
-        with_code(datadir::GENESIS_UNUSABLE, datadir::find_genesis(options, datadir)));
-    TRY_VOID(with_code(datadir::INVALID_CONFIGURATION,
-                       datadir::add_permission_config(loaded.genesis.config, options, datadir)));
+        datadir::with_code(datadir::GENESIS_UNUSABLE, datadir::find_genesis(options, datadir)));
+    TRY_VOID(datadir::with_code(
+        datadir::INVALID_CONFIGURATION,
+        datadir::add_permission_config(loaded.genesis.config, options, datadir)));
     chain::ChainOptions wanted = datadir::chain_options(options, datadir, loaded.genesis);
     wanted.on_damage = [&sink = health](const chain::ChainDamage& damage) { sink.report(damage); };
 
@@ -93,14 +94,14 @@ Result<void, datadir::StartError> ChainLoader::handle_damage(const std::string& 
     loaded.chain.reset();
     health.clear();
     if (sources.replay_until == 0) {
-        TRY_VOID(
-            with_code(datadir::DISK_FAILED, storage::write_durably(datadir.fetch_wanted(), {})));
+        TRY_VOID(datadir::with_code(datadir::DISK_FAILED,
+                                    storage::write_durably(datadir.fetch_wanted(), {})));
     }
     if (const auto marked = sync::mark_damaged(datadir.chain(), damage); !marked) {
         logger::warn("start", "{}", marked.error());
     }
     TRY(const std::string folder,
-        with_code(datadir::DISK_FAILED, sync::set_aside(datadir.chain())));
+        datadir::with_code(datadir::DISK_FAILED, sync::set_aside(datadir.chain())));
     logger::warn("start", "the damaged database was moved to {}; rebuilding the chain from {}",
                  folder, sources.replay_until != 0 ? "the raft log" : "another member");
     return {};
@@ -163,7 +164,8 @@ Result<void, datadir::StartError> ChainLoader::check_against_log() {
                  "the chain ends at log entry {}, and the raft log does not continue from there: "
                  "fetching the state from another member",
                  applied);
-    return with_code(datadir::DISK_FAILED, storage::write_durably(datadir.fetch_wanted(), {}));
+    return datadir::with_code(datadir::DISK_FAILED,
+                              storage::write_durably(datadir.fetch_wanted(), {}));
 }
 
 }  // namespace

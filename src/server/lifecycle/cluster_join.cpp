@@ -32,7 +32,7 @@ Result<void, datadir::StartError> ClusterJoin::start(
     LiveMembers live_members) {
     const config::NodeOptions& options = parts_.options;
     TRY(sync::JoinOptions wanted,
-        with_code(datadir::INVALID_CONFIGURATION, parts_.settings.join_options()));
+        datadir::with_code(datadir::INVALID_CONFIGURATION, parts_.settings.join_options()));
     for (const p2p::Endpoint& contact : identity.contacts) {
         wanted.targets.push_back({.host = contact.host, .p2p_port = contact.p2p_port});
     }

@@ -1,7 +1,7 @@
 #include <server/lifecycle/member_removal.hpp>
 
 #include <cluster/consensus/membership.hpp>
-#include <cluster/sync/member_directory.hpp>
+#include <cluster/sync/join_file.hpp>
 #include <common/base/logger.hpp>
 
 #include <algorithm>
@@ -43,7 +43,7 @@ void MemberRemoval::rejoin() {
             wanted->targets.push_back({.host = member.host, .p2p_port = member.p2p_port});
         }
     }
-    // The address in the log may now be a successor's, so the node asks with its current one.
+    // Keep the logged spare flag but use the current address: a replacement may have the old one.
     if (const auto own = consensus::find_member(status->configuration, wanted->own.node_key)) {
         wanted->own.spare = own->spare;
     }

@@ -49,7 +49,6 @@ void RelayHost::stop() {
 }
 
 // --- Any thread
-// -------------------------------------------------------------------------------------------
 
 /// Queues accepted transactions. It avoids waking the relay thread while that waits for an
 /// acknowledgement or for a batch to fill.
@@ -137,7 +136,6 @@ void RelayHost::find_copy(const Hash& hash,
 }
 
 // --- The relay thread
-// -------------------------------------------------------------------------------------
 
 void RelayHost::run() {
     bool open = true;
