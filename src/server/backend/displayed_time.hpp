@@ -1,0 +1,16 @@
+// How JSON-RPC responses show the timestamp of a block.
+#pragma once
+
+#include <common/jsonrpc/forms.hpp>
+#include <ledger/types/genesis.hpp>
+
+namespace otento::backend {
+
+/// Returns a block's timestamp as JSON-RPC shows it. GoQuorum's Raft chains count nanoseconds
+/// instead of seconds, and most client libraries fail on numbers that large.
+/// @param seconds  The value of --http.seconds. If true, such timestamps are shown in seconds, with
+/// the nanoseconds in a separate field.
+[[nodiscard]] jsonrpc::BlockTime displayed_time(const types::Header& header,
+                                                const types::ChainConfig& config, bool seconds);
+
+}  // namespace otento::backend

@@ -1,0 +1,28 @@
+// The thread that adds new blocks to the event log index that eth_getLogs uses.
+#pragma once
+
+#include <common/base/inbox.hpp>
+#include <ledger/chain/chain.hpp>
+
+#include <thread>
+
+namespace otento::runtime {
+
+class LogIndexHost {
+  public:
+    /// Starts the indexing thread. `chain` must outlive this object.
+    explicit LogIndexHost(const chain::Chain& chain);
+    LogIndexHost(const LogIndexHost&) = delete;
+    LogIndexHost& operator=(const LogIndexHost&) = delete;
+    ~LogIndexHost();
+
+  private:
+    struct Nothing {};
+
+    void run(const chain::Chain& chain);
+
+    Inbox<Nothing> stop_{0};  ///< Carries no messages. Closing it stops the thread.
+    std::thread thread_;
+};
+
+}  // namespace otento::runtime
