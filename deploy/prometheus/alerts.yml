@@ -1,0 +1,68 @@
+# Prometheus alert rules for Otento nodes. docs/how-to/monitor.md explains how to load them and how to respond.
+# The rules expect one scrape job for each cluster, with a name that starts with "otento".
+groups:
+  - name: otento
+    rules:
+      - alert: OtentoNoLeader
+        # The second operand keeps the alert firing when no node can be scraped.
+        expr: (max by (job) (otento_raft_is_leader) or 0 * max by (job) (up{job=~"otento.*"})) == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Cluster {{ $labels.job }} has no leader and cannot commit transactions."
+
+      - alert: OtentoNodeHalted
+        expr: otento_halted == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "Node {{ $labels.instance }} has stopped applying blocks. Run otento status for the cause."
+
+      - alert: OtentoNodeDown
+        expr: up{job=~"otento.*"} == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "Prometheus cannot reach node {{ $labels.instance }}."
+
+      - alert: OtentoNodeNotReady
+        expr: otento_ready == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Node {{ $labels.instance }} is not ready. Run otento status for the cause."
+
+      - alert: OtentoLeaderIneligible
+        expr: otento_leader_ineligible == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Node {{ $labels.instance }} cannot lead because of a problem with its {{ $labels.reason }}."
+
+      - alert: OtentoRaftLogRepairing
+        expr: otento_raft_log_repairing == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The Raft log of node {{ $labels.instance }} is corrupt and not yet repaired. Check its disk."
+
+      - alert: OtentoPeerLagging
+        # Only the leader knows the lag. The other nodes report 0.
+        expr: max by (job, peer) (otento_raft_peer_lag_entries) > 100
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Member {{ $labels.peer }} of {{ $labels.job }} is more than 100 log entries behind the leader."
+
+      - alert: OtentoFrequentLeaderChanges
+        expr: max by (job) (increase(otento_raft_leader_changes_total[15m])) > 5
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The leader of {{ $labels.job }} has changed more than five times in 15 minutes."
+
+      - alert: OtentoOldBlocksStalled
+        expr: otento_missing_blocks > 0 and changes(otento_missing_blocks[10m]) == 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Node {{ $labels.instance }} lacks old blocks and is not downloading them."
