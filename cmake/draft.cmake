@@ -2,7 +2,7 @@
 #
 # Without optimization most of the time goes into headers and templates that every module has again, so the modules are compiled
 # as two units, one for each core of a small machine. The arrows between modules are not checked here; every other preset does.
-otento_closure(modules node commands machine cloud)
+otento_closure(modules node commands fleet_commands)
 list(REMOVE_ITEM modules sync)
 list(APPEND modules sync)  # Last: <resolv.h> has macros with the names of opcodes.
 otento_include_root(root draft ${modules})

@@ -1,5 +1,5 @@
 # Man pages, shell completion and Markdown, generated from the tables that --help prints.
-otento_program(otento-manual DEPS config SOURCES manual_main.cpp ../fleet/fleet_program.cpp ../wallet/wallet_program.cpp)
+otento_program(otento-manual DEPS fleet_commands config SOURCES manual_main.cpp ../fleet/fleet_program.cpp ../wallet/wallet_program.cpp)
 set(manual ${CMAKE_BINARY_DIR}/manual)
 set(manual_files ${manual}/otento-console.1)
 foreach(program otento otento-fleet otento-wallet)

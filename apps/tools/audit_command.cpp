@@ -6,7 +6,7 @@
 #include <common/jsonrpc/writer.hpp>
 #include <ledger/config/genesis.hpp>
 #include <ledger/config/static_nodes.hpp>
-#include <server/node/datadir.hpp>
+#include <server/datadir/datadir.hpp>
 #include <tools/migrate/audit_run.hpp>
 
 #include <fmt/core.h>
@@ -158,7 +158,7 @@ int run_audit(const config::CommandLine& line) {
         return fail(members.error());
     }
     if (line.positional.empty()) {
-        const auto chain = node::open_existing_chain(options);
+        const auto chain = datadir::open_existing_chain(options);
         if (!chain) {
             return fail(chain.error());
         }

@@ -20,8 +20,8 @@ using follow::CutoverReport;
 using follow::Verdict;
 
 /// Opens the chain, first asking a running follower to exit.
-Result<node::OpenedChain, std::string> take_over(const FollowOptions& options) {
-    node::OpenedChain opened;
+Result<datadir::OpenedChain, std::string> take_over(const FollowOptions& options) {
+    datadir::OpenedChain opened;
     TRY_VOID(follow::take_over_chain(options.datadir,
                                      {.request = {.height = options.height},
                                       .timeout_ms = options.patience_ms,

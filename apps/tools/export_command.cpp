@@ -3,7 +3,7 @@
 
 #include <common/base/clock.hpp>
 #include <common/base/logger.hpp>
-#include <server/node/datadir.hpp>
+#include <server/datadir/datadir.hpp>
 #include <tools/migrate/export.hpp>
 
 #include <fmt/core.h>
@@ -42,7 +42,7 @@ class Progress {
 int run_export(const config::CommandLine& line) {
     const std::string& file = line.positional[0];
     const bool ranged = line.tool.last_block.has_value();
-    const auto chain = node::open_existing_chain(line.options);
+    const auto chain = datadir::open_existing_chain(line.options);
     if (!chain) {
         return fail(chain.error());
     }

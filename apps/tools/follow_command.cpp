@@ -75,7 +75,8 @@ void obey_request(const FollowOptions& options, follow::Follower& follower) {
     follower.set_until(std::max(end, follower.status().number));
 }
 
-int follow_source(const FollowOptions& options, node::OpenedChain& opened, follow::Source& source) {
+int follow_source(const FollowOptions& options, datadir::OpenedChain& opened,
+                  follow::Source& source) {
     follow::Follower follower(*opened.chain, source,
                               {.until = options.height.value_or(UINT64_MAX),
                                .rules_found = rules_keeper(opened),

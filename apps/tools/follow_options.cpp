@@ -22,21 +22,21 @@ Result<FollowOptions, std::string> follow_options(const config::CommandLine& lin
                          .json = tool.json};
 }
 
-Result<node::OpenedChain, std::string> open_followed_chain(const FollowOptions& options) {
+Result<datadir::OpenedChain, std::string> open_followed_chain(const FollowOptions& options) {
     config::NodeOptions node_options;
     node_options.datadir = options.datadir;
     // What the data directory keeps may have been found out about the rules since.
     if (!std::filesystem::exists(options.datadir + "/geth/genesis.json")) {
         node_options.genesis = options.genesis;
     }
-    return node::open_chain_for_import(node_options);
+    return datadir::open_chain_for_import(node_options);
 }
 
 std::function<Result<void, std::string>(const types::ChainConfig&)> rules_keeper(
-    node::OpenedChain& opened) {
+    datadir::OpenedChain& opened) {
     return [&opened](const types::ChainConfig& config) {
         opened.genesis.config = config;
-        return node::keep_genesis(opened.datadir, opened.genesis);
+        return datadir::keep_genesis(opened.datadir, opened.genesis);
     };
 }
 

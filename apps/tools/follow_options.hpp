@@ -3,7 +3,7 @@
 
 #include <apps/shared/commands.hpp>
 
-#include <server/node/datadir.hpp>
+#include <server/datadir/datadir.hpp>
 #include <tools/follow/follower.hpp>
 
 #include <functional>
@@ -28,11 +28,11 @@ struct FollowOptions {
 [[nodiscard]] Result<FollowOptions, std::string> follow_options(const config::CommandLine& line);
 
 /// The error is a sentence.
-[[nodiscard]] Result<node::OpenedChain, std::string> open_followed_chain(
+[[nodiscard]] Result<datadir::OpenedChain, std::string> open_followed_chain(
     const FollowOptions& options);
 /// Keeps rules that were found out. For follow::FollowOptions::rules_found; `opened` outlives it.
 [[nodiscard]] std::function<Result<void, std::string>(const types::ChainConfig&)> rules_keeper(
-    node::OpenedChain& opened);
+    datadir::OpenedChain& opened);
 
 /// One JSON line on standard output.
 void print_status(const follow::FollowStatus& status);

@@ -5,8 +5,8 @@
 #include <apps/tools/import_output.hpp>
 
 #include <common/base/logger.hpp>
-#include <server/node/datadir.hpp>
-#include <server/node/thread_pool.hpp>
+#include <server/datadir/datadir.hpp>
+#include <server/runtime/thread_pool.hpp>
 #include <tools/migrate/import.hpp>
 #include <tools/migrate/import_report.hpp>
 #include <tools/migrate/rule_overrides.hpp>
@@ -26,7 +26,7 @@ int run_import(const config::CommandLine& line) {
         !valid) {
         return misused(valid.error(), line.command);  // Before anything is written.
     }
-    const auto opened = node::open_chain_for_import(line.options);
+    const auto opened = datadir::open_chain_for_import(line.options);
     if (!opened) {
         return report_failure({.code = tool_error::TOOL_DATADIR_UNUSABLE, .text = opened.error()},
                               choices.json);
@@ -36,7 +36,7 @@ int run_import(const config::CommandLine& line) {
     (void)migrate::override_rules(genesis.config, choices.rules, choices.code_sizes);
     const auto keep = [&](const types::ChainConfig& config) {
         genesis.config = config;
-        return node::keep_genesis(opened->datadir, genesis);
+        return datadir::keep_genesis(opened->datadir, genesis);
     };
     options.check_last_seal = !choices.any_seal;
     if (choices.rules != "auto" || !choices.code_sizes.empty()) {
@@ -52,7 +52,7 @@ int run_import(const config::CommandLine& line) {
     };
     listen_to_stop_signals();
     const unsigned cores = std::max(1U, std::thread::hardware_concurrency());
-    node::ThreadPool pool(cores - 1);
+    runtime::ThreadPool pool(cores - 1);
     SystemClock clock;
     const auto report = migrate::import_files(chain, pool, clock, options);
     return finish_import(chain, report, migrate::import_error(report, chain.head_number()),

@@ -8,8 +8,8 @@
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
 #include <common/base/utc_time.hpp>
-#include <server/node/datadir.hpp>
-#include <server/node/thread_pool.hpp>
+#include <server/datadir/datadir.hpp>
+#include <server/runtime/thread_pool.hpp>
 #include <tools/archive/error_codes.hpp>
 #include <tools/restore/restore.hpp>
 #include <tools/restore/restore_datadir.hpp>
@@ -47,7 +47,7 @@ void log_next_steps(const chain::Chain& chain, const std::string& directory, uin
 
 /// Executes the archive's blocks and reports the result. Returns the exit code.
 int execute_archive(const config::CommandLine& line, archive::ObjectStore& store,
-                    archive::Catalog catalog, node::OpenedChain& opened, uint64_t generation) {
+                    archive::Catalog catalog, datadir::OpenedChain& opened, uint64_t generation) {
     const config::ToolOptions& tool = line.tool;
     const std::string& directory = line.options.datadir;
     chain::Chain& chain = *opened.chain;
@@ -60,9 +60,9 @@ int execute_archive(const config::CommandLine& line, archive::ObjectStore& store
     options.import.stop = stop_wanted;
     options.import.rules_found = [&](const types::ChainConfig& config, const std::string&) {
         opened.genesis.config = config;
-        return node::keep_genesis(opened.datadir, opened.genesis);
+        return datadir::keep_genesis(opened.datadir, opened.genesis);
     };
-    node::ThreadPool pool(std::max(1U, std::thread::hardware_concurrency()) - 1);
+    runtime::ThreadPool pool(std::max(1U, std::thread::hardware_concurrency()) - 1);
     SystemClock clock;
     const auto result =
         restore::restore_blocks(store, std::move(catalog), chain, pool, clock, options);

@@ -5,7 +5,7 @@
 // its time by the clock is of interest; pin the process to that many cores.
 #include <common/cli/read_arguments.hpp>
 #include <ledger/chain/testing/fixture.hpp>
-#include <server/node/thread_pool.hpp>
+#include <server/runtime/thread_pool.hpp>
 #include <tools/migrate/block_file.hpp>
 #include <tools/migrate/testing/chain_files.hpp>
 
@@ -53,7 +53,7 @@ int run(unsigned blocks, unsigned transfers, const std::string& folder, unsigned
     }
     const double recovery = (thread_us() - started) / blocks;
     auto target = chain::testing::open_chain(folder + "/target", genesis);
-    node::ThreadPool executor(cores - 1);
+    runtime::ThreadPool executor(cores - 1);
     SystemClock clock;
     migrate::ImportOptions options;
     options.files = {file};

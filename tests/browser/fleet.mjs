@@ -33,13 +33,13 @@ await suite("the fleet's status page in a browser", async () => {
 
     step('the page shows a killed, an added and a drained node, with their history', async () => {
         process.kill(nodes[1].pid, 'SIGKILL');
-        await both(({ page }) => page.getByText('node2 starts again').or(page.getByText('node2 starts')).first().waitFor());
+        await both(({ page }) => page.getByText('started node2 again').or(page.getByText('started node2')).first().waitFor());
         await fleet('add', 'blue', '--wait');
         await fleet('drain', 'node1', '--wait');
         await both(async (window) => {
             const { page } = window;
             await page.getByRole('row', { name: /^blue/ }).getByText('in sync').waitFor();
-            await page.getByText('node1 has gone').waitFor();
+            await page.getByText('node1 has left the fleet').waitFor();
             check(await page.getByRole('row', { name: /^node1/ }).count() === 0,
                 'the drained node is no longer listed');
             // The timeline still shows the earlier states.
@@ -60,7 +60,7 @@ await suite("the fleet's status page in a browser", async () => {
     step('the page reports that the fleet has stopped', async () => {
         for (const window of windows) window.nodeIsDown = true;
         await fleet('down');
-        await both(({ page }) => page.getByText("The fleet's host does not answer").waitFor());
+        await both(({ page }) => page.getByText("The fleet's host process does not respond").waitFor());
     });
 
     step('the page has no console errors, foreign requests or accessibility violations', () => {

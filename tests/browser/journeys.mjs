@@ -38,7 +38,7 @@ export async function live(window, coin) {
         Number((await page.locator('.top .state').innerText()).replace(/\D/g, '')) >= Number(hidden.blockNumber), 10);
     check(await page.locator(`a[href="#/tx/${hidden.transactionHash}"]`).count() === 0,
         'a paused list does not change');
-    await page.getByRole('button', { name: 'Go on' }).click();
+    await page.getByRole('button', { name: 'Resume' }).click();
     await page.locator(`a[href="#/tx/${hidden.transactionHash}"]`).waitFor();
     await inspect(window, 'home');
 }
@@ -55,7 +55,7 @@ export async function searches(window, coin, facts) {
     }
     for (const [typed, answer] of [
         ['hello', 'a block number, a block hash, a transaction hash or an address'], ['0xabcdef', 'A hash has 64'],
-        [`0x${'1'.repeat(64)}`, 'knows no block and no transaction'], ['', 'Enter a block number']]) {
+        [`0x${'1'.repeat(64)}`, 'has no block or transaction'], ['', 'Enter a block number']]) {
         await search(page, typed);
         await page.getByRole('alert').getByText(answer).waitFor();
     }
@@ -67,7 +67,7 @@ export async function searches(window, coin, facts) {
     await seen(page, '1 transaction');
     await inspect(window, 'block');
     await goTo(window, 'nowhere/at/all');
-    await heading(page, 'There is nothing here');
+    await heading(page, 'Page not found');
 }
 
 /** Drops a Hardhat artifact with Windows line endings, and uses its ABI to call the token and decode transactions. */
@@ -79,23 +79,23 @@ export async function contract(window, coin, facts) {
     await drop(page, 'Coin.json', `\ufeff${artifact.replaceAll('\n', '\r\n')}`);
     await seen(page, /^14 functions and 3 events/);
     await inspect(window, 'dialog');
-    await page.getByRole('button', { name: 'Keep' }).click();
+    await page.getByRole('button', { name: 'Save' }).click();
 
     const team = page.locator('details', { has: page.getByText('team', { exact: true }) });
     await team.locator('summary').click();
     for (const [typed, answer] of [
-        ['zero', 'Write a whole number'], ['-1', 'It cannot be negative'], ['7', 'Panic 50'], ['0', 'Logistics']]) {
+        ['zero', 'Write a whole number'], ['-1', 'The value cannot be negative'], ['7', 'Panic 50'], ['0', 'Logistics']]) {
         await team.getByRole('textbox').fill(typed);
-        await team.getByRole('button', { name: 'Ask' }).click();
+        await team.getByRole('button', { name: 'Call' }).click();
         await seen(team, answer);
     }
     await seen(team, 'lead');
     const total = page.locator('details', { has: page.getByText('totalOf', { exact: true }) });
     await total.locator('summary').click();
     await total.getByRole('textbox').fill(`[${coin.wallets[6].address}, ${coin.wallets[7].address}]`);
-    await total.getByRole('button', { name: 'Ask' }).click();
+    await total.getByRole('button', { name: 'Call' }).click();
     await seen(total, '4200');
-    await seen(page, /^Looked through/);
+    await seen(page, /^Scanned/);
     await inspect(window, 'contract');
 
     await goTo(window, `tx/${facts.paid.transactionHash}`);
@@ -152,22 +152,22 @@ export async function hostile(window, coin, facts) {
     await page.locator('.alarm').getByText(SHOWN).waitFor();
     await inspect(window, 'hostile reason');
     await goTo(window, 'abis');
-    await seen(page, /kept/);
+    await seen(page, /ABIs? saved/);
     const long = 'W'.repeat(3000);
     const abi = [{ type: 'function', name: 'balanceOf', stateMutability: 'view',
         inputs: [{ name: long, type: 'address' }], outputs: [] },
         { type: 'function', name: long, stateMutability: 'view', inputs: [], outputs: [{ name: '', type: 'string' }] },
         { type: 'function', name: HOSTILE, inputs: [], outputs: [] }, { type: 'nonsense' }];
     for (const [text, answer] of [
-        ['{"a":1}', 'There is no ABI in it'], ['contract A {}', 'That is source code'], ['[{', 'That is not JSON']]) {
+        ['{"a":1}', 'No ABI was found'], ['contract A {}', 'That is source code'], ['[{', 'That is not JSON']]) {
         await drop(page, 'wrong.json', text);
         await page.getByRole('dialog').getByText(answer).waitFor();
         await page.getByRole('button', { name: 'Cancel' }).click();
     }
     await drop(page, 'x.json',
         JSON.stringify({ contractName: HOSTILE + long, abi, networks: { 1337: { address: coin.address } } }));
-    await seen(page, '2 entries left out');
-    await page.getByRole('button', { name: 'Keep' }).click();
+    await seen(page, '2 entries skipped as invalid');
+    await page.getByRole('button', { name: 'Save' }).click();
     await page.getByRole('listitem').getByText(SHOWN).waitFor();
     await inspect(window, 'hostile ABI');
     await goTo(window, `address/${coin.address}`);
@@ -212,13 +212,13 @@ export async function files(window) {
     await page.dispatchEvent('main', 'drop', { dataTransfer: await dragged(page,
         ['Deployed.json', JSON.stringify({ abi: abi('One'), address: `0x${'1'.repeat(40)}` })], ['notes.txt', 'x'],
         ['Anywhere.json', JSON.stringify(abi('Other'))]) });
-    await dialog.getByLabel('Its address').waitFor();
-    await press('Keep');
+    await dialog.getByLabel('Contract address').waitFor();
+    await press('Save');
     await seen(dialog, 'notes.txt: That is not JSON');
     await press('Skip');
-    check(await dialog.getByLabel('every contract that fits').isChecked(),
+    check(await dialog.getByLabel('every matching contract').isChecked(),
         'a file does not inherit the address of the one before');
-    await press('Keep');
+    await press('Save');
     for (const name of ['Deployed', 'Anywhere']) await page.getByRole('listitem').getByText(name).first().waitFor();
 }
 
@@ -230,12 +230,12 @@ export async function away(window, coin, { stop, start }) {
     await page.mouse.move(0, 0);  // A list does not update under the pointer.
     window.nodeIsDown = true;
     await stop();
-    await page.getByRole('status').getByText('The node is away').waitFor();
+    await page.getByRole('status').getByText('The node has been unreachable').waitFor();
     const { y } = await page.locator('.top .state').boundingBox();
     check(y < 60, 'the newest block number stays in the header');
     await inspect(window, 'away');
     await start();
-    await page.getByText('The node is away').waitFor({ state: 'detached' });
+    await page.getByText('The node has been unreachable').waitFor({ state: 'detached' });
     window.nodeIsDown = false;
     const { transactionHash } = await coin.settled(coin.contract.transfer(coin.wallets[1].address, 100n, coin.gas));
     await page.locator(`a[href="#/tx/${transactionHash}"]`).waitFor();

@@ -55,27 +55,27 @@ await suite('logging in to the wallet with OpenID Connect', async () => {
     step('users log in, and only members of the admin group see the admin page', async () => {
         office = await logIn('hanako');
         await office.getByText('山田 花子').first().waitFor();
-        await office.getByRole('link', { name: 'Office' }).waitFor();  // Her group makes her an administrator.
+        await office.getByRole('link', { name: 'Administration' }).waitFor();  // Her group makes her an administrator.
         const taro = await logIn('taro');
         await taro.getByText('Taro').first().waitFor();
-        check(await taro.getByRole('link', { name: 'Office' }).count() === 0,
+        check(await taro.getByRole('link', { name: 'Administration' }).count() === 0,
             'a user without the group has no admin link');
     });
 
     step('forged and denied login callbacks are rejected', async () => {
         const stranger = async (path, cookie = '') =>
             (await fetch(`${wallet.url}${path}`, { redirect: 'manual', headers: { cookie } })).text();
-        check(/not begun here/.test(await stranger('/callback?code=stolen&state=guessed')),
+        check(/has expired or was started in another browser/.test(await stranger('/callback?code=stolen&state=guessed')),
             'an unknown state is rejected');
-        check(/The log-in failed/.test(await stranger('/callback?code=stolen&state=x', 'otento_login=x')),
+        check(/Login failed/.test(await stranger('/callback?code=stolen&state=x', 'otento_login=x')),
             'a code that the provider did not issue is rejected');
-        check(/lets nobody in: access_denied/.test(await stranger('/callback?error=access_denied&state=x', 'otento_login=x')), 'a login that the provider denied is rejected');
+        check(/denied the login: access_denied/.test(await stranger('/callback?error=access_denied&state=x', 'otento_login=x')), 'a login that the provider denied is rejected');
     });
 
     step('auditors see the rejected logins', async () => {
         const refusals = await (await office.request.get(`${wallet.url}/api/audit/refusals`)).json();
         const told = refusals.map((one) => one.what).join();
-        check(/not begun here/.test(told) && /does not vouch for/.test(told),
+        check(/without a matching login attempt/.test(told) && /identity provider did not confirm/.test(told),
             `the audit lists the rejected logins: ${told}`);
     });
 });

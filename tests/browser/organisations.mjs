@@ -29,11 +29,11 @@ await clusterSuite("the explorer's organisations page",
             const { page } = window;
             await page.getByRole('link', { name: 'Organisations' }).click();
             await page.getByRole('heading', { name: 'ACME approved, administers the network' }).waitFor();
-            await page.getByRole('heading', { name: `Waits for approval ${size === 'desktop' ? 0 : 1} of 2` }).waitFor();
+            await page.getByRole('heading', { name: `Awaiting approval ${size === 'desktop' ? 0 : 1} of 2` }).waitFor();
             await page.getByText('quorumPermission.approveOrg("SUN"').waitFor();
             await inspect(window, 'organisations');
             await call(node.rpc, 'quorumPermission_approveOrg', ['SUN', enode, cleo.address]);
-            const now = size === 'desktop' ? 'Waits for approval 1 of 2' : 'SUN approved';
+            const now = size === 'desktop' ? 'Awaiting approval 1 of 2' : 'SUN approved';
             await page.getByRole('heading', { name: now }).waitFor();
             check(window.problems.length === 0, `the page has no problems:\n${window.problems.join('\n')}`);
             await window.context.close();

@@ -46,14 +46,14 @@ await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
             await page.goto(`${served.url}#/address/${coin.address}`);
             await page.getByText('These functions are known').waitFor();
             await drop(page, 'Coin.json', JSON.stringify({ contractName: 'Coin', abi: coin.abi }));
-            await page.getByRole('button', { name: 'Keep' }).click();
+            await page.getByRole('button', { name: 'Save' }).click();
             const team = page.locator('details', { has: page.getByText('team', { exact: true }) });
             await team.locator('summary').click();
             await team.getByRole('textbox').fill('0');
-            await team.getByRole('button', { name: 'Ask' }).click();
+            await team.getByRole('button', { name: 'Call' }).click();
             await team.getByText('Logistics').waitFor();
             if (size === 'phone') {
-                await page.getByRole('heading', { name: 'Ask' }).evaluate((line) => line.scrollIntoView());
+                await page.getByRole('heading', { name: 'Read' }).evaluate((line) => line.scrollIntoView());
             }
             await take('contract');
 

@@ -15,7 +15,7 @@ const { outputFiles: [{ text }] } = await esbuild.build({
     },
     bundle: true, write: false, format: 'esm', platform: 'browser', target: 'es2022',
 });
-const { timeOf, ago, whole, amount, printable, minterOf, parseArgument, readAbi, ParamType } =
+const { timeOf, ago, formatInteger, amount, printable, minterOf, parseArgument, readAbi, ParamType } =
     await import(`data:text/javascript;base64,${Buffer.from(text).toString('base64')}`);
 
 await suite("the explorer's formatting and parsing", () => {
@@ -34,7 +34,7 @@ await suite("the explorer's formatting and parsing", () => {
     });
 
     independentStep('numbers and control characters are formatted', () => {
-        same(whole('0xffffffffffffffff'), '18,446,744,073,709,551,615');
+        same(formatInteger('0xffffffffffffffff'), '18,446,744,073,709,551,615');
         same([amount(1n, 18), amount(1_500_000_000_000_000_000_000n, 18), amount(12_050n, 2), amount(12_000n, 2),
             amount(7n, 0)],
             ['0.000000000000000001', '1,500', '120.50', '120', '7']);
@@ -60,12 +60,12 @@ await suite("the explorer's formatting and parsing", () => {
             [['a 1 b', true, '0xabcd']]);
         same(parse('tuple(string name, uint256 sum)', '{"name": "x", "sum": 7}'), ['x', 7n]);
         for (const [type, typed, answer] of [
-            ['uint8', '256', /the most is 255/], ['uint8', '-1', /cannot be negative/], ['int8', '-129', /too large/],
+            ['uint8', '256', /the maximum is 255/], ['uint8', '-1', /cannot be negative/], ['int8', '-129', /too large/],
             ['uint256', '', /whole number/],
             ['uint256', '1.5', /whole number/], ['bool', 'yes', /true or false/], ['address', '0x12', /40 hexadecimal/],
             ['bytes4', '0x12', /4 bytes, not 1/],
             ['address', '0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAeD'.replace('5aA', '5Aa'), /typing error/], ['bytes', '0x123', /even number/],
-            ['uint256[2]', '[1]', /takes 2 values, not 1/], ['uint256[]', '1, 2', /square brackets/],
+            ['uint256[2]', '[1]', /needs 2 values, not 1/], ['uint256[]', '1, 2', /square brackets/],
             ['tuple(uint256 a, uint256 b)', '[1]', /its 2 values/],
         ]) {
             throws(() => parse(type, typed), (error) => { match(error.message, answer); return true; },
@@ -92,7 +92,7 @@ await suite("the explorer's formatting and parsing", () => {
             same([found.name, found.address, found.functions, found.events, found.skipped], [name, place, 1, 1, 0]);
         }
         for (const [content, answer] of [
-            ['', /nothing in it/], ['{}', /no ABI in it/], ['[]', /is empty/], ['7', /no ABI/], ['null', /no ABI/], ['{', /not JSON/]
+            ['', /The file is empty/], ['{}', /No ABI was found/], ['[]', /The ABI is empty/], ['7', /No ABI was found/], ['null', /No ABI was found/], ['{', /not JSON/]
             ]) {
             throws(() => readAbi(content), (error) => { match(error.message, answer); return true; });
         }

@@ -40,11 +40,11 @@ await suite("the wallet's pages in a browser", async () => {
         const pay = desk.page.locator('form', { has: desk.page.getByRole('heading', { name: 'Pay', exact: true }) });
         await fill(desk.page, pay, 'Daichi', '1.000', 'lunch');
         await pay.getByRole('button', { name: 'Pay' }).click();
-        await pay.getByText('can be read in two ways').waitFor();
+        await pay.getByText('is an ambiguous amount').waitFor();
         await pay.getByRole('textbox').first().fill('12.50');
         await pay.getByRole('button', { name: 'Pay' }).dblclick();
         await pay.getByText('Done').waitFor();
-        await desk.page.getByRole('heading', { name: /You have 987\.50/ }).waitFor();
+        await desk.page.getByRole('heading', { name: /Balance 987\.50/ }).waitFor();
         // The balance updates without a reload.
         await phone.page.getByRole('heading', { name: /残高 1,012\.50/ }).waitFor();
     });
@@ -71,29 +71,29 @@ await suite("the wallet's pages in a browser", async () => {
         await inspect(phone, 'history');
         await desk.page.getByRole('link', { name: 'Profile' }).click();
         await desk.page.getByLabel('Name').fill('payday');
-        await desk.page.getByRole('button', { name: 'Make a token' }).click();
+        await desk.page.getByRole('button', { name: 'Create token' }).click();
         await desk.page.getByText(/^otento_/).waitFor();
         await inspect(desk, 'profile');
-        check(await desk.page.getByRole('link', { name: 'Office' }).count() === 0,
+        check(await desk.page.getByRole('link', { name: 'Administration' }).count() === 0,
             'only administrators have the admin link');
     });
 
     step('an administrator mints coins and reads the audit and status pages', async () => {
         await desk.page.getByRole('button', { name: 'Log out' }).click();
         await desk.page.getByRole('button', { name: 'Aoi' }).click();
-        await desk.page.getByRole('link', { name: 'Office' }).click();
-        await desk.page.getByLabel('Find people').fill('Em');
+        await desk.page.getByRole('link', { name: 'Administration' }).click();
+        await desk.page.getByLabel('Find users').fill('Em');
         await desk.page.getByRole('row', { name: /Botan/ }).waitFor({ state: 'detached' });
-        await desk.page.getByLabel('Person', { exact: true }).selectOption({ label: 'Emi' });
+        await desk.page.getByLabel('User', { exact: true }).selectOption({ label: 'Emi' });
         await desk.page.getByLabel('Amount', { exact: true }).fill('5');
-        await desk.page.getByRole('button', { name: 'Make coins' }).click();
+        await desk.page.getByRole('button', { name: 'Mint' }).click();
         await desk.page.getByRole('status').getByText('Done').waitFor();
         await inspect(desk, 'office');
         await desk.page.getByRole('link', { name: 'Audit' }).click();
-        await desk.page.getByText('Every balance agrees with the ledger').waitFor();
+        await desk.page.getByText('All balances match the blockchain').waitFor();
         await inspect(desk, 'audit');
         await desk.page.getByRole('link', { name: 'Status' }).click();
-        await desk.page.getByText('Everything works').waitFor();
+        await desk.page.getByText('All systems operational').waitFor();
         await inspect(desk, 'status');
     });
 

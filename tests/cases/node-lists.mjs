@@ -57,14 +57,14 @@ describe('node lists', CONCURRENT, () => {
         for (const node of nodes) node.writeList('permissioned-nodes.json', [...members(nodes), digitMissing]);
 
         // A node logs this warning when it checks its open connections against the edited list.
-        for (const node of nodes) await node.waitForLog(/permissioned-nodes\.json.*the entry is passed over/);
+        for (const node of nodes) await node.waitForLog(/permissioned-nodes\.json.*the entry is ignored/);
 
         // A commit needs both members, so it proves that they are still connected.
         const { transactionHash } = await nodes[0].transact(TRANSFER);
         for (const node of nodes) {
             await node.waitForReceipt(transactionHash);
             await node.waitUntilReady();
-            assert.doesNotMatch(node.log, /nobody is let in/);
+            assert.doesNotMatch(node.log, /no node may connect until/);
         }
     });
 

@@ -66,7 +66,7 @@ describe('console, log and command output', CONCURRENT, () => {
     });
 
     test('a joining node cannot forge log lines or status output of a member with --advertise', async (t) => {
-        const forgedLine = '2026-12-18T00:00:00.000Z error [ledger] this node applies no further blocks: forged';
+        const forgedLine = '2026-12-18T00:00:00.000Z error [ledger] this node has stopped applying blocks: forged';
         const advertise = ['--advertise', `n3\x1b[31m\n${forgedLine}`];
         const workspace = new Workspace(t);
         const joiner = await workspace.createNode();

@@ -66,7 +66,7 @@ await clusterSuite('members that change their ports',
     step('members that swap their ports find each other', async () => {
         const [a, b, c] = places();
         await allAtOnce('all are found at each other\'s places', [b, c, a]);
-        check(readFileSync(join(cluster.node('node1').datadir, 'otento.log'), 'utf8').includes('this node has moved'),
+        check(readFileSync(join(cluster.node('node1').datadir, 'otento.log'), 'utf8').includes('address has changed; sending the new one'),
             'they said so');
     });
 

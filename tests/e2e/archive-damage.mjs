@@ -118,7 +118,7 @@ describe('a damaged archive', () => {
         // With the older database, the newest block is only in the Raft log.
         rmSync(join(node.datadir, 'geth/chaindata'), { recursive: true });
         cpSync(path('behind/geth/chaindata'), join(node.datadir, 'geth/chaindata'), { recursive: true });
-        assert.match(await recover(0, node.datadir, '--archive', folder), new RegExp(`go on from block ${Number(head.number)} `));
+        assert.match(await recover(0, node.datadir, '--archive', folder), new RegExp(`continue from block ${Number(head.number)} `));
 
         const generation = 2 * Date.now();
         writeFileSync(join(folder, 'manifest.json'), JSON.stringify({ ...manifest(), generation }));

@@ -43,7 +43,7 @@ describe('archive and forks', { concurrency: 2 }, () => {
 
         // Release ec390ea writes the same archive without this file.
         rmSync(join(scenario.dir, 'archive/rules.json'));
-        assertRejected(await restore(scenario, 'unrecorded'), /has block 1\. The ledger may have a fork.*init GENESIS\.json/);
+        assertRejected(await restore(scenario, 'unrecorded'), /has block 1\. The chain may have a fork.*init GENESIS\.json/);
         assertSuccess(await scenario.init('prepared', genesisWithCancun(forkTime)));
         assert.match(assertSuccess(await restore(scenario, 'prepared')).output, new RegExp(`has block 2 ${blockHash}`));
     });

@@ -134,7 +134,7 @@ await clusterSuite('a damaged chain database',
         await asked;
         check(nulls === 0, `a mined transaction is never reported as unknown; it was ${nulls} times`);
         check((await call(first.rpc, 'otento_status')).raftId === first.raftId, 'the node kept its Raft ID');
-        check(/is kept in .*chaindata.damaged-1; the chain comes again from another member/.test(cluster.log(first.name)), 'the log names the folder of the damaged database');
+        check(/was moved to .*chaindata.damaged-1; rebuilding the chain from another member/.test(cluster.log(first.name)), 'the log names the folder of the damaged database');
         await cluster.compareChains();
     });
 

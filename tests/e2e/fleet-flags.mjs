@@ -37,7 +37,7 @@ it('applies flags to a stopped fleet and reports that a running one ignores them
     assert.equal((await fleet.up('--nodes', '1', '--balancer', first)).balancer, `http://${first}`);
 
     const changes = ['--balancer', second, '--page', page, '--raftblocktime', '70', '--', '--identity', 'changed'];
-    assert.match((await fleet.run('up', ...changes)).stderr, /is running, so it ignores --balancer, --page, --raftblocktime, the node flags/);
+    assert.match((await fleet.run('up', ...changes)).stderr, /is running, so it ignores --balancer, --status-page, --raftblocktime, the node flags/);
     await fleet.succeed('down');
     assert.equal((await fleet.succeed('up', ...changes)).page, `http://${page}`);
     assert.match(await call(`http://${second}`, 'web3_clientVersion'), /changed/);

@@ -30,16 +30,16 @@ await suite('operator mistakes with otento-fleet', async () => {
     });
 
     independentStep('a balancer port that is in use is reported', async () => {
-        await refused(/somebody else listens on 127\.0\.0\.1:\d+.*--any-ports/, 'a', 'up', '--balancer', `127.0.0.1:${port}`, '--page', 'none');
+        await refused(/the address 127\.0\.0\.1:\d+ is already in use.*--random-ports/, 'a', 'up', '--balancer', `127.0.0.1:${port}`, '--page', 'none');
     });
 
     independentStep('a missing node program is reported', async () => {
-        await refused(/there is no program .*nothing: --binary/, 'b', 'up', '--any-ports', '--binary', 'nothing');
+        await refused(/the node program .*nothing is missing or not executable: .*--binary/, 'b', 'up', '--any-ports', '--binary', 'nothing');
     });
 
     independentStep('a folder that cannot be created is reported', async () => {
         writeFileSync(join(base, 'file'), '');
-        await refused(/cannot be made/, 'file/c', 'up', '--any-ports');
+        await refused(/cannot create the directory/, 'file/c', 'up', '--any-ports');
     });
 
     independentStep('too many nodes are rejected', async () => {
@@ -47,7 +47,7 @@ await suite('operator mistakes with otento-fleet', async () => {
     });
 
     independentStep('a command for a fleet that is not running is rejected', async () => {
-        await refused(/no fleet runs in/, 'e', 'add');
+        await refused(/no fleet is running in/, 'e', 'add');
     });
 
     independentStep('a missing argument is reported', async () => {
@@ -60,7 +60,7 @@ await suite('operator mistakes with otento-fleet', async () => {
             const { stderr } = await run('unshare', ['--mount', 'sh', '-c',
                 'mount --bind "$1" /usr/sbin/haproxy && shift && exec "$@"', 'sh', join(base, 'file'),
                 program, 'up', '--any-ports', '--dir', join(base, 'g')]);
-            check(/HAProxy is missing: 'apt install haproxy'/.test(stderr), stderr);
+            check(/HAProxy is not installed: run 'apt install haproxy'/.test(stderr), stderr);
         });
     }
 
@@ -74,7 +74,7 @@ await suite('operator mistakes with otento-fleet', async () => {
         const { code, stderr } = await run('cp', ['-r', join(base, 'other/node3'), join(base, 'one/node3')]);
         check(code === 0, stderr);
         const up = fleet('one', 'up');
-        await until('the fleet reports the wrong folder', async () => /node3 is the folder of another ledger than node1's: take it away/
+        await until('the fleet reports the wrong folder', async () => /node3 belongs to a different chain than node1 .*: move that directory away/
             .test(JSON.parse((await fleet('one', 'status', '--json')).stdout).waits), 60);
         removeFolder(join(base, 'one/node3'));
         check((await up).code === 0, 'up succeeds after the folder is removed');

@@ -62,7 +62,7 @@ it('survives restarts of nodes and of the host during an upgrade and its rollbac
     const firstUp = fleet.run('up');
     await until('the rollback has begun', async () => (await fleet.status()).upgrade.state === 'rollingBack');
     await fleet.killHost();
-    assert.match((await firstUp).stderr, /the fleet's host has ended/);
+    assert.match((await firstUp).stderr, /the fleet's host process exited/);
     rmSync(hold);
     const status = await fleet.succeed('up');
     assertAllRun(status, old);

@@ -139,7 +139,7 @@ await suite('a local fleet under load', async () => {
     });
 
     step('`status` fails before the fleet is started', async () => {
-        await refused(/no fleet runs in .*otento-fleet up/, 'status');
+        await refused(/no fleet is running in .*otento-fleet up/, 'status');
     });
 
     let nodes, balancer, clients, listener;
@@ -203,7 +203,7 @@ await suite('a local fleet under load', async () => {
         height = Number(await call(balancer, 'eth_blockNumber'));
         const [leaver] = (await fleet('status')).nodes;
         await fleet('down');
-        await refused(/no fleet runs/, 'status');
+        await refused(/no fleet is running/, 'status');
         // Another process takes a node's port. With --any-ports the fleet may choose a new one.
         const squatter = createServer().listen(Number(new URL(leaver.rpc).port), '127.0.0.1');
         await once(squatter, 'listening');
@@ -219,7 +219,7 @@ await suite('a local fleet under load', async () => {
         await refused(/false --version' fails/, 'upgrade', '--binary', '/bin/false');
         await fleet('upgrade', '--binary', options.otento);
         const { code, stderr } = await run(program, ['up', '--binary', binary, '--dir', dir]);
-        check(code === 0 && /keeps its program; 'upgrade/.test(stderr),
+        check(code === 0 && /keeps its program; change it with 'upgrade/.test(stderr),
             `up keeps the program and points to upgrade: ${stderr}`);
         check((await fleet('status')).nodes.every((node) => node.binary === nodes[0].binary),
             'the upgrade of the stopped fleet took effect');

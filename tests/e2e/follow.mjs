@@ -179,11 +179,11 @@ await suite('following a GoQuorum network and cutting over', async () => {
         check(await run.ended === 0, 'the follower ends for the cutover');
         check(report.code === 1 && !report.passed, 'transactions in the pool and a missing identity are no cutover');
         const failed = report.checks.filter((c) => c.verdict === 'failed').map((c) => c.text);
-        check(failed.some((t) => /2 transactions wait/.test(t)) && failed.some((t) => /static-nodes.json is missing/.test(t)), failed.join('; '));
+        check(failed.some((t) => /2 transactions are pending/.test(t)) && failed.some((t) => /static-nodes.json is missing/.test(t)), failed.join('; '));
         live.pending = 0;
         live.head = facts.height;
         report = await cutover(live, datadir, '--height', '310');
-        check(!report.passed && report.checks.some((c) => c.verdict === 'failed' && /gone on to block 341/.test(c.text)),
+        check(!report.passed && report.checks.some((c) => c.verdict === 'failed' && /advanced to block 341/.test(c.text)),
             `blocks above the height: ${JSON.stringify(report.checks)}`);
         identity = join(CHAIN, 'identity');
         [raftPort, p2pPort, rpcPort] = await freePorts(3);

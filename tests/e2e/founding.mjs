@@ -65,7 +65,7 @@ await new SelfStarting(options.otento).suite('bootstrapping with one start comma
         const [odd] = await cluster.make(1, join(cluster.dir, 'odd'));
         writeFileSync(odd.names, `127.0.0.1:${odd.p2p}\n127.0.0.1:1`);
         odd.start(2);
-        await until('the log names the missing peer', () => /waiting to found a ledger.*127\.0\.0\.1:1/.test(odd.log()), 20);
+        await until('the log names the missing peer', () => /waiting to bootstrap the cluster.*127\.0\.0\.1:1/.test(odd.log()), 20);
         const { reason } = await (await fetch(`${odd.rpc}/readyz`)).json();
         check(reason.includes('127.0.0.1:1'), `/readyz names the missing peer: ${reason}`);
     });

@@ -31,7 +31,7 @@ await clusterSuite('node identity', { otento: options.otento, nodes: 3 }, async 
     step('a wrong Raft ID or node key is rejected', async () => {
         cluster.kill('node2', 'SIGTERM');
         await cluster.gone('node2');
-        check((await cluster.startFails(second, '--raftjoinexisting', '7')).includes('--raftjoinexisting 7 does not fit'), 'another id is refused');
+        check((await cluster.startFails(second, '--raftjoinexisting', '7')).includes('--raftjoinexisting 7 conflicts with'), 'another id is refused');
         const key = readFileSync(join(second.datadir, 'geth/nodekey'), 'utf8');
         check((await cluster.startFails(second, '--nodekeyhex', '11'.repeat(32))).includes('mixed up'),
             'another key is refused');

@@ -61,10 +61,10 @@ await clusterSuite('joining under load',
         const before = await height();
         cluster.kill(away.name);
         // A block is an entry, and there are a few more.
-        const begins = () => Number([...cluster.log(leader.name).matchAll(/log cut, it begins at entry (\d+)/g)].at(-1)?.[1] ?? 0);
+        const begins = () => Number([...cluster.log(leader.name).matchAll(/log compacted, it now begins at entry (\d+)/g)].at(-1)?.[1] ?? 0);
         await until('the others have cut their logs', () => begins() > before + KEPT, 120);
         await cluster.restart(away.name);
-        check(cluster.log(away.name).includes('behind the log of the others'),
+        check(cluster.log(away.name).includes('leader no longer has the log entries'),
             'it noticed that the log does not reach back');
         const self = (await call(away.rpc, 'raft_cluster')).find((m) => m.nodeId === /enode:..([0-9a-f]{128})/.exec(away.enode)[1]);
         check(self.raftId === away.raftId, 'it kept its raft ID');

@@ -202,9 +202,9 @@ await clusterSuite('migrating from GoQuorum', options, async (cluster) => {
 
     step('import and export mistakes are reported with their causes', async () => {
         await refuse(/has no chain: run 'otento/, '--datadir', cluster.dir, 'import', work('switched.rlp'));
-        await refuse(/is not there/, '--datadir', work('nowhere'), 'export', work('x.rlp'));
+        await refuse(/data directory .* does not exist/, '--datadir', work('nowhere'), 'export', work('x.rlp'));
         await refuse(/no-such\.rlp: cannot be opened/, '--datadir', work('copy'), 'import', work('no-such.rlp'));
-        await refuse(/has gone on by consensus/, '--datadir', cluster.nodes[0].datadir, 'import', work('switched.rlp'));
+        await refuse(/has already run as a cluster member/, '--datadir', cluster.nodes[0].datadir, 'import', work('switched.rlp'));
         document.gasLimit = '0xE0000001';
         writeFileSync(work('other.json'), JSON.stringify(document));
         await fresh(work('other'), work('other.json'));
@@ -216,7 +216,7 @@ await clusterSuite('migrating from GoQuorum', options, async (cluster) => {
         bytes[bytes.length - 300] ^= 4;
         writeFileSync(work('flipped.rlp'), bytes);
         await fresh(work('damaged'), work('quorum.json'));
-        await refuse(/block \d+ \(number \d+ of the file\).*stays usable/, '--datadir', work('damaged'), 'import', work('flipped.rlp'));
+        await refuse(/block \d+ \(entry \d+ in the file\).*stays usable/, '--datadir', work('damaged'), 'import', work('flipped.rlp'));
         const repaired = (await succeed('--datadir', work('damaged'), 'import', '--json', work('switched.rlp'))).json;
         check(repaired.head === over.head, 'the good file goes on where the bad one stopped');
         console.log(`imported ${start} blocks, minted to ${height} as GoQuorum and to ${switched} across the switch at ${switchBlock}`);

@@ -156,8 +156,8 @@ await clusterSuite('operator mistakes and machine faults', { otento: options.ote
             cluster.otento = join(cluster.dir, 'ahead');
             await cluster.startOnly('node3');
             cluster.otento = otento;
-            await until('a member says whose clock it is', () => /the clock of member 3 is 3[56]\d\d s ahead of ours/.test(log.said()), 20);
-            await until('and it says so itself', () => /the clock of member 1 is 3[56]\d\d s behind ours/.test(cluster.log('node3')), 20);
+            await until('a member says whose clock it is', () => /the clock of member 3 is 3[56]\d\d s ahead of this machine's/.test(log.said()), 20);
+            await until('and it says so itself', () => /the clock of member 1 is 3[56]\d\d s behind this machine's/.test(cluster.log('node3')), 20);
             process.kill(-cluster.node('node3').pid, 'SIGKILL');  // The group: faketime waits for the node as its child.
         } else {
             t.skip('faketime is missing or cannot run this build; p2p_test covers wrong clocks');

@@ -18,7 +18,7 @@ for (let i = 1; i <= 3; i++) nodes.push(await Node.make(options.otento, dir, `no
 const payers = people.map((wallet) => new Payer(wallet, nodes));
 const copy = () => new JsonProcess(options.otento,
     ['archive', '--from', nodes.map((node) => node.rpc).join(), '--to', archive, '--json']);
-const cuts = () => nodes.reduce((sum, node) => sum + node.process.stderr.split('log cut').length - 1, 0);
+const cuts = () => nodes.reduce((sum, node) => sum + node.process.stderr.split('log compacted').length - 1, 0);
 const archived = async () => Number((await run(options.otento, ['archive', 'head', archive])).stdout);
 const height = async () => Number(await call(nodes[0].rpc, 'eth_blockNumber'));
 const payFor = async (condition) => {

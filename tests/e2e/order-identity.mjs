@@ -11,7 +11,7 @@ import { Etcd } from './order/etcd.mjs';
 import { Scenario, waitUntilUnready } from './scenario.mjs';
 
 const LOST_ENTRIES = /the log in etcd ends at entry \d+, but a node has already applied entry \d+/;
-const NOT_APPROVED = /permissions do not approve this node/;
+const NOT_APPROVED = /permission contracts do not approve this node/;
 
 /** Starts the nodes with the same flags and waits until all are ready. */
 async function startAll(scenario, nodes, ...flags) {

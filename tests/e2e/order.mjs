@@ -136,7 +136,7 @@ await suite('ordering blocks through etcd', async () => {
         const late = nodes[1];
         await late.kill();
         const cuts = () => nodes.reduce((sum, node) =>
-            sum + (node === late ? 0 : node.process.stderr.split('log cut').length), 0);
+            sum + (node === late ? 0 : node.process.stderr.split('log compacted').length), 0);
         const before = cuts();
         pay();
         // The first compaction may keep the node's last entry.
@@ -165,7 +165,7 @@ await suite('ordering blocks through etcd', async () => {
 
     step('membership calls are rejected while etcd orders the blocks', async () => {
         const refused = await call(nodes[0].rpc, 'raft_removePeer', [2]).then(() => '', (error) => error.message);
-        check(/etcd orders this ledger/.test(refused), `the error explains why: ${refused}`);
+        check(/etcd orders this chain/.test(refused), `the error explains why: ${refused}`);
     });
 
     step('the cluster moves from etcd to Raft', async () => {
@@ -176,7 +176,7 @@ await suite('ordering blocks through etcd', async () => {
         });
         const gone = Array.from({ length: Math.max(...living) }, (_, i) => i + 1).filter((id) => !living.includes(id));
         for (const node of nodes) await node.kill('SIGTERM');
-        for (const node of nodes) node.start('--members.gone', gone.join(','));
+        for (const node of nodes) node.start('--members.failed', gone.join(','));
         await allReady(60);
         pay();
         await sleep(500);

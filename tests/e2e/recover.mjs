@@ -29,7 +29,7 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
             `a running node is rejected: ${busy.stderr}`);
         await survivor.stop('SIGKILL');
         const needless = await recover(survivor, '--yes', 1337);
-        check(needless.code === 1 && /the ledger goes on: member \d follows member \d/.test(needless.stderr),
+        check(needless.code === 1 && /the cluster is still running: member \d follows member \d/.test(needless.stderr),
             `a cluster with a leader is rejected: ${needless.stderr}`);
     });
 
@@ -40,7 +40,7 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
             `a wrong chain ID is rejected: ${doubted.stderr}`);
         const done = await recover(survivor, '--yes', 1337);
         check(done.code === 0, `the recovery succeeds: ${done.stderr}`);
-        check(/this node/.test(done.stdout) && (done.stdout.match(/silent/g) ?? []).length >= 2,
+        check(/this node/.test(done.stdout) && (done.stdout.match(/unreachable/g) ?? []).length >= 2,
             `the output lists the members: ${done.stdout}`);
     });
 

@@ -64,7 +64,7 @@ await clusterSuite('removing a node', { otento: options.otento, nodes: 3, flags 
         check(OUTSIDE.test(await refusal(third, 'eth_sendRawTransaction', [await sign(nonce)])),
             'and takes nothing new');
         const told = await run(options.otento, ['status', third.rpc]);
-        check(told.code === 1 && /no member/.test(told.stdout) && OUTSIDE.test(told.stdout),
+        check(told.code === 1 && /not a member/.test(told.stdout) && OUTSIDE.test(told.stdout),
             `otento status says so: ${told.stdout}${told.stderr}`);
         const fresh = await run(options.otento, ['--datadir', first.datadir, 'status']);
         check(fresh.code === 0 && /ready: in sync/.test(fresh.stdout),
@@ -90,7 +90,7 @@ await clusterSuite('removing a node', { otento: options.otento, nodes: 3, flags 
         cluster.kill('node3', 'SIGSTOP');
         await call(first.rpc, 'raft_removePeer', [id], 20_000);
         cluster.kill('node3', 'SIGCONT');
-        await until('it has handed them on', () => cluster.log('node3').match(/handed \d+ accepted transactions on/g)?.length === 2, 20);
+        await until('it has handed them on', () => cluster.log('node3').match(/handed off \d+ accepted transactions/g)?.length === 2, 20);
         await cluster.drop('node3');
         // The others may even be killed: they have them in their journals now.
         for (const name of ['node1', 'node2']) cluster.kill(name);

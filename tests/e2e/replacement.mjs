@@ -66,7 +66,7 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
     step('a fourth node waits as a spare without a vote', async () => {
         spare = await add();
         spareId = await idOf(nodes[0], spare);
-        await until('the autopilot keeps the spare in reserve', async () => (await call(nodes[0].rpc, 'otento_autopilot')).next.why.includes('stands by'));
+        await until('the autopilot keeps the spare in reserve', async () => (await call(nodes[0].rpc, 'otento_autopilot')).next.why.includes('stays a spare'));
         check(!(await voters(nodes[0])).includes(spareId), 'the spare is not a voter');
     });
 
@@ -75,7 +75,7 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
         [, , dead] = nodes;
         deadId = await idOf(nodes[0], dead);
         const refusal = await call(nodes[0].rpc, 'otento_reportGone', [deadId]).catch((error) => error.message);
-        check(/answers, so it is not gone/.test(refusal), `the report is rejected: ${refusal}`);
+        check(/is reachable, so it cannot be reported as permanently failed/.test(refusal), `the report is rejected: ${refusal}`);
     });
 
     step('an unresponsive voter stays a voter until it is reported, and then the spare replaces it', async () => {

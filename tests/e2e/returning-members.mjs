@@ -93,7 +93,7 @@ describe('returning members', { concurrency: 3 }, () => {
         scenario.start(joiner, ...joinFlags([member, absent]), '--join-token', 'typo');
         await waitUntilUnready(joiner, /the join token is wrong/);
         await member.waitForLog(/rejected a join request.*the join token is wrong/);
-        await joiner.waitForLog(new RegExp(`cannot ask 127.0.0.1:${absent.p2pPort}`));
+        await joiner.waitForLog(new RegExp(`request failed: 127.0.0.1:${absent.p2pPort}`));
         assert.match((await readiness(joiner)).reason, /the join token is wrong.*raft_addPeer/);
     });
 });

@@ -98,7 +98,7 @@ async function runSet(path, faults) {
         const { code, stderr } = await run(options.otento, ['--datadir', datadir, ...words]);
         return code === 0 ? '' : stderr.trim().split('\n').at(-1);
     };
-    check(/a genesis of Ethereum's public clients/.test(await otento('init', join(tests, 'genesis.json'))),
+    check(/this genesis file is for a public Ethereum client/.test(await otento('init', join(tests, 'genesis.json'))),
         'init rejects a public genesis without --public-rules');
     check(await otento('init', '--public-rules', join(tests, 'genesis.json')) === '',
         'init accepts the genesis with --public-rules');

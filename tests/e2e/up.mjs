@@ -62,7 +62,7 @@ await suite('scripts/up', async () => {
     step('mistaken options are explained', async () => {
         check(/there is no node nobody/.test((await up('--remove', 'nobody')).stderr),
             'an unknown node cannot be removed');
-        check(/has 3 nodes and keeps them; 'add'/.test((await succeed('--nodes', '5')).stderr),
+        check(/has 3 nodes already; change the number with 'add'/.test((await succeed('--nodes', '5')).stderr),
             'a cluster keeps its nodes');
         check(/unknown option --node/.test((await up('--node', '5')).stderr), 'a misspelled option is reported');
         await pay(balancer, 1);

@@ -142,7 +142,7 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
     });
 
     step('a missing role and insufficient funds are rejected', async () => {
-        for (const [pattern, question] of [[/your role/, ['{ audit { agrees } }']], [/you have 7\.50/, [pay.replace('lunch', 'all').replace('２．５０', '8'), { to }]]]) {
+        for (const [pattern, question] of [[/your role/, ['{ audit { agrees } }']], [/available balance is 7\.50/, [pay.replace('lunch', 'all').replace('２．５０', '8'), { to }]]]) {
             const error = await chidori.ask(...question).then(() => null, (e) => e);
             check(error && pattern.test(error.message), `the request is rejected with ${pattern}: ${error?.message}`);
         }
@@ -166,7 +166,7 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
                 `a token for another application is rejected: ${answer.status} ${await answer.text()}`);
         }
         const { refusals } = await office.ask('{ refusals { what by } }');
-        check(refusals.some((one) => /token of the provider/.test(one.what)) && refusals.some((one) => one.by === 'chidori' && /role/.test(one.what)), JSON.stringify(refusals));
+        check(refusals.some((one) => /invalid identity provider token/.test(one.what)) && refusals.some((one) => one.by === 'chidori' && /role/.test(one.what)), JSON.stringify(refusals));
     });
 
     let code;

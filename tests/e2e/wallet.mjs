@@ -27,7 +27,7 @@ async function withoutAnswers(chidori, daichi, auditor) {
     const [port] = await freePorts(1);
     await new Promise((done) => { node.listen(port, '127.0.0.1', done).unref(); });
     const other = await wallet.second(`http://127.0.0.1:${port}`);
-    for (const [pattern, given] of [[/request timed out/, { error: { code: -32002, message: 'request timed out' } }], [/has no coin at/, { result: '0x' }]]) {
+    for (const [pattern, given] of [[/request timed out/, { error: { code: -32002, message: 'request timed out' } }], [/has no coin contract at/, { result: '0x' }]]) {
         answer = given;
         await refused(pattern, 503, chidori.at(other.url).get('/api/me'));
         await refused(pattern, 503, chidori.at(other.url).pay(daichi, '1', 'unanswered'));
@@ -72,7 +72,7 @@ await suite("the wallet's API", async () => {
             async () => { const feed = await daichi.get('/api/feed'); return feed.length && feed; });
         check(told.message === 'Stayed until the sun came up' && told.from === 'Emi' && told.to === 'Chidori'
             && told.category === 'help', JSON.stringify(told));
-        await refused(/980\.00 coins are left|more|left to give away/, 400, emi.post('/api/bonuses', { to: chidori.id, amount: '981', message: 'x' }, 'too much')
+        await refused(/bonus allowance exceeded: 980\.00 remains/, 400, emi.post('/api/bonuses', { to: chidori.id, amount: '981', message: 'x' }, 'too much')
             .then((payment) => { throw Object.assign(new Error(payment.failure),
                 { status: payment.state === 'failed' ? 400 : 0 }); }));
     });
@@ -82,11 +82,11 @@ await suite("the wallet's API", async () => {
         await refused(/Otento-Csrf/, 403, chidori.post('/api/payments', { to: daichi.id, amount: '1' }, 'x', { 'otento-csrf': 'guessed' }));
         await refused(/your role/, 403, chidori.get('/api/audit'));
         await refused(/your role/, 403, auditor.post('/api/admin/mint', { person: auditor.id, amount: '1' }, 'x'));
-        await refused(/you have 1007\.50 SUN/, 400, chidori.pay(daichi, '1,008', 'all'));
-        await refused(/can be read in two ways/, 400, chidori.pay(daichi, '1.000', 'x'));
+        await refused(/insufficient funds: available balance is 1007\.50 SUN/, 400, chidori.pay(daichi, '1,008', 'all'));
+        await refused(/is an ambiguous amount/, 400, chidori.pay(daichi, '1.000', 'x'));
         await refused(/Idempotency-Key/, 400, chidori.pay(daichi, '1'));
-        await refused(/no such payment/, 404, daichi.get(`/api/payment?id=${bonus.id}`));
-        await refused(/no field ammount/, 400, chidori.post('/api/payments', { to: daichi.id, ammount: '1' }, 'x'));
+        await refused(/not sent or received a payment with this ID/, 404, daichi.get(`/api/payment?id=${bonus.id}`));
+        await refused(/unknown field 'ammount'/, 400, chidori.post('/api/payments', { to: daichi.id, ammount: '1' }, 'x'));
     });
 
     step('a node that cannot return a balance causes status 503', async () => {
@@ -132,7 +132,7 @@ await suite("the wallet's API", async () => {
         check((await admin.post('/api/admin/mint', { person: second.id, amount: '100.01' },
             'much')).state === 'proposed', 'the mint becomes a proposal');
         const [proposal] = await admin.get('/api/admin/proposals');
-        await refused(/somebody else has to agree/, 403, admin.post('/api/admin/agree', { id: proposal.id }, 'x'));
+        await refused(/cannot approve your own proposal/, 403, admin.post('/api/admin/agree', { id: proposal.id }, 'x'));
         check((await second.post('/api/admin/agree', { id: proposal.id })).state === 'done'
             && await second.balance() === 1100.01, 'a second administrator approves the mint');
         check((await admin.post('/api/admin/limit', { amount: '1000' })).state === 'proposed',
@@ -144,13 +144,13 @@ await suite("the wallet's API", async () => {
             message: 'December' };
         check((await admin.post('/api/admin/payroll', payroll, 'december')).total === '30.50'
             && (await admin.post('/api/admin/payroll', payroll, 'december')).again, 'wages are paid once');
-        await refused(/line 3: nobody has that email address; nobody was paid/, 400, admin.post('/api/admin/payroll', { table: 'email;amount\njo@example.com;1\nx;2' }, 'wrong'));
+        await refused(/line 3: no active user has this email address; no payments were made/, 400, admin.post('/api/admin/payroll', { table: 'email;amount\njo@example.com;1\nx;2' }, 'wrong'));
     });
 
     step('a linked chat user gives a bonus with a signed command', async () => {
         const say2 = (user, text, trigger, key = 'chat secret') =>
             wallet.chat({ user_id: user, text, trigger_id: trigger }, key);
-        check(/Who are you/.test((await say2('U1', '@Daichi 5 x', '1')).text),
+        check(/chat account is not linked/.test((await say2('U1', '@Daichi 5 x', '1')).text),
             'the unlinked chat user is asked to link an account');
         await say2('U1', `link ${(await chidori.get('/api/chat/code')).code}`, '2');
         const thanks = await Promise.all([say2('U1', '@Daichi 5 for the <b>coffee</b>', '3'),
@@ -165,7 +165,7 @@ await suite("the wallet's API", async () => {
 
     step('auditors see the rejected requests', async () => {
         const refusals = await auditor.get('/api/audit/refusals');
-        for (const what of [/session that has ended/, /role does not allow/, /somebody else's payment/, /page's own header/, /token that was revoked/, /did not sign/]) {
+        for (const what of [/expired session/, /role does not allow/, /another user's payment/, /wrong CSRF token/, /revoked or unknown API token/, /Chat command with an invalid signature/]) {
             check(refusals.some((one) => what.test(one.what) && one.count > 0),
                 `the audit lists ${what}: ${JSON.stringify(refusals)}`);
         }

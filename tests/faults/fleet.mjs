@@ -121,9 +121,9 @@ export class Fleet {
     /** @param {string} raftId @param {number[]} ids */
     async #leaveOut(raftId, ids) {
         const s = this.#context;
-        s.log(`nodes ${ids} start with --members.gone ${raftId}`);
+        s.log(`nodes ${ids} start with --members.failed ${raftId}`);
         await s.end(ids);
-        for (const id of ids) s.cluster.node(id).flags = ['--members.gone', raftId];
+        for (const id of ids) s.cluster.node(id).flags = ['--members.failed', raftId];
         s.start(...ids);
         for (const id of ids) s.cluster.node(id).flags = [];
     }

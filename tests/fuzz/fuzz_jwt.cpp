@@ -12,7 +12,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
         ASSERT(to_base64url(*bytes) == text);  // Only one spelling passes.
     }
     if (const auto token = jwt::read_token(text)) {
-        ASSERT(SECRET.check(*token) != jwt::Keys::Answer::good);
+        ASSERT(SECRET.check(*token) != jwt::Keys::Verdict::good);
         ASSERT(token->signed_part.size() < text.size());
     }
     if (const auto keys = jwt::Keys::published(text)) {
@@ -21,7 +21,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
         token.algorithm = "ES256";
         token.signed_part = "a.b";
         token.signature = Bytes(64, 1);
-        ASSERT(keys->check(token) != jwt::Keys::Answer::good);
+        ASSERT(keys->check(token) != jwt::Keys::Verdict::good);
     }
     jwt::Authorizer door([]() -> Result<jwt::Keys, std::string> { return SECRET; }, {}, CLOCK);
     ASSERT(!door.refusal(text).empty());

@@ -21,13 +21,13 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
         ASSERT(sync::decode_request(sync::encode_request(*question)));
     }
     static_cast<void>(sync::decode_join_response(in));
-    if (const auto response = sync::decode_found_response(in)) {
-        ASSERT(sync::decode_found_response(sync::encode_found_response(*response)));
+    if (const auto response = sync::decode_bootstrap_response(in)) {
+        ASSERT(sync::decode_bootstrap_response(sync::encode_bootstrap_response(*response)));
     }
     static_cast<void>(sync::decode_state_chunk(in));
     static_cast<void>(sync::decode_anchor(in));
-    if (const auto texts = sync::decode_texts(in)) {
-        ASSERT(*sync::decode_texts(sync::encode_texts(*texts)) == *texts);
+    if (const auto texts = sync::decode_handoff_response(in)) {
+        ASSERT(*sync::decode_handoff_response(sync::encode_handoff_response(*texts)) == *texts);
     }
     if (const auto blocks = sync::decode_blocks(in)) {
         ASSERT(*sync::decode_blocks(sync::encode_blocks(*blocks)) == *blocks);

@@ -39,17 +39,17 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
         const uint64_t value = frame.empty() ? 0 : frame[0];
         switch (what) {
             case 0:
-                service.ask(now_ms + value, [&answered](bool) { ++answered; }, now_ms);
+                service.await_fresh(now_ms + value, [&answered](bool) { ++answered; }, now_ms);
                 ++waiting;
                 break;
             case 1:
                 service.on_request(value, frame);
                 break;
             case 2:
-                service.on_answer(value, frame, now_ms);
+                service.on_response(value, frame, now_ms);
                 break;
             case 3:
-                service.on_answer(port.lead.leader, port.sent, now_ms);
+                service.on_response(port.lead.leader, port.sent, now_ms);
                 break;
             case 4: {
                 const raft::ReadState read{.id = port.asked.empty() ? value : port.asked.back(),

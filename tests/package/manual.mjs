@@ -55,7 +55,7 @@ await suite('the man page and the bash completion', () => {
         for (const words of subcommands) {
             const own = entries(...words);
             own.forEach(inPage);
-            const takesAll = sh(options.otento, 'help', ...words).includes("The flags of 'otento' are understood");
+            const takesAll = sh(options.otento, 'help', ...words).includes("The flags of 'otento' are also accepted");
             same(offered(...words, '--'), [...flagsOf(own), ...takesAll ? flagsOf(all) : []],
                 `flags of ${words.join(' ')}`);
         }

@@ -1,6 +1,5 @@
 # Stores a cluster's log in an existing etcd.
 otento_module(etcd
   DEPS jsonrpc net raft
-  LIBS CURL::libcurl
   SOURCES client.cpp ledger_log.cpp order.cpp records.cpp
   TESTS ledger_log_test.cpp order_test.cpp records_test.cpp)

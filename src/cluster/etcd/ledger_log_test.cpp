@@ -185,7 +185,8 @@ TEST(Failures, are_classified_by_the_etcd_error) {
     EXPECT_EQ(kind(R"({"error":{"message":"etcdserver: requested lease not found"}})"),
               Failure::lease_expired);
     EXPECT_EQ(kind(R"({"error":"etcdserver: no leader","code":14})"), Failure::unreachable);
-    EXPECT_EQ(read_failure("http://a:1", "<html>").text, "http://a:1: no etcd answers there");
+    EXPECT_EQ(read_failure("http://a:1", "<html>").text,
+              "http://a:1: the response is not from an etcd server; check the endpoint");
     std::atomic<bool> stopping{false};
     LedgerLog nowhere({.access = {.endpoints = {"http://127.0.0.1:1"}}, .prefix = "/x"}, stopping);
     EXPECT_EQ(nowhere.last().error().kind, Failure::unreachable);

@@ -23,9 +23,9 @@ std::string name_awaited(const ordering::Status& status) {
     return out;
 }
 
-/// Returns the flag that excludes the awaited members, such as "--members.gone 2,3".
+/// Returns the flag that excludes the awaited members, such as "--members.failed 2,3".
 std::string name_flag(const ordering::Status& status) {
-    std::string out = "--members.gone ";
+    std::string out = "--members.failed ";
     for (const raft::NodeId id : status.awaited) {
         out += (out.back() == ' ' ? "" : ",") + std::to_string(id);
     }

@@ -27,7 +27,7 @@ TEST(LogTrust, an_initial_member_names_the_missing_members_and_the_remedy) {
     EXPECT_EQ(text,
               "the first election needs all members; waiting for member 2 (10.0.0.2:30303) and "
               "member 3 (10.0.0.3:30303). To leave out members that will never return, restart "
-              "every node with --members.gone 2,3");
+              "every node with --members.failed 2,3");
 }
 
 TEST(LogTrust, a_copied_log_and_a_damaged_log_have_different_messages) {

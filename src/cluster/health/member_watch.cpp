@@ -15,9 +15,9 @@ constexpr std::chrono::seconds LAG_ALLOWED{2};
 
 }  // namespace
 
-std::vector<consensus::Sighting> MemberWatch::update(const std::vector<p2p::PeerStatus>& peers,
-                                                     const chain::ChainView& view,
-                                                     std::chrono::steady_clock::time_point now) {
+std::vector<consensus::PeerObservation> MemberWatch::update(
+    const std::vector<p2p::PeerStatus>& peers, const chain::ChainView& view,
+    std::chrono::steady_clock::time_point now) {
     // A peer is in sync if it has the blocks that this node had LAG_ALLOWED ago.
     if (samples_.empty() || now - samples_.back().at >= std::chrono::seconds(1)) {
         samples_.push_back({.at = now, .blocks = view.head_number() + 1});
@@ -29,13 +29,14 @@ std::vector<consensus::Sighting> MemberWatch::update(const std::vector<p2p::Peer
     }
     const uint64_t expected = samples_.front().blocks;
 
-    std::vector<consensus::Sighting> out;
+    std::vector<consensus::PeerObservation> out;
     for (const p2p::PeerStatus& peer : peers) {
-        consensus::Sighting& one = out.emplace_back(consensus::Sighting{.raft_id = peer.raft_id});
+        consensus::PeerObservation& one =
+            out.emplace_back(consensus::PeerObservation{.raft_id = peer.raft_id});
         if (!peer.news || now - peer.heard > PEER_STATUS_LIFETIME) {
             continue;
         }
-        one.answers = true;
+        one.reachable = true;
         if (peer.news->blocks != 0 && !peer.news->head.is_zero()) {
             const auto ours = view.hash_of(peer.news->blocks - 1);
             one.other_chain = ours && *ours && **ours != peer.news->head;

@@ -2,7 +2,7 @@
 // a second.
 #pragma once
 
-#include <cluster/consensus/pilot.hpp>
+#include <cluster/consensus/autopilot_driver.hpp>
 #include <cluster/p2p/network.hpp>
 #include <ledger/chain/chain_view.hpp>
 
@@ -15,7 +15,7 @@ class MemberWatch {
   public:
     /// Returns for each peer whether it responds, is in sync, or has a different chain. Logs an
     /// error once per peer with a different chain. Call it at least once a second.
-    [[nodiscard]] std::vector<consensus::Sighting> update(
+    [[nodiscard]] std::vector<consensus::PeerObservation> update(
         const std::vector<p2p::PeerStatus>& peers, const chain::ChainView& view,
         std::chrono::steady_clock::time_point now);
 

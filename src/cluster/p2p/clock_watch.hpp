@@ -1,5 +1,5 @@
 // Notices that a peer's wall clock and ours are too far apart, and says so. What blocks go by is
-// the node's to find out (node/agreed_clock.hpp).
+// the node's to find out (health/agreed_clock.hpp).
 #pragma once
 
 #include <array>

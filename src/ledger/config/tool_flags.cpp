@@ -77,7 +77,7 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
     add({"genesis"}, {"fund"}, each(words, tool.funded),
         "Addresses of accounts that start with one billion ether");
     add({"genesis", "devnet"}, {"organisation"},
-        {text, tool.organisation, names_an_organisation,
+        {text, tool.organisation, is_organisation_name,
          "must contain only letters, digits, - and _"},
         "Enable on-chain permissions, with this organisation as the network's administrator");
     add({"genesis"}, {"admin"}, each(words, tool.administrators),

@@ -7,6 +7,7 @@
 #include <server/backend/displayed_time.hpp>
 #include <server/backend/metrics.hpp>
 #include <server/backend/readiness.hpp>
+#include <server/rpc/errors.hpp>
 
 #include <fmt/core.h>
 
@@ -99,7 +100,8 @@ void NodeBackend::submit_transaction(Bytes encoded, std::function<void(rpc::Subm
             done({.accepted = outcome.has_value(),
                   .hash = hash,
                   .error = outcome ? std::string() : to_string(outcome.error()),
-                  .known = !outcome && is_here(outcome.error())});
+                  .known = !outcome && is_here(outcome.error()),
+                  .code = outcome ? nullptr : rpc::rejection_code(outcome.error())});
         });
 }
 

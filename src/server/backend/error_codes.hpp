@@ -47,7 +47,8 @@ inline constexpr ErrorCode RAFT_LOG_UNVERIFIED{
     "RAFT_LOG_UNVERIFIED",
     "This node's Raft log, or a peer's, is new, copied or damaged, so the node waits for other "
     "members.",
-    "Start the members that the reason names, or list permanently failed ones in --members.gone."};
+    "Start the members that the reason names, or list permanently failed ones in "
+    "--members.failed."};
 inline constexpr ErrorCode ORDERER_STALLED{
     "ORDERER_STALLED", "The Raft thread is blocked, or this leader's etcd lease has expired.",
     "Check for a slow disk, a suspended machine or an unreachable etcd."};

@@ -83,7 +83,7 @@ Result<std::unique_ptr<jwt::Authorizer>, std::string> open_provider(
     auto out = std::make_unique<jwt::Authorizer>(
         read, jwt::Rules{.issuer = options.issuer, .audience = options.audience}, clock);
     // An identity provider may be down temporarily, but an invalid file is a configuration error.
-    if (const std::string problem = out->trouble(); !problem.empty()) {
+    if (const std::string problem = out->key_error(); !problem.empty()) {
         if (!is_url(options.jwks)) {
             return Err("--authrpc.jwks: " + problem);
         }
@@ -99,7 +99,7 @@ Result<std::unique_ptr<jwt::Authorizer>, std::string> open_secret(const std::str
     TRY_VOID(make_secret(path));
     auto out = std::make_unique<jwt::Authorizer>([path] { return read_secret(path); }, jwt::Rules{},
                                                  clock);
-    if (const std::string problem = out->trouble(); !problem.empty()) {
+    if (const std::string problem = out->key_error(); !problem.empty()) {
         return Err("--authrpc.jwtsecret: " + problem);
     }
     return out;
@@ -167,7 +167,7 @@ rpc::OperatorGuard operator_guard(const config::OperatorPortOptions& options,
         if (access.requires_certificate) {
             return "this node identifies operators by client certificate; use its --authrpc port";
         }
-        return access.authorizer->refusal(authorization);
+        return access.authorizer->rejection(authorization);
     };
     return {.verify = verify, .remote_clients = options.token_required_from == "remote"};
 }

@@ -116,10 +116,10 @@ Result<void, std::string> RpcListeners::open_port(Port& port, const Port& messag
     served.virtual_hosts = options_.http_virtual_hosts;
     if (&port == &auth_) {
         served.virtual_hosts = options_.auth.virtual_hosts;
-        served.door = access_.tls;
+        served.tls_terminator = access_.tls;
         if (access_.authorizer) {
             served.refusal = [this](std::string_view authorization) {
-                return access_.authorizer->refusal(authorization);
+                return access_.authorizer->rejection(authorization);
             };
         }
     }

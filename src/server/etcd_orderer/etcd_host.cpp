@@ -179,7 +179,7 @@ void EtcdHost::keep_lease() {
             if (reported != self && log.report(self, id)) {
                 reported = self;
             }
-            auto all = log.living();
+            auto all = log.live_members();
             if (all && std::ranges::find(*all, self) == all->end()) {
                 reported.reset();  // A restore of etcd has brought back an older report.
             }
@@ -429,7 +429,7 @@ void EtcdHost::maintain_log() {
         return;
     }
     compact_at_ms_ = now + COMPACT_EVERY_MS;
-    if (const auto live = log_.living()) {
+    if (const auto live = log_.live_members()) {
         compact_log(*live);
         remove_absent_members(*live);
     }
@@ -447,7 +447,7 @@ void EtcdHost::compact_log(const std::vector<etcd::LiveMember>& live) {
         query_archive();
         slowest = std::min(slowest, archived_.until());
     }
-    if (slowest > compacted_ + 2 * kept && log_.cut(slowest - kept)) {
+    if (slowest > compacted_ + 2 * kept && log_.compact(slowest - kept)) {
         compacted_ = slowest - kept;
         logger::info("order", "log compacted, it now begins at entry {}", compacted_);
     }
@@ -485,7 +485,7 @@ void EtcdHost::remove_absent_members(const std::vector<etcd::LiveMember>& live) 
     if (std::ranges::none_of(all_members_.members, absent)) {
         return;
     }
-    static_cast<void>(log_.enter([&](const raft::Configuration& known) {
+    static_cast<void>(log_.update_members([&](const raft::Configuration& known) {
         raft::Configuration out = known;
         std::erase_if(out.members, absent);
         if (out.members.size() != known.members.size()) {
@@ -554,7 +554,7 @@ void EtcdHost::campaign() {
         return;
     }
     // After a restore of etcd, only the other nodes may have the entries that it has lost.
-    const auto live = log_.living();
+    const auto live = log_.live_members();
     if (!live) {
         record_failure(live.error());
         return;

@@ -29,13 +29,13 @@ Result<void, std::string> copy_raft_log(storage::Disk& disk, const std::string& 
         from = std::min(from, one.applied);
     }
     // Delete any entries that an interrupted migration has left.
-    TRY_VOID(retry_until_reachable([&] { return log.cut(UINT64_MAX); }));
+    TRY_VOID(retry_until_reachable([&] { return log.compact(UINT64_MAX); }));
     const auto done = ordering::read_entries(
         disk, log_directory, from + 1, COPY_BATCH_ENTRIES,
         [&](const std::vector<raft::Entry>& entries) -> Result<void, std::string> {
             logger::info("start", "writing entries {} to {} of {} into etcd", entries.front().index,
                          entries.back().index, own.last_index);
-            return retry_until_reachable([&] { return log.bring(entries); });
+            return retry_until_reachable([&] { return log.import_entries(entries); });
         });
     if (!done) {
         return Err(done.error());
@@ -52,7 +52,7 @@ std::string missing_members(const config::NodeOptions& options, const raft::Conf
     std::string missing;
     for (const raft::Member& member : members.members) {
         const bool expected =
-            std::ranges::find(options.members_gone, member.id) == options.members_gone.end();
+            std::ranges::find(options.members_failed, member.id) == options.members_failed.end();
         if (expected &&
             std::ranges::find(offers, member.id, &etcd::MigratingMember::id) == offers.end()) {
             missing += (missing.empty() ? "" : ", ") + std::to_string(member.id);
@@ -92,10 +92,10 @@ Result<void, std::string> make_raft_base(const config::Datadir& datadir, chain::
     constexpr uint64_t TERMS = uint64_t{1} << 20;
     std::error_code ignored;
     if (!std::filesystem::exists(datadir.raft_base(), ignored)) {
-        TRY(const auto record, storage::read_file_if_present(datadir.ordered_elsewhere()));
+        TRY(const auto record, storage::read_file_if_present(datadir.ordered_by_etcd()));
         auto base = record ? decode_base(*record) : std::nullopt;
         if (!base) {
-            return Err(datadir.ordered_elsewhere() +
+            return Err(datadir.ordered_by_etcd() +
                        " is damaged, so this node cannot return from etcd to Raft");
         }
         base->index = (chain.applied_index() / ENTRIES + 1) * ENTRIES + chain.head_number();
@@ -116,7 +116,7 @@ Result<void, std::string> make_raft_base(const config::Datadir& datadir, chain::
             return Err(flushed.error().text);  // Raft assumes that this index is durable.
         }
     }
-    std::filesystem::remove(datadir.ordered_elsewhere(), ignored);
+    std::filesystem::remove(datadir.ordered_by_etcd(), ignored);
     return {};
 }
 
@@ -136,14 +136,14 @@ Result<void, std::string> migrate_to_etcd(const config::NodeOptions& options, st
                                       .last_term = own.last_term,
                                       .last_index = own.last_index,
                                       .applied = chain.applied_index()};
-    TRY_VOID(retry_until_reachable([&] { return log.offer(offer); }));
+    TRY_VOID(retry_until_reachable([&] { return log.announce_migration(offer); }));
     auto log_at = std::chrono::steady_clock::now() + STARTUP_POLL_INTERVAL;
     for (;;) {
         TRY(const auto migrated, retry_until_reachable([&] { return log.genesis(); }));
         if (migrated) {
             break;
         }
-        TRY(const auto offers, retry_until_reachable([&] { return log.offers(); }));
+        TRY(const auto offers, retry_until_reachable([&] { return log.migrating_members(); }));
         const std::string missing = missing_members(options, own.configuration, offers);
         const auto newest =
             std::ranges::max_element(offers, {}, [](const etcd::MigratingMember& one) {
@@ -161,7 +161,7 @@ Result<void, std::string> migrate_to_etcd(const config::NodeOptions& options, st
             logger::info(
                 "start",
                 "this cluster moves from Raft to etcd when all its members are started with "
-                "--order; missing: {}. List permanently failed members in --members.gone",
+                "--order; missing: {}. List permanently failed members in --members.failed",
                 missing);
         }
         std::this_thread::sleep_for(STARTUP_POLL_INTERVAL);
@@ -177,7 +177,7 @@ Result<void, std::string> migrate_to_etcd(const config::NodeOptions& options, st
 Result<void, std::string> save_members(const config::Datadir& datadir, ordering::Term term,
                                        const raft::Configuration& members) {
     return storage::write_durably(
-        datadir.ordered_elsewhere(),
+        datadir.ordered_by_etcd(),
         encode_base({.index = 0, .term = term, .configuration = members}));
 }
 
@@ -186,7 +186,7 @@ Result<void, std::string> return_to_raft(const config::NodeOptions& options,
                                          const crypto::PublicKey& public_key,
                                          sync::MemberIdentity& identity) {
     std::error_code ignored;
-    if (std::filesystem::exists(datadir.ordered_elsewhere(), ignored)) {
+    if (std::filesystem::exists(datadir.ordered_by_etcd(), ignored)) {
         TRY_VOID(make_raft_base(datadir, chain));
     }
     if (std::filesystem::exists(datadir.joined(), ignored)) {
@@ -196,7 +196,8 @@ Result<void, std::string> return_to_raft(const config::NodeOptions& options,
     auto base = record ? decode_base(*record) : std::nullopt;
     if (base) {
         std::erase_if(base->configuration.members, [&options](const raft::Member& member) {
-            return std::ranges::find(options.members_gone, member.id) != options.members_gone.end();
+            return std::ranges::find(options.members_failed, member.id) !=
+                   options.members_failed.end();
         });
     }
     const auto own = base ? consensus::find_member(base->configuration, public_key) : std::nullopt;

@@ -116,7 +116,7 @@ class OrdererHostTest : public testing::TestWithParam<Kind> {
         runtime::RaftHooks hooks;
         hooks.flush_state = [](const std::function<void(bool)>& done) { done(true); };
         hooks.fetch_state = [] {};
-        hooks.sightings = [] { return std::vector<consensus::Sighting>{}; };
+        hooks.sightings = [] { return std::vector<consensus::PeerObservation>{}; };
         hooks.missing_blocks = [] { return uint64_t{0}; };
         hooks.removed = [] {};
         hooks.health_signals = [](const raft::Configuration&) { return health::HealthSignals{}; };

@@ -140,8 +140,8 @@ Result<void, std::string> create_log(const RegisteringNode& node, etcd::LedgerLo
         return Err("cannot start a new chain: " + objection);
     }
     return retry_until_reachable([&] {
-        return log.found(chain.genesis_hash(),
-                         {.number = chain.head_number(), .hash = chain.head()->hash});
+        return log.create(chain.genesis_hash(),
+                          {.number = chain.head_number(), .hash = chain.head()->hash});
     });
 }
 
@@ -186,7 +186,7 @@ Result<Registration, std::string> add_member(const RegisteringNode& node, const 
         next.members.push_back({.id = id, .voter = true, .address = address(id)});
         return next;
     };
-    TRY(out.all_members, retry_until_reachable([&] { return log.enter(join); }));
+    TRY(out.all_members, retry_until_reachable([&] { return log.update_members(join); }));
     out.raft_id = consensus::find_member(out.all_members, node.public_key)->raft_id;
     std::error_code ignored;
     std::filesystem::remove(datadir.joined(), ignored);
@@ -233,7 +233,7 @@ std::vector<sync::JoinTarget> live_member_addresses(const config::NodeOptions& o
     if (!order) {
         return {};
     }
-    const auto live = etcd::LedgerLog(*order, never_stop()).living();
+    const auto live = etcd::LedgerLog(*order, never_stop()).live_members();
     if (!live) {
         return {};
     }

@@ -3,7 +3,7 @@
 #include <cluster/storage/durable_file.hpp>
 #include <cluster/sync/damaged_chain.hpp>
 #include <cluster/sync/join_file.hpp>
-#include <cluster/sync/log_reach.hpp>
+#include <cluster/sync/log_coverage.hpp>
 #include <cluster/sync/state_fetch.hpp>
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
@@ -53,7 +53,7 @@ Result<void, datadir::StartError> ChainLoader::open() {
         return Err(datadir::start_error_of(opened.error(), datadir));
     }
     const std::string damage =
-        opened ? sync::damage_of(datadir.chain()).value_or("") : opened.error().detail;
+        opened ? sync::read_damage_reason(datadir.chain()).value_or("") : opened.error().detail;
     loaded.chain = opened ? *std::move(opened) : nullptr;
     if (!damage.empty()) {
         TRY_VOID(handle_damage(damage));
@@ -101,7 +101,7 @@ Result<void, datadir::StartError> ChainLoader::handle_damage(const std::string& 
         logger::warn("start", "{}", marked.error());
     }
     TRY(const std::string folder,
-        datadir::with_code(datadir::DISK_FAILED, sync::set_aside(datadir.chain())));
+        datadir::with_code(datadir::DISK_FAILED, sync::quarantine_chain(datadir.chain())));
     logger::warn("start", "the damaged database was moved to {}; rebuilding the chain from {}",
                  folder, sources.replay_until != 0 ? "the raft log" : "another member");
     return {};
@@ -149,7 +149,7 @@ Result<void, datadir::StartError> ChainLoader::check_against_log() {
     if (!log || (log->first_index == 1 && !log->has_blocks)) {
         return {};  // The cluster has not committed a block yet.
     }
-    if (empty && log->makes_chain) {
+    if (empty && log->rebuilds_chain) {
         loaded.replay_until = log->last_index;
         return {};
     }
@@ -174,7 +174,7 @@ ChainSources find_chain_sources(storage::Disk& disk, const std::string& log_dire
                                 const config::Datadir& datadir) {
     ChainSources out;
     if (const auto log = sync::inspect_log(disk, log_directory)) {
-        out.replay_until = log->makes_chain ? log->last_index : 0;
+        out.replay_until = log->rebuilds_chain ? log->last_index : 0;
         out.members = log->others;
     } else if (const auto joined = sync::read_joined(datadir.joined()); joined && *joined) {
         out.members = sync::endpoints_of((*joined)->configuration, (*joined)->raft_id);

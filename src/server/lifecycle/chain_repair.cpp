@@ -18,7 +18,7 @@ constexpr uint64_t VERIFY_BYTES_MAX = 256 << 20;
 Result<void, std::string> ChainRepair::start() {
     TRY(auto missing, parts_.chain.backfill());
     std::vector<sync::FormerChain> former = {{.path = parts_.datadir.former_chain()}};
-    for (std::string& path : sync::chains_set_aside(parts_.datadir.chain())) {
+    for (std::string& path : sync::quarantined_chains(parts_.datadir.chain())) {
         former.push_back({.path = std::move(path), .damaged = true});
     }
     block_fetcher_ = std::make_unique<sync::BlockFetcher>(
@@ -62,8 +62,8 @@ void ChainRepair::replace_database(const std::string& damage) {
         logger::error("chain", "{}", advice);
         advice_.set(std::make_shared<const std::string>(std::move(advice)));
     };
-    const auto before = sync::chains_set_aside(parts_.datadir.chain());
-    if (!before.empty() && sync::damage_of(before.front()) == damage) {
+    const auto before = sync::quarantined_chains(parts_.datadir.chain());
+    if (!before.empty() && sync::read_damage_reason(before.front()) == damage) {
         give_up(
             "the previous database had the same damage, so replacing it again would not help: "
             "report this as a bug");

@@ -119,7 +119,7 @@ Result<void, datadir::StartError> ClusterJoin::bootstrap_or_join(sync::JoinOptio
         };
     }
     const auto finished = [this, wanted = std::move(wanted)](sync::BootstrapOutcome outcome) {
-        if (outcome == sync::BootstrapOutcome::founded) {
+        if (outcome == sync::BootstrapOutcome::bootstrapped) {
             parts_.run_state.request_restart();
             return;
         }
@@ -158,7 +158,7 @@ std::string ClusterJoin::progress() const {
 
 std::string ClusterJoin::non_member_notice() const {
     const auto current = joiner();
-    return current && current->is_stranger() ? current->progress() : std::string();
+    return current && current->is_non_member() ? current->progress() : std::string();
 }
 
 }  // namespace otento::lifecycle

@@ -73,7 +73,7 @@ void MemberRemoval::wait_for_peers(const p2p::Network& network) const {
         const auto waited = std::chrono::steady_clock::now() - began;
         // A rejected node asks for the reason. It may be a member again before the response comes.
         if (const auto asking = parts_.join.joiner()) {
-            return !asking->has_heard() && waited < REJECTION_TIMEOUT;
+            return !asking->has_checked_membership() && waited < REJECTION_TIMEOUT;
         }
         return std::ranges::any_of(network.peers(), [&](const p2p::PeerStatus& peer) {
             if (peer.last_rejection == p2p::Refusal::not_member) {
@@ -127,7 +127,7 @@ void MemberRemoval::leave() {
             logger::warn("stop",
                          "could not leave, so this node is still a member of the cluster, raft ID "
                          "{}: {}. The cluster removes it as soon as another node can replace it",
-                         self, pilot ? pilot->next.why : std::string());
+                         self, pilot ? pilot->next.reason : std::string());
             return;
         }
         std::this_thread::sleep_for(REMOVAL_POLL_INTERVAL);

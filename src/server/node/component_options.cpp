@@ -41,7 +41,7 @@ Result<consensus::LedgerOptions, std::string> ledger_options(const config::NodeO
                                                              const Hash& node_key) {
     consensus::LedgerOptions out;
     out.raft_id = identity.raft_id;
-    out.founders = identity.founders;
+    out.founders = identity.member_keys;
     out.node_secret_key = node_key;
     out.block_time_ms = options.block_time_ms;
     out.emit_checkpoints = options.emit_checkpoints;
@@ -68,7 +68,7 @@ Result<ordering::ReplicaOptions, std::string> replica_options(const config::Node
     out.raft.election_timeout_min_ms = options.election_timeout_min_ms;
     out.raft.election_timeout_max_ms = options.election_timeout_max_ms;
     out.raft.heartbeat_ms = options.heartbeat_ms;
-    out.raft.gone = options.members_gone;
+    out.raft.gone = options.members_failed;
     if (const auto valid = raft::validate(out.raft); !valid) {
         return Err(fmt::format("{}; see --raftelectionmin, --raftelectionmax, --raftheartbeat",
                                valid.error()));
@@ -87,10 +87,10 @@ Result<ordering::ReplicaOptions, std::string> replica_options(const config::Node
 runtime::RaftHostOptions raft_host_options(const config::NodeOptions& options, uint64_t raft_id,
                                            const crypto::PublicKey& public_key) {
     runtime::RaftHostOptions out;
-    out.membership.patience_ms = options.election_timeout_max_ms + 2 * options.heartbeat_ms;
+    out.membership.peer_timeout_ms = options.election_timeout_max_ms + 2 * options.heartbeat_ms;
     out.membership.first_ticket = random_seed() >> 1;  // Halved, so that it cannot overflow.
     if (options.forget_after_ms != 0) {
-        out.membership.wished = {.forget_after_ms = options.forget_after_ms};
+        out.membership.initial_autopilot = {.forget_after_ms = options.forget_after_ms};
     }
     out.log_entries_kept = options.log_entries_kept;
     // Without --advertise the node does not know its public address: its ports may be mapped.

@@ -559,7 +559,7 @@ StartResult Node::Components::start_rpc() {
             if (generation->is_superseded()) {
                 return std::string(lifecycle::SUPERSEDED_MESSAGE);
             }
-            return options.removed_refuses ? member_backend->removed_reason() : std::string();
+            return options.removed_rejects ? member_backend->removed_reason() : std::string();
         };
     }
     listeners = std::make_unique<backend::RpcListeners>(

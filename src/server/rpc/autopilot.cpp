@@ -30,10 +30,10 @@ void write_record(Writer& out, const autopilot::Record& record, uint64_t now_ms)
     out.key("raftId").number(member.id);
     out.key("voter").boolean(member.voter);
     out.key("spare").boolean(!member.voter && member.spare);
-    out.key("gone").boolean(member.gone);
-    out.key("answers").boolean(member.answers);
+    out.key("gone").boolean(member.marked_failed);
+    out.key("answers").boolean(member.reachable);
     out.key("inSync").boolean(member.in_sync);
-    out.key("silentSeconds").number(seconds(record.silent_since_ms));
+    out.key("silentSeconds").number(seconds(record.unreachable_since_ms));
     out.key("inSyncSeconds").number(seconds(record.in_sync_since_ms));
     out.end_object();
 }
@@ -56,7 +56,7 @@ Result<void, Error> otento_autopilot(Context& context, const Params&, Writer& ou
     if (view->next.id != 0) {
         out.key("raftId").number(view->next.id);
     }
-    out.key("why").string(view->next.why);
+    out.key("why").string(view->next.reason);
     out.end_object();
     out.key("members").begin_array();
     for (const autopilot::Record& record : view->members) {

@@ -4,6 +4,7 @@
 
 #include <cluster/autopilot/autopilot.hpp>
 #include <common/base/bytes.hpp>
+#include <common/base/error_code.hpp>
 #include <common/base/result.hpp>
 #include <common/base/uint256.hpp>
 #include <common/jsonrpc/forms.hpp>
@@ -25,7 +26,8 @@ struct SubmitAnswer {
     bool accepted = false;
     Hash hash;
     std::string error;
-    bool known = false;  ///< Refused because it is here already, or in a block.
+    bool known = false;               ///< Refused because it is here already, or in a block.
+    const ErrorCode* code = nullptr;  ///< The rejection's stable code; null if it has none.
 };
 
 /// One element of raft_cluster (docs/reference/goquorum-network.md#cluster-members).

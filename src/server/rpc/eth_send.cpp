@@ -70,7 +70,7 @@ void eth_send_raw_transaction_sync(Context& context, const Params& params, Reply
                                         reply(receipt_by_now(backend, hash));
                                     });
             } else {
-                reply(Err(server_error(answer.error)));
+                reply(Err(submit_error(answer.error, answer.code)));
             }
         });
 }

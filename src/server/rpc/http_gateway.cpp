@@ -121,6 +121,9 @@ HttpResponse HttpGateway::answer_get(const HttpRequest& request) const {
         out.begin_object();
         out.key("ready").boolean(readiness.ready);
         out.key("reason").string(readiness.reason);
+        if (!readiness.code.empty()) {
+            out.key("code").string(readiness.code);
+        }
         out.end_object();
         return text(readiness.ready ? 200 : 503, out.take(), "application/json");
     }

@@ -21,7 +21,7 @@ namespace otento::rpc {
 /// empty:
 ///                the health probe of GoQuorum's users
 /// GET /livez     200 while the process answers
-/// GET /readyz    200 or 503 with {"ready", "reason"}
+/// GET /readyz    200 or 503 with {"ready", "reason", "code"}
 /// GET /metrics   Prometheus text
 /// GET /members   the cluster as raft_cluster has it, with the newest block of each member
 /// other paths 404, other methods 405. CORS, hosts and sizes are net/'s business.

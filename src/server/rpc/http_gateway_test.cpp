@@ -110,6 +110,9 @@ TEST_F(HttpGatewayTest, probes_answer_get) {
     backend.ready = {.ready = false, .reason = "catching up"};
     EXPECT_EQ(get("/readyz?verbose").status, 503u);
     EXPECT_EQ(get("/readyz").body, R"({"ready":false,"reason":"catching up"})");
+    backend.ready.code = "CATCHING_UP";
+    EXPECT_EQ(get("/readyz").body,
+              R"({"ready":false,"reason":"catching up","code":"CATCHING_UP"})");
 }
 
 TEST_F(HttpGatewayTest, browsers_get_a_page_and_probes_do_not) {

@@ -139,8 +139,8 @@ void otento_transfer_leadership(Context& context, const Params& params, Reply re
 }
 
 /// All of the node in one answer, for people and scripts: {version, raftId, role, leader, number,
-/// missingBlocks, ready, reason, generation, rules}. `leader` is a node id, or null; missingBlocks
-/// counts old blocks that a node that has joined still fetches.
+/// missingBlocks, ready, reason, code, generation, rules}. `leader` is a node id, or null;
+/// missingBlocks counts old blocks that a node that has joined still fetches.
 Answer otento_status(Context& context, const Params&, Writer& out) {
     const Backend& backend = context.backend;
     const Readiness readiness = backend.readiness();
@@ -157,6 +157,9 @@ Answer otento_status(Context& context, const Params&, Writer& out) {
     out.key("missingBlocks").number(chain::missing_blocks(*backend.view()));
     out.key("ready").boolean(readiness.ready);
     out.key("reason").string(readiness.reason);
+    if (!readiness.code.empty()) {
+        out.key("code").string(readiness.code);
+    }
     const NodeInfo info = backend.node_info();
     if (backend.raft_id() != 0) {  // A joining node does not know its generation yet.
         out.key("generation").number(info.generation);

@@ -27,11 +27,11 @@ TEST_F(RaftRpcTest, status_says_who_the_node_is_and_whether_it_is_ready) {
                   identity);
     backend.leader = ID;
     backend.role = "";
-    backend.ready = {.ready = false, .reason = "was removed"};
+    backend.ready = {.ready = false, .reason = "was removed", .code = "NOT_A_MEMBER"};
     EXPECT_EQ(call("otento_status"),
               R"({"version":"Otento/test","raftId":2,"role":"","leader":")" + ID +
-                  R"(","number":0,"missingBlocks":0,"ready":false,"reason":"was removed")" +
-                  identity);
+                  R"(","number":0,"missingBlocks":0,"ready":false,"reason":"was removed",)" +
+                  R"("code":"NOT_A_MEMBER")" + identity);
 }
 
 TEST_F(RaftRpcTest, cluster_has_the_shape_of_quorum) {

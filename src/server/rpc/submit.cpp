@@ -68,7 +68,7 @@ void submit(Backend& backend, const uint256& fee_cap, Bytes encoded, Reply reply
                                    if (answer.accepted) {
                                        reply('"' + to_hex0x(answer.hash) + '"');
                                    } else {
-                                       reply(Err(server_error(answer.error)));
+                                       reply(Err(submit_error(answer.error, answer.code)));
                                    }
                                });
 }

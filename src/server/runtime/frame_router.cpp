@@ -116,15 +116,15 @@ void FrameRouter::on_question(p2p::Question question) {
     };
     if (const auto* who = std::get_if<sync::JoinRequest>(&*decoded)) {
         answer_who(question, *who, answer);
-    } else if (std::holds_alternative<sync::FoundRequest>(*decoded)) {
-        answer(sync::encode_found_response({.formed = true,
-                                            .founders = parts_.founders(),
-                                            .seen_host = sync::host_of(question.remote)}));
+    } else if (std::holds_alternative<sync::BootstrapRequest>(*decoded)) {
+        answer(sync::encode_bootstrap_response({.formed = true,
+                                                .initial_members = parts_.founders(),
+                                                .seen_host = sync::host_of(question.remote)}));
     } else if (auto* given = std::get_if<sync::HandoffRequest>(&*decoded)) {
         if (question.raft_id != 0 || was_member(question.node_key)) {
             answer_hand_on(std::move(*given), answer);
         } else {
-            answer(sync::encode_texts({}));
+            answer(sync::encode_handoff_response({}));
         }
     } else if (std::holds_alternative<sync::GetLogStatus>(*decoded)) {
         if (question.raft_id != 0 || was_member(question.node_key)) {
@@ -246,21 +246,23 @@ void FrameRouter::answer_standing(const Answer& answer) const {
 
 void FrameRouter::answer_hand_on(sync::HandoffRequest given, const Answer& answer) {
     const size_t count = given.transactions.size();
-    const bool taken = parts_.accept_handoff(
-        std::move(given),
-        [answer](const std::vector<std::string>& texts) { answer(sync::encode_texts(texts)); });
+    const bool taken =
+        parts_.accept_handoff(std::move(given), [answer](const std::vector<std::string>& texts) {
+            answer(sync::encode_handoff_response(texts));
+        });
     if (!taken) {
-        answer(sync::encode_texts(std::vector<std::string>(count, "the member is busy")));
+        answer(
+            sync::encode_handoff_response(std::vector<std::string>(count, "the member is busy")));
     }
 }
 
 void FrameRouter::answer_member(const sync::Request& question, Answer answer) {
     if (const auto* open = std::get_if<sync::OpenState>(&question)) {
-        parts_.state.ask(*open, std::move(answer));
+        parts_.state.enqueue(*open, std::move(answer));
     } else if (const auto* read = std::get_if<sync::ReadState>(&question)) {
-        parts_.state.ask(*read, std::move(answer));
+        parts_.state.enqueue(*read, std::move(answer));
     } else if (const auto* blocks = std::get_if<sync::GetBlocks>(&question)) {
-        parts_.state.ask(*blocks, std::move(answer));
+        parts_.state.enqueue(*blocks, std::move(answer));
     } else if (const auto* anchor = std::get_if<sync::GetAnchor>(&question)) {
         answer_anchor(*anchor, std::move(answer));
     } else if (const auto* hold = std::get_if<sync::HoldLog>(&question)) {

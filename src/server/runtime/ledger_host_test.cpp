@@ -184,7 +184,7 @@ TEST_F(LedgerHostTest, an_isolated_node_rejects_new_transactions) {
 TEST_F(LedgerHostTest, a_transaction_that_cannot_be_journaled_leaves_no_trace) {
     disk.set_free_bytes(0);
     auto refused = submit(0);
-    EXPECT_NE(answer_of(refused).find("cannot write transactions down (no space left)"),
+    EXPECT_NE(answer_of(refused).find("cannot write transactions to disk (no space left)"),
               std::string::npos);
     EXPECT_EQ(index->find(transaction(0)->hash), nullptr);
     EXPECT_EQ(network.waiting(), 0U) << "nothing has left";

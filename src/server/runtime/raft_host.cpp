@@ -283,7 +283,7 @@ void RaftHost::announce_move() {
     logger::info("raft",
                  "this node's address has changed; sending the new one to the other members: {}",
                  consensus::enode_text(wanted));
-    membership_.ask(
+    membership_.submit(
         {.action = consensus::MemberAction::move, .asker = 0, .address = wanted},
         [](const consensus::MemberAnswer& answer) {
             if (answer.kind != consensus::MemberAnswer::done) {
@@ -349,7 +349,7 @@ std::vector<uint64_t> RaftHost::complete_members() const {
     return out;
 }
 
-std::vector<consensus::Sighting> RaftHost::sightings() const {
+std::vector<consensus::PeerObservation> RaftHost::peer_observations() const {
     return hooks_.sightings();
 }
 
@@ -369,7 +369,7 @@ void RaftHost::send_request(uint64_t to, Bytes frame) {
     network_->send(to, p2p::Channel::request, std::make_shared<const Bytes>(std::move(frame)));
 }
 
-void RaftHost::send_answer(uint64_t to, Bytes frame) {
+void RaftHost::send_response(uint64_t to, Bytes frame) {
     network_->send(to, p2p::Channel::response, std::make_shared<const Bytes>(std::move(frame)));
 }
 
@@ -421,21 +421,21 @@ void RaftHost::handle(Message& message) {
                 }
             },
             [this](Ask& ask) {
-                membership_.ask(std::move(ask.request), std::move(ask.done), now_ms());
+                membership_.submit(std::move(ask.request), std::move(ask.done), now_ms());
             },
             [this](const MemberFrame& member) {
                 if (member.is_answer) {
-                    membership_.on_answer(member.from, member.bytes);
+                    membership_.on_response(member.from, member.bytes);
                 } else {
                     membership_.on_request(member.from, member.bytes, now_ms());
                 }
             },
             [this](CatchUp& wanted) {
-                reads_.ask(wanted.deadline_ms, std::move(wanted.done), now_ms());
+                reads_.await_fresh(wanted.deadline_ms, std::move(wanted.done), now_ms());
             },
             [this](const ReadFrame& frame) {
                 if (frame.is_answer) {
-                    reads_.on_answer(frame.from, frame.bytes, now_ms());
+                    reads_.on_response(frame.from, frame.bytes, now_ms());
                 } else {
                     reads_.on_request(frame.from, frame.bytes);
                 }

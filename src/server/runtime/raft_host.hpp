@@ -30,7 +30,7 @@ struct RaftHooks {
     /// anew. Called once, on the raft thread.
     std::function<void()> fetch_state;
     /// How the other members do. On the raft thread, once a second or more often.
-    std::function<std::vector<consensus::Sighting>()> sightings;
+    std::function<std::vector<consensus::PeerObservation>()> sightings;
     /// Blocks that this node lacks; from any thread.
     std::function<uint64_t()> missing_blocks;
     /// The committed configuration says that we were removed. Called once, on the raft thread.
@@ -155,14 +155,14 @@ class RaftHost final : public OrdererHost,
     // consensus::MembershipPort, for the service.
     [[nodiscard]] const ordering::Status& current() const override { return *current_; }
     [[nodiscard]] std::vector<uint64_t> complete_members() const override;
-    [[nodiscard]] std::vector<consensus::Sighting> sightings() const override;
+    [[nodiscard]] std::vector<consensus::PeerObservation> peer_observations() const override;
     void publish(std::shared_ptr<const consensus::AutopilotReport> report) override {
         autopilot_.set(std::move(report));
     }
     [[nodiscard]] Result<void, raft::StepError> change(raft::Configuration next) override;
     [[nodiscard]] Result<void, raft::StepError> transfer(uint64_t to) override;
     void send_request(uint64_t to, Bytes frame) override;
-    void send_answer(uint64_t to, Bytes frame) override;
+    void send_response(uint64_t to, Bytes frame) override;
 
     // consensus::ReadPort, for the service.
     [[nodiscard]] const ordering::Leadership& leadership() const override {

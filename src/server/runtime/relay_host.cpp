@@ -83,7 +83,7 @@ void RelayHost::spread(const consensus::HintsFrame& hints) const {
     const auto status = orderer_.status();
     std::shared_ptr<const Bytes> frame;
     for (const raft::Member& member : status->configuration.members) {
-        if (member.id != options_.raft_id && takes_hints(member.id)) {
+        if (member.id != options_.raft_id && accepts_hints(member.id)) {
             frame = frame ? frame : std::make_shared<const Bytes>(consensus::encode_hints(hints));
             network_.load()->send(member.id, p2p::Channel::hints, frame);
         }
@@ -98,13 +98,13 @@ txpool::Outcome RelayHost::admits() const {
         return {};
     }
     if (overloaded_) {
-        return Err(txpool::Closed{.why = txpool::Closed::Why::crowded});
+        return Err(txpool::Closed{.why = txpool::Closed::Why::copy_backlog});
     }
     // A node that reaches no member can accept a transaction only if it can commit it alone.
     if (!orderer_.status()->commits_alone &&
         std::ranges::none_of(members,
                              [&](ordering::NodeId member) { return network->reaches(member); })) {
-        return Err(txpool::Closed{.why = txpool::Closed::Why::alone});
+        return Err(txpool::Closed{.why = txpool::Closed::Why::no_peers});
     }
     return {};
 }
@@ -148,7 +148,7 @@ void RelayHost::run() {
         relay_.run();
         waits_.expire(clock_.monotonic_ns());
         unsettled_count_ = relay_.unsettled_count();
-        overloaded_ = relay_.is_crowded();
+        overloaded_ = relay_.is_overloaded();
     }
 }
 
@@ -181,7 +181,7 @@ void RelayHost::handle(Message& message) {
         Overloaded{
             [](const Wake&) {},
             [this](Rejected& rejected) {
-                relay_.refuse(rejected.hash, std::move(rejected.rejection), rejected.done);
+                relay_.reject(rejected.hash, std::move(rejected.rejection), rejected.done);
             },
             [this](const Committed& committed) {
                 relay_.on_committed(committed.hashes);
@@ -193,7 +193,7 @@ void RelayHost::handle(Message& message) {
             [this](const Settle& settle) { relay_.settle(settle.hashes); },
             [this](Await& wanted) { await(wanted); },
             [this](const EndWaits& end) { waits_.end_by(end.deadline_ns); },
-            [this](const FindCopy& wanted) { wanted.done(relay_.keeps_for(wanted.hash)); },
+            [this](const FindCopy& wanted) { wanted.done(relay_.held_for(wanted.hash)); },
         },
         message);
 }
@@ -248,11 +248,11 @@ consensus::Contact RelayHost::contact(ordering::NodeId member) const {
     if (!understands) {
         return consensus::Contact::none;
     }
-    return (*understands & p2p::KEEPS_TRANSACTIONS) != 0 ? consensus::Contact::keeps
-                                                         : consensus::Contact::takes;
+    return (*understands & p2p::KEEPS_TRANSACTIONS) != 0 ? consensus::Contact::stores_copies
+                                                         : consensus::Contact::forward_only;
 }
 
-bool RelayHost::takes_hints(ordering::NodeId member) const {
+bool RelayHost::accepts_hints(ordering::NodeId member) const {
     const p2p::Network* network = network_;
     return network != nullptr && (network->understands(member).value_or(0) & p2p::TAKES_HINTS) != 0;
 }
@@ -282,7 +282,7 @@ bool RelayHost::is_committed(const Hash& hash) const {
     return found && *found;  // A read error counts as not committed.
 }
 
-bool RelayHost::is_possible(const types::EncodedTransaction& tx) const {
+bool RelayHost::can_be_mined(const types::EncodedTransaction& tx) const {
     const auto view = chain_.view();
     const auto rules = execution::rules_at(view->config(), view->head_number() + 1,
                                            clock_.unix_ns() / NS_PER_SECOND);

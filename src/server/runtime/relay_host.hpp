@@ -117,14 +117,14 @@ class RelayHost final : private consensus::RelayPort {
     // These implement RelayPort for the relay thread. The first three are thread-safe.
     [[nodiscard]] std::vector<ordering::NodeId> others() const override;
     [[nodiscard]] consensus::Contact contact(ordering::NodeId member) const override;
-    [[nodiscard]] bool takes_hints(ordering::NodeId member) const override;
+    [[nodiscard]] bool accepts_hints(ordering::NodeId member) const override;
     void send(ordering::NodeId to, consensus::FrameKind kind,
               std::shared_ptr<const Bytes> frame) override;
     void offer(std::vector<types::EncodedTransaction> transactions) override;
     [[nodiscard]] bool is_in_pool(const Hash& hash) const override;
     [[nodiscard]] size_t room_in_pool() const override;
     [[nodiscard]] bool is_committed(const Hash& hash) const override;
-    [[nodiscard]] bool is_possible(const types::EncodedTransaction& tx) const override;
+    [[nodiscard]] bool can_be_mined(const types::EncodedTransaction& tx) const override;
 
     /// Accepted transactions that the relay thread has not collected yet.
     Guarded<std::vector<Accepted>> accepted_;

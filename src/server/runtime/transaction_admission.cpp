@@ -19,7 +19,7 @@ constexpr size_t RECOVERY_BATCH_MAX = 64;
 constexpr uint64_t IDLE_GAP_NS = NS_PER_MS;
 
 txpool::Outcome closed(std::string why) {
-    return Err(txpool::Closed{.why = txpool::Closed::Why::outside, .detail = std::move(why)});
+    return Err(txpool::Closed{.why = txpool::Closed::Why::not_member, .detail = std::move(why)});
 }
 
 }  // namespace

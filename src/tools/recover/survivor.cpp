@@ -5,7 +5,7 @@
 #include <cluster/sync/requests.hpp>
 #include <common/crypto/secp256k1.hpp>
 #include <ledger/config/node_key.hpp>
-#include <server/node/datadir.hpp>
+#include <server/datadir/datadir.hpp>
 #include <tools/recover/error_codes.hpp>
 #include <tools/tool_error/error_codes.hpp>
 
@@ -93,8 +93,8 @@ std::optional<Hash> next_block_hash(const raft::Entry& entry, const Hash& parent
 ToolResult<Survivor> open_survivor(const config::NodeOptions& options, storage::Disk& disk) {
     using tool_error::TOOL_DATADIR_UNUSABLE;
     Survivor out;
-    TRY(out.chain, with_code(TOOL_DATADIR_UNUSABLE, node::open_existing_chain(options)));
-    out.log_directory = node::raft_log_directory(options);
+    TRY(out.chain, with_code(TOOL_DATADIR_UNUSABLE, datadir::open_existing_chain(options)));
+    out.log_directory = datadir::raft_log_directory(options);
     auto facts = ordering::read_log_facts(disk, out.log_directory);
     if (!facts) {
         return tool_failure(TOOL_DATADIR_UNUSABLE, facts.error().text);

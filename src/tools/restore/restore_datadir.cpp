@@ -34,7 +34,7 @@ Err<ToolError> datadir_conflict(const std::string& problem) {
 ToolResult<void> check_datadir(const config::NodeOptions& options,
                                const archive::ChainIdentity& identity) {
     const config::Datadir directory{.root = options.datadir};
-    if (path_exists(node::raft_log_directory(options))) {
+    if (path_exists(datadir::raft_log_directory(options))) {
         return datadir_conflict(
             fmt::format("{} belongs to a node that has already run", directory.root));
     }
@@ -59,9 +59,9 @@ ToolResult<void> check_datadir(const config::NodeOptions& options,
     return {};
 }
 
-ToolResult<node::OpenedChain> open_restored_chain(const config::NodeOptions& options,
-                                                  archive::ObjectStore& store,
-                                                  const archive::Catalog& catalog) {
+ToolResult<datadir::OpenedChain> open_restored_chain(const config::NodeOptions& options,
+                                                     archive::ObjectStore& store,
+                                                     const archive::Catalog& catalog) {
     const config::Datadir directory{.root = options.datadir};
     TRY_VOID(check_datadir(options, catalog.identity));
     if (path_exists(directory.genesis())) {
@@ -79,12 +79,13 @@ ToolResult<node::OpenedChain> open_restored_chain(const config::NodeOptions& opt
         if (!text) {
             return Err(text.error());
         }
-        TRY_VOID(with_code(TOOL_DATADIR_UNUSABLE, node::open_datadir(options)));
-        TRY_VOID(with_code(tool_error::TOOL_STORAGE_FAILED, node::keep_document(directory, *text)));
+        TRY_VOID(with_code(TOOL_DATADIR_UNUSABLE, datadir::open_datadir(options)));
+        TRY_VOID(
+            with_code(tool_error::TOOL_STORAGE_FAILED, datadir::keep_document(directory, *text)));
     }
     config::NodeOptions existing = options;
     existing.genesis.clear();
-    return with_code(TOOL_DATADIR_UNUSABLE, node::open_chain_for_import(existing));
+    return with_code(TOOL_DATADIR_UNUSABLE, datadir::open_chain_for_import(existing));
 }
 
 ToolResult<void> check_not_past_target(const chain::Chain& chain, const RestoreTarget& target,

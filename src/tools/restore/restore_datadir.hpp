@@ -1,7 +1,7 @@
 // Prepares the data directory into which `otento restore` executes an archive's blocks.
 #pragma once
 
-#include <server/node/datadir.hpp>
+#include <server/datadir/datadir.hpp>
 #include <tools/archive/catalog.hpp>
 #include <tools/restore/restore_plan.hpp>
 
@@ -14,9 +14,9 @@ namespace otento::restore {
 
 /// Checks the data directory and opens its chain. An uninitialized directory first receives the
 /// archive's genesis document with the newest recorded chain rules.
-[[nodiscard]] ToolResult<node::OpenedChain> open_restored_chain(const config::NodeOptions& options,
-                                                                archive::ObjectStore& store,
-                                                                const archive::Catalog& catalog);
+[[nodiscard]] ToolResult<datadir::OpenedChain> open_restored_chain(
+    const config::NodeOptions& options, archive::ObjectStore& store,
+    const archive::Catalog& catalog);
 
 /// Fails if the chain already has a block after the target, because a restore never removes blocks.
 /// @param directory  Path of the data directory, for the message.

@@ -63,7 +63,7 @@ TEST_F(RestoreDatadirTest, rejects_an_unknown_chain_another_chain_and_a_used_dir
     EXPECT_EQ(check_datadir(options, original.identity).error().code, RESTORE_DATADIR_CONFLICT);
     initialize(original.text);
     EXPECT_EQ(check_datadir(options, {}).error().code, RESTORE_DATADIR_CONFLICT);
-    std::filesystem::create_directories(node::raft_log_directory(options));
+    std::filesystem::create_directories(datadir::raft_log_directory(options));
     EXPECT_EQ(check_datadir(options, original.identity).error().code, RESTORE_DATADIR_CONFLICT);
 }
 

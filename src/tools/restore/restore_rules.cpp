@@ -3,7 +3,7 @@
 #include <common/base/logger.hpp>
 #include <ledger/config/genesis.hpp>
 #include <ledger/config/genesis_outline.hpp>
-#include <server/node/chain_rules.hpp>
+#include <server/datadir/chain_rules.hpp>
 #include <tools/archive/damage.hpp>
 #include <tools/archive/rules_file.hpp>
 #include <tools/archiver/genesis_document.hpp>
@@ -28,7 +28,7 @@ bool has_rules(std::string_view document, const types::ChainConfig& config) {
         other.code_size_max = config.code_size_max;
         other.code_size_steps = config.code_size_steps;
     }
-    return node::rules_digest(other) == node::rules_digest(config);
+    return datadir::rules_digest(other) == datadir::rules_digest(config);
 }
 
 }  // namespace

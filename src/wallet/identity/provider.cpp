@@ -102,7 +102,7 @@ Result<std::shared_ptr<Provider::Metadata>, std::string> Provider::metadata() {
             return jwt::Keys::published(published);
         },
         jwt::Rules{.issuer = options.issuer, .audience = options.client}, clock_);
-    if (const std::string error = out->authorizer->trouble(); !error.empty()) {
+    if (const std::string error = out->authorizer->key_error(); !error.empty()) {
         return Err(error);
     }
     metadata_.with([&](auto& metadata) { metadata = out; });
@@ -135,7 +135,7 @@ Result<Identity, std::string> Provider::redeem(const std::string& code, const st
     const auto document = jsonrpc::parse(std::move(response));
     const std::string token =
         document ? std::string(text_of(document->root(), "id_token")) : std::string();
-    if (const std::string error = provider->authorizer->refusal("Bearer " + token);
+    if (const std::string error = provider->authorizer->rejection("Bearer " + token);
         !error.empty()) {
         return Err(error);
     }
@@ -155,7 +155,7 @@ Result<Identity, std::string> Provider::redeem(const std::string& code, const st
 
 Result<Identity, std::string> Provider::identify(const std::string& token) {
     TRY(const auto provider, metadata());
-    if (std::string error = provider->authorizer->refusal("Bearer " + token); !error.empty()) {
+    if (std::string error = provider->authorizer->rejection("Bearer " + token); !error.empty()) {
         return Err(std::move(error));
     }
     TRY(const jwt::Token read, jwt::read_token(token));

@@ -61,7 +61,7 @@ const remedies = [
         },
     },
     {
-        name: '--members.gone',
+        name: '--members.failed',
         message: /--members\.gone \d/,
         async apply(operator, node, message) {
             const { cluster } = operator;
@@ -70,7 +70,7 @@ const remedies = [
             if (statuses.some((status) => !status || gone.split(',').includes(`${status.raftId}`))) return updateContacts(operator, node);
             for (const member of cluster.members) {
                 await member.stop('SIGTERM');
-                cluster.start(member, ['--members.gone', gone]);
+                cluster.start(member, ['--members.failed', gone]);
                 await sleep(RESTART_INTERVAL_MS);
             }
             return true;
