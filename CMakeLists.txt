@@ -13,7 +13,7 @@ option(OTENTO_FUZZ "Build the fuzz targets (needs clang)" OFF)
 option(OTENTO_DRAFT "Only otento and otento-fleet, compiled as quickly as can be" OFF)
 set(OTENTO_SANITIZE "" CACHE STRING "address,undefined or thread; empty for none")
 
-# The public test vectors are read in place (docs/test-vectors.md). Tests that need them are skipped if they are absent.
+# The public test vectors are read in place (docs/internals/test-vectors.md). Tests that need them are skipped if they are absent.
 set(OTENTO_VECTORS "$ENV{OTENTO_VECTORS}")
 if(NOT OTENTO_VECTORS)
   set(OTENTO_VECTORS ../shared/vectors)

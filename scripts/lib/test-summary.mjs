@@ -37,7 +37,7 @@ const [passed, failed, skipped] = ['passed', 'failed', 'skipped']
     .map((outcome) => results.filter((result) => result.outcome === outcome));
 console.log();
 for (const { name, sanitized, output } of skipped) console.log(`SKIPPED ${name}${sanitized ? ' (with sanitizers)' : ''}: ${skipReason(output)}`);
-if (skipped.length > 0) console.log('Tests that lack an archive or a vector file need OTENTO_VECTORS: see docs/test-vectors.md.');
+if (skipped.length > 0) console.log('Tests that lack an archive or a vector file need OTENTO_VECTORS: see docs/internals/test-vectors.md.');
 for (const { name, sanitized } of failed) console.log(`FAILED ${name}: run it again with scripts/test${sanitized ? ' asan-ubsan' : ''} -- -R '^${name}$'`);
 console.log(`${passed.length} passed, ${failed.length} failed, ${skipped.length} skipped`);
 process.exitCode = failed.length > 0 || results.length === 0 ? 1 : 0;

@@ -1,4 +1,4 @@
-# Runs the public Ethereum vectors (docs/test-vectors.md) through the program that ships.
+# Runs the public Ethereum vectors (docs/internals/test-vectors.md) through the program that ships.
 otento_timeout(timeout 1800)
 set(vectors ${OTENTO_VECTORS}/ethereum)
 

@@ -1,4 +1,4 @@
-// Compares a node's bn254 precompiles with gnark-crypto on seeded random and edge inputs (docs/test-vectors.md).
+// Compares a node's bn254 precompiles with gnark-crypto on seeded random and edge inputs (docs/internals/test-vectors.md).
 // usage: bn254.mjs [--otento PATH] [--seed N] [--full]
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';

@@ -94,7 +94,7 @@ set_tests_properties(e2e.libraries e2e.libraries-imported PROPERTIES RESOURCE_LO
 set_tests_properties(e2e.aws e2e.chain-damage e2e.libraries-imported PROPERTIES COST 100)
 set_tests_properties(e2e.archive e2e.blockhash e2e.libraries e2e.order e2e.page e2e.up PROPERTIES COST 50)
 
-# The first level of scripts/test (docs/contributing.md#tests).
+# The first level of scripts/test (docs/internals/contributing.md#tests).
 foreach(name first-light clients-imported bad-input returning-members one-chain recover archive-damage fleet wallet migrate)
   set_property(TEST e2e.${name} APPEND PROPERTY LABELS quick)
 endforeach()

@@ -29,25 +29,25 @@ const { abi, bytecode } = compile(`
 /** Known differences, as pairs of a pattern and its explanation. The first matching pattern applies. */
 const REASONS = [
     [/ours .*anvil error -32601/, 'Anvil does not have the method'],
-    [/anvil error -32602 invalid length/, 'optional parameters may be left out, as in geth'],
-    [/anvil error (-32602 BlockOutOfRange|-32001)/, 'what is not there is `null`, and its state -32000 `header not found`, as in geth'],
-    [/ours error -32602 .*without 0x prefix|ours error -32602 .*non-string|storage key too long/, 'geth refuses it, too'],
-    [/anvil error -32602 odd number of digits/, 'short storage keys are quantities, as in geth'],
-    [/anvil error (-32003|-32602|-32603)/, 'geth has -32000 for whatever has no code of its own'],
-    [/both gasPrice and/, 'two ways to name a price contradict each other, as in geth'],
-    [/createAccessList .*ours \{/, 'a call that fails has an access list, too, with `error`, as in geth'],
-    [/invalid block range|beyond current head|invalid reward percentile|beyond head block|empty input/, 'geth refuses it, too'],
-    [/insufficient funds/, 'who has no money cannot send it; Anvil estimates without a look'],
-    [/invalid chain id|transaction not found|unknown account/, 'Anvil takes what a chain must refuse'],
-    [/pending.* shape \.hash: null/, 'the pending block has no hash, nonce or miner yet'],
-    [/shape .*(extraData|timestampNanos|totalDifficulty)/, 'blocks carry a seal and nanoseconds, and no `totalDifficulty`'],
-    [/shape .*(blobGasPrice|blockTimestamp)/, 'receipts have no `blobGasPrice` without blobs, and no `blockTimestamp`, as in geth'],
-    [/eth_feeHistory .*reward/, '`reward` comes where percentiles were asked for'],
-    [/getRawTransaction.* shape : hex/, 'an unknown raw transaction is `0x`, as in geth'],
-    [/eth_config|eth_simulateV1|eth_protocolVersion/, 'members follow the standard, or geth where it says nothing'],
-    [/prestateTracer|structLogs/, 'Anvil charges gas and keeps no steps unless told to'],
-    [/^POST/, 'as in geth: -32700 for what is no JSON, a notification has no answer, and each part of a batch one of its own'],
-    [/^ /, 'a call without a method is none'],
+    [/anvil error -32602 invalid length/, 'Optional parameters may be omitted, as in geth'],
+    [/anvil error (-32602 BlockOutOfRange|-32001)/, 'A missing block is `null`, and its state is error -32000 `header not found`, as in geth'],
+    [/ours error -32602 .*without 0x prefix|ours error -32602 .*non-string|storage key too long/, 'Otento and geth reject invalid input that Anvil accepts'],
+    [/anvil error -32602 odd number of digits/, 'Short storage keys are read as quantities, as in geth'],
+    [/anvil error (-32003|-32602|-32603)/, 'Errors without a code of their own use -32000, as in geth'],
+    [/both gasPrice and/, 'A call cannot have both `gasPrice` and EIP-1559 fees, as in geth'],
+    [/createAccessList .*ours \{/, 'A failing call still returns an access list, with `error`, as in geth'],
+    [/invalid block range|beyond current head|invalid reward percentile|beyond head block|empty input/, 'Otento and geth reject invalid input that Anvil accepts'],
+    [/insufficient funds/, 'Gas estimation checks the balance of the sender, which Anvil does not'],
+    [/invalid chain id|transaction not found|unknown account/, 'Anvil accepts requests that a real chain must reject'],
+    [/pending.* shape \.hash: null/, 'The pending block has no hash, nonce or miner'],
+    [/shape .*(extraData|timestampNanos|totalDifficulty)/, 'Blocks have a seal and `timestampNanos`, and no `totalDifficulty`'],
+    [/shape .*(blobGasPrice|blockTimestamp)/, 'Receipts have no `blockTimestamp`, and no `blobGasPrice` without blobs, as in geth'],
+    [/eth_feeHistory .*reward/, '`reward` is present only if percentiles were requested'],
+    [/getRawTransaction.* shape : hex/, 'An unknown raw transaction is `0x`, as in geth'],
+    [/eth_config|eth_simulateV1|eth_protocolVersion/, 'Fields follow the standard, or geth where the standard is silent'],
+    [/prestateTracer|structLogs/, 'Anvil charges gas and records no trace steps by default'],
+    [/^POST/, 'As in geth, invalid JSON gives -32700, a notification gets no response, and each call in a batch gets its own'],
+    [/^ /, 'A request without a method is invalid'],
 ];
 
 async function post(url, body) {
@@ -161,7 +161,7 @@ await clusterSuite('JSON-RPC responses compared with Anvil', options, async (clu
     });
 
     step('the manual lists the reason for every difference', () => {
-        const manual = readFileSync(join(ROOT, 'docs/json-rpc.md'), 'utf8');
-        for (const reason of used.keys()) check(manual.includes(reason), `docs/json-rpc.md says: ${reason}`);
+        const manual = readFileSync(join(ROOT, 'docs/reference/json-rpc.md'), 'utf8');
+        for (const reason of used.keys()) check(manual.includes(reason), `docs/reference/json-rpc.md says: ${reason}`);
     });
 });

@@ -150,7 +150,7 @@ async function withFetch(cluster, address) {
         check(answer.status === 200, `fetch: ${path} is 200`);
         if (path === '/metrics') {
             const text = await answer.text();
-            const shown = readFileSync(join(ROOT, 'docs/grafana.json'), 'utf8').match(/\botento_\w+/g);
+            const shown = readFileSync(join(ROOT, 'deploy/prometheus/grafana.json'), 'utf8').match(/\botento_\w+/g);
             for (const name of new Set(['otento_raft_term', 'otento_raft_commit_index',
                 'otento_raft_elections_total', ...shown])) {
                 check(text.includes(`# TYPE ${name} `), `metrics have ${name}`);

@@ -37,7 +37,7 @@ it('replaces the first administrator without using its key', async (t) => {
     };
     const record = async ({ address }) => (await rpc('quorumPermission_acctList')).find((one) => one.acctId === address);
 
-    // The steps of docs/permissions.md#a-lost-administrator-key.
+    // The steps of docs/how-to/manage-permissions.md#a-lost-administrator-key.
     await assign(lost, 'ORGADMIN', [second, third]);
     await assign(successor, 'ORGADMIN', [second, third]);
     await assign(successor, 'ADMIN', [second, third]);

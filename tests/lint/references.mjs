@@ -49,6 +49,8 @@ for (const file of files.filter((name) => /\.(md|[ch]pp|m?js|ts|svelte|cmake|txt
             const target = path ? join(dirname(file), path) : file;
             check(target, existsSync(join(root, target)) ? [target] : [], anchor);
         }
+        // The tutorial names files that its reader creates, and tests/docs/tutorial.mjs runs its commands.
+        if (file === 'docs/tutorial.md') return;
         const prose = isPage ? line.replace(LINK, '') : /(?:\/\/|^\s*\/?\*|(?:^|\s)# )(.*)/.exec(line)?.[0] ?? '';
         for (const [, path, anchor] of prose.matchAll(MENTION)) check(path, candidates(file, path), anchor);
     });

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { freePorts, run, removeFolder } from '../e2e/lib.mjs';
 import { logInAs } from '../e2e/wallet/wallet.mjs';
 
-/** Replaces the recorded ports with free ones. Each node's member list names them too, as docs/operations.md requires. */
+/** Replaces the recorded ports with free ones. Each node's member list names them too, as docs/how-to/run-a-cluster.md requires. */
 async function moveToFreePorts(folder, binaries) {
     const file = join(folder, 'fleet.json');
     const state = JSON.parse(readFileSync(file, 'utf8').replaceAll('BINARIES', binaries).replaceAll('FOLDER', folder));

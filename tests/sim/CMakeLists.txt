@@ -61,5 +61,5 @@ foreach(line ${mutation_lines})
     LABELS sim TIMEOUT ${timeout} REQUIRED_FILES $<TARGET_FILE:otento-sim-mutants>)
 endforeach()
 
-# The first level of scripts/test (docs/contributing.md#tests).
+# The first level of scripts/test (docs/internals/contributing.md#tests).
 set_property(TEST sim.mixed.1 sim.membership.1 sim.regressions APPEND PROPERTY LABELS quick)

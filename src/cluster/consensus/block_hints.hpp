@@ -1,6 +1,6 @@
 // Sender recovery hints for complete blocks, which the leader sends to the other members. They are
 // sent outside the Raft log and may be late, lost or wrong; the member then recovers the senders
-// without them. See docs/adr/0019.
+// without them. See docs/internals/adr/0019-sender-hints.md.
 #pragma once
 
 #include <cluster/consensus/relay_frames.hpp>

@@ -1,6 +1,7 @@
 // What operators ask of the membership, as values: requests and answers that travel between
 // members, and the rules that turn a request into at most one configuration change. No threads, no
-// clock; membership_service.hpp serves requests one by one. Source: docs/adr/0008-membership.md,
+// clock; membership_service.hpp serves requests one by one. Source:
+// docs/internals/adr/0008-membership-and-joining.md,
 // docs/reference/goquorum-network.md#raft-methods.
 #pragma once
 

@@ -1,6 +1,6 @@
 // Buffers transactions that other members have forwarded, before they enter the leader's pool.
 // Recovery hints are cheaper to verify in large batches, so transactions with hints wait while no
-// block can be minted anyway. See docs/adr/0019.
+// block can be minted anyway. See docs/internals/adr/0019-sender-hints.md.
 #pragma once
 
 #include <common/base/executor.hpp>

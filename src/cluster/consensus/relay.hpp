@@ -1,7 +1,7 @@
 // Tracks each accepted transaction until it is committed. The relay forwards it to the leader for
-// minting, and a second member stores it before the client receives its hash (docs/adr/0011). Every
-// member that has stored a transaction is responsible for it and forwards it again when the leader
-// changes.
+// minting, and a second member stores it before the client receives its hash
+// (docs/internals/adr/0011-acknowledge-after-two-nodes.md). Every member that has stored a
+// transaction is responsible for it and forwards it again when the leader changes.
 //
 // The relay reaches other members through RelayPort and takes its clock as an argument, so tests
 // can drive it step by step.

@@ -1,5 +1,6 @@
 // Goal: after a client receives a hash two nodes have the transaction, and after an error none has
-// it (docs/adr/0011). Method: drive several relays step by step and deliver or drop their frames.
+// it (docs/internals/adr/0011-acknowledge-after-two-nodes.md). Method: drive several relays step by
+// step and deliver or drop their frames.
 #include <cluster/consensus/relay.hpp>
 
 #include <cluster/storage/testing/sim_disk.hpp>

@@ -5,7 +5,7 @@
 //   (65 bytes)]
 //
 // The signed hash is keccak256 of the header's RLP with extraData cut to the list's first four
-// items. docs/formats/seal.md describes it for tools.
+// items. docs/reference/seal-format.md describes it for tools.
 #pragma once
 
 #include <common/crypto/secp256k1.hpp>

@@ -2,7 +2,7 @@
 //
 // `otento restore` and `otento recover` start a new generation, which is the epoch of the Raft
 // configuration. A node that learns of a later generation stops serving, so that machines of the
-// old cluster cannot extend a second chain (docs/guarantees.md#generations).
+// old cluster cannot extend a second chain (docs/concepts/guarantees.md#generations).
 #pragma once
 
 #include <common/base/result.hpp>

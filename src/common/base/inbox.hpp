@@ -1,6 +1,6 @@
 // Bounded queue into an owning thread, the cell in which an owner publishes immutable values, and a
 // locked value. The only place with mutexes: everything else is owned by one thread
-// (docs/ARCHITECTURE.md, Threads).
+// (docs/concepts/architecture.md, Threads).
 #pragma once
 
 #include <chrono>

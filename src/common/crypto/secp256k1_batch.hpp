@@ -1,7 +1,7 @@
 // Batch verification of ECDSA signatures for which both coordinates of the point R are known
 // (Antipa et al., Accelerated Verification of ECDSA Signatures, 2005). It uses the small exponents
 // test (Bellare, Garay and Rabin, Fast Batch Verification for Modular Exponentiation and Digital
-// Signatures, 1998). See docs/adr/0019. Internal to crypto.
+// Signatures, 1998). See docs/internals/adr/0019-sender-hints.md. Internal to crypto.
 #pragma once
 
 #include <common/crypto/secp256k1.hpp>

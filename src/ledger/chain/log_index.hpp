@@ -1,6 +1,6 @@
-// An inverted index from log addresses and topics to the blocks that contain them (docs/adr/0018).
-// Blocks are indexed one segment at a time. A term is an address or topic together with its
-// position in a log; it hashes to a bucket and a fingerprint.
+// An inverted index from log addresses and topics to the blocks that contain them
+// (docs/internals/adr/0018-log-index.md). Blocks are indexed one segment at a time. A term is an
+// address or topic together with its position in a log; it hashes to a bucket and a fingerprint.
 //
 // Layout of the column `log_index`, with sizes in bytes and all numbers big-endian:
 // - The key bucket (2) || last block of the segment (8) holds sorted postings, each fingerprint (4)

@@ -14,7 +14,7 @@
 // With one of the next two it belongs to a GoQuorum chain, whose classic rules it completes:
 //   switchBlock         height from which Otento's own rules hold, with the keys above
 //   quorumUpgradeBlock  height from which GoQuorum 2.6 or later minted; null: never. An import
-//                       writes it when it finds it (docs/migrate-from-goquorum.md).
+//                       writes it when it finds it (docs/how-to/migrate-from-goquorum.md).
 #pragma once
 
 #include <common/base/result.hpp>

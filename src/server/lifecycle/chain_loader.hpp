@@ -1,5 +1,5 @@
 // Opens a node's chain at startup, and arranges a replacement if its database is damaged or too old
-// for the Raft log (docs/adr/0010-old-blocks-follow.md).
+// for the Raft log (docs/internals/adr/0010-backfill-old-blocks.md).
 #pragma once
 
 #include <cluster/health/chain_health.hpp>

@@ -1,5 +1,5 @@
 // Keeps a running member's chain complete: fetches missing and damaged blocks, and replaces a
-// damaged database (docs/adr/0010-old-blocks-follow.md).
+// damaged database (docs/internals/adr/0010-backfill-old-blocks.md).
 #pragma once
 
 #include <cluster/health/chain_health.hpp>

@@ -1,5 +1,5 @@
 // Finds members that the local Raft log does not name yet, and stops a node whose cluster has been
-// recovered or restored without it (docs/guarantees.md).
+// recovered or restored without it (docs/concepts/guarantees.md).
 #pragma once
 
 #include <cluster/sync/member_discovery.hpp>
