@@ -1,4 +1,4 @@
-# All modules, from low to high. A module may use what its DEPS name, and what those name; docs/internals/modules.md draws it.
+# All modules, from low to high. A module may use what its DEPS name, and what those name; docs/internals/modules.md lists them.
 add_subdirectory(common/base)
 add_subdirectory(common/text)
 add_subdirectory(common/cli)

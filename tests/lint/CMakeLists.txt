@@ -8,6 +8,7 @@ add_test(NAME lint.types COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/typ
 add_test(NAME lint.web_format COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/web-format.mjs)
 add_test(NAME lint.scripts COMMAND ${NODE_PROGRAM} ${tools}/eslint/bin/eslint.js -c tests/lint/eslint.config.mjs
   contracts deploy examples scripts tests web)
+add_test(NAME lint.workflows COMMAND ${CMAKE_SOURCE_DIR}/build/tools/bin/actionlint ${CMAKE_SOURCE_DIR}/.github/workflows/ci.yml)
 add_test(NAME lint.aws COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/aws.mjs
   ${CMAKE_SOURCE_DIR}/deploy/aws ${CMAKE_SOURCE_DIR}/build/tools/aws/bin/cfn-lint)
 add_test(NAME lint.page COMMAND sh -c "$0 node_modules/svelte-check/bin/svelte-check --workspace $1 --tsconfig $1/tsconfig.json && $0 sources.mjs"

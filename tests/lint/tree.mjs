@@ -66,9 +66,9 @@ for (const file of files.filter((f) => f.endsWith('.hpp'))) {
 }
 
 // The arrow tables: their `| module | may use |` rows against otento_module(... DEPS ...).
-const TABLES = ['docs/ARCHITECTURE.md', 'docs/code-map.md'];
+const MODULES_PAGE = 'docs/internals/modules.md';
 const wanted = new Map();
-for (const [, name, uses] of TABLES.map((file) => read(file)).join('\n').matchAll(/^\| `([a-z0-9_]+)` \|([^|]*)\|/gm)) {
+for (const [, name, uses] of read(MODULES_PAGE).matchAll(/^\| `([a-z0-9_]+)` \|([^|]*)\|/gm)) {
     wanted.set(name, [...uses.matchAll(/`([a-z0-9_]+)`/g)].map((m) => m[1]).sort().join(' '));
 }
 for (const file of files.filter((f) => module(f)?.[2] === 'CMakeLists.txt')) {
@@ -77,11 +77,11 @@ for (const file of files.filter((f) => module(f)?.[2] === 'CMakeLists.txt')) {
     if (!match) continue;
     const deps = (match[2].match(/\bDEPS ([a-z0-9_ ]*)/)?.[1] ?? '').trim().split(' ').filter(Boolean).sort().join(' ');
     if (wanted.get(match[1]) !== deps) {
-        report(file, 1, `arrows '${deps}' differ from ${TABLES.join(' and ')}: '${wanted.get(match[1]) ?? 'absent'}'`);
+        report(file, 1, `the dependencies '${deps}' differ from ${MODULES_PAGE}: '${wanted.get(match[1]) ?? 'absent'}'`);
     }
     wanted.delete(match[1]);
 }
-for (const name of wanted.keys()) report('docs/ARCHITECTURE.md', 1, `module ${name} does not exist`);
+for (const name of wanted.keys()) report(MODULES_PAGE, 1, `module ${name} does not exist`);
 
 for (const problem of problems) console.log(problem);
 console.log(`${files.length} files read, ${problems.length} problems`);

@@ -85,7 +85,7 @@ ToolResult<datadir::OpenedChain> open_restored_chain(const config::NodeOptions& 
     }
     config::NodeOptions existing = options;
     existing.genesis.clear();
-    return with_code(TOOL_DATADIR_UNUSABLE, datadir::open_chain_for_import(existing));
+    return otento::with_code(TOOL_DATADIR_UNUSABLE, datadir::open_chain_for_import(existing));
 }
 
 ToolResult<void> check_not_past_target(const chain::Chain& chain, const RestoreTarget& target,
