@@ -15,7 +15,8 @@ using payments::RejectionReason;
 using payments::Role;
 using payments::Session;
 
-/// The minimum gap between logged rejections, so that bad requests cannot overload the database.
+/// The minimum time between two log records of API requests rejected for the same reason, so that
+/// bad requests cannot overload the database.
 constexpr uint64_t REJECTION_GAP_MS = 100;
 
 /// Returns the scope that an API token needs for a route. Empty if API tokens may not use it.

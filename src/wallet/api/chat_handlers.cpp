@@ -19,7 +19,8 @@ namespace {
 using payments::Error;
 using payments::User;
 
-/// The maximum difference between a command's timestamp and the current time, against replays.
+/// The maximum difference between a chat command's timestamp and the current time. It limits replay
+/// attacks.
 constexpr uint64_t TIMESTAMP_TOLERANCE_S = 300;
 /// How long a command waits for its bonus to finish. Chat services time out after three seconds.
 constexpr uint64_t CHAT_WAIT_MS = 2'500;

@@ -19,9 +19,10 @@ namespace otento::api {
 
 /// The configuration of the API server.
 struct Settings {
-    std::string database{};                     ///< A PostgreSQL URL or the path of a SQLite file.
-    std::vector<std::string> nodes{};           ///< The JSON-RPC URLs of the blockchain nodes.
-    std::shared_ptr<custody::Signer> signer{};  ///< Must be thread-safe.
+    std::string database{};            ///< A PostgreSQL URL or the path of a SQLite file.
+    std::vector<std::string> nodes{};  ///< The JSON-RPC URLs of the blockchain nodes.
+    /// Creates account keys and signs transactions. It must be thread-safe.
+    std::shared_ptr<custody::Signer> signer{};
     bool demo = false;  ///< If true, any visitor may log in as any user without a password.
     /// The secret with which the chat service signs commands. Empty disables chat commands.
     std::string chat_secret{};
@@ -41,14 +42,15 @@ class Context {
           coin(std::move(deployed_coin)),
           database_pool(settings.database) {}
 
-    /// Checks whether a deferred response is ready, and returns true if it has sent it. It must
-    /// send the response when `timed_out` is true, because it is not called again.
+    /// A callback that sends a delayed HTTP response if it is ready, and returns true if it has
+    /// sent it. It must send the response when `timed_out` is true, because it is not called again.
     using PollFunction = std::function<bool(sql::Database& database, bool timed_out)>;
-    /// Defers a response. The worker thread calls `poll` soon, then after every change and
-    /// periodically, until it returns true or `timeout_ms` has passed.
+    /// Delays an HTTP response. The worker thread calls `poll` soon, then periodically and whenever
+    /// a payment finishes or a contract event arrives, until it returns true or `timeout_ms` has
+    /// passed.
     void defer(uint64_t timeout_ms, PollFunction poll);
-    /// Polls the deferred responses that are due, or all of them if `changed` is true. The worker
-    /// thread calls this after each step.
+    /// Checks whether delayed HTTP responses can be sent: those whose next check is due, or all of
+    /// them if `changed` is true. The payment worker's thread calls this after each iteration.
     void poll_waiters(sql::Database& database, bool changed);
     /// Blocks the worker thread for `ms` milliseconds, or until a response is deferred.
     void wait_for_work(uint32_t ms);
@@ -77,17 +79,20 @@ class Context {
     [[nodiscard]] custody::Signer& signer() const noexcept { return *settings.signer; }
 
     sql::Pool database_pool;
-    /// The time of the latest rejection for each reason, used to rate-limit the rejection log.
+    /// For each reason for rejecting an API request, the time when it was last logged. Used to
+    /// rate-limit that log.
     Guarded<std::map<payments::RejectionReason, uint64_t>> last_rejection_ms;
-    /// A counter that increases whenever a payment finishes or new events are copied.
+    /// A counter that increases whenever a payment succeeds or fails, or new contract events are
+    /// stored. It tells browsers when to refresh.
     std::atomic<uint64_t> change_count = 1;
 
   private:
-    /// A deferred response.
+    /// An HTTP request whose response is delayed until a condition holds or a deadline passes.
     struct Waiter {
         uint64_t deadline_ms = 0;
         PollFunction poll{};
-        /// When to poll even without a known change, which another instance may have made.
+        /// The time at which to check again whether the response is ready. This catches changes by
+        /// other wallet instances, which send no notification.
         uint64_t next_poll_ms = 0;
     };
     Guarded<std::vector<Waiter>> waiters_;

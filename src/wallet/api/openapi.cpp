@@ -12,7 +12,8 @@ namespace {
 
 using jsonrpc::Writer;
 
-/// The sentence that states each Access level, in the order of that enum.
+/// The sentence in the OpenAPI document that says who may use a route, for each value of the Access
+/// enum in order.
 constexpr std::string_view ACCESS_TEXT[] = {"Requires no login.", "Requires a logged-in user.",
                                             "Requires the auditor or admin role.",
                                             "Requires the admin role."};

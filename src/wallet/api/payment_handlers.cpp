@@ -65,8 +65,8 @@ HandlerResult get_payment(Request& request) {
     return json(payment_json(*payment, request.context.coin.decimals));
 }
 
-/// Returns a server-sent event stream with at most one event. The browser then reconnects and sends
-/// `number` as Last-Event-ID (WHATWG HTML, 9.2).
+/// Returns a server-sent event response, which has one event if `changed` is true and none
+/// otherwise. The browser then reconnects and sends `number` as Last-Event-ID (WHATWG HTML, 9.2).
 net::HttpResponse event_stream(uint64_t number, bool changed) {
     return {.content_type = "text/event-stream",
             .body = changed ? fmt::format("retry: 50\nid: {}\ndata: changed\n\n", number)
@@ -116,7 +116,8 @@ payments::Outcome<net::HttpResponse> payments_response(sql::Database& database,
     return out;
 }
 
-/// Defers the response until all the payments have finished or PAYMENT_WAIT_MS has passed.
+/// Delays the HTTP response until the given payments have succeeded or failed, or until
+/// PAYMENT_WAIT_MS has passed.
 HandlerResult await_payments(Request& request, const std::vector<std::string>& ids) {
     auto poll = [ids, decimals = request.context.coin.decimals, respond = request.respond](
                     sql::Database& database, bool timed_out) {

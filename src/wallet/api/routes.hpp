@@ -22,7 +22,8 @@ struct Field {
     std::string_view name;
     std::string_view description;
     bool required = true;
-    bool is_list = false;  ///< True for an array of strings. A route has at most one such field.
+    /// True if this request field is an array of strings. A route has at most one such field.
+    bool is_list = false;
 };
 
 /// A request as a handler receives it: authenticated, authorized and with its fields parsed.
@@ -30,39 +31,50 @@ struct Request {
     const net::HttpRequest& http;
     Context& context;
     sql::Database& database;
-    const std::optional<payments::Session>& session;  ///< Empty if the caller is not logged in.
+    /// The caller's session. Empty if the caller is not logged in.
+    const std::optional<payments::Session>& session;
     std::map<std::string, std::string, std::less<>>
-        values{};                     ///< The fields that were sent, by name.
-    std::vector<std::string> list{};  ///< The elements of the route's list field.
-    net::HttpRespond respond{};       ///< Sends the response of a handler that defers it.
+        values{};  ///< The query parameters or body fields that the client sent, by name.
+    /// The strings that the client sent in the request's array field. A route has at most one such
+    /// field.
+    std::vector<std::string> list{};
+    /// The callback that sends the HTTP response, for a handler that responds after it has
+    /// returned.
+    net::HttpRespond respond{};
 
     /// Returns the logged-in user. Must not be called for an anonymous route.
     [[nodiscard]] const payments::User& caller() const { return session->user; }
-    /// Returns the value of a field, or an empty string if it was not sent.
+    /// Returns the value of a query parameter or body field of the request, or an empty string if
+    /// the client did not send it.
     [[nodiscard]] std::string value(std::string_view name) const;
-    /// Returns a header by its lowercase name without any "otento-" prefix, or an empty string if
-    /// it was not sent.
+    /// Returns the value of a request header, or an empty string if it was not sent. `name` must be
+    /// in lowercase and without the prefix "otento-".
     [[nodiscard]] std::string header(std::string_view name) const;
     /// Returns the context for an administrator operation by the caller.
     [[nodiscard]] payments::AdminContext admin_context() const;
 };
 
-/// The result of a handler. No response means that it will call `Request::respond` later.
+/// The result of an API handler: an error, an HTTP response, or no value if the handler will send
+/// the response later through `Request::respond`.
 using HandlerResult = payments::Outcome<std::optional<net::HttpResponse>>;
 
-/// One API operation. Both request dispatch and the OpenAPI document are driven by these.
+/// One operation of the HTTP API. The table of these routes is used both to dispatch requests and
+/// to generate the OpenAPI document.
 struct Route {
     std::string_view method;
     std::string_view path;
     Access access;
-    std::string_view description;  ///< The summary of the operation in the OpenAPI document.
+    std::string_view description;  ///< The route's one-line summary in the OpenAPI document.
     std::vector<Field> fields{};
     std::string_view response_description;  ///< Describes a successful response.
     HandlerResult (*handler)(Request& request);
-    std::string_view content_type = "application/json";  ///< The type of a successful response.
-    /// True if the body is a URL-encoded form, as chat services send. Unknown fields are ignored.
+    /// The HTTP Content-Type of a successful response.
+    std::string_view content_type = "application/json";
+    /// True if the route takes a URL-encoded form as its request body, as chat services send. Such
+    /// a route ignores unknown fields.
     bool accepts_form = false;
-    /// For a deprecated alias, the path of the standard route. Empty for a standard route.
+    /// If this route is a deprecated alias, the path of the route that replaces it. Otherwise
+    /// empty.
     std::string_view alias_of{};
 };
 /// Returns all routes of the API: the standard ones, followed by their deprecated aliases.
@@ -83,7 +95,7 @@ void add_chat_routes(std::vector<Route>& out);
 /// The description of a field that holds an amount of coins.
 inline constexpr std::string_view AMOUNT_FIELD =
     "The amount as a decimal string, such as \"12.50\" or \"1,234.50\"";
-/// The description of a response that holds a payment.
+/// The OpenAPI description of a response that contains a payment.
 inline constexpr std::string_view PAYMENT_RESPONSE =
     "The payment, whose state is sending, done or failed. The request needs an Idempotency-Key "
     "header; repeating it with the same key returns the same payment.";

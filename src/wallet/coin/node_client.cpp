@@ -29,8 +29,8 @@ Hash hash_of(std::string_view text) {
 class Batch {
   public:
     Batch() { out_.begin_array(); }
-    /// Starts a request and opens its parameter array. The caller writes the parameters and then
-    /// calls end().
+    /// Starts the next JSON-RPC request of the batch and opens its parameter array. The caller
+    /// writes the parameters and then calls end().
     jsonrpc::Writer& begin(std::string_view method) {
         out_.begin_object().key("jsonrpc").string("2.0").key("id").number(count_++);
         return out_.key("method").string(method).key("params").begin_array();
@@ -95,7 +95,7 @@ Result<std::string, std::string> NodeClient::exchange(std::string_view calls) {
 
 namespace {
 
-/// Parses the response to a batch, or passes on the transport error.
+/// Parses a node's response to a JSON-RPC batch. If the request failed, returns its error instead.
 Result<jsonrpc::Document, std::string> parse_response(Result<std::string, std::string> response) {
     if (!response) {
         return Err(std::string(response.error()));

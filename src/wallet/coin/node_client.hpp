@@ -82,7 +82,8 @@ class NodeClient {
     [[nodiscard]] Result<std::string, std::string> exchange(std::string_view calls);
 
     std::vector<std::string> urls_;
-    size_t current_ = 0;  ///< The index in `urls_` of the node in use.
+    /// The index in `urls_` of the blockchain node to which requests are currently sent.
+    size_t current_ = 0;
     std::unique_ptr<client::Transport> transport_;
 };
 

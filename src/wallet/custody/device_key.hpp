@@ -28,7 +28,7 @@ class DeviceKey {
     /// Creates the key on a PKCS#11 token if it does not exist. Does nothing for KMS keys.
     [[nodiscard]] virtual Result<void, std::string> prepare(Use use) = 0;
 
-    /// Returns the public half of a signing key.
+    /// Returns the public key of this KMS or PKCS#11 signing key.
     [[nodiscard]] virtual Result<crypto::PublicKey, std::string> public_key() = 0;
     /// Signs a 32-byte digest on the device.
     [[nodiscard]] virtual Result<crypto::Signature, std::string> sign(const Hash& digest) = 0;

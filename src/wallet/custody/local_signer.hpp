@@ -12,8 +12,8 @@ namespace otento::custody {
 /// treasury key on a device. Not thread-safe.
 class LocalSigner final : public Signer {
   public:
-    /// @param master  The key that encrypts all stored account keys.
-    /// @param clock   Must outlive this object.
+    /// Creates a signer whose stored account keys are encrypted with the key `master`. `clock` must
+    /// outlive this object.
     LocalSigner(const Hash& master, PolicyOptions policy, const Clock& clock)
         : vault_(master), policy_(std::move(policy), clock) {}
 
@@ -33,7 +33,8 @@ class LocalSigner final : public Signer {
 
     const Vault vault_;
     Policy policy_;
-    std::unique_ptr<DeviceKey> treasury_device_;  ///< Opened on first use.
+    /// The treasury key in KMS or on a PKCS#11 token. Null until it is first used.
+    std::unique_ptr<DeviceKey> treasury_device_;
 };
 
 }  // namespace otento::custody

@@ -176,7 +176,8 @@ class Pkcs11Key final : public DeviceKey {
                    : Err(token_error("log in with the PIN", code));
     }
 
-    /// Returns the URI's label and ID attributes, which identify the key on the token.
+    /// Returns the label and ID from the PKCS#11 URI, as attributes that identify the key on the
+    /// PKCS#11 token.
     std::vector<CK_ATTRIBUTE> key_identifiers() const {
         std::vector<CK_ATTRIBUTE> out;
         for (const CK_ATTRIBUTE_TYPE type : {CKA_LABEL, CKA_ID}) {
@@ -201,7 +202,8 @@ class Pkcs11Key final : public DeviceKey {
             BytesView(point).subspan(size - crypto::PublicKey::SIZE, crypto::PublicKey::SIZE));
     }
 
-    /// Returns the handle of the key object of this class, or 0 if the token has none.
+    /// Returns the handle of this key's PKCS#11 object of class `kind` (public, private or secret
+    /// key), or 0 if the token has no such object.
     Result<CK_OBJECT_HANDLE, std::string> find(CK_OBJECT_CLASS kind) {
         std::vector<CK_ATTRIBUTE> wanted = key_identifiers();
         wanted.push_back(attribute(CKA_CLASS, kind));

@@ -16,7 +16,8 @@ constexpr uint64_t DAY_NS = 24 * 3'600 * NS_PER_SECOND;
 struct Function {
     std::string_view signature;
     bool treasury_only;
-    /// True if the second argument is an amount that counts toward the daily limits.
+    /// True if the contract function's second argument is an amount of coins that counts toward the
+    /// daily limits.
     bool counts_toward_limit;
 };
 constexpr Function FUNCTIONS[] = {

@@ -28,7 +28,7 @@ struct PolicyOptions {
 /// Checks signing requests against the policy. Daily totals are kept in memory. Not thread-safe.
 class Policy {
   public:
-    /// @param clock  Must outlive this object.
+    /// Creates a signing policy whose daily totals start at zero. `clock` must outlive this object.
     Policy(PolicyOptions options, const Clock& clock)
         : options_(std::move(options)), clock_(clock) {}
 
@@ -41,8 +41,8 @@ class Policy {
     const PolicyOptions options_;
     const Clock& clock_;
     uint64_t day_ = 0;
-    std::map<std::string, uint256, std::less<>>
-        user_totals_;  ///< Today's total for each key owner.
+    /// The amount signed so far in the current UTC day, by the ID of the signing key's owner.
+    std::map<std::string, uint256, std::less<>> user_totals_;
     uint256 total_;
 };
 

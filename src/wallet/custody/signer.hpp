@@ -15,15 +15,20 @@ inline constexpr const char* TREASURY_ID = "office";
 
 /// A newly created account key.
 struct NewKey {
-    /// The value to store in the database: the encrypted key, or the name of a device key.
+    /// The key as the database stores it: an encrypted private key, or the name of a KMS or PKCS#11
+    /// key.
     std::string stored_key{};
     Address address{};
 };
 
 /// A request to sign one call to the coin contract.
 struct SignRequest {
-    std::string owner{};       ///< The ID of the user whose key signs, or TREASURY_ID.
-    std::string stored_key{};  ///< The owner's encrypted key or device key name.
+    /// The owner of the signing key: a user ID, or TREASURY_ID for the key that signs administrator
+    /// transactions.
+    std::string owner{};
+    /// The signing key as the database stores it: an encrypted private key, or the name of a KMS or
+    /// PKCS#11 key.
+    std::string stored_key{};
     uint64_t nonce = 0;
     uint64_t gas = 0;  ///< The transaction's gas limit.
     Bytes data{};      ///< The ABI-encoded call.
@@ -31,8 +36,9 @@ struct SignRequest {
 
 /// The reason why a request was not signed.
 struct SignError {
-    std::string text{};      ///< The error message.
-    bool forbidden = false;  ///< True if the policy rejected the request, so a retry fails too.
+    std::string text{};  ///< The message that explains why signing failed.
+    /// True if the signing policy rejected the request, so retrying it would fail too.
+    bool forbidden = false;
 };
 
 /// Creates account keys and signs transactions with them.
@@ -43,7 +49,8 @@ class Signer {
     Signer& operator=(const Signer&) = delete;
     virtual ~Signer() = default;
 
-    /// Creates a key that can only be used for `owner`.
+    /// Creates a signing key for the account `owner`. It cannot be used to sign for another
+    /// account.
     [[nodiscard]] virtual Result<NewKey, std::string> make_key(const std::string& owner) = 0;
     /// Returns the signed transaction, encoded for eth_sendRawTransaction.
     [[nodiscard]] virtual Result<Bytes, SignError> sign(const SignRequest& request) = 0;

@@ -25,7 +25,8 @@ struct ProviderOptions {
     std::string public_url{};
     /// The name of the token claim that lists a user's groups.
     std::string groups_claim = "groups";
-    /// The URL of the discovery document. Empty means the well-known path below `issuer`.
+    /// The URL of the OpenID Connect discovery document. If empty, the standard well-known path
+    /// under the issuer URL is used.
     std::string discovery{};
 };
 

@@ -10,8 +10,8 @@
 namespace otento::payments {
 namespace {
 
-/// Returns the IDs of all active users in order of creation. A new user sorts last, so a retried
-/// grant is split into the same batches.
+/// Returns the IDs of all active users in order of creation. New users sort last, so a retried
+/// request to set everyone's bonus allowance splits the users into the same transactions.
 Outcome<std::vector<std::string>> active_user_ids(sql::Database& database) {
     TRY(const auto rows,
         database.run("SELECT id FROM people WHERE active = 1 AND id <> $1 ORDER BY created_ms, id",

@@ -19,7 +19,8 @@ namespace otento::payments {
                                                 const std::string& user_id,
                                                 std::string_view amount_text);
 
-/// Submits a contract operation that has no arguments: `period`, `pause` or `resume`.
+/// Submits a call to the coin contract that starts a new bonus allowance period, pauses all coin
+/// movements or resumes them, depending on `kind`.
 [[nodiscard]] Outcome<Submission> control_coin(const AdminContext& context, Kind kind);
 
 /// Sets the bonus allowance of the given users, or of all active users if `user_ids` has no value.

@@ -13,14 +13,16 @@ struct AdminContext {
     sql::Database& database;
     custody::Signer& signer;
     const Coin& coin;
-    const User& admin;              ///< The caller must already have checked this user's role.
+    /// The administrator who performs the operation. The calling code must already have checked
+    /// that this user has the admin role.
+    const User& admin;
     std::string idempotency_key{};  ///< The request's idempotency key. Empty if it has none.
 };
 
-/// The result of an administrator operation. If both fields are empty, the operation took effect
-/// immediately and needs no transaction.
+/// The result of an administrator operation: the IDs of its payments or of a proposal that awaits
+/// approval. If it has neither, the operation took effect immediately and needs no transaction.
 struct Submission {
-    /// The IDs of the payments that carry out the operation on the chain.
+    /// The IDs of the payments that carry out the administrator's operation on the chain.
     std::vector<std::string> payment_ids{};
     /// The ID of the proposal, if the operation waits for a second administrator's approval.
     std::string proposal_id{};

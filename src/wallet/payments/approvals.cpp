@@ -23,10 +23,12 @@ constexpr std::string_view SELECT_PROPOSALS = R"(
     LEFT JOIN people r ON r.id = q.receiver
     ORDER BY q.at_ms)";
 
-/// The operation that a proposal asks for.
+/// The mint, burn or approval limit change that one administrator proposes for another to approve.
 struct ProposalTerms {
     std::string kind{};
-    std::string user_id{};  ///< The user to mint for or burn from. Empty for a limit change.
+    /// The ID of the user to mint coins for or burn coins from. Empty if the proposal changes the
+    /// approval limit.
+    std::string user_id{};
     uint256 amount{};
 };
 
@@ -48,8 +50,9 @@ std::string make_proposal_id(const AdminContext& context, const ProposalTerms& t
     return to_hex(BytesView(hash).first(16));
 }
 
-/// Returns the payment request that carries out a mint or burn proposal. Its idempotency key is
-/// derived from the proposal ID and shared by all administrators, so it executes only once.
+/// Returns the payment request that carries out a proposed mint or burn. Its idempotency key is
+/// derived from the proposal ID and shared by all administrators, so the proposal executes only
+/// once.
 PaymentRequest request_for_proposal(const std::string& id, const ProposalTerms& terms) {
     return {.kind = terms.kind == to_string(Kind::mint) ? Kind::mint : Kind::burn,
             .users = {terms.user_id},

@@ -11,8 +11,11 @@ struct Proposal {
     std::string id{};
     std::string proposer_id{};
     std::string proposer_name{};
-    std::string kind{};           ///< One of "mint", "burn" and "limit".
-    std::string receiver_name{};  ///< The user to mint for or burn from. Empty for "limit".
+    /// The proposed operation: "mint", "burn", or "limit" to raise the approval limit.
+    std::string kind{};
+    /// The name of the user to mint coins for or burn coins from. Empty if the proposal changes the
+    /// approval limit.
+    std::string receiver_name{};
     uint256 amount{};
     uint64_t created_ms = 0;
 };

@@ -9,7 +9,8 @@
 namespace otento::payments {
 namespace {
 
-/// Link codes change at this interval. The code of the previous interval is still accepted.
+/// How often the code that links a chat account to a wallet user changes. The previous code is
+/// still accepted.
 constexpr uint64_t CODE_INTERVAL_MS = 600'000;
 // A link code is a prefix of the user ID followed by a prefix of an HMAC.
 constexpr size_t CODE_ID_DIGITS = 8;

@@ -12,7 +12,7 @@ namespace otento::payments {
 /// @param secret  The HMAC secret that all wallet instances share.
 [[nodiscard]] std::string chat_link_code(std::string_view secret, const User& user);
 
-/// A chat user's request to link their account.
+/// A request to link an account at the chat service to the user's wallet account.
 struct ChatLinkRequest {
     std::string chat_account{};  ///< The user's ID at the chat service.
     std::string code{};          ///< The code from chat_link_code() that the user typed.

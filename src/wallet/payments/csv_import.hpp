@@ -14,9 +14,12 @@ namespace otento::payments {
 
 /// The summary of a payroll run.
 struct PayrollSummary {
-    uint64_t recipients = 0;  ///< The number of rows in the file.
-    uint256 total{};          ///< The sum of all rows, in the coin's smallest unit.
-    bool repeated = false;  ///< True if the first row had already been paid by an earlier request.
+    /// The number of rows in the payroll file, each of which pays one recipient.
+    uint64_t recipients = 0;
+    uint256 total{};  ///< The total amount in the payroll file, in the coin's smallest unit.
+    /// True if this payroll request is a retry: an earlier request had already paid the file's
+    /// first row.
+    bool repeated = false;
 };
 /// Mints coins for each row of a CSV file with the columns email and amount. Pays nothing if a row
 /// is invalid or the total exceeds the approval limit. If any administrator repeats the request

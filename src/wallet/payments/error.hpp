@@ -11,12 +11,14 @@ namespace otento::payments {
 
 /// The reason why an operation failed or was rejected.
 struct Error {
-    ErrorCode code;      ///< The stable code on which programs branch.
+    /// The error code. It is stable across releases, so programs can branch on it.
+    ErrorCode code;
     std::string text{};  ///< The message for the user, which may change between releases.
 
     Error(const ErrorCode& error_code, std::string message)
         : code(error_code), text(std::move(message)) {}
-    /// Converts implicitly, so that TRY can propagate a database error.
+    /// Wraps a database failure as a DATABASE_ERROR. The conversion is implicit so that the TRY
+    /// macro can propagate such failures.
     Error(sql::Failure failure) : code(DATABASE_ERROR), text(std::move(failure.text)) {}
 };
 

@@ -9,7 +9,7 @@
 namespace otento::payments {
 namespace {
 
-/// The start of a history query, to which the caller appends one more condition.
+/// The start of the SQL query for payment history. The caller appends one more condition.
 constexpr std::string_view SELECT_ENTRY = R"(
     SELECT e.block, e.position, e.kind, s.name, r.name, e.sender, e.amount, e.category, p.note,
            e.at_ms
@@ -21,7 +21,8 @@ constexpr std::string_view SELECT_ENTRY = R"(
       AND (e.block < $3 OR (e.block = $3 AND e.position < $4))
       AND )";
 
-/// The position of an event in the chain. The default is after every event.
+/// The position of a contract event in the chain, used for paging. The default value sorts after
+/// every event.
 struct Cursor {
     int64_t block = INT64_MAX;
     int64_t position = 0;

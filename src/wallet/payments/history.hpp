@@ -11,22 +11,28 @@ namespace otento::payments {
 
 /// One transfer, mint, burn or bonus in the history.
 struct Entry {
-    std::string cursor{};    ///< The paging cursor, as "BLOCK.LOG_INDEX".
-    std::string kind{};      ///< Either "transfer" (which includes mints and burns) or "bonus".
+    /// This entry's position as "BLOCK.LOG_INDEX". A client sends it back to get the next page of
+    /// history.
+    std::string cursor{};
+    /// The kind of history entry: "transfer" (which includes mints and burns) or "bonus".
+    std::string kind{};
     std::string sender{};    ///< The sender's name. Empty for a mint or an unknown address.
     std::string receiver{};  ///< The recipient's name. Empty for a burn or an unknown address.
-    bool outgoing = false;   ///< True if the user whose history this is was the sender.
+    bool outgoing = false;   ///< True if the user whose history was requested sent this payment.
     uint256 amount{};
     std::string category{};
     std::string note{};
     uint64_t at_ms = 0;  ///< The block's timestamp in Unix milliseconds.
 };
 
-/// Selects history entries by time and by page.
+/// Selects a page of payment history by time range and paging cursor.
 struct HistoryFilter {
-    uint64_t from_ms = 0;        ///< The earliest time in Unix milliseconds, inclusive.
-    uint64_t to_ms = INT64_MAX;  ///< The latest time in Unix milliseconds, exclusive.
-    /// Selects only entries older than the entry with this cursor. Empty starts at the newest.
+    /// Selects only history entries at or after this time, in Unix milliseconds.
+    uint64_t from_ms = 0;
+    /// Selects only history entries before this time, in Unix milliseconds.
+    uint64_t to_ms = INT64_MAX;
+    /// The paging cursor of a history entry; only older entries are selected. If empty, the page
+    /// starts at the newest entry.
     std::string before{};
 };
 

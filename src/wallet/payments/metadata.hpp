@@ -6,17 +6,22 @@
 
 namespace otento::payments {
 
-/// The metadata key of the schema version. Updating its row also serializes changes to users.
+/// The metadata key under which the database schema version is stored. Changes to users also lock
+/// this row, so that they run one at a time.
 inline constexpr const char* SCHEMA_VERSION_KEY = "version";
-/// The metadata key of the number of the next block whose events must be copied.
+/// The metadata key under which the wallet stores the number of the next block to scan for contract
+/// events.
 inline constexpr const char* NEXT_EVENT_BLOCK_KEY = "events";
-/// The metadata key of the position of the last copied event, as "BLOCK.LOG_INDEX".
+/// The metadata key under which the wallet stores the position, as "BLOCK.LOG_INDEX", of the last
+/// contract event that it copied into its database.
 inline constexpr const char* LAST_EVENT_KEY = "last event";
-/// The metadata key of the approval limit in the coin's smallest unit. Unset means no limit.
+/// The metadata key under which the approval limit is stored: the most that one administrator may
+/// mint or burn alone, in the coin's smallest unit. Without this entry there is no limit.
 inline constexpr const char* APPROVAL_LIMIT_KEY = "limit";
 /// The metadata key of the signed transaction that deploys the coin contract.
 inline constexpr const char* DEPLOYMENT_KEY = "deployment";
-/// The metadata key of the master key, which is stored only if a device key encrypts it.
+/// The metadata key under which the encrypted master key is stored. The entry exists only if a KMS
+/// or PKCS#11 key encrypts the master key.
 inline constexpr const char* WRAPPED_MASTER_KEY = "master key";
 /// The metadata key of the HMAC secret that all wallet instances on this database share.
 inline constexpr const char* SHARED_SECRET_KEY = "secret";

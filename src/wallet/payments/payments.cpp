@@ -109,7 +109,8 @@ Outcome<void> validate_request(const User& caller, const PaymentRequest& request
     return {};
 }
 
-/// Returns the addresses of the request's users. Only a burn may name a disabled user.
+/// Returns the Ethereum addresses of the users that a payment request names. Fails for a disabled
+/// user, unless the request burns that user's coins.
 Outcome<std::vector<Address>> recipient_addresses(sql::Database& database, const User& caller,
                                                   const PaymentRequest& request) {
     std::vector<Address> out;
@@ -151,7 +152,7 @@ Bytes encode_contract_call(const PaymentRequest& request, const std::vector<Addr
     return {};
 }
 
-/// Returns the total of the caller's transfers that are not in a block yet.
+/// Returns the total amount of the user's outgoing transfers that are not in a block yet.
 Outcome<uint256> pending_transfer_total(sql::Database& database, const User& caller) {
     TRY(const auto rows, database.run(SELECT_PENDING_TRANSFERS, {caller.id}));
     uint256 out;

@@ -25,15 +25,17 @@ inline constexpr ptrdiff_t RECIPIENTS_MAX = 200;
 /// A user's request for one operation on the coin contract.
 struct PaymentRequest {
     Kind kind = Kind::transfer;
-    /// The IDs of the recipients, or of the account to burn from. Only `grant` takes several.
+    /// The IDs of the users who receive coins or a bonus allowance, or whose coins are burned. Only
+    /// a request that sets allowances (`grant`) may name several.
     std::vector<std::string> users{};
-    uint256 amount{};        ///< The amount for each user, in the coin's smallest unit.
+    /// The amount that applies to each user whom the request names, in the coin's smallest unit.
+    uint256 amount{};
     std::string category{};  ///< The category of a bonus, up to 32 bytes.
     std::string note{};      ///< The message to the recipient, up to 280 characters.
     /// The idempotency key. Repeating a request with the same key returns the original payment.
     std::string idempotency_key{};
-    /// If true, the same key and request from another administrator also count as a repeat. Only
-    /// for kinds that the treasury key signs.
+    /// If true, all administrators share the idempotency key: when another one repeats the request,
+    /// they get the original payment. Only for operations that the treasury key signs.
     bool shared_by_admins = false;
 };
 
@@ -45,16 +47,19 @@ struct Payment {
     std::string id{};
     std::string user{};  ///< The ID of the user who requested the payment.
     Kind kind = Kind::transfer;
-    std::string receiver{};  ///< The recipient's user ID. Empty if there are none or several.
+    /// The recipient's user ID. Empty if the payment has no recipient or several.
+    std::string receiver{};
     uint256 amount{};
     std::string category{};
     std::string note{};
     State state = State::sending;
-    /// Why the payment failed or, while it is sending, why a node last rejected it. Otherwise
-    /// empty.
+    /// The reason why the payment failed. For a pending payment, the reason why a node last
+    /// rejected its transaction. Empty if neither has happened.
     std::string failure{};
     Hash transaction{};
-    uint64_t block = 0;  ///< The block that includes the transaction, or 0 while it is sending.
+    /// The number of the block that includes the payment's transaction, or 0 if it is not in a
+    /// block yet.
+    uint64_t block = 0;
     uint64_t created_ms = 0;
 };
 /// Returns the name of a state, as it is stored and shown in the API.
@@ -70,8 +75,8 @@ struct Payment {
                                               const Coin& coin, const User& caller,
                                               const PaymentRequest& request,
                                               const uint256& balance);
-/// Returns the payment that an earlier copy of `request` created, if any. Fails if the caller used
-/// the idempotency key for a different request.
+/// Returns the payment that was created when the same request was sent before, if any. Fails if the
+/// caller used the idempotency key for a different request.
 [[nodiscard]] Outcome<std::optional<Payment>> find_by_idempotency_key(
     sql::Database& database, const User& caller, const PaymentRequest& request);
 /// Returns the payment with this ID, if it exists.

@@ -15,7 +15,7 @@ constexpr size_t BALANCES_PER_BATCH = 500;
 constexpr std::string_view SELECT_MOVEMENTS = R"(
     SELECT sender, receiver, amount FROM entries WHERE kind <> 'bonus' AND block <= $1)";
 
-/// Returns the last block whose events have been copied to the database.
+/// Returns the number of the last block whose contract events are in the wallet's database.
 Outcome<uint64_t> last_block(sql::Database& database) {
     TRY(const std::string next, read_metadata(database, NEXT_EVENT_BLOCK_KEY));
     uint64_t out = 0;

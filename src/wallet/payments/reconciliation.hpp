@@ -12,22 +12,27 @@ namespace otento::payments {
 
 /// The two balances of one address that reconciliation compares, in the coin's smallest unit.
 struct Account {
-    std::string owner{};  ///< The user's name. Empty if the address is not managed by this wallet.
+    /// The name of the user who owns the address. Empty if this wallet does not manage the address.
+    std::string owner{};
     Address address{};
-    uint256 computed{};  ///< The balance computed from the stored events.
-    uint256 on_chain{};  ///< The balance that the contract reports.
+    /// The account's balance as computed from the contract events in the wallet's database.
+    uint256 computed{};
+    uint256 on_chain{};  ///< The account's balance as the coin contract reports it.
 };
 
-/// The comparison of computed balances with the contract's state at one block.
+/// The result of comparing the balances computed from the wallet's stored events with those that
+/// the coin contract reports at the same block.
 struct Reconciliation {
-    uint256 supply{};    ///< The total supply that the contract reports.
-    uint256 computed{};  ///< The sum of all computed balances.
+    uint256 supply{};  ///< The total supply that the contract reports.
+    /// The sum of all balances as computed from the contract events in the wallet's database.
+    uint256 computed{};
     std::vector<Account> accounts{};
     /// Returns true if the total and every account's balance match the contract.
     [[nodiscard]] bool matches() const noexcept;
 };
 
-/// Compares all balances with the contract as of the last block whose events have been copied.
+/// Computes every balance from the contract events in the wallet's database, and compares it with
+/// the balance that the coin contract reports at the last block that the database covers.
 [[nodiscard]] Outcome<Reconciliation> reconcile(sql::Database& database, coin::NodeClient& node,
                                                 const Coin& coin);
 

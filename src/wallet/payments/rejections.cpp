@@ -9,15 +9,19 @@ namespace {
 
 constexpr int64_t HOUR_MS = 3'600'000;
 
-/// The stored and the displayed form of a rejection reason.
+/// A reason for rejecting an API request, with its key in the database and its text for auditors.
 struct ReasonText {
     RejectionReason reason;
-    /// Part of the primary key of the table `incidents`. It must never change, because rows written
-    /// by different releases are only counted together if their keys are equal.
+    /// The text that identifies the rejection reason in the database table `incidents`. It must
+    /// never change, because counts from different releases are only added up if this text is
+    /// equal.
     std::string_view stored_key;
-    std::string_view description;  ///< The text that auditors see, which may be reworded.
+    /// The rejection reason as auditors see it. Later releases may reword it.
+    std::string_view description;
 };
 
+// The first string of each entry is a database key that must not be reworded. Auditors see only the
+// second.
 constexpr ReasonText REASONS[] = {
     {RejectionReason::invalid_session,
      "a session that has ended, or of somebody who is switched off",

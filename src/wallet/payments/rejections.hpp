@@ -10,7 +10,7 @@
 
 namespace otento::payments {
 
-/// The security check that a request failed.
+/// The reason why an API request failed authentication or authorization.
 enum class RejectionReason {
     invalid_session,
     invalid_api_token,
@@ -25,12 +25,15 @@ enum class RejectionReason {
     invalid_login_code,
 };
 
-/// The rejections of one user for one reason within one hour.
+/// The count of API requests that were rejected for one user and one reason within one hour.
 struct Rejection {
-    std::string description{};  ///< The reason, as text for auditors.
-    std::string user_name{};    ///< Empty if the caller was not identified.
+    /// The reason why the requests were rejected, as text for auditors.
+    std::string description{};
+    /// The name of the user whose requests were rejected. Empty if the caller was not identified.
+    std::string user_name{};
     uint64_t count = 0;
-    uint64_t last_ms = 0;  ///< The time of the latest one, in Unix milliseconds.
+    /// The time of the latest rejected request in this group, in Unix milliseconds.
+    uint64_t last_ms = 0;
 };
 
 /// Counts one rejected request. `user_id` is empty if the caller was not identified.

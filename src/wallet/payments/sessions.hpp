@@ -11,9 +11,11 @@ inline constexpr std::string_view ADMIN_SCOPE = "admin";
 /// The authenticated caller of a request.
 struct Session {
     User user{};
-    /// The CSRF token that a browser must send with each POST. Empty for bearer tokens.
+    /// The CSRF token that a browser must send with each POST. Empty if the caller authenticated
+    /// with a bearer token.
     std::string csrf{};
-    /// The scopes of an API token. Empty if only the user's role restricts the caller.
+    /// The scopes of the API token with which the caller authenticated. Empty for other login
+    /// methods, where only the user's role limits access.
     std::vector<std::string> scopes{};
 };
 
@@ -29,7 +31,8 @@ struct Session {
 /// The description of an API token, without its secret. A token is valid until it is revoked.
 struct Token {
     std::string name{};
-    std::string scopes{};  ///< The scopes as given at creation, separated by spaces.
+    /// The API token's scopes as given when it was created, separated by spaces.
+    std::string scopes{};
     uint64_t created_ms = 0;
 };
 /// Creates an API token and returns its secret, which cannot be retrieved later.

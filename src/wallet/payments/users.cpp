@@ -19,7 +19,8 @@ constexpr std::string_view INSERT_USER = R"(
     VALUES ($1, $2, $3, $4, $5, $6, 1, $7, $8, 0, $9)
     ON CONFLICT DO NOTHING)";
 
-/// Gives an imported account to the identity that logged in with its verified email address.
+/// The SQL statement that assigns an account imported from CSV to the user who has logged in with
+/// the same, verified email address.
 constexpr std::string_view CLAIM_IMPORTED_USER = R"(
     UPDATE people SET issuer = $1, subject = $2
     WHERE issuer = $3 AND subject = $4
@@ -61,7 +62,8 @@ Outcome<void> set_role(sql::Database& database, const std::string& id, Role role
     return {};
 }
 
-/// Runs a statement that yields the stored key of the treasury account, whose ID is bound to $1.
+/// Runs an SQL query for the treasury account's stored key and returns that key. The treasury
+/// account's ID is bound to $1.
 Outcome<std::string> query_treasury_key(sql::Database& database, std::string_view statement) {
     TRY(const auto rows, database.run(statement, {std::string(TREASURY_ID)}));
     if (rows.empty()) {
@@ -72,7 +74,8 @@ Outcome<std::string> query_treasury_key(sql::Database& database, std::string_vie
     return rows[0].text(0);
 }
 
-/// Returns the user for whom the identity provider verified this address, if it is still theirs.
+/// Returns the user whose current email address is `email`, if the identity provider has verified
+/// that address for them.
 Outcome<std::optional<User>> find_by_verified_email(sql::Database& database,
                                                     const std::string& email) {
     return find_one(database,

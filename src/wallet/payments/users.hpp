@@ -31,13 +31,15 @@ using custody::TREASURY_ID;
 
 /// The details of a user that come from a login or from a CSV import.
 struct UserProfile {
-    std::string issuer{};   ///< The identity provider's issuer URL, or IMPORT_ISSUER.
+    /// The source of the user's identity: the identity provider's issuer URL, or IMPORT_ISSUER for
+    /// a user imported from CSV.
+    std::string issuer{};
     std::string subject{};  ///< The user's unique ID at the issuer.
     std::string name{};
     std::string email{};
     Role role = Role::user;
-    /// True if the issuer has verified `email`. Only then does the user take over an account that
-    /// was imported with that address.
+    /// True if the identity provider has verified the user's email address. Only then may the user
+    /// claim an account that was imported from CSV with that address.
     bool email_verified = false;
 };
 /// The stored issuer of users who were imported from CSV. Their subject is their email address.
@@ -68,8 +70,8 @@ struct UserUpdate {
     std::optional<Role> role{};
     std::optional<bool> active{};
 };
-/// Applies a change and returns the updated user. Fails if it would demote or disable the last
-/// active administrator.
+/// Changes a user's role or enabled state and returns the updated user. Fails if that would demote
+/// or disable the last active administrator.
 [[nodiscard]] Outcome<User> update_user(sql::Database& database, const std::string& id,
                                         const UserUpdate& change);
 

@@ -12,16 +12,21 @@ namespace otento::payments {
 /// history. Every step is idempotent, so several workers may share one database. Not thread-safe.
 class PaymentWorker {
   public:
-    /// `database` and `node` must outlive this object.
+    /// Creates a payment worker. `database` and `node` must outlive it.
     PaymentWorker(sql::Database& database, coin::NodeClient& node, Coin coin)
         : database_(database), node_(node), coin_(std::move(coin)) {}
 
-    /// The result of one step of the worker.
+    /// The result of one iteration of the background worker that sends payments and stores contract
+    /// events.
     struct Progress {
-        bool has_pending = false;  ///< True if payments were pending when the step began.
-        bool changed = false;      ///< True if a payment finished or new events were copied.
+        /// True if any payment was not in a block yet when the payment worker began this step.
+        bool has_pending = false;
+        /// True if a payment succeeded or failed, or new contract events were stored in the
+        /// database.
+        bool changed = false;
     };
-    /// Sends pending payments, records their receipts and copies new events. Call it repeatedly.
+    /// Sends pending payments to a node, records their receipts and stores new contract events in
+    /// the database. Call it repeatedly.
     [[nodiscard]] Outcome<Progress> step();
 
   private:
@@ -29,17 +34,18 @@ class PaymentWorker {
     [[nodiscard]] Outcome<Progress> send_pending();
     /// Returns a message that explains why a payment reverted, found by simulating it again.
     [[nodiscard]] Outcome<std::string> failure_reason(const PendingPayment& payment);
-    /// Copies events up to the latest block. Returns true if there are new ones since the last
-    /// call.
+    /// Copies the coin contract's events, up to the latest block, into the wallet's database.
+    /// Returns true if the database has gained events since the previous call.
     [[nodiscard]] Outcome<bool> copy_events();
-    /// Stores events and records that all blocks up to `up_to` are copied, in one transaction.
+    /// Stores contract events in the wallet's database and, in the same database transaction,
+    /// records that it now has the events of all blocks up to `up_to`.
     [[nodiscard]] Outcome<void> store_events(const std::vector<coin::Log>& logs, uint64_t up_to);
 
     sql::Database& database_;
     coin::NodeClient& node_;
     const Coin coin_;
-    /// The position of the last event that this worker saw. Another worker may have copied later
-    /// ones.
+    /// The position of the last contract event that this payment worker saw in the database.
+    /// Another wallet instance may have stored later events since.
     std::string last_event_{};
 };
 

@@ -33,8 +33,9 @@ class Row {
 
 /// An error reported by the database.
 struct Failure {
-    std::string text{};  ///< The error message.
-    /// True if the statement failed because the unique key or the table already exists.
+    std::string text{};  ///< The database's error message.
+    /// True if the SQL statement failed because it would duplicate a unique key or an existing
+    /// table.
     bool already_exists = false;
 };
 

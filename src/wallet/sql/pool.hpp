@@ -11,7 +11,8 @@ namespace otento::sql {
 /// Reuses idle database connections and opens new ones on demand. Thread-safe.
 class Pool {
   public:
-    /// @param location  A PostgreSQL URL or the path of a SQLite file.
+    /// Creates a connection pool for the database at `location`, which is a PostgreSQL URL or the
+    /// path of a SQLite file.
     explicit Pool(std::string location) : location_(std::move(location)) {}
 
     /// Gives exclusive use of one connection, and returns it to the pool on destruction.

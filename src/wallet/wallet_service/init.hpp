@@ -19,8 +19,10 @@ struct InitOptions {
     std::string treasury_key{};
     /// The KMS or PKCS#11 key that encrypts the master key. Empty leaves it unencrypted.
     std::string wrapping_key{};
-    bool demo = false;  ///< If true, also creates twelve demo users with coins and allowances.
-    /// If true, an existing coin is not an error. Instances that start together rely on this.
+    /// If true, `init` also creates twelve demo users with coins and bonus allowances.
+    bool demo = false;
+    /// If true, `init` succeeds when the coin is already deployed, so that several wallet instances
+    /// can run it at startup.
     bool allow_existing = false;
 };
 

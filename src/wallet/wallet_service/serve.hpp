@@ -8,7 +8,8 @@
 
 namespace otento::wallet_service {
 
-/// The signer's daily limits as the operator typed them. Empty means no limit.
+/// The limits on how many coins the signer lets move per day, as the operator typed them. An empty
+/// value means no limit.
 struct DailyLimits {
     std::string per_user{};  ///< The most that one user may pay and give as bonuses per UTC day.
     std::string total{};  ///< The most that all payments, bonuses and mints may total per UTC day.
@@ -22,12 +23,17 @@ struct ServeOptions {
     bool demo = false;  ///< If true, any visitor may log in as any user without a password.
     /// The socket of a separately run signer. If empty, the wallet starts its own signer process.
     std::string signer_socket{};
-    DailyLimits limits{};  ///< Applies only to a signer process that the wallet starts itself.
+    /// The daily limits on the amounts signed. They apply only if the wallet starts its own signer
+    /// process.
+    DailyLimits limits{};
     /// The OpenID Connect settings. An empty issuer disables that login, and an empty public URL
     /// defaults to http:// followed by `listen`.
     identity::ProviderOptions provider{};
-    std::string client_secret_file{};  ///< The file with the OAuth client secret. May be empty.
-    std::string chat_secret_file{};    ///< The file with the chat signing secret. May be empty.
+    /// The file that contains the OAuth client secret. Empty if the client has no secret.
+    std::string client_secret_file{};
+    /// The file that contains the secret with which the chat service signs commands. Empty disables
+    /// chat commands.
+    std::string chat_secret_file{};
     std::string admin_group{};    ///< The identity provider group whose members are administrators.
     std::string auditor_group{};  ///< The identity provider group whose members are auditors.
 };
@@ -41,7 +47,9 @@ struct SignerOptions {
     std::string socket{};    ///< The path of the Unix socket on which to listen.
     std::string contract{};  ///< The address of the coin contract in hexadecimal.
     uint64_t chain_id = 0;
-    std::string treasury_key{};  ///< The KMS or PKCS#11 name of the treasury key, if it has one.
+    /// The name of the treasury key in KMS or on a PKCS#11 token. Empty if that key is stored
+    /// encrypted in the database.
+    std::string treasury_key{};
     unsigned decimals = 2;
     DailyLimits limits{};
 };
