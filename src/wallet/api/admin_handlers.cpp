@@ -66,13 +66,14 @@ HandlerResult post_allowances(Request& request) {
 }  // namespace
 
 void add_admin_routes(std::vector<Route>& out) {
-    out.push_back({.method = "GET",
-                   .path = "/api/admin/users",
-                   .access = Access::admin,
-                   .description = "List all users, including disabled ones",
-                   .fields = {{"find", "Part of a name or an email address", false}},
-                   .response_description = "Up to 1,000 users, sorted by name.",
-                   .handler = get_all_users});
+    out.push_back(
+        {.method = "GET",
+         .path = "/api/admin/users",
+         .access = Access::admin,
+         .description = "List all users, including disabled ones",
+         .fields = {{"find", "Text to search for in user names and email addresses", false}},
+         .response_description = "Up to 1,000 users, sorted by name.",
+         .handler = get_all_users});
     out.push_back({.method = "POST",
                    .path = "/api/admin/user",
                    .access = Access::admin,
@@ -96,14 +97,17 @@ void add_admin_routes(std::vector<Route>& out) {
                    .fields = {{"person", "The user's ID"}, {"amount", AMOUNT_FIELD}},
                    .response_description = SUPPLY_RESPONSE,
                    .handler = post_supply_change<payments::Kind::burn>});
-    out.push_back({.method = "POST",
-                   .path = "/api/admin/allowances",
-                   .access = Access::admin,
-                   .description = "Set how much users may give as bonuses in this period",
-                   .fields = {{"people", "The user IDs. If omitted, all active users", false, true},
-                              {"amount", "The allowance for each user, as a decimal string"}},
-                   .response_description = PAYMENT_RESPONSE,
-                   .handler = post_allowances});
+    out.push_back(
+        {.method = "POST",
+         .path = "/api/admin/allowances",
+         .access = Access::admin,
+         .description = "Set how much users may give as bonuses in this period",
+         .fields = {{"people",
+                     "The IDs of the users whose allowance is set (default: all active users)",
+                     false, true},
+                    {"amount", "The allowance for each user, as a decimal string"}},
+         .response_description = PAYMENT_RESPONSE,
+         .handler = post_allowances});
     out.push_back({.method = "POST",
                    .path = "/api/admin/period",
                    .access = Access::admin,

@@ -53,24 +53,25 @@ void add_approval_routes(std::vector<Route>& out) {
          .access = Access::admin,
          .description = "Set the most that one administrator may mint or burn without approval",
          .fields = {{"amount", AMOUNT_FIELD}},
-         .response_description = "The state done, or proposed if the limit would rise, which a "
-                                 "second administrator must approve.",
+         .response_description =
+             "The state 'done' if the new approval limit is in effect, or "
+             "'proposed' if it is an increase that a second administrator must approve.",
          .handler = post_approval_limit});
     out.push_back({.method = "GET",
                    .path = "/api/admin/proposals",
                    .access = Access::admin,
                    .description = "List the proposals that await a second administrator",
-                   .response_description = "The open proposals, oldest first.",
+                   .response_description = "The proposals that await approval, oldest first.",
                    .handler = get_proposals});
-    out.push_back(
-        {.method = "POST",
-         .path = "/api/admin/approve",
-         .access = Access::admin,
-         .description = "Approve and carry out another administrator's proposal",
-         .fields = {{"id", "The proposal's ID"}},
-         .response_description =
-             "The resulting payment, or the state done for a change of the approval limit.",
-         .handler = post_approval});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/approve",
+                   .access = Access::admin,
+                   .description = "Approve and carry out another administrator's proposal",
+                   .fields = {{"id", "The proposal's ID"}},
+                   .response_description =
+                       "The payment that carries out the approved mint or burn. For an "
+                       "approved change of the approval limit, only the state 'done'.",
+                   .handler = post_approval});
     out.push_back({.method = "POST",
                    .path = "/api/admin/withdraw",
                    .access = Access::admin,

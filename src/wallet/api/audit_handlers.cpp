@@ -88,8 +88,9 @@ void add_audit_routes(std::vector<Route>& out) {
                    .access = Access::auditor,
                    .description = "List rejected requests, grouped by hour, reason and user",
                    .response_description =
-                       "The latest 500 groups, each with the reason (what), the user if known "
-                       "(by), a lower bound on the count and the latest time (atMs).",
+                       "The latest 500 hourly counts of rejected requests, each with the reason "
+                       "(what), the user if known (by), a lower bound on the count and the latest "
+                       "time (atMs).",
                    .handler = get_rejections});
 }
 

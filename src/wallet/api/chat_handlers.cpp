@@ -171,8 +171,9 @@ void add_chat_routes(std::vector<Route>& out) {
                    .path = "/api/chat/code",
                    .access = Access::user,
                    .description = "Get the code that links your chat account to the wallet",
-                   .response_description = "A code that is valid for at least ten minutes. Send it "
-                                           "in the chat after the word link.",
+                   .response_description =
+                       "A code that links your chat account, valid for at least ten minutes. "
+                       "Send it in the chat as 'link CODE' after the slash command.",
                    .handler = get_chat_code});
     out.push_back(
         {.method = "POST",
@@ -180,7 +181,8 @@ void add_chat_routes(std::vector<Route>& out) {
          .access = Access::anonymous,
          .description = "Run a Slack-signed chat command, such as '@colleague 20 for the help'",
          .fields = {{"user_id", "The sender's ID at the chat service"},
-                    {"text", "The text after the slash command", false},
+                    {"text", "The text that the user typed after the slash command in the chat",
+                     false},
                     {"trigger_id", "The chat service's unique ID for this command", false}},
          .response_description = "The reply to show in the chat.",
          .handler = post_chat_command,

@@ -33,18 +33,21 @@ void add_csv_routes(std::vector<Route>& out) {
                    .access = Access::admin,
                    .description = "Import users from a CSV file",
                    .fields = {{"table", "CSV text with the columns name and email"}},
-                   .response_description = "The number of rows in the file, in the field people.",
-                   .handler = post_user_import});
-    out.push_back({.method = "POST",
-                   .path = "/api/admin/payroll",
-                   .access = Access::admin,
-                   .description = "Run a payroll: mint coins for each row of a CSV file",
-                   .fields = {{"table", "CSV text with the columns email and amount"},
-                              {"message", "A message that every recipient sees", false}},
                    .response_description =
-                       "The number of recipients (people), the total, and whether the file had "
-                       "already been paid (again). The request needs an Idempotency-Key header.",
-                   .handler = post_payroll});
+                       "An object whose field 'people' is the number of users in the CSV file.",
+                   .handler = post_user_import});
+    out.push_back(
+        {.method = "POST",
+         .path = "/api/admin/payroll",
+         .access = Access::admin,
+         .description = "Run a payroll: mint coins for each row of a CSV file",
+         .fields = {{"table", "CSV text with the columns email and amount"},
+                    {"message", "A message that every recipient sees", false}},
+         .response_description =
+             "The number of recipients (field 'people'), the total amount, and whether the payroll "
+             "file had already been paid (field 'again'). The request needs an Idempotency-Key "
+             "header.",
+         .handler = post_payroll});
 }
 
 }  // namespace otento::api

@@ -95,14 +95,14 @@ void add_history_routes(std::vector<Route>& out) {
                    .access = Access::user,
                    .description = "List the bonuses that users have given",
                    .fields = HISTORY_FIELDS,
-                   .response_description = "Up to 50 entries, newest first.",
+                   .response_description = "Up to 50 bonuses, newest first.",
                    .handler = get_feed});
     out.push_back({.method = "GET",
                    .path = "/api/history",
                    .access = Access::user,
                    .description = "List the payments that you sent or received",
                    .fields = HISTORY_FIELDS,
-                   .response_description = "Up to 50 entries, newest first.",
+                   .response_description = "Up to 50 payments, newest first.",
                    .handler = get_history});
     out.push_back({.method = "GET",
                    .path = "/api/history.csv",

@@ -183,16 +183,18 @@ void add_payment_routes(std::vector<Route>& out) {
                               {"message", "A private message to the recipient", false}},
                    .response_description = PAYMENT_RESPONSE,
                    .handler = post_payment<payments::Kind::transfer>});
-    out.push_back({.method = "POST",
-                   .path = "/api/bonuses",
-                   .access = Access::user,
-                   .description = "Give another user a bonus from your allowance",
-                   .fields = {{"to", "The recipient's user ID"},
-                              {"amount", AMOUNT_FIELD},
-                              {"message", "The reason for the bonus, which all users can read"},
-                              {"category", "A label of up to 32 bytes, such as teamwork", false}},
-                   .response_description = PAYMENT_RESPONSE,
-                   .handler = post_payment<payments::Kind::bonus>});
+    out.push_back(
+        {.method = "POST",
+         .path = "/api/bonuses",
+         .access = Access::user,
+         .description = "Give another user a bonus from your allowance",
+         .fields = {{"to", "The recipient's user ID"},
+                    {"amount", AMOUNT_FIELD},
+                    {"message", "The reason for the bonus, which all users can read"},
+                    {"category", "The category of the bonus in up to 32 bytes, such as 'teamwork'",
+                     false}},
+         .response_description = PAYMENT_RESPONSE,
+         .handler = post_payment<payments::Kind::bonus>});
     out.push_back({.method = "GET",
                    .path = "/api/payment",
                    .access = Access::user,
@@ -205,7 +207,9 @@ void add_payment_routes(std::vector<Route>& out) {
          .path = "/api/live",
          .access = Access::user,
          .description = "Subscribe to changes of payments and balances",
-         .fields = {{"since", "The changes counter from /api/me; later changes are reported",
+         .fields = {{"since",
+                     "The value of the field 'changes' from /api/me; the stream reports payment "
+                     "and balance changes made since then",
                      false}},
          .response_description =
              "A server-sent event stream for an EventSource, with an event after each change.",

@@ -48,7 +48,8 @@ void add_token_routes(std::vector<Route>& out) {
                                "One or more of read, pay, bonus and admin. The scope office is a "
                                "deprecated alias of admin",
                                true, true}},
-                   .response_description = "The token, which cannot be retrieved again.",
+                   .response_description =
+                       "The new API token. Save it, because it cannot be retrieved again.",
                    .handler = post_token});
     out.push_back({.method = "POST",
                    .path = "/api/tokens/revoke",

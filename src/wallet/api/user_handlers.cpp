@@ -124,13 +124,14 @@ void add_user_routes(std::vector<Route>& out) {
                    .response_description = "The coin, the login method (logIn) and, in demo mode, "
                                            "the users to choose from (people).",
                    .handler = get_start});
-    out.push_back({.method = "POST",
-                   .path = "/api/login",
-                   .access = Access::anonymous,
-                   .description = "Log in as any user (demo mode only)",
-                   .fields = {{"person", "A user ID from /api/start"}},
-                   .response_description = "An empty object, with the session cookie.",
-                   .handler = post_demo_login});
+    out.push_back(
+        {.method = "POST",
+         .path = "/api/login",
+         .access = Access::anonymous,
+         .description = "Log in as any user (demo mode only)",
+         .fields = {{"person", "The ID of the user to log in as; /api/start lists the users"}},
+         .response_description = "An empty JSON object. The response sets the session cookie.",
+         .handler = post_demo_login});
     out.push_back({.method = "POST",
                    .path = "/api/logout",
                    .access = Access::user,
@@ -145,13 +146,14 @@ void add_user_routes(std::vector<Route>& out) {
                        "Your profile (person), balance, remaining bonus allowance "
                        "(toGiveAway), whether the coin is paused, and your CSRF token.",
                    .handler = get_me});
-    out.push_back({.method = "GET",
-                   .path = "/api/users",
-                   .access = Access::user,
-                   .description = "Search for active users",
-                   .fields = {{"find", "Part of a name or an email address", false}},
-                   .response_description = "Up to 20 matching users, excluding you.",
-                   .handler = get_users});
+    out.push_back(
+        {.method = "GET",
+         .path = "/api/users",
+         .access = Access::user,
+         .description = "Search for active users",
+         .fields = {{"find", "Text to search for in user names and email addresses", false}},
+         .response_description = "Up to 20 matching users, excluding you.",
+         .handler = get_users});
 }
 
 }  // namespace otento::api

@@ -72,7 +72,7 @@ SendError classify_send_error(std::string_view message) noexcept {
 }
 
 Result<std::string, std::string> NodeClient::exchange(std::string_view calls) {
-    std::string last_error = "--nodes lists no URL";
+    std::string last_error = "--nodes lists no JSON-RPC URL";
     for (size_t attempt = 0; attempt < urls_.size(); ++attempt) {
         if (!transport_) {
             auto opened = client::open_transport(

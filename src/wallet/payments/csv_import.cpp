@@ -70,9 +70,10 @@ Outcome<std::vector<Wage>> read_payroll(const AdminContext& context, std::string
             return invalid_row(value.error());
         }
         if (users.size() != 1) {
-            return invalid_row(
-                users.empty() ? "no active user has this email address"
-                              : "several users have this email address, so disable the duplicates");
+            return invalid_row(users.empty()
+                                   ? "no active user has this email address"
+                                   : "several users have this email address, so the recipient is "
+                                     "ambiguous; disable the duplicate accounts");
         }
         out.push_back({.user_id = users[0].text(0), .amount = *value});
     }

@@ -32,7 +32,7 @@ inline constexpr ErrorCode AUTHENTICATION_REQUIRED{
     "Log in, or send a valid token in the Authorization header."};
 inline constexpr ErrorCode INVALID_PROVIDER_TOKEN{
     "INVALID_PROVIDER_TOKEN", "The bearer token from the identity provider could not be verified.",
-    "Get a new token that is issued for the wallet's client ID."};
+    "Get a new token from the identity provider for the wallet's OAuth client ID."};
 inline constexpr ErrorCode ACCOUNT_DISABLED{"ACCOUNT_DISABLED",
                                             "The account of the token holder is disabled.",
                                             "Ask an administrator to enable the account."};
@@ -40,7 +40,8 @@ inline constexpr ErrorCode ACCOUNT_NOT_REGISTERED{
     "ACCOUNT_NOT_REGISTERED",
     "The token belongs to a user who has no account, and has no name or email address with which "
     "to create one.",
-    "Log in once on the wallet's web page, or send an ID token."};
+    "Log in once on the wallet's web page, or send an OpenID Connect ID token instead of an access "
+    "token."};
 inline constexpr ErrorCode PERMISSION_DENIED{"PERMISSION_DENIED",
                                              "The user's role does not allow the operation.",
                                              "Ask an administrator for the auditor or admin role."};
@@ -50,7 +51,7 @@ inline constexpr ErrorCode INSUFFICIENT_SCOPE{
     "Create a token with the scope that the message names, or use a browser session."};
 inline constexpr ErrorCode INVALID_CSRF_TOKEN{
     "INVALID_CSRF_TOKEN", "The Otento-Csrf header is missing or belongs to another session.",
-    "Send the value of the csrf field from /api/me."};
+    "Set the Otento-Csrf header to the value of the csrf field from /api/me."};
 inline constexpr ErrorCode INVALID_CHAT_SIGNATURE{
     "INVALID_CHAT_SIGNATURE",
     "The signature of a chat command is wrong, or its timestamp is off by five minutes or more.",
@@ -60,7 +61,7 @@ inline constexpr ErrorCode DEMO_LOGIN_DISABLED{
     "Log in through the identity provider at /login."};
 inline constexpr ErrorCode SELF_APPROVAL{"SELF_APPROVAL",
                                          "An administrator tried to approve their own proposal.",
-                                         "Ask another administrator to approve it."};
+                                         "Ask another administrator to approve the proposal."};
 inline constexpr ErrorCode APPROVAL_LIMIT_EXCEEDED{
     "APPROVAL_LIMIT_EXCEEDED", "The total of a payroll file is above the approval limit.",
     "Raise the approval limit, which a second administrator must approve."};
@@ -70,7 +71,7 @@ inline constexpr ErrorCode SIGNING_POLICY_VIOLATION{
     "Retry after midnight UTC, or ask the operator to raise the daily limits."};
 inline constexpr ErrorCode USER_NOT_FOUND{"USER_NOT_FOUND",
                                           "No user has this ID, or the account is disabled.",
-                                          "Look up the ID with /api/users."};
+                                          "Look up the user's ID with /api/users."};
 inline constexpr ErrorCode PAYMENT_NOT_FOUND{
     "PAYMENT_NOT_FOUND", "No payment with this ID was sent or received by the caller.",
     "Use the ID from the response that created the payment."};
@@ -85,17 +86,18 @@ inline constexpr ErrorCode METHOD_NOT_ALLOWED{
     "See /openapi.json for the methods of each route."};
 inline constexpr ErrorCode IDEMPOTENCY_KEY_REUSED{
     "IDEMPOTENCY_KEY_REUSED", "The Idempotency-Key was already used for a different request.",
-    "Use a new key for a new request."};
-inline constexpr ErrorCode TOKEN_NAME_TAKEN{"TOKEN_NAME_TAKEN",
-                                            "The user already has an API token with this name.",
-                                            "Choose another name or revoke the existing token."};
+    "Use a new Idempotency-Key for each new request."};
+inline constexpr ErrorCode TOKEN_NAME_TAKEN{
+    "TOKEN_NAME_TAKEN", "The user already has an API token with this name.",
+    "Choose another name for the API token, or revoke the token that has this name."};
 inline constexpr ErrorCode LAST_ADMINISTRATOR{
     "LAST_ADMINISTRATOR", "The change would leave the wallet without an active administrator.",
     "Make another user an administrator first."};
 inline constexpr ErrorCode ACCOUNT_CONFLICT{
     "ACCOUNT_CONFLICT",
     "An account could not be created because its key or ID belongs to another account.",
-    "Retry. If this happens during init, check that --treasury-key names an unused key."};
+    "Retry. If 'otento-wallet init' reports this error, check that --treasury-key names a key that "
+    "no other account uses."};
 inline constexpr ErrorCode DATABASE_ERROR{
     "DATABASE_ERROR", "The wallet's database is unreachable or rejected a statement.",
     "Retry with the same Idempotency-Key. If the error persists, check the database."};

@@ -98,7 +98,8 @@ Outcome<void> validate_request(const User& caller, const PaymentRequest& request
     const bool moves_coins = request.kind == Kind::transfer || request.kind == Kind::bonus ||
                              request.kind == Kind::mint || request.kind == Kind::burn;
     if (moves_coins && request.users.size() != 1) {
-        return Err(Error(INVALID_REQUEST, "exactly one recipient is required"));
+        return Err(
+            Error(INVALID_REQUEST, "a transfer, bonus, mint or burn must name exactly one user"));
     }
     if (moves_coins && request.amount.is_zero()) {
         return Err(Error(INVALID_AMOUNT, "the amount must be greater than zero"));

@@ -105,7 +105,7 @@ class CoinDeployer {
 
     /// Sends the deployment transaction once a second until it has a receipt or the timeout passes.
     Result<coin::Receipt, std::string> await_receipt(const std::string& raw, const Hash& hash) {
-        std::string reason = "it is not in a block yet";
+        std::string reason = "the deployment transaction is not in a block yet";
         for (int attempt = 0; attempt < DEPLOYMENT_TIMEOUT_S * POLLS_PER_SECOND; ++attempt) {
             if (attempt % POLLS_PER_SECOND == 0) {
                 TRY(const auto rejections, node_.send({&raw, 1}));
