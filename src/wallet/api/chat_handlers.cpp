@@ -19,7 +19,8 @@ namespace {
 using payments::Error;
 using payments::User;
 
-/// The maximum difference between a command's timestamp and the current time, against replays.
+/// The maximum difference between a chat command's timestamp and the current time. It limits replay
+/// attacks.
 constexpr uint64_t TIMESTAMP_TOLERANCE_S = 300;
 /// How long a command waits for its bonus to finish. Chat services time out after three seconds.
 constexpr uint64_t CHAT_WAIT_MS = 2'500;
@@ -170,8 +171,9 @@ void add_chat_routes(std::vector<Route>& out) {
                    .path = "/api/chat/code",
                    .access = Access::user,
                    .description = "Get the code that links your chat account to the wallet",
-                   .response_description = "A code that is valid for at least ten minutes. Send it "
-                                           "in the chat after the word link.",
+                   .response_description =
+                       "A code that links your chat account, valid for at least ten minutes. "
+                       "Send it in the chat as 'link CODE' after the slash command.",
                    .handler = get_chat_code});
     out.push_back(
         {.method = "POST",
@@ -179,7 +181,8 @@ void add_chat_routes(std::vector<Route>& out) {
          .access = Access::anonymous,
          .description = "Run a Slack-signed chat command, such as '@colleague 20 for the help'",
          .fields = {{"user_id", "The sender's ID at the chat service"},
-                    {"text", "The text after the slash command", false},
+                    {"text", "The text that the user typed after the slash command in the chat",
+                     false},
                     {"trigger_id", "The chat service's unique ID for this command", false}},
          .response_description = "The reply to show in the chat.",
          .handler = post_chat_command,

@@ -65,8 +65,8 @@ HandlerResult get_payment(Request& request) {
     return json(payment_json(*payment, request.context.coin.decimals));
 }
 
-/// Returns a server-sent event stream with at most one event. The browser then reconnects and sends
-/// `number` as Last-Event-ID (WHATWG HTML, 9.2).
+/// Returns a server-sent event response, which has one event if `changed` is true and none
+/// otherwise. The browser then reconnects and sends `number` as Last-Event-ID (WHATWG HTML, 9.2).
 net::HttpResponse event_stream(uint64_t number, bool changed) {
     return {.content_type = "text/event-stream",
             .body = changed ? fmt::format("retry: 50\nid: {}\ndata: changed\n\n", number)
@@ -116,7 +116,8 @@ payments::Outcome<net::HttpResponse> payments_response(sql::Database& database,
     return out;
 }
 
-/// Defers the response until all the payments have finished or PAYMENT_WAIT_MS has passed.
+/// Delays the HTTP response until the given payments have succeeded or failed, or until
+/// PAYMENT_WAIT_MS has passed.
 HandlerResult await_payments(Request& request, const std::vector<std::string>& ids) {
     auto poll = [ids, decimals = request.context.coin.decimals, respond = request.respond](
                     sql::Database& database, bool timed_out) {
@@ -182,16 +183,18 @@ void add_payment_routes(std::vector<Route>& out) {
                               {"message", "A private message to the recipient", false}},
                    .response_description = PAYMENT_RESPONSE,
                    .handler = post_payment<payments::Kind::transfer>});
-    out.push_back({.method = "POST",
-                   .path = "/api/bonuses",
-                   .access = Access::user,
-                   .description = "Give another user a bonus from your allowance",
-                   .fields = {{"to", "The recipient's user ID"},
-                              {"amount", AMOUNT_FIELD},
-                              {"message", "The reason for the bonus, which all users can read"},
-                              {"category", "A label of up to 32 bytes, such as teamwork", false}},
-                   .response_description = PAYMENT_RESPONSE,
-                   .handler = post_payment<payments::Kind::bonus>});
+    out.push_back(
+        {.method = "POST",
+         .path = "/api/bonuses",
+         .access = Access::user,
+         .description = "Give another user a bonus from your allowance",
+         .fields = {{"to", "The recipient's user ID"},
+                    {"amount", AMOUNT_FIELD},
+                    {"message", "The reason for the bonus, which all users can read"},
+                    {"category", "The category of the bonus in up to 32 bytes, such as 'teamwork'",
+                     false}},
+         .response_description = PAYMENT_RESPONSE,
+         .handler = post_payment<payments::Kind::bonus>});
     out.push_back({.method = "GET",
                    .path = "/api/payment",
                    .access = Access::user,
@@ -204,7 +207,9 @@ void add_payment_routes(std::vector<Route>& out) {
          .path = "/api/live",
          .access = Access::user,
          .description = "Subscribe to changes of payments and balances",
-         .fields = {{"since", "The changes counter from /api/me; later changes are reported",
+         .fields = {{"since",
+                     "The value of the field 'changes' from /api/me; the stream reports payment "
+                     "and balance changes made since then",
                      false}},
          .response_description =
              "A server-sent event stream for an EventSource, with an event after each change.",
