@@ -32,8 +32,9 @@ struct Response {
 };
 
 struct HttpFailure {
-    std::string text;          ///< Error message that names the server.
-    bool temporary = true;     ///< True if a retry may succeed.
+    std::string text;  ///< Error message that names the server.
+    /// True if the failure is temporary, so that sending the request again may succeed.
+    bool temporary = true;
     bool interrupted = false;  ///< True if HttpOptions::interrupted cancelled the request.
 };
 

@@ -31,7 +31,8 @@ struct Failure {
 /// Describes why one attempt at a request failed, and whether to retry it.
 struct AttemptError {
     std::string text{};
-    bool retry = false;  ///< True if a retry may succeed.
+    /// True if the failed request may succeed when it is sent again.
+    bool retry = false;
     /// True if a retry may succeed after reloading the credentials.
     bool credentials_expired = false;
     std::string code{};

@@ -18,7 +18,8 @@ struct S3Object {
 
 struct S3List {
     std::vector<S3Object> objects;
-    std::string next = {};  ///< Continuation token for the next page. Empty on the last page.
+    /// Token that requests the next page of an S3 object list. Empty on the last page.
+    std::string next = {};
     friend bool operator==(const S3List&, const S3List&) = default;
 };
 

@@ -18,8 +18,8 @@ struct ServiceName {
     std::string_view signing_name;
     /// Suffix of the variable AWS_ENDPOINT_URL_<SERVICE>, which overrides the service's URL.
     std::string_view variable;
-    /// For the JSON protocol, the prefix of operation names. For the Query protocol, the API
-    /// version.
+    /// Identifies the AWS service's API: the prefix of operation names in the JSON protocol, or the
+    /// API version in the Query protocol.
     std::string_view version;
 };
 inline constexpr ServiceName ECS{"ecs", "ECS", "AmazonEC2ContainerServiceV20141113"};

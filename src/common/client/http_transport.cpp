@@ -69,7 +69,8 @@ class HttpTransport final : public Transport {
         }
     }
 
-    net::HttpClientRequest request_;  ///< Settings for every call. Only the body changes.
+    /// The HTTP request that is reused for every JSON-RPC call. Only its body changes.
+    net::HttpClientRequest request_;
     net::HttpClient client_;
 };
 

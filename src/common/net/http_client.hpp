@@ -17,12 +17,15 @@ namespace otento::net {
 struct HttpClientRequest {
     /// Selects how the request body is sent.
     enum class BodyMode : uint8_t {
-        none,  ///< The request has no body. The default method is GET.
-        /// The default method is POST, and the default content type is
+        /// Sends the HTTP request without a body. The method defaults to GET.
+        none,
+        /// Sends the body as an HTTP POST, by default with the content type
         /// application/x-www-form-urlencoded. The body is sent again if a reused connection turns
         /// out to be closed.
         post,
-        upload,  ///< The default method is PUT, and no content type is added.
+        /// Sends the body as an upload: the HTTP method defaults to PUT, and no content type is
+        /// added.
+        upload,
     };
 
     std::string url = {};     ///< URL to request. Only http and https are allowed.
@@ -42,7 +45,8 @@ struct HttpClientRequest {
     uint32_t stall_timeout_s = 0;
     /// If true, TCP keepalive probes start after 10 idle seconds and repeat every 5 seconds.
     bool tcp_keepalive = false;
-    size_t response_bytes_max = SIZE_MAX;  ///< A larger response body fails the request.
+    /// Maximum size of the response body in bytes. A larger body fails the request.
+    size_t response_bytes_max = SIZE_MAX;
 
     std::string ca_file = {};  ///< CA certificates that verify the server. Empty uses the system's.
     std::string certificate_file = {};  ///< TLS client certificate in PEM form. Empty sends none.
@@ -75,7 +79,9 @@ struct HttpClientError {
         timed_out,              ///< One of the request's time limits expired.
         too_large,              ///< The response body exceeded `response_bytes_max`.
         interrupted,            ///< The request's `interrupted` callback returned true.
-        other,  ///< Any other failure, including an `on_data` callback that returned false.
+        /// The HTTP request failed for a reason that has no error code of its own, for example
+        /// because the `on_data` callback returned false.
+        other,
     };
 
     Kind kind = Kind::other;

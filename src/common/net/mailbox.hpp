@@ -33,8 +33,8 @@ class Mailbox {
     void run_tasks();
 
     boost::asio::io_context& io_;
-    /// The eventfd that wakes the io_context's thread. It is empty if the process had no free file
-    /// descriptors, and post() then falls back to asio::post.
+    /// The eventfd that wakes the io_context's thread when another thread queues a task. It is
+    /// empty if the process had no free file descriptors, and post() then falls back to asio::post.
     std::optional<boost::asio::posix::stream_descriptor> wakeup_;
     uint64_t wakeup_count_ = 0;
     Guarded<Tasks> posted_;

@@ -12,9 +12,9 @@ namespace otento::net {
 
 namespace asio = boost::asio;
 
-/// The handle through which other threads use the connection. They must not hold the connection
-/// itself, because its socket is destroyed with the io_context, which a subscriber or a late
-/// response may outlive.
+/// A thread-safe handle through which other threads send messages to a WebSocket or IPC client.
+/// They must not hold the connection itself, because its socket is destroyed with the io_context,
+/// which a subscriber or a late response may outlive.
 class MessageConnection::Peer final : public MessagePeer {
   public:
     Peer(std::weak_ptr<asio::io_context> io, std::weak_ptr<MessageConnection> connection,
@@ -71,13 +71,14 @@ class MessageConnection::Peer final : public MessagePeer {
     const std::weak_ptr<MessageConnection> connection_;
     const MessageLimits limits_;
     const Credentials credentials_;
-    std::atomic<size_t> count_ = 0;  ///< Number of pushed messages that are not written yet.
+    /// Number of notifications that are queued for the client but not yet written to the socket.
+    std::atomic<size_t> count_ = 0;
     std::atomic<size_t> bytes_ = 0;
     std::atomic<bool> closed_ = false;
 };
 
-/// Tracks one request until its response is given. Destroying it without a response sends nothing,
-/// but frees the request's slot in the in-flight limit.
+/// Tracks one client request until its handler responds. Destroying the tracker without a response
+/// sends nothing, but the request stops counting toward the limit of concurrent requests.
 struct MessageConnection::Exchange {
     Exchange(std::shared_ptr<Peer> to, size_t bytes) : peer(std::move(to)), request_bytes(bytes) {}
     Exchange(const Exchange&) = delete;

@@ -32,19 +32,19 @@ class MessageConnection : public Connection,
     /// Passes a received message to the handler.
     void take(std::string message);
     [[nodiscard]] bool may_take() const noexcept;
-    /// Continues with the next output. A subclass calls it when the write begun by transmit() is
-    /// complete.
+    /// Starts sending the next queued message. A subclass calls this when the write begun by
+    /// transmit() is complete.
     void written();
 
     /// Starts reading the next message if may_take() is true and no read is in progress.
     virtual void receive() = 0;
-    /// Starts writing one message. It must call written() when done, but never from within this
-    /// call.
+    /// Starts writing one message to the client. The implementation must call written() when the
+    /// write is complete, but never from within this call.
     virtual void transmit(const std::string& message) = 0;
     /// Closes the underlying stream, which makes pending operations fail. It is called once.
     virtual void close_stream() = 0;
-    /// Performs the protocol's closing handshake, if any, and then calls close(). It is called
-    /// after finish(), once all responses are written.
+    /// Performs the protocol's closing handshake, if any, and then calls close(). This runs during
+    /// a graceful shutdown of the connection, once all responses are written.
     virtual void leave() { close(); }
 
   private:
@@ -63,7 +63,8 @@ class MessageConnection : public Connection,
     const MessageLimits& limits_;
     const MessageHandler& handler_;
     const Credentials credentials_;
-    /// Handle for other threads. Null until the first message arrives.
+    /// The thread-safe handle through which other threads send messages to this client. Null until
+    /// the client's first message arrives.
     std::shared_ptr<Peer> peer_;
     std::deque<Output> output_;  ///< Messages waiting to be sent. The first one is being written.
     size_t output_bytes_ = 0;

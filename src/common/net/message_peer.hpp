@@ -37,9 +37,11 @@ struct MessageLimits {
     size_t in_flight_max = 64;
     /// The server stops reading requests while this many bytes of output are not yet written.
     size_t output_bytes_soft_max = size_t{1} << 20;
-    /// The connection is closed if more pushed messages than this are not yet written.
+    /// Maximum number of notifications that may wait to be sent to one client. Exceeding it closes
+    /// the connection.
     size_t pushed_max = 20'000;
-    /// The connection is closed if the unwritten pushed messages exceed this many bytes.
+    /// Maximum total size in bytes of the notifications that wait to be sent to one client.
+    /// Exceeding it closes the connection.
     size_t pushed_bytes_max = size_t{64} << 20;
 };
 

@@ -28,11 +28,11 @@ using LocalSocket =
     asio::basic_stream_socket<asio::local::stream_protocol, asio::io_context::executor_type>;
 
 constexpr std::chrono::seconds HANDSHAKE_TIME{10};
-/// A client that accepts no data for this long is disconnected. The HTTP connection behind the
-/// relay has shorter timeouts of its own.
+/// A TLS client that accepts no data for this long is disconnected. The HTTP server, which handles
+/// the decrypted traffic, has shorter timeouts of its own.
 constexpr std::chrono::seconds WRITE_TIME{60};
-/// Time for which the relay keeps reading after it has sent close_notify. See LINGER in
-/// http_connection.cpp.
+/// Time for which a closing TLS connection keeps reading after it has sent the close_notify alert.
+/// Closing the socket with unread input could make the client lose the response.
 constexpr std::chrono::seconds SHUTDOWN_TIME{2};
 constexpr uint64_t RELOAD_CHECK_INTERVAL_MS = 1'000;
 
@@ -217,7 +217,8 @@ class TlsRelay : public std::enable_shared_from_this<TlsRelay> {
         });
     }
 
-    /// Reads and discards raw bytes after close_notify, until the client closes the socket.
+    /// Reads and discards the client's data after the server has sent the TLS close_notify alert,
+    /// until the client closes the socket.
     void drain() {
         client_.next_layer().async_read_some(
             asio::buffer(in_), [self = shared_from_this()](const error_code& ec, size_t) {

@@ -13,7 +13,8 @@ namespace otento::net {
 
 /// The resources that a WebSocket connection uses from the server thread that owns it.
 struct WebSocketContext {
-    /// The thread's event loop. Its owner also owns `options` and `handler`.
+    /// The event loop of the server thread. The object that owns the loop also owns `options` and
+    /// `handler`, so they stay valid while the loop exists.
     std::weak_ptr<boost::asio::io_context> io;
     const HttpOptions* options = nullptr;
     const MessageHandler* handler = nullptr;

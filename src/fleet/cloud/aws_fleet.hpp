@@ -25,7 +25,8 @@ struct FleetSettings {
 struct Outcome {
     bool done = false;    ///< True if the fleet needs no further changes.
     uint32_t wait_s = 0;  ///< Seconds to wait before the next step, if `done` is false.
-    /// Describes the change made, the reason for waiting, or the error. Its JSON field is "told".
+    /// Text that describes what a reconciliation step changed, why it waits, or why it failed. Its
+    /// JSON field is "told".
     std::string message{};
     std::string_view code{};  ///< Name of an error in error_codes.hpp. Empty if nothing failed.
 };

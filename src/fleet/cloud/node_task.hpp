@@ -17,8 +17,9 @@ struct TaskSettings {
     std::string metadata{};  ///< URL of the ECS task metadata endpoint.
     std::string genesis{};   ///< Location of the genesis file, as s3://BUCKET/KEY.
     std::string archive{};   ///< Location of the chain's archive. Empty disables archiving.
-    /// Number of the archive's last block. If it is set, a task without a chain first restores the
-    /// archive, provided that the archive ends at this block. Empty disables restoring.
+    /// Block number at which the chain's backup archive must end to be restored. If it is set and
+    /// matches, a node without a chain restores the archive before it starts. Empty disables
+    /// restoring.
     std::string restore{};
     std::string folder = "/var/lib/otento";
     uint32_t nodes = 3;  ///< Number of nodes that bootstrap the cluster together.

@@ -25,10 +25,11 @@ class Registry {
         : options_(std::move(options)), cloud_map_(cloud_map) {}
 
     [[nodiscard]] Result<std::vector<reconcile::Entry>, aws::Failure> list();
-    /// Creates or replaces the task's entry, and waits until Cloud Map has applied the change.
+    /// Creates or replaces an ECS task's entry in the node registry, and waits until AWS Cloud Map
+    /// has applied the change.
     [[nodiscard]] Result<void, aws::Failure> put(const reconcile::Entry& entry);
-    /// Deletes the task's entry, and waits until Cloud Map has applied the change. Succeeds if
-    /// there is no such entry.
+    /// Deletes an ECS task's entry from the node registry, and waits until AWS Cloud Map has
+    /// applied the change. Succeeds if there is no such entry.
     [[nodiscard]] Result<void, aws::Failure> remove(const std::string& task);
 
   private:

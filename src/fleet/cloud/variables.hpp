@@ -12,9 +12,11 @@ class Variables {
   public:
     explicit Variables(const aws::Environment& environment) : environment_(environment) {}
 
-    /// Stores the required variable `name` in `to`. If it is not set, error() reports it.
+    /// Stores the value of the required environment variable `name` in `to`. If the variable is not
+    /// set, error() reports it.
     void read(const char* name, std::string& to);
-    /// Stores the optional variable `name` in `to`. Leaves `to` unchanged if it is not set.
+    /// Stores the value of the optional environment variable `name` in `to`. Leaves `to` unchanged
+    /// if the variable is not set.
     void read_if_set(const char* name, std::string& to) const;
     template <typename T>
     void read_number(const char* name, T& to, T from, T up_to) {
@@ -29,8 +31,8 @@ class Variables {
         read_number(name, to, uint16_t{1}, uint16_t{65535});
     }
 
-    /// Returns a message that names all missing variables, or else one invalid variable. Returns an
-    /// empty string if there were no errors.
+    /// Returns a message that names all missing environment variables, or else one with an invalid
+    /// value. Returns an empty string if there were no errors.
     [[nodiscard]] std::string error() const;
 
   private:

@@ -29,8 +29,9 @@ struct NodeStatus {
     /// The cluster as this node sees it. It has no members if the node knows no leader, because the
     /// node's list may then be stale.
     ClusterView view{};
-    std::string reason{};         ///< Why the node is ready or not, as /readyz reports it.
-    uint64_t missing_blocks = 0;  ///< Number of old blocks that the node has not fetched yet.
+    std::string reason{};  ///< Why the node is ready or not, as /readyz reports it.
+    /// Number of historical blocks that the node still has to download from its peers.
+    uint64_t missing_blocks = 0;
 };
 /// Parses a node's response to the batch of otento_members, otento_autopilot and otento_status.
 [[nodiscard]] Result<NodeStatus, std::string> parse_node_status(std::string response);

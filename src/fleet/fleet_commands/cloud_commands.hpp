@@ -19,7 +19,8 @@ namespace otento::fleet_commands {
 [[nodiscard]] Result<void, std::string> run_task(const std::vector<std::string>& flags,
                                                  const StopSignal& stop);
 
-/// Succeeds if the node in `datadir` is ready and has had all old blocks at least once.
+/// Succeeds if the node in `datadir` is ready and has finished downloading the chain's history.
+/// Blocks that go missing after the first complete download do not fail the check.
 [[nodiscard]] Result<void, std::string> check_health(const std::string& datadir);
 
 }  // namespace otento::fleet_commands

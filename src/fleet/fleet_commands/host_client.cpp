@@ -25,7 +25,7 @@ using jsonrpc::Value;
 
 constexpr uint32_t HOST_CALL_TIMEOUT_MS = 40'000;
 
-/// Writes `value` to `out` unchanged.
+/// Copies the parsed JSON `value`, including nested values, to the JSON writer `out`.
 void copy_json(jsonrpc::Writer& out, Value value) {
     if (value.is_object()) {
         out.begin_object();

@@ -34,10 +34,12 @@ constexpr uint32_t CHANGE_TIMEOUT_S = 600;
 /// Describes a subcommand that asks the host process to add, remove or restart a node.
 struct NodeCommand {
     std::string_view method;
-    /// Text printed after the node's name to tell the user what happens next.
+    /// Text that the subcommand prints after the node's name, such as "is leaving the fleet".
     std::string_view outcome;
-    bool needs_node = true;  ///< If true, the user must name an existing node.
-    bool restarts = false;   ///< If true, the command is complete when the node has a new PID.
+    /// If true, the subcommand requires the name of an existing node as its argument.
+    bool needs_node = true;
+    /// If true, the subcommand restarts a node, so --wait waits until the node has a new PID.
+    bool restarts = false;
 };
 
 /// Returns the PID of the named node in the fleet's status, or 0 if it is not running or not
@@ -98,7 +100,8 @@ bool all_run(Value status, const std::string& binary) {
                                [&](Value node) { return text_of(node, "binary") == binary; });
 }
 
-/// Returns when the upgrade to `binary` is complete. If it fails, waits for the rollback first.
+/// Waits until all nodes run the program `binary`. If the upgrade fails, waits for its rollback and
+/// then returns an error.
 Done wait_for_upgrade(const FleetOptions& options, const std::string& binary, size_t nodes) {
     // Each node may restart twice, once for the upgrade and once for the rollback.
     const auto timeout_s =

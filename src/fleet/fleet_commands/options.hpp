@@ -12,8 +12,9 @@ namespace otento::fleet_commands {
 /// Functions through which a command notices SIGINT and SIGTERM. The program must set all three,
 /// because signal handlers are global to the process.
 struct StopSignal {
-    void (*install)() = nullptr;    ///< Installs the handlers for SIGINT and SIGTERM.
-    bool (*requested)() = nullptr;  ///< Returns true once one of these signals has arrived.
+    void (*install)() = nullptr;  ///< Installs the handlers for SIGINT and SIGTERM.
+    /// Returns true once the process has received SIGINT or SIGTERM.
+    bool (*requested)() = nullptr;
     /// Sleeps for `ms` milliseconds. Returns false, possibly early, once a signal has arrived.
     bool (*pause_ms)(uint32_t ms) = nullptr;
 };

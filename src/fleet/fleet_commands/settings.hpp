@@ -10,8 +10,9 @@ namespace otento::fleet_commands {
 /// Rejects addresses and node flags that cannot work in a fleet of `nodes` nodes.
 [[nodiscard]] Result<void, std::string> check_settings(const FleetOptions& options, size_t nodes);
 
-/// Copies the settings that appear on the command line into `fleet`, and keeps all others.
-/// @return  The flags whose values differ from those that `fleet` had.
+/// Copies the settings given on the command line into `fleet`, and leaves its other settings
+/// unchanged.
+/// @return  The command-line flags that changed a setting.
 std::vector<std::string> apply_settings(const FleetOptions& options, machine::Fleet& fleet);
 
 /// Returns a notice for each flag on the command line that another setting makes ineffective.

@@ -166,7 +166,8 @@ class NodeTask {
         }
     }
 
-    /// Monitors the node until it exits or a stop signal arrives, and then shuts it down.
+    /// Monitors the ECS task's node process until it exits. If a stop signal arrives first, shuts
+    /// the node down.
     Done supervise() {
         for (int tick = 1; stop_.pause_ms(STATE_EVERY_MS); ++tick) {
             if (const auto code = machine::exit_code(node_)) {

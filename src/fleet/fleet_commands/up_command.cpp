@@ -177,7 +177,8 @@ Done check_ports(const Fleet& fleet) {
                      address));
 }
 
-/// Stores the command line's settings in an existing fleet, unless its processes are running.
+/// Stores the command line's settings in an existing fleet, unless the fleet's processes are
+/// running.
 Done update_fleet(const FleetOptions& options, Fleet& fleet) {
     const bool hosted = call_host(options, "fleet_status").has_value();
     Fleet updated = fleet;
@@ -204,7 +205,8 @@ Done update_fleet(const FleetOptions& options, Fleet& fleet) {
     return machine::write_fleet(options.folder, fleet);
 }
 
-/// Starts the fleet's host process and returns it. Returns an empty Process if one already runs.
+/// Starts the fleet's supervisor (the host process) and returns it. Returns an empty Process if a
+/// supervisor already runs.
 Result<machine::Process, std::string> start_host(const FleetOptions& options) {
     if (call_host(options, "fleet_status")) {
         return machine::Process{};

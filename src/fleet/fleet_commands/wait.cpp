@@ -27,7 +27,8 @@ constexpr uint32_t EXITS_MAX = 3;
 constexpr std::chrono::seconds REPORT_INTERVAL{5};
 constexpr std::chrono::seconds HOST_TIMEOUT{60};
 
-/// Returns why the balancer or the wallet does not work, or `otherwise` if no failure is known.
+/// Returns the failure that the fleet's `status` lists for the load balancer or the wallet, or the
+/// text `otherwise` if it lists none.
 std::string service_cause(Value status, std::string_view name, std::string_view otherwise) {
     for (const Value failure : elements_of(status, "failures")) {
         if (text_of(failure, "name") == name) {
@@ -57,9 +58,9 @@ std::vector<std::string> obstacles_in(Value status) {
     return out;
 }
 
-/// Returns an error message if a process keeps exiting, or else an empty string. Only an exit that
-/// is not yet counted in `before` triggers it, because the user may have fixed the cause of earlier
-/// exits.
+/// Returns an error message if one of the fleet's processes keeps exiting, or else an empty string.
+/// `before` holds the exit counts of the previous poll. Only a newer exit causes the error, because
+/// the user may have fixed the cause of earlier ones.
 std::string repeated_exit(Value status, ExitCounts& before, bool first_status) {
     for (const Value failure : elements_of(status, "failures")) {
         const std::string name(text_of(failure, "name"));
@@ -75,7 +76,7 @@ std::string repeated_exit(Value status, ExitCounts& before, bool first_status) {
     return {};
 }
 
-/// Puts the state of an unfinished upgrade or rollback in front of `text`.
+/// Returns `text`, prefixed with the state of the nodes' upgrade or rollback if one is in progress.
 std::string with_upgrade(Value status, const std::string& text) {
     const std::string_view state = upgrade_field(status, "state");
     if (state != "running" && state != "rollingBack") {

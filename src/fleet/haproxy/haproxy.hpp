@@ -30,7 +30,8 @@ struct Server {
     std::string address{};
     reconcile::Target::State state = reconcile::Target::State::starting;
     uint64_t sessions = 0;
-    uint64_t unchanged_s = 0;  ///< Seconds since the server's state last changed.
+    /// Seconds since HAProxy last changed the state of this backend server.
+    uint64_t unchanged_s = 0;
 };
 /// Parses the servers in the CSV output of HAProxy's `show stat` command.
 [[nodiscard]] Result<std::vector<Server>, std::string> read_stat(std::string_view csv);
@@ -51,7 +52,7 @@ class Haproxy {
 
   private:
     [[nodiscard]] Result<std::string, std::string> send_command(std::string_view command) const;
-    /// Sends a Runtime API command, and fails unless its output equals `expected`.
+    /// Sends a command to HAProxy's Runtime API, and fails unless the output equals `expected`.
     [[nodiscard]] Result<void, std::string> execute(std::string_view command,
                                                     std::string_view expected = {}) const;
     [[nodiscard]] Result<std::vector<Server>, std::string> list() const;

@@ -10,13 +10,15 @@ namespace otento::machine {
 /// The part of a log file that one process wrote.
 struct LogRange {
     std::string path{};
-    uint64_t offset = 0;  ///< Size of the log file in bytes when the process started.
+    /// Size of the log file in bytes when the process started. The process's output begins there.
+    uint64_t offset = 0;
 };
 
-/// Returns the range that a process will write if it starts now.
+/// Returns a range that begins at the current end of the log file `path`, so that it covers only
+/// the output of a process that starts now.
 [[nodiscard]] LogRange log_from_now(const std::string& path);
-/// Returns a phrase such as "its log ends with: …" that quotes the last `count` lines of the range
-/// on one line.
+/// Returns the last `count` lines that a process logged, joined into one phrase for an error
+/// message: "its log ends with: …".
 [[nodiscard]] std::string describe_log(const LogRange& log, size_t count = 8);
 
 /// Tracks the child processes of the fleet's host process and reports their exits. Only the host's
@@ -25,8 +27,8 @@ class Children {
   public:
     struct Exit {
         std::string name{};
-        /// Phrase that follows the process's name, such as "exited with code 70; its log ends with:
-        /// …".
+        /// Why the child process exited, worded to follow its name in a message. An example is
+        /// "exited with code 70; its log ends with: …".
         std::string cause{};
     };
 

@@ -13,7 +13,8 @@ namespace otento::machine {
 /// cluster.
 [[nodiscard]] bool balancer_requires_token(const Fleet& fleet);
 
-/// Returns true if the node program supports --rpc.operator-token. Release ec390ea does not.
+/// Returns true if the node program supports --rpc.operator-token. The older release built from
+/// commit ec390ea does not.
 [[nodiscard]] bool enforces_operator_token(const std::string& program);
 /// Returns the file with the secret that signs operator tokens. The path is empty if the node flags
 /// select an identity provider or client certificates.

@@ -29,10 +29,12 @@ using ControlResponse = Result<std::string, ControlError>;
 /// A call to the control API, queued for the main thread of the fleet's host process.
 struct ControlRequest {
     std::string method{};
-    std::string argument{};  ///< The call's first parameter, or an empty string.
+    /// First parameter of the call to the fleet's control API. Empty if there is none.
+    std::string argument{};
     /// Sends the response to the caller. Call it once, from any thread.
     std::function<void(ControlResponse)> respond{};
-    std::string option{};  ///< The call's second parameter, or an empty string.
+    /// Second parameter of the call to the fleet's control API. Empty if there is none.
+    std::string option{};
 };
 
 class Control {

@@ -24,9 +24,10 @@ struct Node {
     /// Name of the node that replaces this one, or empty. Once the replacement serves clients, this
     /// node leaves and its data directory is deleted.
     std::string successor{};
-    /// True once the host process has begun to remove the node, which then never starts again.
+    /// True once the fleet has begun to remove the node, which then never starts again.
     bool retired = false;
-    /// True if the node is to be stopped and restarted with Fleet::binary.
+    /// True if the node is due to be restarted with the program that all nodes should run
+    /// (Fleet::binary), as part of an upgrade or a rollback.
     bool switching = false;
     bool guarded = false;  ///< True if the node's process enforces the operator token.
     uint16_t ws_port = 0;  ///< WebSocket port. 0 if the node flags do not include --ws.
@@ -43,16 +44,19 @@ struct Upgrade {
     static constexpr uint32_t DEFAULT_TIMEOUT_S = 60;
 
     State state = State::none;
-    std::string from{};  ///< Path of the previous program, which a rollback restores.
+    /// Path of the program that the nodes ran before the upgrade. A rollback restores it.
+    std::string from{};
     std::string to{};
-    std::string error{};  ///< Cause of the rollback. Empty if there was none.
+    /// Why the upgrade was rolled back. Empty if it was not rolled back.
+    std::string error{};
     /// Seconds that an upgraded node may stay unready before the upgrade is rolled back.
     uint32_t timeout_s = DEFAULT_TIMEOUT_S;
-    uint32_t exits = 0;  ///< Number of unexpected exits of the new program.
+    /// Number of times that nodes exited unexpectedly while running the upgrade's new program.
+    uint32_t exits = 0;
     friend bool operator==(const Upgrade&, const Upgrade&) = default;
 };
 
-/// Returns the name of the state in fleet.json and in the status.
+/// Returns the name that fleet.json and the fleet's status use for this state of an upgrade.
 [[nodiscard]] std::string_view to_string(Upgrade::State state);
 
 struct Fleet {

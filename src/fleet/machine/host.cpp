@@ -47,7 +47,8 @@ std::string balancer_socket(const std::string& folder) {
     return folder + "/haproxy.sock";
 }
 
-/// Returns `result` with `code` added to its error, if it has one.
+/// Returns `result` unchanged if it is a success. Otherwise returns its error message together with
+/// the error code `code`.
 Result<void, ControlError> with_code(const ErrorCode& code, Result<void, std::string> result) {
     if (!result) {
         return Err(ControlError{code, std::move(result).error()});

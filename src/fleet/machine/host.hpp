@@ -41,15 +41,16 @@ class Host {
     };
     /// Why a node, the balancer or the wallet has failed since it last worked.
     struct Failure {
-        uint32_t exits = 0;  ///< Number of exits since the process last worked.
-        /// Phrase that follows the process's name, such as "exited with code 70".
+        /// Number of times that the process has exited since it was last healthy.
+        uint32_t exits = 0;
+        /// Why the process last failed, worded to follow its name, such as "exited with code 70".
         std::string cause{};
     };
     using Response = ControlResponse;
 
     // Defined in host_health.cpp.
-    /// Resumes from the state that the previous host process left, and adopts its running
-    /// processes.
+    /// Takes over a fleet from its previous supervisor (the host process): continues from the saved
+    /// state and adopts the processes that still run.
     void resume();
     /// Records why child processes exited, and rolls an upgrade back if the new program has failed.
     void collect_exits();
@@ -62,16 +63,17 @@ class Host {
     void log_warnings();
     /// Returns why a running node does not count as ready.
     [[nodiscard]] std::string readiness_of(const Node& node) const;
-    /// Returns why the node does not serve or has not left yet, or an empty string.
+    /// Returns why the node does not serve clients yet or, if it is being removed, what delays its
+    /// removal. Returns an empty string if there is nothing to report.
     [[nodiscard]] std::string reason_of(const Node& node) const;
-    /// Writes the fields `failures`, `warnings` and `upgrade` of the status.
+    /// Writes the JSON fields `failures`, `warnings` and `upgrade` of the fleet's status to `out`.
     void describe_health(jsonrpc::Writer& out) const;
 
     void observe();
     void record_state_changes();
     [[nodiscard]] std::string_view state_of(const Node& node) const;
-    /// Performs the next pending action. Returns the milliseconds to wait before the next check,
-    /// unless a control request arrives earlier.
+    /// Performs the fleet's next pending action, such as starting a node. Returns the milliseconds
+    /// to wait before checking the fleet again. A request to the control API ends that wait early.
     [[nodiscard]] uint64_t act();
     [[nodiscard]] Result<void, std::string> execute(const HostAction& action);
     [[nodiscard]] Result<void, std::string> execute(const reconcile::Step& step);
@@ -79,8 +81,8 @@ class Host {
     void stop(const std::string& name);
     /// Stops a leaving node and never starts it again.
     [[nodiscard]] Result<void, std::string> retire(const std::string& name);
-    /// Starts the load balancer or the wallet. Saves its address first, so that the next host
-    /// process can find it after a crash.
+    /// Starts the load balancer or the wallet. Saves its address first, so that if the fleet's
+    /// supervisor crashes, the next supervisor can find the running process.
     [[nodiscard]] Result<Process, std::string> start_service(
         const std::string& name, const std::vector<std::string>& arguments, const std::string& log);
     /// Sends SIGKILL to each node that has not exited within 20 seconds after SIGTERM.
@@ -111,7 +113,8 @@ class Host {
     haproxy::Haproxy haproxy_;
     HostObservation observed_;
     HostAction last_action_;
-    /// Describes what the host process is waiting for. Empty if it is not waiting.
+    /// Describes what the fleet's supervisor (the host process) is waiting for before its next
+    /// action. Empty if it is not waiting.
     std::string wait_reason_;
     std::map<std::string, uint64_t> stopping_ms_;
     /// Milliseconds that each node took from its last start until it was in sync, by name.
@@ -119,7 +122,8 @@ class Host {
     Children children_;
     std::map<std::string, Failure> failures_;
     std::map<std::string, uint64_t> unready_since_ms_;
-    /// The current access warnings, which have already been logged.
+    /// The current warnings that clients can change the cluster without the operator token. They
+    /// are kept so that each is logged only once.
     std::vector<std::string> warnings_;
     std::deque<Event> events_;
     std::deque<Change> history_;

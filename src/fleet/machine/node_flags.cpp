@@ -24,7 +24,8 @@ constexpr Listener LISTENERS[] = {
     {"authrpc", "authrpc.port", "authrpc.port", 8551, &Node::auth_port},
 };
 
-/// Returns what follows the flag's name in `word`, or nothing if `word` is not that flag.
+/// Returns the rest of the command-line argument `word` after the flag `name`, such as "=8546".
+/// Returns nothing if `word` is not that flag.
 std::optional<std::string_view> after_flag(std::string_view word, std::string_view name) {
     const size_t begin = word.find_first_not_of('-');
     if (begin == 0 || begin == std::string_view::npos) {
@@ -41,7 +42,8 @@ bool is_switched_on(const NodeFlags& flags, std::string_view name) {
     return value && !equal_ignoring_case(*value, "false") && *value != "0";
 }
 
-/// Returns the port that `flags` set for `listener`, or 0 if they set none.
+/// Returns the port that the node flags set for an optional server (--ws or --authrpc), or 0 if
+/// they set none.
 uint16_t named_port(const NodeFlags& flags, const Listener& listener) {
     const std::string text =
         flag_value(flags, {listener.port_flag, listener.port_alias}).value_or("");

@@ -14,9 +14,10 @@ using NodeFlags = std::vector<std::string>;
 [[nodiscard]] std::optional<std::string> flag_value(const NodeFlags& flags,
                                                     std::initializer_list<std::string_view> names);
 
-/// Rejects flags that cannot work in a fleet of `nodes` nodes.
+/// Returns an error if the user's additional node flags cannot work in a fleet of `nodes` nodes.
 [[nodiscard]] Result<void, std::string> check_node_flags(const NodeFlags& flags, size_t nodes);
-/// Returns a notice for each port flag whose listener is off.
+/// Returns a notice for each node flag that sets the port of a disabled server, such as --ws.port
+/// without --ws.
 [[nodiscard]] std::vector<std::string> unused_port_flags(const NodeFlags& flags);
 
 /// Gives the node its own ports for --ws and --authrpc. The first node gets the port that the flags

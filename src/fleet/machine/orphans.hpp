@@ -5,8 +5,9 @@
 
 namespace otento::machine {
 
-/// Records the running nodes, balancer and wallet of `folder` that `fleet` lists as stopped. They
-/// hold their ports and data directories, so a second copy could never start.
+/// Finds node, load balancer and wallet processes of the fleet in `folder` that run although
+/// `fleet` lists them as stopped, and records them in `fleet`. Starting them again would fail,
+/// because their ports and data directories are in use.
 void adopt_orphans(const std::string& folder, Fleet& fleet);
 
 }  // namespace otento::machine

@@ -114,7 +114,8 @@ bool remaining_nodes_vote(const Fleet& fleet, const HostObservation& observed) {
 
 /// Returns the next action that removes a leaving node. The node leaves the load balancer, leaves
 /// the cluster, stops, and is deleted from fleet.json, in that order. Returns nothing if the next
-/// step is the reconciler's or must wait.
+/// step must wait, or if the reconciler (which updates the load balancer and reports failed
+/// members) performs it.
 std::optional<HostAction> drain(const Fleet& fleet, const Node& node,
                                 const HostObservation& observed) {
     if (is_balancer_target(node, observed) || !observed.members) {

@@ -18,9 +18,10 @@ struct HostObservation {
     std::optional<std::vector<reconcile::Target>> balancer{};
     uint64_t leader = 0;
     std::map<uint64_t, uint64_t> heads{};  ///< Latest block number of each node, by Raft ID.
-    uint64_t now_ms = 0;                   ///< Time of the observation, in Unix milliseconds.
+    /// Time at which the fleet's state was observed, in Unix milliseconds.
+    uint64_t now_ms = 0;
     bool ordered_by_etcd = false;
-    /// Number of old blocks that each ready node has not fetched yet, by name.
+    /// Number of historical blocks that each ready node still has to download, by node name.
     std::map<std::string, uint64_t> missing_blocks{};
 };
 
@@ -33,7 +34,8 @@ struct StopNode {
     std::string name{};
     friend bool operator==(const StopNode&, const StopNode&) = default;
 };
-/// An action that stops a node and restarts it with Fleet::binary.
+/// An action of an upgrade or a rollback: it restarts one node with the program that all nodes
+/// should run (Fleet::binary).
 struct SwitchProgram {
     std::string name{};
     friend bool operator==(const SwitchProgram&, const SwitchProgram&) = default;
@@ -58,7 +60,8 @@ struct RemoveMember {
     uint64_t raft_id = 0;
     friend bool operator==(const RemoveMember&, const RemoveMember&) = default;
 };
-/// An action that deletes a stopped node from fleet.json. It also deletes a replaced node's data.
+/// An action that deletes a stopped node from fleet.json. If another node has replaced it, the
+/// action also deletes its data directory.
 struct ForgetNode {
     std::string name{};
     friend bool operator==(const ForgetNode&, const ForgetNode&) = default;
@@ -70,7 +73,8 @@ using HostAction = std::variant<reconcile::Step, StartNode, StopNode, SwitchProg
 /// `fleet`.
 [[nodiscard]] HostAction next_action(const Fleet& fleet, const HostObservation& observed);
 
-/// Returns why a leaving node must stay for now, or an empty string if it may go.
+/// Returns why a node that is marked for removal must stay in the fleet for now, or an empty string
+/// if it can be removed.
 [[nodiscard]] std::string reason_to_stay(const Fleet& fleet, const Node& node,
                                          const HostObservation& observed);
 

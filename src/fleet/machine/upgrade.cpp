@@ -10,8 +10,8 @@ namespace {
 
 using UpgradeState = Upgrade::State;
 
-/// After this many failed starts with the old program, a node gets the new program before its turn,
-/// because the upgrade may fix it.
+/// Number of failed starts with the old program after which a rolling upgrade gives a node the new
+/// program ahead of its turn, because the new program may fix the failure.
 constexpr uint32_t STARTS_BEFORE_EARLY_SWITCH = 3;
 
 void roll_back(Fleet& fleet, std::string error) {

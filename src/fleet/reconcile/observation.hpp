@@ -61,7 +61,8 @@ struct Target {
     enum class State : uint8_t {
         starting,  ///< The target is registered but does not pass its health checks.
         serving,
-        leaving,  ///< The target receives no new requests, but may finish those in progress.
+        /// The load balancer sends this target no new requests, but lets those in progress finish.
+        leaving,
     };
     std::string address{};
     State state = State::starting;

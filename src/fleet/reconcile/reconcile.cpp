@@ -229,9 +229,9 @@ class Planner {
         return std::nullopt;
     }
 
-    /// Returns true if the registry entry of an ended task is still needed to identify the member
-    /// that it ran. Other stale entries must be deleted, because a new cluster bootstraps only when
-    /// all listed nodes are reachable.
+    /// Returns true if the registry entry of an ended task must be kept, because it shows which
+    /// cluster member the task ran. Other stale entries must be deleted, because a new cluster
+    /// bootstraps only when all nodes in the registry are reachable.
     [[nodiscard]] bool must_keep(const Entry& entry) const {
         if (entry.raft_id == 0) {
             return false;

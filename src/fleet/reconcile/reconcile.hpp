@@ -31,12 +31,14 @@ struct ReportFailed {
     uint64_t raft_id = 0;
     friend bool operator==(const ReportFailed&, const ReportFailed&) = default;
 };
-/// Means that no change is possible yet. The caller should observe the fleet again after `seconds`.
+/// The reconciler's decision that no change is possible yet. The caller should observe the fleet
+/// again after `seconds`.
 struct Wait {
     uint32_t seconds = 1;
     friend bool operator==(const Wait&, const Wait&) = default;
 };
-/// Means that tasks, members, registry and load balancer are consistent, so no change is needed.
+/// The reconciler's decision that no change is needed, because the tasks, cluster members, registry
+/// and load balancer are consistent.
 struct Done {
     friend bool operator==(const Done&, const Done&) = default;
 };
@@ -45,7 +47,8 @@ using Action =
 
 struct Step {
     Action action{};
-    std::string why{};  ///< Reason for the action, which users see in the fleet's event history.
+    /// Reason for the fleet's action, which users see in the fleet's event history.
+    std::string why{};
     friend bool operator==(const Step&, const Step&) = default;
 };
 
