@@ -322,11 +322,11 @@ class IpcServerImpl final : public IpcServer {
 std::string_view to_string(IpcError error) noexcept {
     switch (error) {
         case IpcError::path_too_long:
-            return "the path is longer than 107 bytes";
+            return "the IPC socket's path is longer than 107 bytes";
         case IpcError::in_use:
             return "another process is already listening on this socket";
         case IpcError::not_a_socket:
-            return "the path exists and is not a socket";
+            return "the IPC path exists and is not a socket";
         case IpcError::permission_denied:
             return "permission denied";
         case IpcError::other:

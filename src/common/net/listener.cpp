@@ -85,7 +85,7 @@ class AcceptLoop : public std::enable_shared_from_this<AcceptLoop> {
         });
         while (unconfirmed_.size() >= Listener::HANDSHAKES_MAX) {
             if (const auto oldest = unconfirmed_.front().lock()) {
-                oldest->close("too many handshakes at a time");
+                oldest->close("connection closed: too many incoming handshakes are in progress");
             }
             unconfirmed_.pop_front();
         }

@@ -33,7 +33,8 @@ class MessageConnection::Peer final : public MessagePeer {
         const size_t bytes = bytes_.fetch_add(size) + size;
         if (count > limits_.pushed_max || bytes > limits_.pushed_bytes_max) {
             if (!closed_.exchange(true)) {
-                logger::warn("net", "connection closed: the client has not read {} pushed messages",
+                logger::warn("net",
+                             "connection closed: the client has left {} notifications unread",
                              count - 1);
                 post([](MessageConnection& connection) { connection.close(); });
             }

@@ -187,9 +187,9 @@ void SessionImpl::on_readable() {
             if (state_ == State::finishing) {
                 close(finish_reason_);
             } else if (state_ == State::handshaking) {
-                close(ended ? "closed during the handshake" : ec.message());
+                close(ended ? "connection closed during the handshake" : ec.message());
             } else {
-                close(ended ? "closed by the peer" : ec.message());
+                close(ended ? "connection closed by the peer" : ec.message());
             }
             return;
         }
@@ -232,7 +232,7 @@ bool SessionImpl::process(BytesView encrypted) {
                 pump();  // The library may have something to answer.
                 return state_ != State::closed;
             case TlsStream::Status::closed:
-                close("closed by the peer");
+                close("connection closed by the peer");
                 return false;
             case TlsStream::Status::failed:
                 on_failure();
@@ -255,7 +255,7 @@ bool SessionImpl::advance_handshake() {
             }
             return state_ != State::closed;
         case TlsStream::Status::closed:
-            close("closed during the handshake");
+            close("connection closed during the handshake");
             return false;
         case TlsStream::Status::failed:
             on_failure();

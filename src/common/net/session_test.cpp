@@ -221,7 +221,7 @@ TEST_F(SessionTest, finish_delivers_what_was_sent_before) {
         EXPECT_FALSE(client->send(1, nullptr));
     });
     EXPECT_EQ(server_events_.wait_frames(1)[0].body.size(), 5u << 20);
-    EXPECT_EQ(server_events_.wait_closed(), "closed by the peer");
+    EXPECT_EQ(server_events_.wait_closed(), "connection closed by the peer");
     EXPECT_EQ(client_events_.wait_closed(), "done");
 }
 
@@ -232,7 +232,7 @@ TEST_F(SessionTest, close_is_noticed_by_the_other_end) {
     ASSERT_NE(server_events_.wait_ready(), nullptr);
     on_loop([&] { client->close("enough"); });
     EXPECT_EQ(client_events_.wait_closed(), "enough");
-    EXPECT_EQ(server_events_.wait_closed(), "closed by the peer");
+    EXPECT_EQ(server_events_.wait_closed(), "connection closed by the peer");
 }
 
 TEST_F(SessionTest, silence_is_kept_alive) {
@@ -287,8 +287,8 @@ TEST_F(SessionTest, hostile_bytes_cost_only_their_connection) {
         {"GET / HTTP/1.1\r\nHost: localhost\r\n\r\n", "http request"},
         {std::string(64, '\0'), "wrong version number"},
         {std::string(1'000'000, 'A'), "wrong version number"},
-        {"", "closed during the handshake"},
-        {HALF_CLIENT_HELLO, "closed during the handshake"},
+        {"", "connection closed during the handshake"},
+        {HALF_CLIENT_HELLO, "connection closed during the handshake"},
     };
     size_t count = 0;
     for (const auto& [bytes, reason] : cases) {
@@ -323,7 +323,8 @@ TEST_F(SessionTest, new_connection_takes_the_place_of_the_oldest_hanging_one) {
     }
     dial_server();
     EXPECT_NE(server_events_.wait_ready(), nullptr);
-    EXPECT_EQ(server_events_.wait_closed(), "too many handshakes at a time");
+    EXPECT_EQ(server_events_.wait_closed(),
+              "connection closed: too many incoming handshakes are in progress");
 }
 
 TEST_F(SessionTest, port_of_another_listener_is_an_error) {

@@ -141,7 +141,7 @@ struct TlsStream::Impl {
                 peer_key = *key;
                 return 1;
             }
-            reason = "node key extension does not prove this certificate";
+            reason = "the peer's TLS certificate has no valid signature by its node key";
         }
         refusal = reason;
         ERR_clear_error();

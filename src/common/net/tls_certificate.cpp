@@ -94,21 +94,21 @@ CertificatePtr make_certificate(EVP_PKEY* key, const std::optional<Bytes>& exten
 std::optional<CertificateContent> read_certificate(X509* certificate, const char*& reason) {
     EVP_PKEY* const key = X509_get0_pubkey(certificate);
     if (key == nullptr || !is_p256(key)) {
-        reason = "certificate key is not P-256";
+        reason = "the key in the peer's TLS certificate does not use the curve P-256";
         return std::nullopt;
     }
     if (X509_verify(certificate, key) != 1) {
-        reason = "certificate is not signed by its own key";
+        reason = "the peer's TLS certificate must be self-signed, but is not";
         return std::nullopt;
     }
     const ObjectPtr object = extension_object();
     const int at = object ? X509_get_ext_by_OBJ(certificate, object.get(), -1) : -1;
     if (at < 0) {
-        reason = "certificate has no node key extension";
+        reason = "the peer's TLS certificate lacks the extension that proves its node key";
         return std::nullopt;
     }
     if (X509_get_ext_by_OBJ(certificate, object.get(), at) >= 0) {
-        reason = "certificate has two node key extensions";
+        reason = "the peer's TLS certificate repeats the extension that proves its node key";
         return std::nullopt;
     }
     const ASN1_OCTET_STRING* const octets = X509_EXTENSION_get_data(X509_get_ext(certificate, at));

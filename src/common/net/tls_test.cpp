@@ -108,7 +108,8 @@ TEST(Tls, extension_that_proves_nothing_is_refused_by_either_end) {
     Pair bad_client(identity, open_identity(2));
     bad_client.shake_hands();
     EXPECT_EQ(bad_client.server_status, Status::failed);
-    EXPECT_EQ(bad_client.server.error(), "node key extension does not prove this certificate");
+    EXPECT_EQ(bad_client.server.error(),
+              "the peer's TLS certificate has no valid signature by its node key");
     Pair bad_server(open_identity(1), identity);
     bad_server.client_status = bad_server.client.handshake();
     carry(bad_server.client, bad_server.server, bad_server.to_server);
@@ -199,13 +200,15 @@ TEST(Tls, older_versions_are_refused) {
 TEST(Tls, certificate_without_extension_is_refused) {
     const KeyPtr key = generate_p256_key();
     const auto certificate = make_certificate(key.get(), std::nullopt);
-    EXPECT_EQ(verdict_on(key.get(), certificate.get()), "certificate has no node key extension");
+    EXPECT_EQ(verdict_on(key.get(), certificate.get()),
+              "the peer's TLS certificate lacks the extension that proves its node key");
 }
 
 TEST(Tls, certificate_of_another_key_type_is_refused) {
     const KeyPtr key(EVP_EC_gen("P-384"));
     const auto certificate = make_certificate(key.get(), Bytes(10, 1));
-    EXPECT_EQ(verdict_on(key.get(), certificate.get()), "certificate key is not P-256");
+    EXPECT_EQ(verdict_on(key.get(), certificate.get()),
+              "the key in the peer's TLS certificate does not use the curve P-256");
 }
 
 TEST(Tls, certificate_signed_by_another_key_is_refused) {
@@ -214,7 +217,8 @@ TEST(Tls, certificate_signed_by_another_key_is_refused) {
     const auto certificate =
         make_certificate(key.get(), open_proof(key_of(3)).prove(public_key_der(key.get())));
     ASSERT_NE(X509_sign(certificate.get(), other.get(), EVP_sha256()), 0);
-    EXPECT_EQ(verdict_on(key.get(), certificate.get()), "certificate is not signed by its own key");
+    EXPECT_EQ(verdict_on(key.get(), certificate.get()),
+              "the peer's TLS certificate must be self-signed, but is not");
 }
 
 }  // namespace

@@ -113,8 +113,9 @@ Done wait_for_upgrade(const FleetOptions& options, const std::string& binary, si
             return false;
         }
         if (!state.empty() && !all_run(status, binary)) {
-            error = state == "rolledBack" ? describe_upgrade(status)
-                                          : "another upgrade has replaced this one";
+            error = state == "rolledBack"
+                        ? describe_upgrade(status)
+                        : "this upgrade did not complete, because a later upgrade has replaced it";
         }
         return !error.empty() || all_run(status, binary);
     }));

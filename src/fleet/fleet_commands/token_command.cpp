@@ -28,10 +28,10 @@ Result<void, std::string> print_operator_token(const FleetOptions& options) {
     std::ifstream(path) >> text;
     const auto secret = fixed_from_hex<32>(text);
     if (!secret) {
-        return Err(
-            fmt::format("cannot read a secret of 64 hexadecimal digits from {}: the fleet creates "
-                        "a missing file when it starts a node",
-                        path));
+        return Err(fmt::format(
+            "cannot read the JWT secret (64 hexadecimal digits) from {}: if the file is "
+            "missing, the fleet creates it when it starts a node",
+            path));
     }
     const auto now_s = static_cast<int64_t>(SystemClock().unix_ns() / NS_PER_SECOND);
     const std::string token = jwt::make_token(*secret, now_s);

@@ -7,7 +7,7 @@ namespace otento::machine {
 
 inline constexpr ErrorCode FLEET_UNKNOWN_METHOD{
     "FLEET_UNKNOWN_METHOD", "The fleet's control API has no method with this name.",
-    "Check the name. After installing a newer otento-fleet, restart the fleet."};
+    "Check the method's name. After installing a newer otento-fleet, restart the fleet."};
 inline constexpr ErrorCode FLEET_HOST_BUSY{
     "FLEET_HOST_BUSY",
     "The fleet's host process has too many pending requests or is shutting down.",
@@ -17,15 +17,15 @@ inline constexpr ErrorCode FLEET_NODE_NOT_FOUND{"FLEET_NODE_NOT_FOUND",
                                                 "Run 'otento-fleet status' to list the nodes."};
 inline constexpr ErrorCode FLEET_NODE_LEAVING{
     "FLEET_NODE_LEAVING", "The node is already being drained or replaced.",
-    "Wait until 'otento-fleet status' no longer lists it."};
+    "Wait until 'otento-fleet status' no longer lists the node."};
 inline constexpr ErrorCode FLEET_INVALID_NODE_NAME{
     "FLEET_INVALID_NODE_NAME",
     "The name for the new node is too long or contains an invalid character.",
-    "Use at most 40 letters, digits, '-' and '_'."};
+    "Choose a node name of at most 40 letters, digits, '-' and '_'."};
 inline constexpr ErrorCode FLEET_NODE_NAME_IN_USE{
     "FLEET_NODE_NAME_IN_USE",
     "A current node, or the data directory of a removed node, has this name.",
-    "Choose another name, or omit it to get the next number."};
+    "Choose another node name, or omit the name to get the next free one of the form nodeN."};
 inline constexpr ErrorCode FLEET_NODE_FLAGS_CONFLICT{
     "FLEET_NODE_FLAGS_CONFLICT",
     "The fleet's node flags set a value that several nodes cannot share.",

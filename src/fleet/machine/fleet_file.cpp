@@ -161,11 +161,13 @@ std::string to_json(const Fleet& fleet) {
 Result<Fleet, std::string> from_json(std::string text) {
     const auto document = jsonrpc::parse(std::move(text));
     if (!document || !document->root().is_object()) {
-        return Err(std::string("is not a JSON object: restore the file from a backup"));
+        return Err(
+            std::string("the fleet's state file is not a JSON object: restore it from a backup"));
     }
     const Value root = document->root();
     if (text_of(root, "version") != "1") {
-        return Err(std::string("was written by a later release: use a newer otento-fleet"));
+        return Err(std::string(
+            "the fleet's state file was written by a later release: use a newer otento-fleet"));
     }
     Fleet out{.nodes = {},
               .nodes_created = number_of<uint64_t>(root, "made"),
@@ -213,7 +215,7 @@ Result<std::optional<Fleet>, std::string> read_fleet(const std::string& folder) 
     text << file.rdbuf();
     auto fleet = from_json(text.str());
     if (!fleet) {
-        return Err(fmt::format("{} {}", file_of(folder), fleet.error()));
+        return Err(fmt::format("{}: {}", file_of(folder), fleet.error()));
     }
     return std::optional(*std::move(fleet));
 }

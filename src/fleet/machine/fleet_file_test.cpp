@@ -54,10 +54,12 @@ TEST(FleetFile, survives_a_round_trip) {
 }
 
 TEST(FleetFile, is_rejected_if_malformed) {
-    EXPECT_EQ(from_json("{").error(), "is not a JSON object: restore the file from a backup");
-    EXPECT_EQ(from_json("[]").error(), "is not a JSON object: restore the file from a backup");
+    EXPECT_EQ(from_json("{").error(),
+              "the fleet's state file is not a JSON object: restore it from a backup");
+    EXPECT_EQ(from_json("[]").error(),
+              "the fleet's state file is not a JSON object: restore it from a backup");
     EXPECT_EQ(from_json(R"({"version":2})").error(),
-              "was written by a later release: use a newer otento-fleet");
+              "the fleet's state file was written by a later release: use a newer otento-fleet");
 }
 
 TEST(FleetFile, is_for_its_owner_only) {

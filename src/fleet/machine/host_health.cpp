@@ -71,8 +71,9 @@ void Host::supervise_upgrade() {
 
 void Host::record_switch(const Node& node, const std::string& cause) {
     failures_.erase(node.name);
-    log_event(fmt::format("the upgrade to {} failed, so {} switches to {}: it {}", node.binary,
-                          node.name, fleet_.binary, cause));
+    log_event(
+        fmt::format("the upgrade to {} failed, so {} switches back to the program {}: the node {}",
+                    node.binary, node.name, fleet_.binary, cause));
     save_or_log();
 }
 

@@ -53,7 +53,7 @@ uint64_t missing_blocks_of(const Node& node, const HostObservation& observed) {
 std::string takeover_obstacle(const Node& node, const Node& replacement,
                               const HostObservation& observed) {
     if (!receives_clients(replacement, observed)) {
-        return fmt::format("stays until {} serves clients", replacement.name);
+        return fmt::format("stays in the fleet until the node {} serves clients", replacement.name);
     }
     // Nodes fetch blocks from newest to oldest. Blocks that no node has cannot be fetched.
     uint64_t unavailable = missing_blocks_of(node, observed);
@@ -185,7 +185,7 @@ std::string reason_to_stay(const Fleet& fleet, const Node& node, const HostObser
     if (successor != fleet.nodes.end()) {
         return takeover_obstacle(node, *successor, observed);
     }
-    std::string reason = "stays because no other node remains";
+    std::string reason = "cannot leave the fleet, because no other node would remain";
     for (const Node& other : fleet.nodes) {
         if (!other.leaving && !reason.empty()) {
             reason = takeover_obstacle(node, other, observed);

@@ -51,7 +51,7 @@ void begin_upgrade(Fleet& fleet, const std::string& binary, uint32_t timeout_s, 
             .state = UpgradeState::running, .from = from, .to = binary, .timeout_s = timeout_s};
         fleet.binary = binary;
     } else if (fleet.upgrade.state == UpgradeState::running) {
-        roll_back(fleet, "the operator cancelled it");
+        roll_back(fleet, "the operator cancelled the upgrade");
     } else if (!upgrade_active(fleet)) {
         fleet.upgrade = {};
     }

@@ -171,10 +171,10 @@ class Planner {
             }
             const std::string task = ended_task_of(member);
             if (!task.empty() && !claimed(member.raft_id)) {
-                return Step{
-                    ReportFailed{member.raft_id},
-                    fmt::format("{} has ended, so its member {} is reported as permanently failed",
-                                task, member.raft_id)};
+                return Step{ReportFailed{member.raft_id},
+                            fmt::format("{} has ended, so the cluster member {} that it ran is "
+                                        "reported as permanently failed",
+                                        task, member.raft_id)};
             }
         }
         return std::nullopt;
@@ -257,7 +257,7 @@ class Planner {
 
 Step next_step(const Observation& observed) {
     if (!observed.tasks) {
-        return {Wait{LATER_S}, "the list of tasks is unavailable"};
+        return {Wait{LATER_S}, "the list of the tasks that run the nodes is unavailable"};
     }
     return Planner(observed).next();
 }
