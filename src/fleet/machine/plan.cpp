@@ -53,7 +53,7 @@ uint64_t missing_blocks_of(const Node& node, const HostObservation& observed) {
 std::string takeover_obstacle(const Node& node, const Node& replacement,
                               const HostObservation& observed) {
     if (!receives_clients(replacement, observed)) {
-        return fmt::format("stays until {} serves clients", replacement.name);
+        return fmt::format("stays in the fleet until the node {} serves clients", replacement.name);
     }
     // Nodes fetch blocks from newest to oldest. Blocks that no node has cannot be fetched.
     uint64_t unavailable = missing_blocks_of(node, observed);
@@ -114,7 +114,8 @@ bool remaining_nodes_vote(const Fleet& fleet, const HostObservation& observed) {
 
 /// Returns the next action that removes a leaving node. The node leaves the load balancer, leaves
 /// the cluster, stops, and is deleted from fleet.json, in that order. Returns nothing if the next
-/// step is the reconciler's or must wait.
+/// step must wait, or if the reconciler (which updates the load balancer and reports failed
+/// members) performs it.
 std::optional<HostAction> drain(const Fleet& fleet, const Node& node,
                                 const HostObservation& observed) {
     if (is_balancer_target(node, observed) || !observed.members) {
@@ -184,7 +185,7 @@ std::string reason_to_stay(const Fleet& fleet, const Node& node, const HostObser
     if (successor != fleet.nodes.end()) {
         return takeover_obstacle(node, *successor, observed);
     }
-    std::string reason = "stays because no other node remains";
+    std::string reason = "cannot leave the fleet, because no other node would remain";
     for (const Node& other : fleet.nodes) {
         if (!other.leaving && !reason.empty()) {
             reason = takeover_obstacle(node, other, observed);

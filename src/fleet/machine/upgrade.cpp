@@ -10,8 +10,8 @@ namespace {
 
 using UpgradeState = Upgrade::State;
 
-/// After this many failed starts with the old program, a node gets the new program before its turn,
-/// because the upgrade may fix it.
+/// Number of failed starts with the old program after which a rolling upgrade gives a node the new
+/// program ahead of its turn, because the new program may fix the failure.
 constexpr uint32_t STARTS_BEFORE_EARLY_SWITCH = 3;
 
 void roll_back(Fleet& fleet, std::string error) {
@@ -51,7 +51,7 @@ void begin_upgrade(Fleet& fleet, const std::string& binary, uint32_t timeout_s, 
             .state = UpgradeState::running, .from = from, .to = binary, .timeout_s = timeout_s};
         fleet.binary = binary;
     } else if (fleet.upgrade.state == UpgradeState::running) {
-        roll_back(fleet, "the operator cancelled it");
+        roll_back(fleet, "the operator cancelled the upgrade");
     } else if (!upgrade_active(fleet)) {
         fleet.upgrade = {};
     }

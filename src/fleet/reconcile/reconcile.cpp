@@ -171,10 +171,10 @@ class Planner {
             }
             const std::string task = ended_task_of(member);
             if (!task.empty() && !claimed(member.raft_id)) {
-                return Step{
-                    ReportFailed{member.raft_id},
-                    fmt::format("{} has ended, so its member {} is reported as permanently failed",
-                                task, member.raft_id)};
+                return Step{ReportFailed{member.raft_id},
+                            fmt::format("{} has ended, so the cluster member {} that it ran is "
+                                        "reported as permanently failed",
+                                        task, member.raft_id)};
             }
         }
         return std::nullopt;
@@ -229,9 +229,9 @@ class Planner {
         return std::nullopt;
     }
 
-    /// Returns true if the registry entry of an ended task is still needed to identify the member
-    /// that it ran. Other stale entries must be deleted, because a new cluster bootstraps only when
-    /// all listed nodes are reachable.
+    /// Returns true if the registry entry of an ended task must be kept, because it shows which
+    /// cluster member the task ran. Other stale entries must be deleted, because a new cluster
+    /// bootstraps only when all nodes in the registry are reachable.
     [[nodiscard]] bool must_keep(const Entry& entry) const {
         if (entry.raft_id == 0) {
             return false;
@@ -257,7 +257,7 @@ class Planner {
 
 Step next_step(const Observation& observed) {
     if (!observed.tasks) {
-        return {Wait{LATER_S}, "the list of tasks is unavailable"};
+        return {Wait{LATER_S}, "the list of the tasks that run the nodes is unavailable"};
     }
     return Planner(observed).next();
 }
