@@ -18,7 +18,8 @@ struct Catalog {
     std::optional<std::string> manifest_error = {};
     /// The segments that cover the chain from block 0 up to the first gap, in block order.
     std::vector<Segment> segments = {};
-    /// All other segments: those that a larger segment contains, and those after a gap.
+    /// The block files that are not needed to read the chain from block 0: those whose blocks a
+    /// larger file also contains, and those that come after missing blocks.
     std::vector<Segment> extra_segments = {};
 
     /// Adds segments to the catalog and recomputes `segments` and `extra_segments`.
@@ -52,9 +53,13 @@ struct Catalog {
 /// The facts about an archive that a node needs before it bootstraps or recovers a cluster.
 struct ArchiveSummary {
     ChainIdentity identity;
-    uint64_t head = 0;             ///< Number of the newest archived block.
-    std::vector<NodeKey> members;  ///< Cluster members in the manifest; empty if it lists none.
-    uint64_t generation = 0;       ///< Cluster generation in the manifest; 0 if it has none.
+    uint64_t head = 0;  ///< Number of the newest archived block.
+    /// Public keys of the cluster members that the archive's manifest lists; empty if it lists
+    /// none.
+    std::vector<NodeKey> members;
+    /// The cluster generation in the archive's manifest, a number that every restore or recovery
+    /// increases; 0 if the manifest has none.
+    uint64_t generation = 0;
 };
 
 /// Returns the archived chain's identity and head, or nothing if the store has no archive.

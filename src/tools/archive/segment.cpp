@@ -25,8 +25,8 @@ std::optional<uint64_t> to_number(std::string_view text) noexcept {
                                                                     : std::nullopt;
 }
 
-/// Searches the aligned block ranges, from the largest to the smallest, for one whose segments
-/// should be merged.
+/// Searches for a range of blocks whose archive files should be merged into one. Tries ranges of
+/// 2^k blocks that start at a multiple of 2^k, from the largest to the smallest.
 class MergeSearch {
   public:
     explicit MergeSearch(std::span<const Segment> segments) noexcept
@@ -37,8 +37,10 @@ class MergeSearch {
     }
 
   private:
-    /// Searches the range of 2^level blocks that starts at block `first`, and then its halves.
-    /// @param closed  The enclosing range is too large for one file, so this range is final.
+    /// Returns a block range whose archive files should be merged, or nothing. Tries the 2^level
+    /// blocks that start at block `first`, and then each half of them.
+    /// @param closed  The enclosing range is too large for one file, so no larger merge will ever
+    ///                include this range.
     [[nodiscard]] std::optional<BlockRange> visit(uint64_t first, unsigned level,
                                                   bool closed) const {
         const uint64_t last = first + (uint64_t{1} << level) - 1;
@@ -66,7 +68,8 @@ class MergeSearch {
     }
 
     std::span<const Segment> segments_;
-    uint64_t end_;  ///< Number of the first block after the last segment.
+    /// Number of the first block that the archive's files do not contain yet.
+    uint64_t end_;
 };
 
 }  // namespace

@@ -21,22 +21,25 @@ namespace otento::archive {
 
 /// Size limit of a segment file in bytes. Only a file with a single block can be larger.
 inline constexpr uint64_t SEGMENT_BYTES_MAX = uint64_t{64} << 20;
-/// Number of blocks in a window, the smallest aligned range whose segments are merged.
+/// Number of blocks in a window: the smallest block range whose archive files are merged into one.
+/// Each window starts at a multiple of this number.
 inline constexpr uint64_t WINDOW_BLOCKS = 256;
 
 /// A file of consecutive blocks, from number `first` to number `last` inclusive.
 struct Segment {
     uint64_t first = 0;
     uint64_t last = 0;
-    FixedBytes<8> hash_prefix = {};  ///< First 8 bytes of the last block's hash.
-    uint64_t bytes = 0;              ///< Size of the file.
+    /// First 8 bytes of the hash of the last block in this archive file.
+    FixedBytes<8> hash_prefix = {};
+    uint64_t bytes = 0;  ///< Size of the file.
 
     /// Returns the file's path relative to the root of the archive.
     [[nodiscard]] std::string name() const;
     [[nodiscard]] bool contains(const Segment& other) const noexcept {
         return first <= other.first && other.last <= last;
     }
-    /// Returns whether `hash` matches the last block's hash prefix in the file name.
+    /// Returns whether `hash` belongs to this file's last block, by comparing it with the hash
+    /// prefix in the file name.
     [[nodiscard]] bool ends_with(const Hash& hash) const noexcept {
         return equal(BytesView(hash).first(hash_prefix.size()), hash_prefix);
     }

@@ -9,13 +9,15 @@
 
 namespace otento::archive {
 
-/// The checked blocks `first` to `last` of one segment file.
+/// The blocks `first` to `last` of one archive file, whose bodies and parent hashes have been
+/// checked.
 struct SegmentBlocks {
     uint64_t first = 0;
     uint64_t last = 0;
-    Hash hash;         ///< Hash of block `last`.
-    Bytes file;        ///< Content of the segment file.
-    size_t begin = 0;  ///< Offset of block `first` in `file`.
+    Hash hash;   ///< Hash of block `last`.
+    Bytes file;  ///< Content of the segment file.
+    /// Byte offset in `file` at which the block with the number `first` starts.
+    size_t begin = 0;
 
     [[nodiscard]] BytesView blocks() const noexcept { return BytesView(file).subspan(begin); }
 };
@@ -43,8 +45,8 @@ class SegmentReader {
     [[nodiscard]] ToolResult<std::optional<SegmentBlocks>> read(const BlockVisitor& each = {});
 
   private:
-    /// Returns a segment's content. If the segment has just been merged into another, reloads the
-    /// catalog and returns nothing.
+    /// Returns the content of one of the archive's block files. If an archiver has just merged that
+    /// file into a larger one, lists the files again and returns nothing.
     [[nodiscard]] ToolResult<std::optional<Bytes>> fetch(const Segment& segment);
 
     ObjectStore& store_;

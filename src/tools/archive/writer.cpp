@@ -12,10 +12,10 @@
 namespace otento::archive {
 namespace {
 
-/// A large manifest is rewritten only after this many bytes of blocks have been written per byte of
-/// manifest. This limits write amplification.
+/// Limits how often a large archive manifest is rewritten: only after the block data written since
+/// the last rewrite is this many times the manifest's size.
 constexpr uint64_t BYTES_PER_MANIFEST_BYTE = 8;
-/// A manifest below this size is rewritten after every merge.
+/// An archive manifest below this size is rewritten after every merge of block files.
 constexpr uint64_t SMALL_MANIFEST_BYTES = 64 << 10;
 
 FixedBytes<8> hash_prefix_of(const Hash& hash) {

@@ -28,7 +28,8 @@ class Writer {
         ObjectStore& store, const ChainIdentity& identity,
         const std::optional<std::string>& genesis);
 
-    /// Returns the newest block that is archived or pending, or nothing if there is none.
+    /// Returns the number and hash of the newest block that is archived or buffered for writing, or
+    /// nothing if there is none.
     [[nodiscard]] const std::optional<Tip>& tip() const noexcept { return tip_; }
     /// Returns the number of the newest durably archived block, or nothing if there is none.
     [[nodiscard]] std::optional<uint64_t> written() const noexcept { return catalog_.head(); }
@@ -48,7 +49,8 @@ class Writer {
     [[nodiscard]] bool take_duplicate_write() noexcept {
         return std::exchange(duplicate_write_, false);
     }
-    /// Discards the pending blocks, reloads the catalog and continues after the archive's head.
+    /// Discards the buffered blocks and lists the archive's files again. Writing then continues
+    /// after the newest archived block.
     [[nodiscard]] ToolResult<void> reset_from_store();
 
     /// Performs one step of compaction: reads or writes one segment of a merge, updates the
@@ -61,13 +63,15 @@ class Writer {
     /// Sets the cluster members that the next manifest lists.
     void set_members(std::vector<NodeKey> members) { members_ = std::move(members); }
 
-    /// Returns the highest generation that this writer has read from the manifest or recorded.
+    /// Returns the highest cluster generation that this writer has read from the manifest or been
+    /// asked to record. Every restore or recovery increases the generation.
     [[nodiscard]] uint64_t generation() const noexcept { return generation_; }
     /// Reads the manifest and adopts its generation and members if another archiver has recorded
     /// a higher generation.
     [[nodiscard]] ToolResult<void> refresh_generation();
-    /// Writes a higher generation and its members to the manifest. While blocks are missing, the
-    /// manifest is written later.
+    /// Writes a higher cluster generation (a number that every restore or recovery increases) and
+    /// that cluster's members to the manifest. If the archive lacks blocks, the write is postponed
+    /// until they have been added.
     [[nodiscard]] ToolResult<void> record_generation(uint64_t generation,
                                                      std::vector<NodeKey> members);
 
@@ -94,8 +98,8 @@ class Writer {
     /// Returns the manifest entry for a segment, reading the file if its checksum is not known yet.
     /// Returns nothing if another writer has just merged the segment.
     [[nodiscard]] ToolResult<std::optional<ManifestEntry>> describe(const Segment& segment);
-    /// Returns a manifest for the current segments, or nothing if another writer has just merged
-    /// one of them.
+    /// Returns a manifest that lists the archive's current block files, or nothing if another
+    /// writer has just merged one of them into a larger file.
     [[nodiscard]] ToolResult<std::optional<Manifest>> describe_all();
     [[nodiscard]] ToolResult<void> continue_merge();
     [[nodiscard]] ToolResult<void> finish_merge();
@@ -109,12 +113,15 @@ class Writer {
     const Hash genesis_sha256_;
     std::vector<NodeKey> members_;
     uint64_t generation_ = 0;
-    std::vector<ManifestEntry> new_entries_;  ///< Segments written since the last manifest.
+    /// Manifest entries for the block files that were written since the manifest was last written.
+    std::vector<ManifestEntry> new_entries_;
 
     std::optional<Tip> tip_;
-    Bytes pending_;               ///< Concatenated blocks that have not been written yet.
-    std::vector<uint64_t> ends_;  ///< Offset in `pending_` at which each block ends.
-    std::vector<Hash> hashes_;    ///< Hash of each pending block.
+    Bytes pending_;  ///< Concatenated blocks that have not been written yet.
+    /// For each buffered block, the byte offset in `pending_` at which it ends.
+    std::vector<uint64_t> ends_;
+    /// Hash of each block that is buffered and not yet written to the archive.
+    std::vector<Hash> hashes_;
 
     std::unique_ptr<Merge> merge_;
     bool duplicate_write_ = false;

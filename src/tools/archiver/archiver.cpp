@@ -20,7 +20,7 @@ using follow::SourceFailure;
 /// New blocks are buffered for at most this long. A longer interval saves S3 requests but loses
 /// more blocks if all nodes fail.
 constexpr uint64_t FLUSH_EVERY_MS = 1'000;
-/// Pending blocks are written as soon as they reach this size.
+/// Buffered blocks are written to the archive as soon as their total size reaches this many bytes.
 constexpr size_t FLUSH_BYTES = size_t{16} << 20;
 /// The archiver counts as caught up when it lags by fewer blocks than this.
 constexpr uint64_t NEAR_BLOCKS = archive::WINDOW_BLOCKS;

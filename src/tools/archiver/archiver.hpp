@@ -20,8 +20,11 @@ enum class State {
     standby,      ///< Another archiver writes to the same store. This one takes over if it stops.
     unreachable,  ///< No source responds, or every source has been rejected.
     stuck,        ///< The store is temporarily unavailable, and writes are being retried.
-    done,         ///< The archiver has finished, after finish() or with ArchiverOptions::once.
-    /// Sources disagree with each other or the archive, or keep sending invalid blocks.
+    /// The archiver has finished: finish() was called, or it was told to copy only the existing
+    /// blocks (ArchiverOptions::once) and has done so.
+    done,
+    /// The nodes that supply blocks disagree with each other or with the archive, or keep sending
+    /// invalid blocks.
     inconsistent,
     failed,  ///< The archiver has stopped because of a permanent error.
 };
@@ -36,12 +39,15 @@ struct Status {
     uint64_t ahead = 0;          ///< Number of archived blocks that the current source lacks.
     uint64_t copied = 0;         ///< Number of blocks fetched since the archiver started.
     uint64_t bytes_written = 0;  ///< Bytes written to the store, including merges.
-    /// Time from learning of a block until it was archived, for the latest write. If nothing was
-    /// written in this step, the age of the oldest unarchived block.
+    /// Archiving delay in milliseconds: the time from when the archiver learned of a block until it
+    /// wrote that block. If the latest step wrote nothing, this is how long the oldest unarchived
+    /// block has been waiting.
     uint64_t delay_ms = 0;
-    std::string source = {};             ///< Endpoint of the current source.
-    std::string text = {};               ///< Describes the error; empty if there is none.
-    std::optional<ErrorCode> code = {};  ///< Code of the error in `text`; empty without an error.
+    std::string source = {};  ///< Endpoint of the current source.
+    /// Message of the archiver's current error; empty if there is none.
+    std::string text = {};
+    /// Stable code of the archiver's current error; empty if there is none.
+    std::optional<ErrorCode> code = {};
 
     /// Returns the number of blocks that would be lost if all nodes failed now.
     [[nodiscard]] uint64_t lag() const noexcept {
@@ -51,7 +57,9 @@ struct Status {
 };
 
 struct ArchiverOptions {
-    bool once = false;         ///< Copy up to the source's current head, then stop.
+    /// Whether to stop after copying the blocks that the source node has now, instead of waiting
+    /// for new ones.
+    bool once = false;
     std::string genesis = {};  ///< Genesis document to use if the sources serve none.
     /// Sleeps for the given time. Returns false if the sleep was interrupted by a shutdown.
     std::function<bool(uint32_t ms)> pause = {};
@@ -79,7 +87,8 @@ class Archiver {
     /// Handles a failed request by reducing the batch size, switching to another source, or
     /// reporting the failure.
     const Status& handle_source_failure(const follow::SourceFailure& failure);
-    /// Reports a store error: `stuck` if it is temporary, otherwise `failed`.
+    /// Records in the archiver's status that the archive cannot be read or written. The state
+    /// becomes `stuck` if the error is temporary, otherwise `failed`.
     const Status& fail(const ToolError& failure);
 
     /// Switches to another source because the current one's blocks must not be archived. If no
@@ -88,13 +97,15 @@ class Archiver {
 
     // The next four are in archiver_generation.cpp. Those that return false have set the status.
 
-    /// Requests the source's generation. Rejects the source if its generation is lower than the
-    /// archive's, and records the generation if it is higher.
+    /// Asks the source node for its cluster generation, a number that every restore or recovery
+    /// increases. Rejects the node if its generation is lower than the archive's, and records the
+    /// generation in the archive if it is higher.
     [[nodiscard]] bool check_generation();
-    /// Writes the source's generation and members to the manifest if its chain has the archive's
-    /// head.
+    /// Writes the source node's cluster generation and members to the archive's manifest, provided
+    /// that the node has the newest archived block.
     [[nodiscard]] bool record_generation();
-    /// Discards the unwritten blocks if the manifest has a higher generation than their source.
+    /// Discards the buffered blocks if they came from a cluster that a restore or recovery has
+    /// since replaced, which a higher generation number in the manifest shows.
     [[nodiscard]] bool check_generation_before_write();
     const Status& reject_generation(uint64_t generation);
 
@@ -124,8 +135,8 @@ class Archiver {
     /// Waits up to `wait_ms` for the source to have block `next`. With 0, only polls the head.
     const Status& await_block(uint64_t next, uint32_t wait_ms);
     const Status& copy(uint64_t next);
-    /// Checks a fetched block and passes it to the writer. Returns why the block is invalid, or
-    /// nothing on success.
+    /// Checks a block that was fetched from a node, and buffers it for writing to the archive.
+    /// Returns why the block is invalid, or nothing on success.
     [[nodiscard]] std::optional<std::string> add_block(const follow::SourceBlock& block,
                                                        uint64_t number);
     const Status& stand_by();
@@ -135,7 +146,8 @@ class Archiver {
     }
     /// Returns the time in milliseconds until the pending blocks must be written.
     [[nodiscard]] uint32_t flush_in_ms() const noexcept;
-    /// Writes the pending blocks, unless another source has a different hash for the newest one.
+    /// Writes the buffered blocks to the archive, unless a second node reports a different hash for
+    /// the newest of them.
     const Status& flush();
     void refresh_members();
     void set_head(uint64_t head);
@@ -150,29 +162,37 @@ class Archiver {
     /// Whether the source's chain has been compared with the archive since the last failure or
     /// switch.
     bool source_verified_ = false;
-    bool generation_due_ = true;  ///< Whether the next step requests the source's generation.
-    /// The source's generation; empty if it reports none.
+    /// Whether the archiver's next step must ask the source node for its cluster generation, to
+    /// detect a restore or recovery.
+    bool generation_due_ = true;
+    /// The cluster generation (a number that every restore or recovery increases) that the source
+    /// node reports; empty if it reports none.
     std::optional<uint64_t> source_generation_;
-    /// Generation of the source that supplied the pending blocks; empty if it reported none.
+    /// The cluster generation (a number that every restore or recovery increases) of the node that
+    /// supplied the buffered blocks; empty if it reported none.
     std::optional<uint64_t> pending_generation_;
     /// Whether the next step checks if the source's chain rules have changed.
     bool rules_due_ = false;
     std::string source_rules_;  ///< Digest of the source's chain rules; empty if it reports none.
-    /// Value of `source_rules_` when rules.json was last checked; empty before the first check.
+    /// The digest of the source node's chain rules at the time when the archive's rules.json was
+    /// last compared with them; empty before the first comparison.
     std::optional<std::string> checked_rules_;
     uint64_t rules_checked_ns_ = 0;
     size_t batch_blocks_ = 1;
     size_t batch_blocks_max_;
-    size_t invalid_blocks_ = 0;  ///< Number of consecutive invalid blocks.
+    /// Number of invalid blocks that the archiver has received in a row.
+    size_t invalid_blocks_ = 0;
     bool standing_by_ = false;
-    /// Number of consecutive writes that another archiver had already made.
+    /// How many times in a row this archiver tried to write a block file that another archiver had
+    /// already written.
     size_t duplicate_writes_ = 0;
     /// The temporary store error that is being retried; empty if the store works.
     std::optional<ToolError> store_error_;
     uint64_t flushed_ns_ = 0;
     uint64_t members_refreshed_ns_ = 0;
     std::optional<uint64_t> until_;  ///< With ArchiverOptions::once, the last block to copy.
-    /// A source head that is not archived yet, with the monotonic time when it was first seen.
+    /// A block number that a source node reported as its head and that is not archived yet, with
+    /// the monotonic time of the first report. Used to measure the archiving delay.
     struct PendingHead {
         uint64_t head = 0;
         uint64_t at_ns = 0;

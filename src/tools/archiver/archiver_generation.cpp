@@ -10,7 +10,7 @@
 namespace otento::archiver {
 namespace {
 
-/// Returns whether the source has the block `tip`.
+/// Returns whether the source node has a block with the number and hash in `tip`.
 Result<bool, follow::SourceFailure> has_block(follow::Source& source, const archive::Tip& tip) {
     TRY(const auto header, source.header(tip.number));
     return header && header->hash == tip.hash;

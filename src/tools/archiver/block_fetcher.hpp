@@ -13,7 +13,8 @@ namespace otento::archiver {
 /// Consecutive blocks whose bodies and parent hashes have been checked.
 struct FetchedBlocks {
     Bytes encoded;
-    std::vector<uint64_t> ends;  ///< Offset in `encoded` at which each block ends.
+    /// For each fetched block, the byte offset in `encoded` at which it ends.
+    std::vector<uint64_t> ends;
     std::vector<Hash> hashes;
     Hash parent;  ///< Parent hash of the first block.
 };

@@ -9,11 +9,13 @@
 namespace otento::archiver {
 
 struct GenesisDocument {
-    /// The document in the canonical form that `otento init` stores, which is identical on every
-    /// member.
+    /// The genesis document in the canonical form that `otento init` stores, which is identical on
+    /// every cluster member.
     std::string text;
     archive::ChainIdentity identity;
-    std::string rules;  ///< The genesis document without its accounts, for rules.json.
+    /// The genesis document without its initial accounts. The archive stores it in rules.json to
+    /// record the chain configuration.
+    std::string rules;
 };
 
 /// Parses a genesis document and computes the identity of its chain.

@@ -26,7 +26,7 @@ Err<ToolError> cannot_repair(const archive::ObjectStore& store, std::string_view
     return tool_failure(code, fmt::format("cannot repair {}: {}", store.name(), reason));
 }
 
-/// Returns the source's genesis hash if the source has the archive's newest block.
+/// Returns the source node's genesis hash. Fails unless that node has the archive's newest block.
 Result<Hash, std::string> match_source(follow::Source& source, const Catalog& catalog) {
     const auto newest = catalog.newest_file();
     const uint64_t number = newest ? newest->last : 0;
@@ -131,7 +131,8 @@ class Repair {
         return *std::move(blocks);
     }
 
-    /// Writes `count` blocks of `blocks`, starting at `index`, as one file.
+    /// Writes `count` of the fetched `blocks`, starting at position `index`, to the archive as one
+    /// file.
     /// @param first  Number of the first block in `blocks`.
     ToolResult<void> write_blocks(const FetchedBlocks& blocks, uint64_t first, size_t index,
                                   size_t count) {
@@ -152,7 +153,8 @@ class Repair {
         return {};
     }
 
-    /// Writes a file again under its old name, which a running archiver may still refer to.
+    /// Fetches the blocks of a damaged or missing archive file from a node, and writes the file
+    /// under its old name, which a running archiver may still refer to.
     ToolResult<void> refetch(const Segment& segment) {
         TRY(const auto blocks,
             fetch({.first = segment.first, .last = segment.last}, segment.hash_prefix));
@@ -193,7 +195,8 @@ class Repair {
         return &intact_.at(name);
     }
 
-    /// Repairs the files that exist, and the missing files that the manifest lists.
+    /// Checks each block file that exists in the archive or that the manifest lists, and rewrites
+    /// it if it is damaged or missing.
     ToolResult<void> repair_named_files() {
         for (const auto* const files : {&catalog_.segments, &catalog_.extra_segments}) {
             for (const Segment& segment : *files) {
@@ -215,8 +218,9 @@ class Repair {
         return {};
     }
 
-    /// Fetches the missing blocks that the manifest does not list. Each gap is filled from its end,
-    /// so that the following block proves every batch before the batch is written.
+    /// Fetches the blocks that are missing from the archive and belong to no file in the manifest.
+    /// Each gap is filled backwards, so that every batch can be checked against the parent hash of
+    /// the block after it before the batch is written.
     ToolResult<void> fill_gaps() {
         TRY_VOID(rescan());
         for (const archive::BlockRange& gap : catalog_.missing_blocks()) {
@@ -241,7 +245,8 @@ class Repair {
         return {};
     }
 
-    /// Writes blocks of one window in files of the usual size.
+    /// Writes fetched blocks to the archive, split into files as the archiver would split them. The
+    /// blocks must lie within one aligned range of WINDOW_BLOCKS blocks.
     ToolResult<void> write_window(const FetchedBlocks& blocks, uint64_t first) {
         for (size_t index = 0; index < blocks.ends.size();) {
             const uint64_t begin = index == 0 ? 0 : blocks.ends[index - 1];
@@ -342,7 +347,8 @@ class Repair {
         return write(archive::RULES_FILE, bytes_of(archive::print_rules_file(document->rules)));
     }
 
-    /// Sets the generation and members from the source with the highest generation.
+    /// Sets the manifest's cluster generation and members from the source node that reports the
+    /// highest generation. Every restore or recovery increases that number.
     ToolResult<void> fetch_generation(archive::Manifest& manifest) const {
         for (follow::Source* const source : sources_) {
             const auto reported = source->identity();
@@ -395,7 +401,8 @@ class Repair {
     /// Content of ledger.json; empty if that file is missing or damaged.
     std::optional<archive::ChainIdentity> identity_;
     Catalog catalog_;
-    std::vector<follow::Source*> sources_;  ///< The sources that have the archived chain.
+    /// The nodes that have the archived chain and can therefore supply blocks for the repair.
+    std::vector<follow::Source*> sources_;
     Hash genesis_hash_;
     /// Files that are known to be intact, by file name.
     std::map<std::string, IntactFile> intact_;

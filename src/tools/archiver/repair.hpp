@@ -17,7 +17,8 @@ struct RepairOptions {
     std::string genesis = {};
     /// Called with the name of each file after it has been written.
     std::function<void(const std::string& file)> repaired = {};
-    std::function<bool()> stop = {};  ///< Returns true to abort after the current file.
+    /// Callback that returns true to abort the repair after the current file.
+    std::function<bool()> stop = {};
 };
 
 /// Rewrites every missing or damaged file and then verifies the archive. It adds no new blocks.

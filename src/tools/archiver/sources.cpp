@@ -14,8 +14,10 @@ using follow::SourceFailure;
 constexpr uint64_t BACKOFF_NS = 5'000 * NS_PER_MS;
 /// Maximum number of times that repeated failures double the backoff.
 constexpr unsigned DOUBLINGS_MAX = 6;
-constexpr uint32_t POLL_MS = 250;  ///< Polling interval for sources that lack otento_awaitBlock.
-/// How long the current source may lack a block that another source has.
+/// Interval at which a node is polled for new blocks if it lacks the RPC method otento_awaitBlock.
+constexpr uint32_t POLL_MS = 250;
+/// How long the node that supplies blocks may lack a block that another node has, before the
+/// archiver switches to the other node.
 constexpr uint32_t LAG_GRACE_MS = 1'000;
 
 }  // namespace

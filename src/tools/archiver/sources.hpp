@@ -13,7 +13,8 @@
 
 namespace otento::archiver {
 
-/// A block hash from another source that differs from the current source's hash.
+/// Evidence that two nodes disagree about a block: the endpoint of the second node, and the block
+/// hash that it reported.
 struct HashConflict {
     std::string endpoint;
     Hash hash;
@@ -22,8 +23,9 @@ struct HashConflict {
 /// A list of nodes of one cluster, one of which is the current source. Not thread-safe.
 class Sources {
   public:
-    /// Creates the list with its first node as the current source.
-    /// @param all    Must not be empty.
+    /// Creates the list of nodes that can supply blocks. Requests go to the first node at the
+    /// start.
+    /// @param all    The nodes. Must not be empty.
     /// @param pause  Sleeps, and returns false to abort the wait for a block.
     Sources(std::vector<std::unique_ptr<follow::Source>> all, const Clock& clock,
             std::function<bool(uint32_t ms)> pause);
@@ -40,8 +42,8 @@ class Sources {
     /// source's head number.
     [[nodiscard]] Result<uint64_t, follow::SourceFailure> await_head(uint64_t number,
                                                                      uint32_t wait_ms);
-    /// Switches to another source that has block `number` if the current source still lacks it
-    /// after a short wait. Returns whether it switched.
+    /// Switches to another node that has block `number` if the node that now supplies blocks still
+    /// lacks it after a short wait. Returns whether it switched.
     [[nodiscard]] bool find_block(uint64_t number);
     /// Requests block `number` from one other source, chosen round-robin, and returns a conflict if
     /// its hash differs from `hash`. Returns nothing if the hashes match, or if that source is
@@ -52,7 +54,8 @@ class Sources {
     struct Entry {
         std::unique_ptr<follow::Source> source;
         uint64_t backoff_until_ns = 0;
-        unsigned failures = 0;  ///< Number of consecutive failures.
+        /// Number of times in a row that this source node has failed.
+        unsigned failures = 0;
         bool cannot_wait = false;
     };
 

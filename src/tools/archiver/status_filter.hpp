@@ -8,7 +8,7 @@
 
 namespace otento::archiver {
 
-/// The outputs on which a status should appear.
+/// Whether an archiver status should be written to the log, and whether to the JSON output.
 struct StatusOutputs {
     bool json = false;
     bool log = false;
@@ -19,7 +19,8 @@ struct StatusOutputs {
 /// is reported while the chain is idle.
 class StatusFilter {
   public:
-    /// Returns where to report a status. Call it after every step, with the monotonic time.
+    /// Returns whether the archiver's status should be logged or printed as JSON now. Call it after
+    /// every step of the archiver, with the monotonic time.
     [[nodiscard]] StatusOutputs update(const Status& status, uint64_t now_ns);
 
   private:

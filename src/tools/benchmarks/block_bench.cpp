@@ -7,8 +7,8 @@ namespace {
 
 constexpr const char* FORK_DEFAULT = "prague";
 
-/// Runs the load `repeat` times. Returns the first run with a mismatch, or else the run with the
-/// median CPU time.
+/// Executes the benchmark's blocks `repeat` times. Returns the first run with a wrong result, or
+/// else the run with the median CPU time.
 Result<BlockRun, std::string> run_often(const BlockLoad& load, const RunChoice& choice,
                                         uint64_t repeat) {
     std::vector<BlockRun> runs;

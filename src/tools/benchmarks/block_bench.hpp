@@ -12,7 +12,7 @@
 
 namespace otento::benchmarks {
 
-/// The expected result of a block under one fork.
+/// The result that a benchmark block must produce under the rules of one EVM fork.
 struct BlockExpectation {
     Hash state_root;
     Hash receipts_root;
@@ -34,17 +34,21 @@ struct LoadBlock {
 
 struct BlockLoad {
     std::string name;
-    types::Genesis genesis;  ///< The initial state. Each run sets the fork schedule.
+    /// The initial state of the benchmark's chain. Each benchmark run sets its own fork schedule.
+    types::Genesis genesis;
     std::vector<LoadBlock> blocks;
-    /// Expected results by fork name. If empty, every transaction must succeed.
+    /// The results that the benchmark's blocks must produce, by EVM fork name. If the map is empty,
+    /// every transaction must succeed.
     std::map<std::string, ForkExpectation> expect;
-    std::vector<std::string> forks;  ///< The fork names in `expect`, oldest first.
+    /// Names of the EVM forks for which the benchmark has expected results, oldest first.
+    std::vector<std::string> forks;
 
     [[nodiscard]] size_t accounts() const noexcept { return genesis.alloc.size(); }
     [[nodiscard]] size_t transactions() const noexcept;
 };
 
-/// Reads a load from a JSON file in the format of vectors/evm-bench/blocks.
+/// Reads a benchmark workload (a genesis, blocks of transactions and the expected results) from a
+/// JSON file in the format of vectors/evm-bench/blocks.
 [[nodiscard]] Result<BlockLoad, std::string> read_block_load(const std::string& path);
 
 enum class LoadKind : uint8_t { native, erc20, mixed };
@@ -57,8 +61,8 @@ struct LoadChoice {
     uint64_t seed = 1;
 };
 
-/// Generates blocks of signed transfers between random accounts. The same choice always generates
-/// the same load.
+/// Generates a benchmark workload: blocks of signed transfers between random accounts. The same
+/// parameters always generate the same blocks.
 [[nodiscard]] BlockLoad make_block_load(const LoadChoice& choice);
 
 /// Activates the fork `name` and all earlier forks at block 0. Returns false if the fork is
@@ -67,17 +71,22 @@ struct LoadChoice {
 
 /// CPU time of each stage in microseconds, summed over all threads.
 struct StageTimes {
-    double decode = 0;   ///< Decoding transactions and checking the stateless rules.
-    double recover = 0;  ///< Recovering senders and hashing transactions.
+    /// CPU time for decoding transactions and for the validity checks that need no state.
+    double decode = 0;
+    double recover = 0;  ///< CPU time for recovering senders and hashing transactions.
     double execute = 0;
-    double root = 0;  ///< Computing the state root.
-    /// Computing the receipt and transaction roots and the bloom, and encoding the block.
+    double root = 0;  ///< CPU time for computing the state root.
+    /// CPU time for computing the receipt root, transaction root and bloom, and for encoding the
+    /// block.
     double receipts = 0;
-    double persist = 0;  ///< Committing, the final flush, and the database's background work.
+    /// CPU time for committing blocks, for the final flush to disk, and for the database's
+    /// background work.
+    double persist = 0;
 };
 
 struct BlockRun {
-    std::string mismatch;  ///< Describes the first wrong result; empty if all results match.
+    /// Describes the first benchmark result that differs from the expected one; empty if all match.
+    std::string mismatch;
     size_t transactions = 0;
     double cpu_us = 0;
     double wall_us = 0;
@@ -86,21 +95,24 @@ struct BlockRun {
 
 struct RunChoice {
     std::string fork;
-    bool sync = false;  ///< Whether each block is synced to a log before its commit, as under Raft.
+    /// Whether the benchmark writes each block to a log file and syncs it to disk before committing
+    /// the block, as a Raft node does.
+    bool sync = false;
 };
 
-/// Executes the load on a new chain in a temporary directory. Senders are recovered on worker
-/// threads, and everything else runs on the calling thread. A wrong result is reported in
+/// Executes the benchmark's blocks on a new chain in a temporary directory. Senders are recovered
+/// on worker threads, and everything else runs on the calling thread. A wrong result is reported in
 /// BlockRun::mismatch; an error means that the benchmark could not run.
 [[nodiscard]] Result<BlockRun, std::string> run_blocks(const BlockLoad& load,
                                                        const RunChoice& choice);
 
-/// Returns the forks to run: `wanted` if it is not empty, else all forks for which the load has
-/// expected results, else a default fork.
+/// Returns the EVM forks under which to run the benchmark: `wanted` if it is not empty, else all
+/// forks for which the workload has expected results, else a default fork.
 [[nodiscard]] std::vector<std::string> forks_of(const std::string& wanted, const BlockLoad& load);
 
-/// Runs the load once under each fork, and `repeat` times under the last one. Returns the last
-/// fork's run with the median CPU time, together with the first mismatch under any fork.
+/// Executes the benchmark's blocks once under each EVM fork, and `repeat` times under the last one.
+/// Returns the last fork's run with the median CPU time, together with the first wrong result under
+/// any fork.
 [[nodiscard]] Result<BlockRun, std::string> run_forks(const BlockLoad& load,
                                                       const std::vector<std::string>& forks,
                                                       bool sync, uint64_t repeat);

@@ -127,7 +127,8 @@ class RecoveryThreads {
         }
     }
 
-    /// Waits until block `i` is recovered and returns it. Blocks must be taken in order.
+    /// Waits until the senders of block `i` have been recovered, and returns its transactions with
+    /// their senders. Blocks must be requested in order.
     Recovered& take(size_t i) {
         blocks_[i].ready.wait(false);
         taken_ = i + 1;
@@ -177,7 +178,8 @@ class LoadSource final : public execution::CandidateSource {
 
 // ---- The chain
 
-/// Stands in for the Raft log with --sync: every block is durable before it is committed.
+/// A log file that simulates the Raft log when the benchmark runs with --sync: every block is
+/// synced to it before the block is committed.
 class BlockLog {
   public:
     static Result<std::unique_ptr<BlockLog>, std::string> open(const std::string& directory) {
@@ -336,7 +338,7 @@ class Runner {
         return {};
     }
 
-    /// Records a mismatch unless an earlier one has been recorded.
+    /// Records a wrong benchmark result, unless an earlier one has been recorded.
     void mismatch(std::string what) {
         if (out_.mismatch.empty()) {
             out_.mismatch = std::move(what);

@@ -16,7 +16,8 @@ namespace otento::follow {
 namespace {
 
 constexpr uint32_t LOCK_RETRY_MS = 200;
-/// Content of a request file that names no block number.
+/// Content of the cutover request file when `otento follow` should stop at the source node's head
+/// rather than at a given block.
 constexpr const char* REQUEST_AT_HEAD = "head";
 
 std::string request_path(const std::string& root) {

@@ -13,7 +13,9 @@ namespace otento::follow {
 
 /// A request from `otento cutover` that the running follower exit.
 struct CutoverRequest {
-    std::optional<uint64_t> height = {};  ///< Last block to copy; empty means the source's head.
+    /// Last block that `otento follow` should copy before it exits; empty means the source node's
+    /// head.
+    std::optional<uint64_t> height = {};
 };
 
 /// Returns the pending cutover request in a data directory, or nothing if there is no valid one.
@@ -32,8 +34,8 @@ struct TakeOverOptions {
     const std::string& datadir, const TakeOverOptions& options,
     const std::function<Result<void, std::string>()>& open);
 
-/// Records a passed cutover, after which `otento follow` rejects the data directory. Returns false
-/// if the file cannot be written.
+/// Records in the data directory that all checks of `otento cutover` have passed. From then on,
+/// `otento follow` rejects the directory. Returns false if the file cannot be written.
 [[nodiscard]] bool write_cutover_record(const std::string& datadir, const std::string& text);
 
 /// Returns the record of a passed cutover, or nothing if the data directory has none.

@@ -14,7 +14,8 @@ namespace otento::migrate {
 
 using BlockCallback = std::function<void(const types::Block&)>;
 
-/// Passes a sequence of blocks to a callback. Every call must yield the same blocks.
+/// A function that passes each block to be audited to a callback. Every call must yield the same
+/// blocks.
 using BlockWalk = std::function<Result<void, std::string>(const BlockCallback&)>;
 
 /// Passes every block of the chain files to `visit`. Fails at the first unreadable block.
@@ -33,12 +34,15 @@ struct AuditReport {
         std::string text;
     };
 
-    std::optional<uint64_t> first;  ///< Lowest block number; empty if there were no blocks.
-    uint64_t last = 0;              ///< Highest block number.
+    /// Lowest audited block number; empty if there were no blocks.
+    std::optional<uint64_t> first;
+    uint64_t last = 0;  ///< Highest audited block number.
     std::vector<ChainError> chain_errors;
-    /// Seal verdicts by Raft ID. ID 0 collects the blocks without a readable ID.
+    /// Results of checking the blocks' seals (minter signatures), totalled by the minter's Raft ID.
+    /// ID 0 collects the blocks without a readable ID.
     std::map<uint64_t, MinterTotals> minters;
-    std::optional<std::string> read_error;  ///< Why the blocks could not be read completely.
+    /// Why the audit could not read all of its input; empty if it could.
+    std::optional<std::string> read_error;
 
     /// Returns the sum of the seal verdicts of all minters.
     [[nodiscard]] MinterTotals totals() const;

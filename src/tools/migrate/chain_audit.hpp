@@ -11,9 +11,12 @@
 namespace otento::migrate {
 
 struct BlockFindings {
-    /// Whether the same block appeared earlier, which is normal for exports of overlapping ranges.
+    /// Whether the same block appeared earlier in the audit's input, which is normal for exports of
+    /// overlapping ranges.
     bool repeated = false;
-    std::vector<std::string> errors = {};  ///< One message per problem, without the block's number.
+    /// One message for each problem that the audit found in this block. The messages omit the
+    /// block's number.
+    std::vector<std::string> errors = {};
 };
 
 /// Checks that each block continues the blocks before it. Pass the blocks in file order. The first
@@ -23,8 +26,11 @@ class ChainAudit {
     [[nodiscard]] BlockFindings check(const types::Block& block);
 
   private:
-    uint64_t first_ = 0;  ///< Number of the first block after the latest gap.
-    /// Hash prefixes of the blocks from `first_` on. They identify repeated blocks.
+    /// Number of the block that starts the current sequence of consecutive blocks in the audit's
+    /// input.
+    uint64_t first_ = 0;
+    /// First 8 bytes of the hash of each audited block from number `first_` on. They show whether a
+    /// block appears twice in the input.
     std::deque<FixedBytes<8>> prefixes_;
     Hash head_hash_;
 };

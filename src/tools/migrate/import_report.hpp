@@ -11,7 +11,8 @@ namespace otento::migrate {
 
 using ImportResult = Result<ImportReport, ImportFailure>;
 
-/// Returns a log line with the counts, the speed and, if it can be estimated, the remaining time.
+/// Returns a log line with an import's block and transaction counts, its speed and, if it can be
+/// estimated, the remaining time.
 [[nodiscard]] std::string describe_progress(const ImportProgress& at);
 
 /// Returns the error for an import that failed or was interrupted, or nothing if it completed.

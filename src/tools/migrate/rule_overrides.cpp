@@ -7,7 +7,8 @@
 namespace otento::migrate {
 namespace {
 
-/// Applies the value of --rules. "auto" and "mixed" change nothing.
+/// Applies the value of --rules, which selects the GoQuorum version whose rules the blocks follow.
+/// "auto" and "mixed" change nothing, because the import then detects the version.
 Result<void, std::string> set_rules(types::ClassicOptions& classic, const std::string& rules) {
     uint64_t block = 0;
     if (detects_rules(rules)) {

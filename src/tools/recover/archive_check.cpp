@@ -11,7 +11,7 @@
 namespace otento::recover {
 namespace {
 
-/// Returns whether the archive and the survivor have the same block `number`.
+/// Returns whether the archive and the surviving node have the same block at height `number`.
 ToolResult<bool> same_block(archive::ObjectStore& store, const archive::Catalog& catalog,
                             const SurvivorChain& survivor, uint64_t number) {
     TRY(const auto archived, archive::read_block(store, catalog, number));
@@ -24,8 +24,8 @@ ToolResult<bool> same_block(archive::ObjectStore& store, const archive::Catalog&
     return archived->hash == *own;
 }
 
-/// Returns the first block number at which the archive and the survivor differ, or at which one of
-/// them has ended. Both must have the same genesis block.
+/// Returns the first block number at which the archive and the surviving node's chain differ, or at
+/// which one of them has ended. Both must have the same genesis block.
 ToolResult<uint64_t> first_difference(archive::ObjectStore& store, const archive::Catalog& catalog,
                                       const SurvivorChain& survivor) {
     uint64_t different = std::min(catalog.head().value_or(0), survivor.head);

@@ -9,37 +9,44 @@
 
 namespace otento::recover {
 
-/// The chain that a recovered cluster would continue.
+/// The surviving node's chain, which the cluster would continue after `otento recover`.
 struct SurvivorChain {
     Hash genesis;
     /// Newest block number, including blocks in the Raft log that the node has not applied yet.
     uint64_t head = 0;
     uint64_t generation = 0;
-    /// Returns the hash of a block up to `head`, or nothing if the node cannot read that block.
+    /// Callback that returns the hash of the surviving node's block with a given number, or nothing
+    /// if the node cannot read that block. The number must not exceed `head`.
     std::function<std::optional<Hash>(uint64_t number)> hash_of = {};
 };
 
-/// The reason why the archive forbids a recovery from this node.
+/// The reason why `otento recover` must not use this node, found by comparing the node with the
+/// archive.
 enum class RecoverObjection {
     none,
-    unreadable,        ///< The archive is absent, damaged or cannot be compared.
-    other_chain,       ///< The archive has another genesis block.
+    /// The archive is absent, damaged or cannot be compared with this node's chain.
+    unreadable,
+    other_chain,       ///< The archive has a different genesis block from this node.
     later_generation,  ///< The chain has already been restored or recovered without this node.
-    blocks_lost,       ///< The archive has blocks that the survivor lacks or has replaced.
+    /// The archive has blocks that the surviving node lacks or that differ from the node's own.
+    blocks_lost,
 };
 
 struct RecoverCheck {
     RecoverObjection objection = RecoverObjection::none;
-    std::string text = {};    ///< Describes the result to the user, without a remedy.
-    uint64_t generation = 0;  ///< The archive's generation; 0 if it is unknown.
+    std::string text = {};  ///< Describes the result to the user, without a remedy.
+    /// The cluster generation that the archive records, a number that every restore or recovery
+    /// increases; 0 if it is unknown.
+    uint64_t generation = 0;
 };
 
-/// Compares the archive's generation and newest block with the survivor's.
+/// Checks that a recovery from the surviving node would lose no archived block, and that the chain
+/// has not already been restored or recovered without that node.
 [[nodiscard]] RecoverCheck check_recovery(archive::ObjectStore& store,
                                           const SurvivorChain& survivor);
 
-/// Returns the error with which `otento recover` rejects the recovery, including the remedy, or
-/// nothing if the check has no objection.
+/// Returns the error, including the remedy, with which `otento recover` stops after comparing this
+/// node with the archive. Returns nothing if the comparison found no problem.
 /// @param location  The archive's location, for the message.
 [[nodiscard]] std::optional<ToolError> archive_rejection(const RecoverCheck& check,
                                                          const std::string& location);

@@ -16,8 +16,10 @@ namespace otento::recover {
 struct MemberStatus {
     consensus::MemberAddress address{};
     bool voter = false;
-    std::optional<sync::LogStatus> log{};  ///< End of its Raft log; empty if it is unreachable.
-    std::string error{};                   ///< Why `log` is empty.
+    /// Where this member's Raft log ends; empty if the member is unreachable.
+    std::optional<sync::LogStatus> log{};
+    /// Why the status of this member's Raft log could not be obtained.
+    std::string error{};
 };
 
 /// Returns this node's own log status. Fails if the node has been removed from the cluster.

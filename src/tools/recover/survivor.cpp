@@ -17,8 +17,8 @@ namespace {
 constexpr size_t LOG_ENTRIES_PER_READ = 256;
 constexpr uint32_t RESPONSE_TIMEOUT_MS = 3'000;
 
-/// Returns the chain that the survivor has after applying its entire Raft log. The caller sets the
-/// generation. `chain` must outlive the result.
+/// Returns the chain that the surviving node would have after applying its entire Raft log. The
+/// caller must fill in the result's `generation` field. `chain` must outlive the result.
 Result<SurvivorChain, std::string> read_survivor_chain(const chain::Chain& chain,
                                                        storage::Disk& disk,
                                                        const std::string& log_directory) {

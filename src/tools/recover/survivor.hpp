@@ -19,9 +19,11 @@ namespace otento::recover {
 
 /// The stopped member on whose data directory `otento recover` runs.
 struct Survivor {
-    std::unique_ptr<chain::Chain> chain;  ///< Keeps the data directory locked while it is open.
-    SurvivorChain blocks;                 ///< The chain after the entire Raft log has been applied.
-    sync::Dialer dialer;                  ///< Connects to other members with this node's key.
+    /// The surviving node's open chain database. It keeps the data directory locked.
+    std::unique_ptr<chain::Chain> chain;
+    /// The chain that the surviving node would have after applying its entire Raft log.
+    SurvivorChain blocks;
+    sync::Dialer dialer;  ///< Connects to other members with this node's key.
     ordering::LogFacts log;
     std::string log_directory;
     uint64_t chain_id = 0;
@@ -32,12 +34,13 @@ struct Survivor {
 [[nodiscard]] ToolResult<Survivor> open_survivor(const config::NodeOptions& options,
                                                  storage::Disk& disk);
 
-/// Returns the status of every member in the survivor's newest Raft configuration. Contacts the
-/// other members one after another, and blocks until each has responded or timed out.
+/// Returns the status of every member in the surviving node's newest Raft configuration. Contacts
+/// the other members one after another, and blocks until each has responded or timed out.
 [[nodiscard]] std::vector<MemberStatus> query_members(const Survivor& survivor);
 
-/// Returns the hash of the block in a log entry if the node would apply it on top of `parent`.
-/// Nodes skip blocks with another parent, and blocks that were sealed in another term.
+/// Returns the hash of the block in a Raft log entry, or nothing if the node would not apply that
+/// block on top of `parent`. Nodes skip a block that has another parent, or that was sealed in a
+/// different Raft term from the entry's.
 [[nodiscard]] std::optional<Hash> next_block_hash(const raft::Entry& entry, const Hash& parent);
 
 }  // namespace otento::recover

@@ -20,13 +20,16 @@ using migrate::ImportFailure;
 using migrate::ImportProgress;
 using migrate::ImportReport;
 
-/// The leading blocks of a segment that are within the restore target.
+/// The blocks at the start of an archive file that do not exceed the block number or time at which
+/// the restore should end.
 struct SelectedBlocks {
     size_t bytes = 0;
-    bool last = false;  ///< Whether the target ends in this segment.
+    /// Whether this archive file is the last one that the restore needs.
+    bool last = false;
 };
 
-/// Sums the progress of the imports of all segments and reports it to the caller.
+/// Adds up the progress of a restore, which imports each archive file separately, and reports the
+/// total to the caller.
 class ProgressTotal {
   public:
     ProgressTotal(const archive::Catalog& catalog, uint64_t next, const RestoreOptions& options,

@@ -12,7 +12,8 @@ struct RestoreOptions {
     uint64_t to_block = UINT64_MAX;    ///< Number of the last block to restore.
     uint64_t to_time_ns = UINT64_MAX;  ///< Blocks created after this Unix time are not restored.
     std::string scratch;  ///< Path of a temporary file through which blocks are imported.
-    /// Callbacks for progress, stopping and detected rules. The restore sets `files` itself.
+    /// Options for importing the archived blocks: callbacks that report progress, stop the import
+    /// and receive detected chain rules. The restore sets the `files` field itself.
     migrate::ImportOptions import = {};
 };
 

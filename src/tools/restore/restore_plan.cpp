@@ -26,7 +26,8 @@ ToolResult<uint64_t> archived_time_ns(archive::ObjectStore& store, const archive
     return block_time_ns(block->header);
 }
 
-/// Returns whether the restore ends before it needs a block after the catalog's head.
+/// Returns whether the block number or time at which the restore should end comes before the first
+/// block that is missing from the archive.
 ToolResult<bool> ends_before_gap(archive::ObjectStore& store, const archive::Catalog& catalog,
                                  const RestoreTarget& target) {
     const auto head = catalog.head();
