@@ -21,7 +21,10 @@ Result<void, std::string> append_block(FetchedBlocks& out, uint64_t number, Byte
     }
     if (block->header.number != number ||
         (!out.hashes.empty() && block->header.parent_hash != out.hashes.back())) {
-        return Err(fmt::format("block {} has the wrong number or parent hash", number));
+        return Err(
+            fmt::format("the node returned a block with the wrong number or parent hash when asked "
+                        "for block {}",
+                        number));
     }
     append(out.encoded, encoded);
     out.ends.push_back(out.encoded.size());
@@ -48,7 +51,9 @@ Result<FetchedBlocks, std::string> fetch_from(follow::Source& source,
         }
     }
     if (!equal(BytesView(out.hashes.back()).first(last_hash.size()), last_hash)) {
-        return Err(fmt::format("block {} is not the block that was archived", range.last));
+        return Err(fmt::format(
+            "the node's block {} does not have the hash that the archive records for it",
+            range.last));
     }
     return out;
 }

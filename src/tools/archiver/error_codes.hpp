@@ -20,6 +20,6 @@ inline constexpr ErrorCode ARCHIVE_DIVERGED{
 
 inline constexpr ErrorCode ARCHIVE_REPAIR_FAILED{
     "ARCHIVE_REPAIR_FAILED", "The archive could not be repaired from the given nodes.",
-    "Follow the advice in the message, then run the repair again."};
+    "Follow the advice in the error message, then run 'otento archive --repair' again."};
 
 }  // namespace otento::archiver

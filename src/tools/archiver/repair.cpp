@@ -263,7 +263,7 @@ class Repair {
 
     Err<ToolError> files_changed() const {
         return cannot_repair(store_,
-                             "its files changed during the repair; stop the archiver and "
+                             "the archive's files changed during the repair; stop the archiver and "
                              "run the same command again");
     }
 
@@ -417,9 +417,10 @@ ToolResult<archive::VerifyReport> repair(archive::ObjectStore& store,
     auto report = archive::verify(store);
     if (!report && archive::is_damage(report.error())) {
         return cannot_repair(
-            store, fmt::format("it holds intact files of different chains, and a repair never "
-                               "replaces those. Remove the file of the wrong chain first. {}",
-                               report.error().text));
+            store,
+            fmt::format("the archive holds intact files of different chains, and a repair never "
+                        "replaces those. Remove the file of the wrong chain first. {}",
+                        report.error().text));
     }
     return report;
 }

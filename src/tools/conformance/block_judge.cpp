@@ -63,8 +63,9 @@ class Importer final : public execution::BlockHashes {
             return describe(outcome.error());
         }
         if (const Hash root = root_after(outcome->diff); root != block.header.state_root) {
-            return fmt::format("state root {} instead of {}", to_hex0x(root),
-                               to_hex0x(block.header.state_root));
+            return fmt::format(
+                "execution produced the state root {}, but the block's header has {}",
+                to_hex0x(root), to_hex0x(block.header.state_root));
         }
         state_.apply(outcome->diff);
         head_ = block.header;
@@ -108,7 +109,7 @@ class Importer final : public execution::BlockHashes {
         }
         if (decoded->header != genesis ||
             !equal(types::encode_block(*decoded), fixture.genesis_rlp)) {
-            return "genesis differs from its header";
+            return "the test's RLP-encoded genesis block does not match the test's genesis header";
         }
     }
     Importer importer(config, fixture.pre, genesis);
@@ -137,7 +138,7 @@ class Importer final : public execution::BlockHashes {
         }
     }
     if (fixture.post_root && *fixture.post_root != importer.state_root()) {
-        return "post state root differs";
+        return "the final state root differs from the one that the test expects";
     }
     return {};
 }

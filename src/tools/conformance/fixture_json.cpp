@@ -73,7 +73,7 @@ template <size_t N>
 [[nodiscard]] FixedBytes<N> fixed(std::string_view text) {
     const Bytes raw = bytes(text);
     if (raw.size() != N) {
-        malformed("bytes of fixed size", text);
+        malformed("a hexadecimal value in the test file has the wrong length", text);
     }
     return FixedBytes<N>::from(raw);
 }

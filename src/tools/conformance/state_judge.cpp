@@ -78,14 +78,22 @@ struct CodecCheck {
         return {.problem = fmt::format("txbytes: {}", types::to_string(decoded.error())), .tx = {}};
     }
     if (!equal(types::encode_transaction(*decoded), *expect.tx_bytes)) {
-        return {.problem = "txbytes: re-encoding differs", .tx = {}};
+        return {
+            .problem = "decoding and encoding the test's txbytes field produces different bytes",
+            .tx = {}};
     }
     if (!selected || !same_but_signature(*decoded, *selected)) {
-        return {.problem = "txbytes: decoded fields differ", .tx = {}};
+        return {.problem =
+                    "the transaction decoded from the test's txbytes field differs from the test's "
+                    "transaction",
+                .tx = {}};
     }
     const auto sender = execution::recover_sender(*decoded, rules);
     if (!sender || *sender != fixture.transaction.sender) {
-        return {.problem = "txbytes: recovered sender differs", .tx = {}};
+        return {
+            .problem =
+                "the sender recovered from the test's txbytes field differs from the test's sender",
+            .tx = {}};
     }
     return {.problem = {}, .tx = *decoded};
 }
@@ -128,7 +136,8 @@ struct CodecCheck {
     }
     for (const auto& [address, account] : have.accounts()) {
         if (!expected.accounts.contains(address)) {
-            return fmt::format("account {} should not exist", to_hex0x(address));
+            return fmt::format("account {} exists after execution, but the test does not expect it",
+                               to_hex0x(address));
         }
     }
     return {};
@@ -216,13 +225,13 @@ struct Outcome {
         (outcome.refusal.empty() || !is_touched_root(fixture, rules, expect.root))) {
         const std::string where =
             expect.accounts ? first_difference(*expect.accounts, post) : std::string{};
-        return fmt::format("state root {} instead of {} {}", to_hex0x(root), to_hex0x(expect.root),
-                           where);
+        return fmt::format("the state root is {}, but the test expects {} {}", to_hex0x(root),
+                           to_hex0x(expect.root), where);
     }
     const Hash logs_hash = crypto::keccak256(types::encode_logs(outcome.logs));
     if (logs_hash != expect.logs_hash) {
-        return fmt::format("logs hash {} instead of {}", to_hex0x(logs_hash),
-                           to_hex0x(expect.logs_hash));
+        return fmt::format("the hash of the logs is {}, but the test expects {}",
+                           to_hex0x(logs_hash), to_hex0x(expect.logs_hash));
     }
     return {};
 }

@@ -18,7 +18,8 @@ inline constexpr ErrorCode SOURCE_INCONSISTENT{
     "SOURCE_INCONSISTENT",
     "The node named by --from keeps sending invalid blocks, has changed its history, or disagrees "
     "with another source.",
-    "Compare the named block on several nodes, and copy from a node that has the correct one."};
+    "Compare the block that the error message names on several nodes, and copy from a node that "
+    "has the correct one."};
 
 inline constexpr ErrorCode SOURCE_WRONG_CHAIN{
     "SOURCE_WRONG_CHAIN",
@@ -28,6 +29,6 @@ inline constexpr ErrorCode SOURCE_WRONG_CHAIN{
 inline constexpr ErrorCode FOLLOW_ALREADY_CUT_OVER{
     "FOLLOW_ALREADY_CUT_OVER",
     "The data directory has passed a cutover and can no longer follow its source.",
-    "Start it as a node, or follow into a new data directory."};
+    "Start a node on this data directory, or run 'otento follow' with a new data directory."};
 
 }  // namespace otento::follow

@@ -141,8 +141,10 @@ const FollowStatus& Follower::copy_batch() {
                          .number = status_.number + 1});
         }
         if (suspicion_) {
-            logger::warn("follow", "block {}: the second response from {} was valid",
-                         status_.number, source_.endpoint());
+            logger::warn(
+                "follow",
+                "block {}: {} first sent an invalid block, but sent a valid one when asked again",
+                status_.number, source_.endpoint());
             suspicion_.reset();
         }
     }
@@ -183,7 +185,8 @@ Result<chain::PendingPtr, execution::BlockFault> Follower::execute(
         if (!otherwise) {
             continue;
         }
-        logger::info("follow", "{}; continuing with the matching rules", candidate.what);
+        logger::info("follow", "{}; continuing with the chain rules under which the block is valid",
+                     candidate.what);
         const auto kept = options_.rules_found ? options_.rules_found(candidate.config)
                                                : Result<void, std::string>();
         if (!kept) {
@@ -233,7 +236,8 @@ std::optional<std::string> Follower::take(const SourceBlock& block) {
     // Others are vouched for by the next one, which names their hash.
     if (number == status_.source_head && is_damaged(*decoded->block)) {
         return fmt::format(
-            "block {} has the Raft ID of a known minter but is not signed with that minter's key",
+            "the seal of block {} names the Raft ID of a known minter but is not signed with that "
+            "minter's key",
             number);
     }
     // The log of a cluster that starts from this chain begins at entry 1.

@@ -170,7 +170,7 @@ Result<Bytes, std::string> encode_transaction(Value tx) {
     if (const auto given = tx.find("type"); given && !given->is_null()) {
         const auto number = jsonrpc::decode_quantity64(*given);
         if (!number || *number > 4) {
-            return Err(std::string("has an unsupported type"));
+            return Err(std::string("has an unsupported transaction type"));
         }
         type = *number;
     }

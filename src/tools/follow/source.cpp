@@ -41,8 +41,9 @@ std::string error_text(Value answer) {
         return {};
     }
     const auto message = error->find("message");
-    return message && !message->text().empty() ? std::string(message->text())
-                                               : "an error without a message";
+    return message && !message->text().empty()
+               ? std::string(message->text())
+               : "the node returned a JSON-RPC error without a message";
 }
 
 bool has_code(Value answer, int64_t wanted) {
@@ -222,12 +223,13 @@ Result<SourceBlock, SourceFailure> Source::read_block(
     };
     const auto named = result_of(2 * at);
     if (!named || named->is_null()) {
-        const std::string text = answers[2 * at] ? error_text(*answers[2 * at])
-                                                 : "the batch response has no entry for it";
-        return Err(
-            SourceFailure{.error = SourceError::unreachable,
-                          .text = fmt::format("{} did not return block {}: {}", endpoint(), number,
-                                              text.empty() ? "the node does not have it" : text)});
+        const std::string text = answers[2 * at]
+                                     ? error_text(*answers[2 * at])
+                                     : "the JSON-RPC batch response has no entry for this block";
+        return Err(SourceFailure{
+            .error = SourceError::unreachable,
+            .text = fmt::format("{} did not return block {}: {}", endpoint(), number,
+                                text.empty() ? "the node does not have this block" : text)});
     }
     SourceBlock out;
     const auto hash = hash_member(*named, "hash");

@@ -38,7 +38,7 @@ Result<uint64_t, std::string> item_size(BytesView head) {
     uint64_t payload = 0;
     for (size_t i = 1; i <= length_bytes; ++i) {
         if (payload >> 56 != 0) {
-            return Err(std::string("the block's length is out of range"));
+            return Err(std::string("the length in the block's RLP prefix is too large"));
         }
         payload = payload << 8 | head[i];
     }

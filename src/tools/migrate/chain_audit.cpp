@@ -40,7 +40,7 @@ BlockFindings ChainAudit::check(const types::Block& block) {
         if (!out.repeated) {
             out.errors.push_back(
                 number >= first_
-                    ? "an earlier block has the same number and another hash"
+                    ? "a block earlier in the input has the same number and another hash"
                     : fmt::format("the block is out of order: it follows block {}", head));
         }
         return out;
@@ -49,9 +49,9 @@ BlockFindings ChainAudit::check(const types::Block& block) {
         first_ = number;
         prefixes_.clear();
     } else if (block.header.parent_hash != head_hash_) {
-        out.errors.push_back(fmt::format("its parent hash is {}, but block {} has the hash {}",
-                                         to_hex0x(block.header.parent_hash), head,
-                                         to_hex0x(head_hash_)));
+        out.errors.push_back(
+            fmt::format("this block's parent hash is {}, but block {} has the hash {}",
+                        to_hex0x(block.header.parent_hash), head, to_hex0x(head_hash_)));
     }
     prefixes_.push_back(prefix);
     head_hash_ = hash;

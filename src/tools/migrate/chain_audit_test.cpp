@@ -49,7 +49,7 @@ TEST_F(ChainAuditTest, reports_gaps_and_wrong_order) {
 TEST_F(ChainAuditTest, reports_an_altered_header) {
     blocks.push_back(blocks[2]);
     blocks[2].header.gas_limit += 1;
-    EXPECT_THAT(findings({1, 2, 3, 4}), ::testing::StartsWith("3: its parent hash is"));
+    EXPECT_THAT(findings({1, 2, 3, 4}), ::testing::StartsWith("3: this block's parent hash is"));
     EXPECT_THAT(findings({1, 2, 6}), ::testing::HasSubstr("the same number and another hash"));
 }
 

@@ -13,12 +13,12 @@ inline constexpr ErrorCode IMPORT_FILE_INVALID{
 inline constexpr ErrorCode IMPORT_WRONG_CHAIN{
     "IMPORT_WRONG_CHAIN",
     "A block in the file differs from the block with the same number in the data directory.",
-    "Initialize a new data directory with the genesis file of the file's chain."};
+    "Initialize a new data directory with the genesis file of the chain that you are importing."};
 
 inline constexpr ErrorCode IMPORT_BLOCKS_MISSING{
     "IMPORT_BLOCKS_MISSING",
     "A block in the file does not directly follow the data directory's head.",
-    "Import the earlier blocks first."};
+    "First import the blocks between the data directory's head and the start of this file."};
 
 inline constexpr ErrorCode IMPORT_BLOCK_REJECTED{
     "IMPORT_BLOCK_REJECTED", "A block is invalid under the data directory's chain rules.",

@@ -239,8 +239,8 @@ class Importer {
                                          "genesis file in a new data directory",
                                          to_hex0x(hash), to_hex0x(chain_.genesis_hash()))
                                    : fmt::format(
-                                         "its hash is {}, but the data directory has a different "
-                                         "block with this number ({})",
+                                         "the block in the file has the hash {}, but the data "
+                                         "directory has a different block with this number ({})",
                                          to_hex0x(hash), to_hex0x(**ours));
             }
             return false;
@@ -334,7 +334,9 @@ class Importer {
         // The view must show all blocks below.
         if (const auto written = chain_.write_gathered(); !written) {
             code_ = tool_error::TOOL_STORAGE_FAILED;
-            return fmt::format("the preceding blocks cannot be stored: {}", written.error().detail);
+            return fmt::format(
+                "the blocks that were imported before this one cannot be written to disk: {}",
+                written.error().detail);
         }
         const Trust trust = KnownMinters(*chain_.view()).judge(*held.block->executed()->block);
         // The block after the next one tells whether the next one is as it was.
@@ -424,7 +426,9 @@ class Importer {
                     candidate.what);
                 return out;
             }
-            logger::info("import", "{}; continuing with the matching rules", candidate.what);
+            logger::info("import",
+                         "{}; continuing with the chain rules under which the block is valid",
+                         candidate.what);
             if (options_.rules_found) {
                 if (const auto kept = options_.rules_found(candidate.config, candidate.what);
                     !kept) {

@@ -128,7 +128,7 @@ std::optional<ToolError> archive_rejection(const RecoverCheck& check, const std:
                                          command));
         case RecoverObjection::blocks_lost:
             return rejection(RECOVER_WOULD_LOSE_BLOCKS,
-                             fmt::format("To keep them, run {} instead", command));
+                             fmt::format("To keep the archived blocks, run {} instead", command));
         case RecoverObjection::unreadable:
         case RecoverObjection::other_chain:
             break;

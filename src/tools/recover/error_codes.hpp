@@ -17,7 +17,8 @@ inline constexpr ErrorCode RECOVER_NOT_NEEDED{
 
 inline constexpr ErrorCode RECOVER_LOG_BEHIND{
     "RECOVER_LOG_BEHIND", "Another reachable member has a more recent Raft log than this node.",
-    "Stop that member and run the command on its data directory."};
+    "Stop the member with the most recent Raft log and run 'otento recover' on its data "
+    "directory."};
 
 inline constexpr ErrorCode RECOVER_ARCHIVE_UNREADABLE{
     "RECOVER_ARCHIVE_UNREADABLE",

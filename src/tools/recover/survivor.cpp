@@ -64,7 +64,7 @@ MemberStatus query_member(const Survivor& survivor, const raft::Member& member) 
     const auto response =
         (*peer)->ask(sync::encode_request(sync::GetLogStatus{}), RESPONSE_TIMEOUT_MS);
     if ((*peer)->peer_key() != out.address.node_key) {
-        out.error = "a node with another key is listening at that address";
+        out.error = "a node with a different node key is listening at this member's address";
     } else if (!response) {
         out.error = response.error();
     } else if (const auto status = sync::decode_log_status(*response)) {

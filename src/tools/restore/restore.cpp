@@ -154,7 +154,7 @@ std::optional<ToolError> restore_error(const migrate::ImportResult& result,
         code == migrate::IMPORT_BLOCK_REJECTED
             ? fmt::format("The chain may have a fork that this genesis document lacks: {}",
                           INIT_BEFORE_RESTORE)
-            : "Run the same command again to continue from there";
+            : "Run the same command again to continue from the last restored block";
     return ToolError{
         .code = code,
         .text = fmt::format("{}; {} has block {}. {}",
