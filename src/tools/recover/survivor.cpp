@@ -17,8 +17,8 @@ namespace {
 constexpr size_t LOG_ENTRIES_PER_READ = 256;
 constexpr uint32_t RESPONSE_TIMEOUT_MS = 3'000;
 
-/// Returns the chain that the survivor has after applying its entire Raft log. The caller sets the
-/// generation. `chain` must outlive the result.
+/// Returns the chain that the surviving node would have after applying its entire Raft log. The
+/// caller must fill in the result's `generation` field. `chain` must outlive the result.
 Result<SurvivorChain, std::string> read_survivor_chain(const chain::Chain& chain,
                                                        storage::Disk& disk,
                                                        const std::string& log_directory) {
@@ -64,7 +64,7 @@ MemberStatus query_member(const Survivor& survivor, const raft::Member& member) 
     const auto response =
         (*peer)->ask(sync::encode_request(sync::GetLogStatus{}), RESPONSE_TIMEOUT_MS);
     if ((*peer)->peer_key() != out.address.node_key) {
-        out.error = "a node with another key is listening at that address";
+        out.error = "a node with a different node key is listening at this member's address";
     } else if (!response) {
         out.error = response.error();
     } else if (const auto status = sync::decode_log_status(*response)) {

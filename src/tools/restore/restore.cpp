@@ -20,13 +20,16 @@ using migrate::ImportFailure;
 using migrate::ImportProgress;
 using migrate::ImportReport;
 
-/// The leading blocks of a segment that are within the restore target.
+/// The blocks at the start of an archive file that do not exceed the block number or time at which
+/// the restore should end.
 struct SelectedBlocks {
     size_t bytes = 0;
-    bool last = false;  ///< Whether the target ends in this segment.
+    /// Whether this archive file is the last one that the restore needs.
+    bool last = false;
 };
 
-/// Sums the progress of the imports of all segments and reports it to the caller.
+/// Adds up the progress of a restore, which imports each archive file separately, and reports the
+/// total to the caller.
 class ProgressTotal {
   public:
     ProgressTotal(const archive::Catalog& catalog, uint64_t next, const RestoreOptions& options,
@@ -151,7 +154,7 @@ std::optional<ToolError> restore_error(const migrate::ImportResult& result,
         code == migrate::IMPORT_BLOCK_REJECTED
             ? fmt::format("The chain may have a fork that this genesis document lacks: {}",
                           INIT_BEFORE_RESTORE)
-            : "Run the same command again to continue from there";
+            : "Run the same command again to continue from the last restored block";
     return ToolError{
         .code = code,
         .text = fmt::format("{}; {} has block {}. {}",
