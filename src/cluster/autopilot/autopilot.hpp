@@ -17,7 +17,8 @@ namespace otento::autopilot {
 struct Member {
     uint64_t id = 0;
     bool voter = false;
-    /// True for a learner that should be promoted: at once, or when needed if it is a spare.
+    /// True for a learner that should become a voter: at once, or only when the cluster needs
+    /// another voter if the learner is a spare (a standby node).
     bool wants_vote = false;
     bool spare = false;
     /// True if the member was reported as permanently failed, or has announced that it is leaving
@@ -34,12 +35,14 @@ struct Decision {
         none,
         promote,
         remove,
-        keep,  ///< Clear the failure mark of a member that has become reachable again.
+        /// Keep a member that was reported as failed but is reachable again, and withdraw the
+        /// report.
+        keep,
     };
     Action action = Action::none;
     uint64_t id = 0;
-    /// For the operator: the reason for the action, or what prevents one. Empty if no change is
-    /// needed.
+    /// Tells the operator why the autopilot chose this membership change, or what prevents a
+    /// change. Empty if no change is needed.
     std::string reason{};
     friend bool operator==(const Decision&, const Decision&) = default;
 };

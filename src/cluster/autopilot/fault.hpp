@@ -8,14 +8,22 @@ namespace otento::autopilot {
 
 enum class Fault : uint8_t {
     none,
-    /// Removes a failed voter although the remaining voters have no quorum.
+    /// Deliberate fault for tests: the autopilot removes a failed voter although the remaining
+    /// voters have no quorum.
     quorum_is_not_counted,
-    unreachable_counts_as_failed,  ///< Removes any unreachable member although no timeout is
-                                   ///< configured.
-    spare_is_not_awaited,          ///< Goes below the minimum number of voters without a spare.
-    sync_is_not_awaited,           ///< Promotes a learner that lacks blocks.
-    live_voter_is_removed_first,  ///< Removes a reachable voter before its replacement is promoted.
-    /// Removes a member that was reported as failed but is reachable again.
+    /// Deliberate fault for tests: the autopilot removes any unreachable member although no timeout
+    /// is configured.
+    unreachable_counts_as_failed,
+    /// Deliberate fault for tests: the autopilot goes below the minimum number of voters although
+    /// no learner is ready as a replacement.
+    spare_is_not_awaited,
+    /// Deliberate fault for tests: the autopilot promotes a learner that lacks blocks.
+    sync_is_not_awaited,
+    /// Deliberate fault for tests: the autopilot removes a reachable voter before its replacement
+    /// is promoted.
+    live_voter_is_removed_first,
+    /// Deliberate fault for tests: the autopilot removes a member that was reported as failed but
+    /// is reachable again.
     return_is_not_noticed,
 };
 

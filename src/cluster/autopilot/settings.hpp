@@ -11,8 +11,9 @@ struct Settings {
     bool enabled = true;  ///< If false, the autopilot observes the members but changes nothing.
     /// No voter is removed if fewer than this many would remain and no replacement is ready.
     uint64_t voters_min = 3;
-    uint64_t voters_max = 5;  ///< Spares are not promoted once the cluster has this many voters.
-    /// How long a spare must have been in sync before it is promoted.
+    /// Spares (learners on standby) are not promoted once the cluster has this many voters.
+    uint64_t voters_max = 5;
+    /// How long a spare (a learner on standby) must have been in sync before it becomes a voter.
     uint64_t stable_ms = 10'000;
     /// A member that is unreachable for this long is treated as permanently failed. 0 disables
     /// this.

@@ -23,7 +23,7 @@ struct PeerObservation {
 /// The autopilot's settings, observations and recent actions, for display to operators.
 struct AutopilotReport {
     autopilot::Settings settings{};
-    /// The decision that this node would carry out if it were the leader.
+    /// The membership change that this node's autopilot would make if the node were the leader.
     autopilot::Decision next{};
     std::vector<autopilot::Record> members{};
     struct Event {

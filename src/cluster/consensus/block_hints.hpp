@@ -16,8 +16,8 @@ namespace otento::consensus {
                                                      std::span<const Hash> transactions,
                                                      const txpool::TxPool& pool);
 
-/// Stores received sender recovery hints until their block arrives. When it is full, it drops the
-/// oldest.
+/// Stores hints from the leader that speed up recovering the senders of a block's transactions,
+/// until that block arrives. When the store is full, it drops the oldest hints.
 class BlockHints {
   public:
     static constexpr size_t FRAMES_MAX = 64;

@@ -69,7 +69,7 @@ class MembershipService {
           next_ticket_(options.first_ticket),
           autopilot_(options.initial_autopilot, options.peer_timeout_ms) {}
 
-    /// Submits a request from a client of this node. `done` is called exactly once.
+    /// Submits a membership request from a client of this node. `done` is called exactly once.
     void submit(MemberRequest request, Done done, uint64_t now_ms);
     /// Handles a request frame from another member. Malformed request and response frames are
     /// dropped.
@@ -78,7 +78,8 @@ class MembershipService {
     /// Sends, retries and processes the pending requests. Call it after every batch of inputs and
     /// at next_deadline_ms().
     void run(uint64_t now_ms);
-    /// Returns true if run() has nothing to do, provided that leadership has not changed.
+    /// Returns true if the membership service has no work for run(), provided that the leader has
+    /// not changed.
     [[nodiscard]] bool idle(uint64_t now_ms) const noexcept {
         return pending_.empty() && queue_.empty() && now_ms < next_deadline_ms_;
     }
@@ -92,7 +93,8 @@ class MembershipService {
         MemberRequest request;
         Done done;
         uint64_t deadline_ms = 0;
-        /// The leader that the request was sent to; 0 if it must be sent or sent again.
+        /// The Raft ID of the leader to which this membership request was sent; 0 if the request
+        /// still has to be sent or resent.
         uint64_t sent_to = 0;
         uint64_t sent_term = 0;
         uint64_t send_at_ms = 0;
@@ -102,7 +104,7 @@ class MembershipService {
         uint64_t ticket = 0;
         MemberRequest request;
         uint64_t deadline_ms = 0;
-        /// When processing of the request began; 0 if it has not begun.
+        /// When the leader began to process this membership request; 0 if it has not begun.
         uint64_t front_since_ms = 0;
     };
     struct Proposed {

@@ -17,8 +17,8 @@ class Offers {
     /// Returns the monotonic time at which take() should be called, given that the next block may
     /// be minted at `block_ns`. Returns UINT64_MAX if the buffer is empty.
     [[nodiscard]] uint64_t due_ns(uint64_t block_ns = UINT64_MAX) const noexcept;
-    /// Empties the buffer and recovers the senders. Returns the transactions that are valid and not
-    /// yet in the pool, in order of arrival.
+    /// Empties the buffer of transactions that other members have forwarded, and recovers their
+    /// senders. Returns those that are valid and not yet in the pool, in order of arrival.
     [[nodiscard]] std::vector<txpool::RecoveredPtr> take(const txpool::TxPool& pool,
                                                          const execution::Rules& rules,
                                                          Executor& executor);

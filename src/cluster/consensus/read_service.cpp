@@ -66,8 +66,8 @@ void ReadService::await_fresh(uint64_t deadline_ms, Done done, uint64_t now_ms) 
     next_.push_back({.deadline_ms = deadline_ms, .done = std::move(done)});
 }
 
-/// Starts or resends the current round. Only one request is in flight, however many reads are
-/// waiting.
+/// Sends or resends the read index request that the waiting linearizable reads share. Only one
+/// request is in flight, however many reads are waiting.
 void ReadService::send_round(uint64_t now_ms) {
     if (!round_ && !next_.empty()) {
         round_ = Round{.send_at_ms = now_ms, .waiters = std::exchange(next_, {})};

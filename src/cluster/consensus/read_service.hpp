@@ -71,7 +71,9 @@ class ReadService {
     /// wait for the next round.
     struct Round {
         uint64_t id = 0;
-        uint64_t leader = 0;  ///< The leader that the request was sent to; 0 if it must be sent.
+        /// The Raft ID of the leader to which this read index request was sent; 0 if the request
+        /// still has to be sent.
+        uint64_t leader = 0;
         uint64_t send_at_ms = 0;
         std::vector<Waiter> waiters;
     };
@@ -86,9 +88,11 @@ class ReadService {
 
     ReadPort& port_;
     uint64_t next_id_;
-    std::vector<Waiter> next_;  ///< The reads that wait for the next round.
+    /// The linearizable reads that wait for the next read index request to be sent.
+    std::vector<Waiter> next_;
     std::optional<Round> round_;
-    /// The reads that wait for an entry to be applied, by its index.
+    /// The linearizable reads that wait until this node has applied a log entry, keyed by that
+    /// entry's index.
     std::multimap<ordering::Index, Waiter> behind_;
     /// On the leader: the members' requests that await confirmation, by read ID.
     std::map<uint64_t, Requester> confirming_;

@@ -194,7 +194,8 @@ void Relay::on_keep(ordering::NodeId from, BytesView frame) {
     }
 }
 
-/// Flushes all newly received copies to the journal in one write, and only then acknowledges them.
+/// Writes the transactions that other members have just asked this node to store to the on-disk
+/// journal, in one write. Only then does it acknowledge them to those members.
 void Relay::write_copies() {
     if (to_confirm_.empty() && unwritten_.empty()) {
         return;
@@ -270,8 +271,9 @@ void Relay::on_committed(std::span<const Hash> hashes) {
     }
 }
 
-/// Schedules the uncommitted transactions for the new leader. Those from this node's clients or
-/// from the old leader are sent at once. Other copies wait, because their origin sends them too.
+/// Schedules the uncommitted transactions to be sent to the new leader. Those from this node's
+/// clients or from the old leader are sent at once. Those stored for other members wait, because
+/// these members send them too.
 void Relay::on_leadership(const ordering::Leadership& leadership) {
     const ordering::NodeId before = std::exchange(leader_, leadership.leader);
     if (leader_ == before || leader_ == 0) {
@@ -302,8 +304,8 @@ void Relay::queue_for_pool(Held& held) {
     pool_queue_.push_back(held.tx.hash);
 }
 
-/// Submits queued copies to the pool, but no more than it has room for, because each costs a
-/// signature recovery.
+/// On the leader, moves waiting transactions into the transaction pool for minting. It submits no
+/// more than the pool has room for, because each costs a signature recovery.
 void Relay::submit_queued(uint64_t now_ns) {
     if (pool_queue_.empty() || !leads()) {
         return;
@@ -314,7 +316,7 @@ void Relay::submit_queued(uint64_t now_ns) {
         Held* held = find(pool_queue_.front());
         if (held != nullptr && held->is_queued) {
             held->is_queued = false;
-            // Check then whether the pool accepted it.
+            // A later poll checks whether the pool accepted the transaction.
             held->poll_ns = now_ns + backoff_ns(*held);
             ++held->tries;
             offered.push_back(held->tx);
@@ -381,8 +383,8 @@ void Relay::poll(uint64_t now_ns) {
     forward(due, now_ns);
 }
 
-/// Returns true if the transaction must be sent again. Otherwise it may finish the transaction or
-/// queue it for this node's pool.
+/// Returns true if an uncommitted transaction must be sent to another member again. Otherwise the
+/// function may stop tracking the transaction or queue it for this node's pool.
 bool Relay::is_due(Held& held, uint64_t now_ns) {
     if (held.is_queued) {
         return false;
@@ -421,8 +423,9 @@ bool Relay::is_due(Held& held, uint64_t now_ns) {
     return true;
 }
 
-/// Returns true if the transaction can still be mined; if it cannot, finishes it with an error.
-/// Also returns false, without checking, once this poll has used up its checks.
+/// Returns true if a tracked transaction can still be mined. If it cannot, stops tracking it and
+/// sends an error to any waiting client. Also returns false, without checking, once the current
+/// periodic scan has validated `validate_count_max` transactions.
 bool Relay::may_still_be_mined(const Held& held) {
     if (++validated_ > options_.validate_count_max) {
         return false;  // The next poll continues.
@@ -436,7 +439,8 @@ bool Relay::may_still_be_mined(const Held& held) {
     return false;
 }
 
-/// Returns the delay before the next try. It doubles up to two times, to spare a slow member.
+/// Returns the delay before a transaction is sent or submitted again. The delay doubles with each
+/// attempt, up to four times `resend_ms`, so that a slow member is not overloaded.
 uint64_t Relay::backoff_ns(const Held& held) const noexcept {
     return (options_.resend_ms << std::min(held.tries, 2U)) * NS_PER_MS;
 }
@@ -464,8 +468,9 @@ void Relay::forward(const std::vector<Held*>& due, uint64_t now_ns) {
     }
 }
 
-/// Chooses the member that stores copies. It keeps the current one unless that is unavailable or
-/// `another` is true, so that frames are few and full.
+/// Chooses a member other than the leader to store backup copies of this node's transactions. Keeps
+/// the current member unless it is unavailable or `another` is true, so that the transactions
+/// travel in few, large messages.
 void Relay::choose_partner(bool another) {
     const auto serves = [this](ordering::NodeId member) {
         return member != leader_ && port_.contact(member) == Contact::stores_copies;

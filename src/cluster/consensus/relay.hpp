@@ -29,33 +29,44 @@ struct RelayOptions {
     /// transaction.
     bool wait_for_copy = true;
     size_t tx_bytes_max = 131'072;
-    /// Minimum pause between frames while transactions arrive in batches. Sending a frame costs
-    /// more than the transactions in it, so fewer, larger frames are cheaper.
+    /// Minimum pause between messages that forward transactions to other members, while
+    /// transactions arrive in batches. Sending a message costs more than the transactions in it, so
+    /// fewer, larger messages are cheaper.
     uint64_t batch_pause_us = 2'000;
-    /// How long the next frame waits at most for the previous one to be acknowledged.
+    /// The longest time that a batch of transactions waits to be forwarded while the previous batch
+    /// is unacknowledged.
     uint64_t ack_wait_us = 20'000;
-    size_t batch_size = 16;  ///< This many waiting transactions are sent without `batch_pause_us`.
+    /// Once this many transactions wait to be forwarded, they are sent without waiting for
+    /// `batch_pause_us`.
+    size_t batch_size = 16;
     size_t frame_bytes_max = size_t{1} << 17;
-    /// The interval between checks for transactions that must be sent again.
+    /// The interval between scans for uncommitted transactions that must be forwarded again.
     uint64_t poll_ms = 200;
-    /// A transaction that is not acknowledged after this long is sent again, also to another
-    /// member.
+    /// If no member acknowledges a forwarded transaction within this time, it is sent again, and
+    /// also to an additional member.
     uint64_t resend_ms = 1000;
-    /// A transaction that the leader has, but has not committed after this long, is sent again.
+    /// If the leader has received a transaction but not committed it within this time, the
+    /// transaction is sent to the leader again.
     uint64_t leader_resend_ms = 30'000;
-    size_t validate_count_max = 500;  ///< Maximum calls of RelayPort::can_be_mined() in one poll.
-    size_t resend_count_max = 5000;   ///< Maximum number of transactions sent again in one poll.
-    /// is_overloaded() is true once this many client responses are overdue.
+    /// Maximum number of uncommitted transactions that one periodic scan validates with
+    /// RelayPort::can_be_mined().
+    size_t validate_count_max = 500;
+    /// Maximum number of uncommitted transactions that one periodic scan forwards again.
+    size_t resend_count_max = 5000;
+    /// The node counts as overloaded once this many responses to clients' transaction submissions
+    /// are overdue.
     size_t overdue_max = 256;
     /// Approximate memory limit for the transactions stored for other members.
     size_t copies_bytes_max = size_t{128} << 20;
-    /// How long a copy is kept for another member; the same as the pool's lifetime.
+    /// How long this node keeps its backup copy of a transaction that another member accepted. It
+    /// equals the lifetime of a transaction in the pool.
     uint64_t copies_lifetime_ms = 3 * 3600 * 1000;
     /// How many bytes of obsolete records the journal may hold before it is rewritten.
     uint64_t journal_slack_bytes = uint64_t{4} << 20;
 };
 
-/// What a member currently supports for relayed transactions.
+/// Whether another member can currently receive forwarded transactions, and whether it also stores
+/// and acknowledges them.
 enum class Contact : uint8_t {
     none,
     /// The member runs an older release: it accepts transactions but does not acknowledge them.
@@ -74,8 +85,8 @@ class RelayPort {
     RelayPort& operator=(const RelayPort&) = delete;
     virtual ~RelayPort() = default;
 
-    /// Returns the members that may store copies of this node's transactions, in order of
-    /// preference. It is empty in a one-node cluster, which needs no second copy.
+    /// Returns the members that may store backup copies of this node's transactions, in order of
+    /// preference. The list is empty in a one-node cluster, which needs no backup copy.
     [[nodiscard]] virtual std::vector<ordering::NodeId> others() const = 0;
     [[nodiscard]] virtual Contact contact(ordering::NodeId member) const = 0;
     [[nodiscard]] virtual bool accepts_hints(ordering::NodeId member) const = 0;
@@ -99,6 +110,7 @@ class Relay {
     /// unknown whether any node has stored the transaction.
     using Done = txpool::SubmitDone;
 
+    /// Starts tracking the uncommitted transactions that this node stored before its restart.
     /// @param own     The transactions that this node's pool restored from its journal.
     /// @param copies  The journal for transactions that other members have accepted.
     Relay(RelayOptions options, RelayPort& port, Clock& clock,
@@ -109,8 +121,9 @@ class Relay {
     /// @param already_known  True if this node had it before. `done` then receives
     ///     PoolError::already_known, under the same conditions.
     void accept(const EncodedTransaction& tx, bool already_known, Done done);
-    /// Responds to a client whose transaction the pool has rejected. If the relay already holds the
-    /// transaction, or it is committed, the client is told that instead of `rejection`.
+    /// Responds to a client whose transaction the pool has rejected. If this node already tracks
+    /// the transaction, or it is committed, the client receives "already known" or "already mined"
+    /// instead of `rejection`.
     void reject(const Hash& hash, txpool::Rejection rejection, const Done& done);
 
     void on_keep(ordering::NodeId from, BytesView frame);
@@ -124,19 +137,20 @@ class Relay {
     /// Returns the monotonic time at which run() must next be called, or UINT64_MAX if nothing is
     /// scheduled.
     [[nodiscard]] uint64_t next_deadline_ns() const noexcept;
-    /// Returns the monotonic time before which newly accepted transactions are not sent, unless
-    /// missing_for_frame() more arrive.
+    /// Returns the earliest monotonic time at which newly accepted transactions are forwarded to
+    /// another member. They are forwarded earlier if enough arrive to fill a batch.
     [[nodiscard]] uint64_t next_frame_ns() const noexcept;
-    /// Returns how many more transactions would fill a batch and cause it to be sent early, or
-    /// SIZE_MAX while the previous frame is unacknowledged.
+    /// Returns how many more transactions would fill the current batch, so that it is forwarded
+    /// early. Returns SIZE_MAX while the previous batch is unacknowledged.
     [[nodiscard]] size_t missing_for_frame() const noexcept;
 
-    /// Returns the transactions stored here that are not known to be committed, oldest first. A
-    /// removed node must hand them off.
+    /// Returns the transactions stored on this node that are not known to be committed, oldest
+    /// first. A node that is removed from the cluster must pass them to a remaining member.
     [[nodiscard]] std::vector<EncodedTransaction> unsettled();
     [[nodiscard]] size_t unsettled_count() const noexcept { return held_.size(); }
-    /// Returns the member for which this node stores a copy of the transaction; 0 if a restart has
-    /// lost that ID. Returns nothing if this node stores no copy for another member.
+    /// Returns the Raft ID of the member on whose behalf this node stores a backup copy of the
+    /// transaction; 0 if a restart has lost that ID. Returns nothing if this node does not store
+    /// the transaction for another member.
     [[nodiscard]] std::optional<ordering::NodeId> held_for(const Hash& hash) const;
     /// Stops tracking these transactions, because other members have become responsible for them.
     void settle(std::span<const Hash> hashes);
@@ -155,14 +169,18 @@ class Relay {
         ordering::NodeId origin = 0;
         /// True if another member has also stored the transaction.
         bool is_safe = false;
-        /// True while the transaction waits for room in this node's pool.
+        /// True while the transaction waits for room in this node's transaction pool.
         bool is_queued = false;
-        unsigned tries = 0;  ///< How often it was sent or submitted under the current leader.
+        /// How often the transaction was forwarded, or submitted to this node's pool, since the
+        /// leader last changed.
+        unsigned tries = 0;
         /// The leader that is known to have the transaction; 0 if there is none.
         ordering::NodeId at_leader = 0;
         uint64_t arrival = 0;
         uint64_t since_ns = 0;
-        uint64_t poll_ns = 0;  ///< The monotonic time before which polls skip this transaction.
+        /// The monotonic time before which the periodic scan for transactions to resend skips this
+        /// one.
+        uint64_t poll_ns = 0;
         std::vector<Waiter> waiters{};
     };
     struct Sent {
@@ -176,8 +194,8 @@ class Relay {
     [[nodiscard]] Held* find(const Hash& hash);
     Held& hold(Held held);
     void forget(const Hash& hash);
-    /// Returns the held transactions that match `wanted`, oldest first. In that order an account's
-    /// transactions reach the pool without nonce gaps.
+    /// Returns the tracked, uncommitted transactions that match `wanted`, oldest first. In that
+    /// order an account's transactions reach the pool without nonce gaps.
     [[nodiscard]] std::vector<Held*> by_arrival(const std::function<bool(Held&)>& wanted);
     static void respond(const Waiter& waiter, const txpool::Outcome& outcome);
     void respond_when_safe(Held& held, Waiter waiter);
@@ -211,21 +229,32 @@ class Relay {
 
     ordering::NodeId leader_ = 0;
     ordering::NodeId last_leader_ = 0;  ///< The most recent known leader, kept while there is none.
-    /// The member that stores the copies which no leader acknowledges; 0 if there is none.
+    /// The Raft ID of the member that stores backup copies of this node's transactions when no
+    /// leader acknowledges them; 0 if there is none.
     ordering::NodeId partner_ = 0;
-    /// The result of RelayPort::others(), cached until run() returns.
+    /// The members that may store backup copies of transactions (RelayPort::others()), cached until
+    /// run() returns.
     std::optional<std::vector<ordering::NodeId>> others_;
-    std::vector<Hash> unsent_;     ///< Transactions accepted since the last frame was sent.
-    std::deque<Hash> pool_queue_;  ///< Copies that wait for room in this node's pool.
-    std::vector<Hash> unwritten_;  ///< Copies received since the journal was last flushed.
+    /// Hashes of the transactions that this node has accepted but not yet forwarded to another
+    /// member.
+    std::vector<Hash> unsent_;
+    /// Hashes of the tracked transactions that wait for room in this node's transaction pool.
+    std::deque<Hash> pool_queue_;
+    /// Hashes of the transactions received from other members that are not yet in the on-disk
+    /// journal.
+    std::vector<Hash> unwritten_;
     bool write_error_logged_ = false;
-    /// Numbers of the frames to acknowledge after the next journal flush, by sender.
+    /// For each sending member, the sequence numbers of the transaction batches to acknowledge once
+    /// they are written to the on-disk journal.
     std::map<ordering::NodeId, std::vector<uint64_t>> to_confirm_;
-    std::map<uint64_t, Sent> sent_;  ///< Unacknowledged frames, by frame number.
+    /// The transaction batches that were sent but not yet acknowledged, by sequence number.
+    std::map<uint64_t, Sent> sent_;
     uint64_t next_number_;
     uint64_t sent_at_ns_ = 0;
-    uint64_t sent_number_ = 0;  ///< The number of the latest frame of newly accepted transactions.
-    size_t sent_count_ = 0;     ///< How many transactions the frame `sent_number_` held.
+    /// The sequence number of the latest batch of newly accepted transactions that was forwarded.
+    uint64_t sent_number_ = 0;
+    /// The size of the latest batch of newly accepted transactions that was forwarded.
+    size_t sent_count_ = 0;
     uint64_t next_poll_ns_ = 0;
 };
 

@@ -35,7 +35,7 @@ void write_hint(rlp::Writer& out, const crypto::RecoveryHint& hint) {
     out.string(BytesView(bytes));
 }
 
-/// Decodes a recovery hint from exactly HINT_SIZE bytes.
+/// Decodes a hint that speeds up recovering a transaction's sender, from exactly HINT_SIZE bytes.
 crypto::RecoveryHint to_hint(BytesView bytes) noexcept {
     return {.key = crypto::PublicKey::from(bytes.first(crypto::PublicKey::SIZE)),
             .r_y = Hash::from(bytes.last(Hash::SIZE))};

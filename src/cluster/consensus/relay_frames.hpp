@@ -20,7 +20,8 @@ namespace otento::consensus {
 using types::EncodedTransaction;
 
 struct KeepFrame {
-    /// The frame's sequence number. The sender starts from a random number in each process.
+    /// The sequence number of this batch of transactions. The sending node starts from a random
+    /// number after each restart.
     uint64_t number = 0;
     std::vector<EncodedTransaction> transactions;
 };

@@ -45,7 +45,8 @@ struct MigratingMember {
 };
 
 struct StoredEntry {
-    /// The entry. Its payload is missing if it is stored in separate part keys.
+    /// The log entry read from etcd. Its payload is missing if it was too large for one etcd key
+    /// and was split across several.
     raft::Entry entry{};
     /// The prefix of the part keys, relative to the log's prefix; empty if the payload is inline.
     std::string parts{};

@@ -74,8 +74,8 @@ Result<std::optional<Files>, StartError> open_files(storage::Disk& disk,
     return std::optional<Files>(Files{*std::move(hard_state), *std::move(log), std::move(facts)});
 }
 
-/// Returns a configuration with `own` as the only voter. The other members are recorded as removed,
-/// so that their IDs are not reused.
+/// Returns a Raft configuration with `own` as the only voter. The other members are recorded as
+/// removed, so that their IDs are not reused.
 raft::Configuration single_member_configuration(const raft::Configuration& before,
                                                 const raft::Member& own, uint64_t epoch) {
     raft::Configuration out = before;

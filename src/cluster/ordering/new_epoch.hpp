@@ -15,7 +15,8 @@ struct LogFacts {
     Term last_term = 0;
     /// The newest configuration in the log, whether committed or not.
     raft::Configuration configuration{};
-    /// The range of damaged records that was awaiting repair; empty if there is none.
+    /// The range of damaged Raft log records that was awaiting repair when the node stopped; empty
+    /// if there is none.
     std::optional<storage::LogLoss> loss{};
 };
 

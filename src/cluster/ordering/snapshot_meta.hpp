@@ -10,7 +10,8 @@ namespace otento::ordering {
 struct SnapshotMeta {
     raft::Index index = 0;
     raft::Term term = 0;
-    raft::Configuration configuration;  ///< The configuration in force at `index`.
+    /// The cluster membership that was in force at the snapshot's last log entry, `index`.
+    raft::Configuration configuration;
     friend bool operator==(const SnapshotMeta&, const SnapshotMeta&) = default;
 };
 

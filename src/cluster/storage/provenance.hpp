@@ -18,14 +18,14 @@ class Provenance {
     /// directory without a record is not treated as a copy.
     [[nodiscard]] static DiskResult<Provenance> open(Disk& disk, const std::string& directory);
 
-    /// Returns true if the directory was detected as a copy. It stays true across restarts until
-    /// settle() is called.
+    /// Returns true if the Raft log directory was found to be a copy, such as a restored backup,
+    /// and may therefore be out of date. This stays true across restarts until settle() is called.
     [[nodiscard]] bool copied() const noexcept { return copied_; }
-    /// Records the inode numbers of the current files. Call it before the node votes or
-    /// acknowledges entries.
+    /// Records the inode numbers of the Raft log's files, so that a later start can detect a copied
+    /// directory. Call it before the node votes or acknowledges entries.
     [[nodiscard]] DiskResult<void> remember();
-    /// Clears the copy flag. Call it once the log has caught up with everything that the node may
-    /// have acknowledged.
+    /// Stops treating the Raft log directory as a possibly outdated copy. Call it once the log has
+    /// caught up with everything that the node may have acknowledged.
     [[nodiscard]] DiskResult<void> settle();
 
   private:

@@ -96,8 +96,8 @@ void BlockFetcher::run() {
     }
 }
 
-/// Sleeps until there is work. After a failed repair it always sleeps for FETCH_PAUSE, however many
-/// new reports arrive.
+/// Sleeps until there are blocks to fetch or repair. After a failed repair it always sleeps for
+/// FETCH_PAUSE, even if more damaged blocks are reported.
 void BlockFetcher::wait_for_work(bool repair_failed) {
     const auto now = std::chrono::steady_clock::now();
     const auto until = repair_failed || missing_.wanted()

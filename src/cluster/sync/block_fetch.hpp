@@ -39,8 +39,8 @@ struct BlockFetchError {
 /// they are requested over the network.
 struct FormerChain {
     std::string path;
-    /// If true, the directory is kept for inspection. Otherwise it is deleted once no block is
-    /// missing.
+    /// True if the replaced chain database is damaged; its directory is then kept for inspection.
+    /// Otherwise the directory is deleted once the current chain has all blocks.
     bool damaged = false;
 };
 
@@ -65,7 +65,8 @@ class BlockFetcher {
   private:
     struct OpenChain {
         FormerChain database;
-        /// Null if the database could not be opened or returned invalid blocks.
+        /// Gives read access to the replaced chain database. Null if that database could not be
+        /// opened or returned invalid blocks.
         std::shared_ptr<chain::ViewSource> source;
     };
 

@@ -8,10 +8,17 @@ namespace otento::sync {
 
 enum class BootstrapFault : uint8_t {
     none,
-    majority_is_enough,    ///< Bootstraps although some nodes have not responded.
-    promise_is_forgotten,  ///< Continues its own round after promising to support a later one.
-    cluster_is_hidden,     ///< Supports a new bootstrap although it already belongs to a cluster.
-    /// Accepts initial members from a response to a round that a later promise has aborted.
+    /// Deliberate fault for tests: a node bootstraps the cluster although some nodes have not
+    /// responded.
+    majority_is_enough,
+    /// Deliberate fault for tests: a node continues its own bootstrap round after promising to
+    /// support a later one.
+    promise_is_forgotten,
+    /// Deliberate fault for tests: a node supports bootstrapping a new cluster although it already
+    /// belongs to one.
+    cluster_is_hidden,
+    /// Deliberate fault for tests: a node accepts the initial members from a response to its own
+    /// bootstrap round, although it has abandoned that round for a later one.
     stale_response_is_accepted,
 };
 

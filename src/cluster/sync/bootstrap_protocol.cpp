@@ -16,7 +16,8 @@ using Fault = BootstrapFault;
 
 namespace {
 
-/// A node is dropped from the known nodes if it sends no request during this many local rounds.
+/// This node forgets another bootstrapping node that has sent it no request during this many of its
+/// own bootstrap rounds.
 constexpr uint64_t REQUESTER_EXPIRY_ROUNDS = 60;
 
 std::string short_text(const Hash& hash) {

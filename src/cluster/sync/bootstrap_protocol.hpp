@@ -41,15 +41,19 @@ struct ChainHead {
 struct BootstrapRequest {
     Ballot ballot{};
     uint64_t expect = 0;
-    config::Enode self{};  ///< The sender. The host is empty if the sender does not know it.
-    InitialMembers
-        initial_members{};  ///< The agreed members if this announces a result; otherwise empty.
+    /// The enode of the node that sends this message. Its host is empty if that node does not know
+    /// its own address.
+    config::Enode self{};
+    /// The agreed initial members of the new cluster, if this request announces the result of a
+    /// bootstrap round; otherwise empty.
+    InitialMembers initial_members{};
 };
 
 /// A node's response to a BootstrapRequest.
 struct BootstrapResponse {
     bool promised = false;
-    uint64_t round = 0;  ///< The highest round that the responder has promised to support.
+    /// The number of the highest bootstrap round that the responding node has promised to support.
+    uint64_t round = 0;
     uint64_t expect = 0;
     config::Enode self{};
     bool formed = false;  ///< True if the responder belongs to an existing cluster.
@@ -76,9 +80,10 @@ using Verdict = std::variant<KeepWaiting, Bootstrapped, ClusterExists>;
 /// One node's state in the bootstrap protocol. The caller sends the messages and stores the result.
 class BootstrapProtocol {
   public:
+    /// Creates this node's state for the protocol that bootstraps a cluster.
     /// @param expect  The number of initial members.
-    /// @param initial_members  Those of the cluster that this node already belongs to; empty if it
-    ///     belongs to none.
+    /// @param initial_members  The initial members of the cluster that this node already belongs
+    ///     to; empty if it belongs to none.
     BootstrapProtocol(config::Enode self, uint64_t expect, InitialMembers initial_members = {},
                       ChainHead head = {});
 
@@ -112,7 +117,8 @@ class BootstrapProtocol {
   private:
     struct Requester {
         config::Enode node;
-        uint64_t rounds_left = 0;  ///< Number of this node's rounds after which the entry expires.
+        /// How many more of its own bootstrap rounds this node remembers the requesting node.
+        uint64_t rounds_left = 0;
     };
 
     [[nodiscard]] bool is_self(const std::string& address) const;
@@ -121,9 +127,12 @@ class BootstrapProtocol {
     config::Enode self_;
     const uint64_t expect_;
     const ChainHead head_;
-    Ballot promise_;             ///< The highest ballot promised so far, including this node's own.
-    Ballot own_;                 ///< The ballot of this node's current round.
-    uint64_t latest_round_ = 0;  ///< The highest round that any response has reported.
+    /// The ballot (round number and node ID) of the latest bootstrap round that this node has
+    /// promised to support, which may be its own round.
+    Ballot promise_;
+    Ballot own_;  ///< The ballot of this node's current round.
+    /// The highest bootstrap round number that any other node has reported in a response.
+    uint64_t latest_round_ = 0;
     std::map<std::string, BootstrapResponse> responses_;
     std::map<config::NodeId, Requester> requesters_;
     /// Addresses of nodes that responses in the last round mentioned.

@@ -82,7 +82,8 @@ class Bootstrapper final : public p2p::NetworkEvents {
     std::chrono::steady_clock::time_point logged_at_{};
     std::string objection_;
     std::chrono::steady_clock::time_point objection_until_{};
-    /// True after this node has promised to support another node's round. It then delays its own.
+    /// True after this node has promised to support another node's attempt to bootstrap the
+    /// cluster. This node then delays its own attempt.
     std::atomic<bool> promised_ = false;
     std::atomic<bool> stopping_ = false;
     Inbox<bool> wake_{1};

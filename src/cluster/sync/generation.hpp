@@ -14,17 +14,19 @@
 
 namespace otento::sync {
 
-/// Returns the generation that `otento restore` recorded in the data directory, or 0 if it did not
-/// create the directory.
+/// Returns the cluster generation (a number that each restore or recovery increases) that `otento
+/// restore` recorded in the data directory. Returns 0 if that command did not create the directory.
 [[nodiscard]] Result<uint64_t, std::string> read_restored_generation(
     const config::Datadir& datadir);
 
-/// Durably records that `generation` has superseded the Raft log in `log_directory`.
+/// Durably records that the Raft log in `log_directory` is obsolete, because the cluster was
+/// restored or recovered and now has the generation number `generation`.
 [[nodiscard]] Result<void, std::string> mark_superseded(const std::string& log_directory,
                                                         uint64_t generation);
 
-/// Returns the generation that has superseded the Raft log, or nothing if the log is current.
-/// Release ec390ea did not record the number; its marker gives 0.
+/// Returns the generation number of the restored or recovered cluster that has made this Raft log
+/// obsolete, or nothing if the log is current. Returns 0 if release ec390ea marked the log as
+/// obsolete, because that release did not record the number.
 [[nodiscard]] Result<std::optional<uint64_t>, std::string> read_superseded(
     const std::string& log_directory);
 

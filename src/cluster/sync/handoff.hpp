@@ -13,13 +13,14 @@
 
 namespace otento::sync {
 
-/// Gives the removed node access to its accepted, uncommitted transactions. The callbacks may be
-/// called on any thread and may block.
+/// Callbacks with which a node that was removed from the cluster lists the uncommitted transactions
+/// that it accepted, and drops them once a remaining member has taken them. They may be called on
+/// any thread and may block.
 struct Unsettled {
     /// Returns the transactions that this node accepted and has not seen committed, oldest first.
     std::function<std::vector<types::EncodedTransaction>()> list;
-    /// Releases the transactions with these hashes, because another member is now responsible for
-    /// them.
+    /// Stops tracking the transactions with these hashes, because another member is now responsible
+    /// for getting them committed.
     std::function<void(std::vector<Hash>)> settle;
 };
 
@@ -30,8 +31,8 @@ struct HandoffResult {
     size_t rejected = 0;
     std::string first_rejection{};
 };
-/// Sends all unsettled transactions to `member` and settles those that it accepts. Blocks until the
-/// member has responded.
+/// Sends all of this node's accepted, uncommitted transactions to `member`, and stops tracking
+/// those that the member accepts. Blocks until the member has responded.
 [[nodiscard]] Result<HandoffResult, std::string> hand_off(p2p::Conversation& member,
                                                           const Unsettled& unsettled);
 

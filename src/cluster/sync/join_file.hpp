@@ -16,7 +16,8 @@ namespace otento::sync {
 
 struct Joined {
     uint64_t raft_id = 0;
-    /// The membership at the time of the response. It may not have been committed yet.
+    /// The cluster membership at the time when a member responded to this node's join request. It
+    /// may not have been committed yet.
     raft::Configuration configuration{};
     consensus::MemberKeys member_keys{};
     /// The log position of the state that the node fetched or kept. Index 0 means that there is no

@@ -16,8 +16,9 @@ namespace {
 constexpr uint32_t JOIN_TIMEOUT_MS = 15'000;  // A request with a join token waits for a commit.
 /// A node that is at most this many log entries behind replays them instead of fetching the state.
 constexpr uint64_t REPLAY_MAX = 2'000;
-/// How many log entries before the reported commit index the members must retain during a fetch,
-/// because the fetched state may be slightly older than that index.
+/// While this node downloads the state, the members must retain their Raft logs from this many
+/// entries before the commit index that they reported. The downloaded state may be slightly older
+/// than that index.
 constexpr uint64_t HELD_BEFORE = 100;
 constexpr auto HOLD_PAUSE = std::chrono::seconds(5);
 constexpr auto CONFIRM_TIMEOUT = std::chrono::seconds(15);
@@ -190,8 +191,9 @@ Joiner::Step Joiner::handle_join_response(p2p::Conversation& member, const JoinR
     return Step::done;
 }
 
-/// Calls `superseded` if `epoch` is later than this node's. Only a member listed in this node's own
-/// log is trusted to report that.
+/// Calls the `superseded` callback if a member reports a cluster `epoch` later than this node's,
+/// which means that the cluster was restored or recovered. Only a member listed in this node's own
+/// Raft log is trusted to report that.
 void Joiner::notice_epoch(const p2p::Conversation& member, uint64_t epoch) {
     if (!superseded_ && options_.superseded && epoch > options_.known.epoch &&
         consensus::find_member(options_.known, member.peer_key())) {
@@ -281,8 +283,9 @@ class LogHold {
 
 }  // namespace
 
-/// Returns true, and sets `joined.base`, if the local chain matches the cluster's and is recent
-/// enough to catch up from the log.
+/// Returns true if the local chain matches the cluster's and is recent enough to catch up from the
+/// Raft log, so that no state download is needed. It then records the chain's log position in
+/// `joined.base`.
 Result<bool, std::string> Joiner::keep_own_state(p2p::Conversation& member, Joined& joined,
                                                  uint64_t commit_index) {
     const OwnState& have = options_.have;
@@ -434,7 +437,8 @@ Result<VerifiedState, BlockFetchError> Joiner::check_state(p2p::Conversation& so
     return *std::move(verified_state);
 }
 
-/// Fetches the newest blocks, up to `options_.block_bytes`. A short chain is then already complete.
+/// Fetches the newest blocks from a member, up to `options_.block_bytes` in total. If the whole
+/// chain is smaller than that, no blocks remain to be fetched later.
 Result<void, BlockFetchError> Joiner::fetch_newest_blocks(p2p::Conversation& source,
                                                           chain::Backfill& missing,
                                                           const std::function<void()>& alive) {

@@ -22,7 +22,8 @@
 
 namespace otento::sync {
 
-/// The position of this node's chain before any state is fetched.
+/// The applied log index and head block of this node's own chain, before it downloads any state
+/// from a member.
 struct OwnState {
     uint64_t applied_index = 0;
     uint64_t number = 0;
@@ -42,7 +43,8 @@ struct JoinOptions {
     std::vector<JoinTarget> targets;  ///< Fixed addresses, tried in order after those from `names`.
     /// Returns further addresses to try; called for each round of requests. May be null.
     std::function<std::vector<JoinTarget>()> others{};
-    /// The status message to show if no node responds; empty selects a default.
+    /// The status message to show if no node responds to the join requests. If it is empty, a
+    /// default message is shown.
     std::string advice_if_unreachable{};
     consensus::MemberAddress own;  ///< The address on which this node listens.
     std::string token;             ///< The join token. If empty, an operator must add this node.
@@ -53,11 +55,13 @@ struct JoinOptions {
     std::optional<Unsettled> unsettled{};
     /// The last known membership of the cluster that this node belonged to.
     raft::Configuration known{};
-    /// Called once, on the joiner's thread, if a member of `known` reports a later epoch in which
-    /// this node's former ID no longer exists.
+    /// Called once, on the joiner's thread, if a previously known member reports that the cluster
+    /// was restored or recovered into a later `epoch`, in which this node's former Raft ID no
+    /// longer exists.
     std::function<void(uint64_t epoch)> superseded{};
-    /// Returns the generation that has superseded this node's log, or 0. Members of earlier
-    /// generations are ignored. Null: the node has no log.
+    /// Returns the generation number of the restored or recovered cluster that has made this node's
+    /// Raft log obsolete, or 0 if there is none. Members of earlier generations are ignored. The
+    /// function is null if the node has no Raft log.
     std::function<uint64_t()> successor{};
     /// True if the node has lost the Raft log of `former_id` and asks the cluster to replace that
     /// ID.
@@ -85,7 +89,8 @@ class Joiner {
     /// Returns true if the latest response said that this node is not, or is no longer, a member.
     [[nodiscard]] bool is_non_member() const noexcept { return non_member_; }
     /// Returns true once a member has reported a change in this node's membership, or the first
-    /// round of requests has ended. By then a later epoch has been reported through `superseded`.
+    /// round of join requests has ended. If the responses showed that the cluster was restored or
+    /// recovered, the `superseded` callback has been called by then.
     [[nodiscard]] bool has_checked_membership() const noexcept { return membership_checked_; }
     void stop();
 
@@ -121,17 +126,21 @@ class Joiner {
     const JoinOptions options_;
     const std::function<void(std::string)> finished_;
     Published<std::string> progress_;
-    bool responded_ = false;  ///< True if any node responded in this round. Joiner thread only.
+    /// True if any node responded to the current round of join requests. Joiner thread only.
+    bool responded_ = false;
     /// The errors of the nodes that did not respond in this round. Joiner thread only.
     std::vector<std::string> failures_;
     std::atomic<bool> stopping_ = false;
     std::atomic<bool> non_member_ = false;
     std::atomic<bool> membership_checked_ = false;
-    bool superseded_ = false;  ///< True once `options_.superseded` was called. Joiner thread only.
+    /// True once the joiner has reported, through `options_.superseded`, that the cluster was
+    /// restored or recovered without this node. Joiner thread only.
+    bool superseded_ = false;
     /// The earliest time for the next transaction handoff. Joiner thread only.
     std::chrono::steady_clock::time_point next_handoff_at_{};
-    /// When each recent message was logged. Members may give different responses in turn, so
-    /// remembering only the last message would not stop repeats. Joiner thread only.
+    /// When each recent status message was logged, so that repeats can be suppressed. Remembering
+    /// only the last message would not be enough, because responses from different members may
+    /// alternate. Joiner thread only.
     std::map<std::string, std::chrono::steady_clock::time_point> logged_;
     // The thread sleeps between rounds by waiting here; closing the inbox stops it.
     Inbox<bool> wake_{1};

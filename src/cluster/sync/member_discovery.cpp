@@ -14,7 +14,8 @@ constexpr auto HEALTHY_INTERVAL = std::chrono::seconds(60);
 constexpr uint32_t VIEW_TIMEOUT_MS = 2'000;
 constexpr size_t TARGETS_PER_ROUND_MAX = 16;  // Each one takes a connection and two threads.
 
-/// Adds `member`, or replaces the entry with its key unless that has a later Raft ID.
+/// Adds `member` to the list. If the list already has an entry with the same node key, replaces
+/// that entry unless it has a higher Raft ID.
 void merge_member(std::vector<p2p::Endpoint>& members, const p2p::Endpoint& member) {
     const auto known = std::ranges::find(members, member.node_key, &p2p::Endpoint::node_key);
     if (known == members.end()) {

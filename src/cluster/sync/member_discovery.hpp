@@ -29,13 +29,18 @@ struct PeerView {
 
 /// The membership changes that a member has learned from other nodes' responses.
 struct Discovery {
-    std::vector<p2p::Endpoint> members{};  ///< The current voters, and the members that responded.
-    bool removed = false;                  ///< True if this node's Raft ID was removed.
-    uint64_t later_generation = 0;         ///< A generation that supersedes this node's, or 0.
+    /// The endpoints of the cluster's current voters and of the members that responded to this
+    /// node's discovery requests.
+    std::vector<p2p::Endpoint> members{};
+    bool removed = false;  ///< True if this node's Raft ID was removed.
+    /// The generation number of a restored or recovered cluster that has replaced this node's
+    /// cluster; 0 if no node reported one.
+    uint64_t later_generation = 0;
 };
 
-/// Derives the current members and this node's status from other nodes' responses. A response
-/// counts only if --join names its node or `trusted` has its key.
+/// Derives the current members, and whether this node is still one of them, from other nodes'
+/// responses. A response counts only if --join names the responding node or `trusted` contains that
+/// node's key.
 [[nodiscard]] Discovery evaluate_views(const std::vector<PeerView>& views,
                                        const std::vector<p2p::Endpoint>& trusted,
                                        const ordering::Status& own);
@@ -68,10 +73,15 @@ class MemberDiscovery {
     [[nodiscard]] std::optional<PeerView> request_view(const JoinTarget& target, bool named) const;
 
     const DiscoveryOptions options_;
-    std::vector<p2p::Endpoint> discovered_;  ///< The members from the latest round that found any.
-    size_t next_target_ = 0;  ///< Index of the next node to contact, if a round cannot reach all.
+    /// The cluster members that other nodes reported in the latest round of discovery requests that
+    /// found any.
+    std::vector<p2p::Endpoint> discovered_;
+    /// Index of the next node to ask for the member list, when there are too many nodes to ask in
+    /// one round of requests.
+    size_t next_target_ = 0;
     std::atomic<bool> checked_ = false;
-    Inbox<bool> stop_{1};  ///< Closed to stop the thread.
+    /// Closing this inbox stops the member discovery thread.
+    Inbox<bool> stop_{1};
     std::thread thread_;
 };
 

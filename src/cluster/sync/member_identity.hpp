@@ -17,7 +17,8 @@ namespace otento::sync {
 
 struct MemberIdentity {
     uint64_t raft_id = 0;  ///< This node's Raft ID; 0 if it must be requested from the cluster.
-    /// True if the ID came from the Raft log. Files and flags were then only checked against it.
+    /// True if this node's Raft ID was read from its Raft log. The operator's files and flags were
+    /// then only checked against that ID.
     bool remembered = false;
     /// The initial membership if this node starts a new cluster; otherwise empty.
     raft::Configuration bootstrap;

@@ -30,9 +30,11 @@ inline constexpr size_t CHUNK_BYTES_MAX = size_t{1} << 20;
 /// Requests a byte range of one file of a checkpoint; the response is a StateChunk.
 struct ReadState {
     uint64_t handle = 0;
-    uint64_t file = 0;  ///< Index into StateOffer::files.
+    /// The checkpoint file to read, as an index into StateOffer::files.
+    uint64_t file = 0;
     uint64_t offset = 0;
-    uint64_t length = 0;  ///< Maximum number of bytes. The response may be shorter.
+    /// Maximum number of bytes to read from the checkpoint file. The response may be shorter.
+    uint64_t length = 0;
 };
 
 /// Requests the blocks from number `from` downwards. The response holds as many as fit into
@@ -91,8 +93,11 @@ struct JoinResponse {
     uint64_t leader = 0;    ///< The leader's Raft ID; 0 if it is unknown.
     bool removed = false;   ///< True if the requester was a member and has been removed.
     std::string seen_host;  ///< The requester's IP address as the responder sees it.
-    std::string text;       ///< An explanation for the requester to log; may be empty.
-    uint64_t epoch = 0;     ///< The cluster's generation (raft::Configuration::epoch).
+    /// An explanation of the join response, which the requesting node logs; may be empty.
+    std::string text;
+    /// The cluster's generation, a number that each restore or recovery increases
+    /// (raft::Configuration::epoch).
+    uint64_t epoch = 0;
     /// The port on which the responder listens for Raft now; 0 from release ec390ea.
     uint16_t raft_port = 0;
 };
@@ -123,7 +128,9 @@ struct StateOffer {
     uint64_t handle = 0;
     /// The checkpoint includes the log entries up to at least this index.
     uint64_t applied_index = 0;
-    uint64_t bytes = 0;  ///< Total size of the files; 0 if the member cannot provide a state.
+    /// Total size of the checkpoint's files; 0 if the member cannot provide a checkpoint of its
+    /// state.
+    uint64_t bytes = 0;
     std::vector<StateFile> files{};
     uint64_t created_ms =
         0;  ///< When the server created the checkpoint (monotonic). It is not sent.
@@ -148,9 +155,11 @@ struct StateChunk {
 
 /// A member's record of one log entry and one block, against which a joining node checks its state.
 struct Anchor {
-    bool ok = false;  ///< False if the member's log does not contain the entry.
+    /// True if the responding member's Raft log contains the requested entry.
+    bool ok = false;
     uint64_t term = 0;
-    Bytes configuration{};  ///< The encoded configuration that was in force at the entry.
+    /// The encoded Raft configuration that was in force at the requested log entry.
+    Bytes configuration{};
     Hash block_hash{};  ///< The hash of the requested block; zero if the member does not have it.
 };
 [[nodiscard]] Bytes encode_anchor(const Anchor& anchor);

@@ -58,8 +58,8 @@ class Fetch {
         return options_.directory + "/" + offer_.files[file].name;
     }
 
-    /// Returns true if an earlier download can be resumed, because the member still has its
-    /// checkpoint.
+    /// Returns true if an earlier state download can be resumed, because the serving member still
+    /// has the database checkpoint that was being downloaded.
     [[nodiscard]] bool resumes() {
         const auto saved = storage::read_file_if_present(options_.directory + OFFER_FILE);
         if (!saved || !*saved) {

@@ -16,7 +16,9 @@ namespace otento::sync {
 struct FetchOptions {
     std::string directory;  ///< The download directory. It may hold files of an earlier attempt.
     std::function<void(std::string)> report;  ///< Receives progress messages for the operator.
-    std::function<void()> alive;              ///< Called before each chunk is requested.
+    /// Called before each chunk of the state is requested, so that the caller can remind the
+    /// members to retain their Raft logs during the download.
+    std::function<void()> alive;
     const std::atomic<bool>* stopping = nullptr;
 };
 

@@ -17,7 +17,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// A checkpoint younger than this is reused for the next client.
+/// A database checkpoint younger than this is reused for the next node that requests the state.
 constexpr uint64_t SHARE_MS = 20'000;
 
 }  // namespace

@@ -17,7 +17,8 @@ namespace otento::sync {
 struct StateServerOptions {
     /// Where the checkpoint is stored. It is deleted when the server starts.
     std::string directory;
-    uint64_t bytes_per_second = uint64_t{64} << 20;  ///< The rate limit for all clients together.
+    /// The limit on the rate at which data is sent to all downloading nodes together.
+    uint64_t bytes_per_second = uint64_t{64} << 20;
     uint64_t idle_ms = 60'000;  ///< The checkpoint is deleted after this long without a request.
 };
 
@@ -72,7 +73,8 @@ class StateServer {
     Clock& clock_;
     Inbox<Job> jobs_{256};
     std::optional<Checkpoint> checkpoint_;
-    /// The time at which the bytes sent so far are within the rate limit.
+    /// The monotonic time by which the bytes sent so far would have been sent at exactly the rate
+    /// limit. The server sleeps if it gets too far ahead of that rate.
     uint64_t sent_until_ns_ = 0;
     std::thread thread_;
 };
