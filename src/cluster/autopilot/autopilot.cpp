@@ -172,13 +172,14 @@ Decision Autopilot::plan_promotion(const Settings& settings, uint64_t now_ms) co
         return no_action(std::move(waits));
     }
     if (count >= settings.voters_max) {
-        return no_action(fmt::format("{} spares are on standby: the cluster already has {} voters",
-                                     ready, count));
+        return no_action(fmt::format(
+            "{} spare members stay on standby without a vote: the cluster already has {} voters",
+            ready, count));
     }
     if (count % 2 == 1 && ready < 2) {
-        return no_action(
-            fmt::format("member {} stays a spare: {} voters tolerate no more failures than {}",
-                        first->member.id, count + 1, count));
+        return no_action(fmt::format(
+            "member {} stays a spare without a vote: {} voters tolerate no more failures than {}",
+            first->member.id, count + 1, count));
     }
     return {.action = Action::promote,
             .id = first->member.id,

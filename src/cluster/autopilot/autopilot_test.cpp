@@ -76,11 +76,11 @@ TEST_F(AutopilotTest, never_loses_the_quorum) {
 
 TEST_F(AutopilotTest, spares_keep_the_number_of_voters_odd) {
     EXPECT_EQ(after(20, {VOTER, VOTER, VOTER, SPARE}).reason,
-              "member 4 stays a spare: 4 voters tolerate no more failures than 3");
+              "member 4 stays a spare without a vote: 4 voters tolerate no more failures than 3");
     EXPECT_EQ(after(20, {VOTER, VOTER, VOTER, SPARE, SPARE}).action, Action::promote);
     EXPECT_EQ(after(0, {VOTER, VOTER, VOTER, VOTER, SPARE}).id, 5u);
     EXPECT_EQ(after(20, {VOTER, VOTER, VOTER, VOTER, VOTER, SPARE, SPARE}).reason,
-              "2 spares are on standby: the cluster already has 5 voters");
+              "2 spare members stay on standby without a vote: the cluster already has 5 voters");
 }
 
 TEST_F(AutopilotTest, promotes_an_added_peer_as_soon_as_it_is_in_sync) {

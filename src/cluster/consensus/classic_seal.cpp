@@ -32,9 +32,9 @@ std::optional<uint64_t> parse_raft_id(BytesView digits) noexcept {
 std::string_view to_string(ClassicSealError error) noexcept {
     switch (error) {
         case ClassicSealError::absent:
-            return "no seal (blocks of GoQuorum before 2.2.0 have none)";
+            return "the block has no seal (GoQuorum did not sign blocks before 2.2.0)";
         case ClassicSealError::malformed:
-            return "extraData is not a seal";
+            return "the block's extraData is not a seal in GoQuorum's format";
     }
     return "unknown seal error";
 }

@@ -243,8 +243,9 @@ Ledger::Applied Ledger::apply_detached(const ordering::Committed& entry,
     if (is_next && *ours != hash) {
         return halt_before(header, hash);
     }
-    return apply_without_block(entry,
-                               fmt::format("block {} does not extend the head", header.number));
+    return apply_without_block(
+        entry,
+        fmt::format("block {} does not extend the head of this node's chain", header.number));
 }
 
 /// Handles a committed block that would extend the head but is invalid on this node.

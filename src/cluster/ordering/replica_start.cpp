@@ -153,7 +153,7 @@ Result<Replica::Parts, StartError> Replica::load(storage::Disk& disk, ReplicaOpt
     }
     auto configuration = raft::decode_configuration(base.configuration);
     if (!configuration) {
-        return Err(damaged("the recorded configuration cannot be read"));
+        return Err(damaged("the member list stored with the raft log cannot be decoded"));
     }
     // Until the first entry after a move from etcd, a later start may leave out more members.
     if (options.moved && options.fetched && options.fetched->index == log->last_index() &&

@@ -100,9 +100,9 @@ Result<HardStateStore, HardStateError> HardStateStore::open(Disk& disk,
     if (out.base_file_.value()) {
         const std::optional<Base> found = decode(*out.base_file_.value());
         if (!found) {
-            return Err(
-                HardStateError{HardStateError::damaged, DiskError::io,
-                               directory + "/base has an unsupported version or is malformed"});
+            return Err(HardStateError{HardStateError::damaged, DiskError::io,
+                                      directory + "/base, which identifies the raft log's owner, "
+                                                  "has an unsupported version or is malformed"});
         }
         if (found->identity != self) {
             return Err(HardStateError{HardStateError::other_identity, DiskError::io,
@@ -129,9 +129,9 @@ Result<HardStateStore, HardStateError> HardStateStore::open(Disk& disk,
     if (out.vote_file_.value()) {
         const std::optional<HardState> state = decode_vote(*out.vote_file_.value());
         if (!state) {
-            return Err(
-                HardStateError{HardStateError::damaged, DiskError::io,
-                               directory + "/vote has an unsupported version or is malformed"});
+            return Err(HardStateError{HardStateError::damaged, DiskError::io,
+                                      directory + "/vote, which stores the raft term and vote, has "
+                                                  "an unsupported version or is malformed"});
         }
         out.hard_state_ = *state;
     }

@@ -277,8 +277,8 @@ void Recovery::judge() {
                          last.segment.path, damaged_ ? "damaged" : "missing", out_.loss->until));
     } else if (last.end == End::torn || seen_until >= next) {
         find(
-            fmt::format("truncated at record {} in {}, which was not completely written before the "
-                        "node stopped",
+            fmt::format("the raft log was truncated at record {} in {}, which was not completely "
+                        "written before the node stopped",
                         next, last.segment.path));
     }
     out_.cut = !last.zero_behind || chain_end_ < scans_.size();
@@ -309,8 +309,8 @@ void Recovery::fit_to_start() {
     const uint64_t first =
         out_.segments.empty() ? out_.next_index : out_.segments.front().name.first_index;
     if (first > start_.index + 1) {
-        find(
-            fmt::format("log begins at record {} but should begin at {}", first, start_.index + 1));
+        find(fmt::format("the raft log begins at record {} but should begin at {}", first,
+                         start_.index + 1));
         if (out_.loss || evidence_.durable_index > start_.index) {
             out_.loss = LogLoss{.from = start_.index + 1,
                                 .until = std::max({out_.next_index - 1, evidence_.seen_until,
@@ -319,15 +319,19 @@ void Recovery::fit_to_start() {
         drop_chain();
     } else if (out_.next_index <= start_.index) {
         if (!out_.segments.empty()) {
-            find(fmt::format("log ends at record {} before the snapshot at {}; started a new log",
-                             out_.next_index - 1, start_.index));
+            find(
+                fmt::format("the raft log ends at record {}, before the snapshot at index {}; "
+                            "started a new log",
+                            out_.next_index - 1, start_.index));
         }
         if (!damaged_ && evidence_.durable_index <= start_.index) {
             out_.loss.reset();  // What is missing is what a purge was removing.
         }
         drop_chain();
     } else if (first <= start_.index && out_.terms.at(start_.index) != start_.term) {
-        find(fmt::format("log disagrees with the snapshot at {}; started a new log", start_.index));
+        find(fmt::format(
+            "the raft log and the snapshot have different terms at index {}; started a new log",
+            start_.index));
         out_.loss.reset();
         drop_chain();
     }

@@ -159,7 +159,8 @@ DiskResult<void> SegmentLog::usable() const {
     if (broken_) {
         return Err(DiskError{
             DiskError::io,
-            options_.directory + ": an earlier operation failed; the log must be reopened"});
+            options_.directory +
+                ": an earlier operation failed on the disk; the raft log must be reopened"});
     }
     return {};
 }

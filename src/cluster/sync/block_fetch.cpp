@@ -43,8 +43,9 @@ Result<void, BlockFetchError> fetch_blocks(
             return Err(BlockFetchError{.text = blocks.error()});
         }
         if (blocks->empty()) {
-            return Err(
-                BlockFetchError{.text = fmt::format("the source does not have block {}", *wanted)});
+            return Err(BlockFetchError{
+                .text = fmt::format("the member or database being read does not have block {}",
+                                    *wanted)});
         }
         if (auto added = missing.add(*blocks); !added) {
             return Err(BlockFetchError{.text = std::move(added).error(), .invalid = true});
@@ -235,7 +236,8 @@ Result<void, std::string> BlockFetcher::repair_from(p2p::Conversation* member, u
     TRY(auto repair, missing_.repair(number));
     TRY(const auto blocks, source_with(member)(repair.wanted()));
     if (blocks.empty()) {
-        return Err(fmt::format("the member does not have block {} either", repair.wanted()));
+        return Err(fmt::format("the member that was asked for the repair does not have block {}",
+                               repair.wanted()));
     }
     return repair.apply(blocks);
 }

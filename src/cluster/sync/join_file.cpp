@@ -56,7 +56,7 @@ Result<std::optional<Joined>, std::string> read_joined(const std::string& path) 
     }
     auto decoded = decode_joined(*bytes);
     if (!decoded) {
-        return Err(fmt::format("{} is damaged; remove it and start again", path));
+        return Err(fmt::format("{} is damaged; delete this file and start the node again", path));
     }
     return std::optional(*std::move(decoded));
 }

@@ -355,8 +355,10 @@ Result<void, std::string> Joiner::fetch_from(p2p::Conversation& source, Joined& 
             "state again");
     }
     if (anchor.block_hash != verified_state->block_hash) {
-        return discard_state(fmt::format("the member's own block {} differs from the one it sent",
-                                         verified_state->number));
+        return discard_state(
+            fmt::format("block {} of the fetched state differs from that block in the chain of the "
+                        "member that sent the state",
+                        verified_state->number));
     }
     TRY_VOID(confirm_head(hold.members(), source.peer_key(), *verified_state));
     TRY(joined.base, to_base(verified_state->applied_index, anchor));
@@ -380,8 +382,9 @@ Result<void, std::string> Joiner::confirm_head(const Dialer::Members& voters,
                 fetch_anchor(*voter, verified_state.applied_index, verified_state.number);
             if (anchor && !anchor->block_hash.is_zero() &&
                 anchor->block_hash != verified_state.block_hash) {
-                return discard_state(
-                    fmt::format("two members disagree about block {}", verified_state.number));
+                return discard_state(fmt::format(
+                    "two members disagree about block {}, the head of the fetched state",
+                    verified_state.number));
             }
             reachable += anchor ? 1 : 0;
             agreeing += anchor && anchor->block_hash == verified_state.block_hash ? 1 : 0;

@@ -52,7 +52,8 @@ Result<KnownLogs, std::string> KnownLogs::open(std::string path) {
     if (found) {
         auto instance_ids = decode_instance_ids(*found);
         if (!instance_ids) {
-            return Err(fmt::format("{} is damaged; remove it and start again", out.path_));
+            return Err(
+                fmt::format("{} is damaged; delete this file and start the node again", out.path_));
         }
         out.instance_ids_ = *std::move(instance_ids);
     }
