@@ -24,6 +24,7 @@ class AgreedClock final : public Clock {
     /// Ethereum nodes accept blocks up to 15 s ahead, so contracts must already tolerate that much.
     static constexpr int64_t BOUND_MS = 15'000;
 
+    /// Creates the clock for block timestamps, which initially follows the local clock.
     /// @param own  The local system clock. It must outlive this object.
     explicit AgreedClock(const Clock& own) : own_(own) {}
 

@@ -28,6 +28,7 @@ class BlockTimeGuard {
         /// Returns the head block's timestamp in Unix nanoseconds. Must be thread-safe.
         std::function<uint64_t()> head_time;
     };
+    /// Creates a filter for Raft messages whose blocks have timestamps too far in the future.
     /// @param election_timeout_ms  The upper bound of the Raft election timeout.
     BlockTimeGuard(Parts parts, uint64_t election_timeout_ms)
         : parts_(std::move(parts)), election_timeout_ms_(election_timeout_ms) {}

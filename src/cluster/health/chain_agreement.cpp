@@ -9,7 +9,8 @@
 namespace otento::health {
 namespace {
 
-/// Returns how a member's chain contradicts this node's, or an empty text.
+/// Returns a description of how a member's chain contradicts this node's chain, or an empty string
+/// if it does not.
 std::string find_contradiction(uint64_t raft_id, const p2p::News& news, const OwnChain& own) {
     const chain::ChainView& view = *own.view;
     if (news.blocks == 0 || news.head.is_zero()) {

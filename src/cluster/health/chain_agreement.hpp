@@ -18,17 +18,19 @@ namespace otento::health {
 struct Disagreement {
     /// Why this node's chain is not the cluster's. The node must not serve it or lead.
     std::string history{};
-    /// Which members have other rules. This is expected while an operator schedules a fork.
+    /// A message that names the members whose chain rules differ from this node's. Such a
+    /// difference is expected while an operator schedules a fork.
     std::string rules{};
-    /// A majority of the voters shares other rules. The node must not lead.
+    /// True if a majority of the voters agrees on chain rules that differ from this node's. This
+    /// node must then not lead.
     bool outvoted_on_rules = false;
     friend bool operator==(const Disagreement&, const Disagreement&) = default;
 };
 
 /// This node's chain position and rules digest, which are compared with those of its peers.
 struct OwnChain {
-    /// The last applied Raft entry, including entries without a block, which the view's index
-    /// omits. Read it before taking the view.
+    /// The index of the last applied Raft entry. Unlike the index in `view`, it counts entries
+    /// without a block. Read it before taking the `view` snapshot of the chain.
     uint64_t applied_index = 0;
     std::shared_ptr<const chain::ChainView> view;
     Hash rules;
@@ -43,10 +45,11 @@ class ChainAgreement {
 
     /// Records the latest status of a member.
     void receive(uint64_t raft_id, const p2p::News& news, uint64_t now_ms);
-    /// Compares the recorded statuses with this node's chain, and logs what has changed.
+    /// Compares the latest status of each peer with this node's chain and rules, and logs each
+    /// difference that appears or disappears.
     void compare(const OwnChain& ours, const ordering::Status& own, uint64_t now_ms);
 
-    /// Returns the result of the latest comparison.
+    /// Returns how this node's chain and rules differed from its peers' at the latest comparison.
     [[nodiscard]] Disagreement current() const;
 
   private:

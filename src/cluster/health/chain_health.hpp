@@ -21,10 +21,12 @@ class ChainHealth {
         std::function<void(std::string why)> replace_chain{};
     };
 
-    /// Records damage and calls the matching handler. Pass it as ChainOptions::on_damage.
+    /// Records damage in the chain database and calls the handler that repairs that kind of damage.
+    /// Pass this function as ChainOptions::on_damage.
     void report(const chain::ChainDamage& damage);
-    /// Installs the repair handlers and passes them any damage that was reported earlier. Handlers
-    /// must not block. The previous handlers are not called after this returns.
+    /// Installs the handlers that repair the chain database, and passes them any damage that was
+    /// reported earlier. Handlers must not block. The previous handlers are not called after this
+    /// returns.
     void set_handlers(Handlers handlers);
 
     /// Discards all recorded damage. Call it after the database has been replaced.
@@ -35,8 +37,10 @@ class ChainHealth {
   private:
     struct State {
         Handlers handlers;
-        std::string damage;         ///< The first reported damage that requires a new database.
-        std::set<uint64_t> blocks;  ///< Damaged blocks reported while no handler was installed.
+        std::string damage;  ///< The first reported damage that requires a new database.
+        /// The numbers of the damaged blocks that were reported while no repair handler was
+        /// installed.
+        std::set<uint64_t> blocks;
     };
     Guarded<State> state_;
 };

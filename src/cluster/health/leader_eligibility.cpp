@@ -12,7 +12,8 @@ struct Finding {
     std::string text;
 };
 
-/// Returns the most serious problem in the signals, or an empty finding.
+/// Returns the most serious health problem that keeps this node from leading, or an empty result if
+/// the node is healthy.
 Finding find(const HealthSignals& signals) {
     if (signals.log_full) {
         return {"log", "the disk has no space for the Raft log"};

@@ -25,7 +25,8 @@ struct HealthSignals {
     /// How far the local clock is ahead of the agreed time (negative: behind); 0 if it is within
     /// tolerance.
     int64_t clock_ms = 0;
-    bool rules_differ = false;  ///< A majority of the voters has other chain rules.
+    /// True if a majority of the voters has chain rules that differ from this node's.
+    bool rules_differ = false;
 };
 
 /// Tracks whether this node may be the leader. Not thread-safe. The caller supplies the time.

@@ -7,7 +7,8 @@
 namespace otento::health {
 namespace {
 
-/// Lists the awaited members, such as "member 2 (10.0.0.2:30303) and member 3 (...)".
+/// Lists the members that this node waits for before a leader can be elected, such as "member 2
+/// (10.0.0.2:30303) and member 3 (...)".
 std::string name_awaited(const ordering::Status& status) {
     std::string out;
     for (const raft::NodeId id : status.awaited) {
@@ -23,7 +24,8 @@ std::string name_awaited(const ordering::Status& status) {
     return out;
 }
 
-/// Returns the flag that excludes the awaited members, such as "--members.failed 2,3".
+/// Returns the command-line flag that declares the members this node waits for permanently failed,
+/// such as "--members.failed 2,3".
 std::string name_flag(const ordering::Status& status) {
     std::string out = "--members.failed ";
     for (const raft::NodeId id : status.awaited) {

@@ -12,9 +12,9 @@ namespace otento::health {
 /// log is not trusted. Returns an empty string if the logs are trusted.
 [[nodiscard]] std::string describe_log_trust(const ordering::Status& status);
 
-/// Returns true if this member's orderer has failed, or its log is untrusted and no leader has
-/// confirmed that it belongs to the current cluster. Such a member must not acknowledge copies of
-/// other members' transactions.
+/// Returns true if this member's orderer has failed, or if its Raft log may have lost entries and
+/// no leader has confirmed that it belongs to the current cluster. Such a member must not confirm
+/// that it stores backups of other members' pending transactions.
 [[nodiscard]] bool is_unverified(const ordering::Status& status) noexcept;
 
 /// Returns true if this member must reject client transactions because its membership is

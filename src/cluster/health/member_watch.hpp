@@ -10,7 +10,8 @@
 
 namespace otento::health {
 
-/// Turns peer statuses into the autopilot's input. Not thread-safe.
+/// Derives each peer's health from its status reports. The autopilot, which adds and removes voters
+/// automatically, uses the result. Not thread-safe.
 class MemberWatch {
   public:
     /// Returns for each peer whether it responds, is in sync, or has a different chain. Logs an

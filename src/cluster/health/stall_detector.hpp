@@ -12,10 +12,10 @@ namespace otento::health {
 /// it.
 class StallDetector {
   public:
-    /// Records that the thread sleeps until the monotonic time `ms`, unless a message wakes it
-    /// earlier.
+    /// Records that the monitored thread sleeps until the monotonic time `ms`, unless a message
+    /// wakes it earlier.
     void idle_until(uint64_t ms) noexcept { due_ms_ = ms; }
-    /// Records that the thread has been working since the monotonic time `ms`.
+    /// Records that the monitored thread has been working since the monotonic time `ms`.
     void busy_since(uint64_t ms) noexcept { due_ms_ = std::min<uint64_t>(due_ms_, ms); }
     /// Returns how long the thread has been busy or overdue, or 0 if it is idle as planned.
     [[nodiscard]] uint64_t stalled_ms(uint64_t now_ms) const noexcept {

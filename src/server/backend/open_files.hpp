@@ -15,7 +15,8 @@ constexpr uint64_t OPEN_FILES_WANTED = 2048;
 /// OPEN_FILES_WANTED. Call it before opening any file.
 void raise_open_files_limit();
 
-/// Returns why the limit is too low for a node to start, or an empty string.
+/// Returns an error message if the process's limit on open files is too low for a node to start, or
+/// else an empty string.
 [[nodiscard]] std::string open_files_problem();
 
 /// Returns how many HTTP connections the limit on open files allows, up to `wanted`.

@@ -14,7 +14,7 @@ namespace otento::backend {
 /// The means by which the node authenticates operators.
 struct OperatorAccess {
     std::shared_ptr<net::TlsTerminator> tls;  ///< Terminates TLS; null if the port uses plain HTTP.
-    /// Verifies tokens; null if a client certificate is sufficient.
+    /// Verifies operators' JWTs; null if a client certificate alone authenticates an operator.
     std::unique_ptr<jwt::Authorizer> authorizer;
     std::string summary;  ///< Describes the required credentials, for the startup log.
     bool requires_certificate = false;

@@ -18,8 +18,10 @@ struct ReadinessInputs {
     bool stopping = false;
     std::optional<rpc::Readiness> damage{};  ///< Set if the chain database is damaged.
     const consensus::LedgerStatus& ledger;
-    std::optional<std::string> write_failure{};  ///< Set if the chain database rejects writes.
-    /// Set if the chain may not be the cluster's, or its rules differ from a peer's.
+    /// The error with which the chain database rejects writes; unset while writes succeed.
+    std::optional<std::string> write_failure{};
+    /// The result for /readyz if this node's chain may not be the cluster's, or its rules differ
+    /// from a peer's; otherwise unset.
     std::optional<rpc::Readiness> identity{};
     const ordering::Status& orderer;
     uint64_t stalled_ms = 0;          ///< How long the orderer's thread has been stalled.

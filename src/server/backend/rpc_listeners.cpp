@@ -100,8 +100,8 @@ net::HttpHandler RpcListeners::http_handler(rpc::HttpGateway& gateway) {
     };
 }
 
-/// Starts the server of one port.
-/// @param messages  The port whose modules and origins apply to WebSocket connections here.
+/// Starts the JSON-RPC server on one TCP port.
+/// @param messages  The port whose modules and origins apply to WebSocket connections on `port`.
 Result<void, std::string> RpcListeners::open_port(Port& port, const Port& messages) {
     const config::ListenerOptions& wanted = port.wanted;
     port.gateway = std::make_unique<rpc::HttpGateway>(*port.dispatcher, parts_.backend,

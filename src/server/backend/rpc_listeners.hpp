@@ -19,13 +19,14 @@ namespace otento::backend {
 /// Owns the JSON-RPC servers of a node. Only the main thread starts and stops them.
 class RpcListeners {
   public:
-    /// What the servers use. The references must outlive this object.
+    /// The components that the JSON-RPC servers use. The references must outlive the RpcListeners.
     struct Parts {
         const config::NodeOptions& options;
         rpc::Backend& backend;
         rpc::Interests& interests;
         Clock& clock;
-        runtime::TaskThreads& slow_calls;  ///< Runs methods that may take a long time.
+        /// The threads that run JSON-RPC methods that may take a long time.
+        runtime::TaskThreads& slow_calls;
         bool free_gas = false;  ///< True if the chain charges no fees, so no fee cap applies.
         /// Returns why the network ports must reject all RPC calls at present, or an empty string.
         /// Health probes and IPC are exempt. Null if calls are never rejected.

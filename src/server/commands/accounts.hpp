@@ -36,7 +36,8 @@ class AccountCommands {
 
     std::string folder_;
     keystore::ScryptCost cost_;
-    std::vector<keystore::Password> file_passwords_;  ///< Empty if there is no password file.
+    /// The passwords from the --password file, one per line; empty if there is no such file.
+    std::vector<keystore::Password> file_passwords_;
     size_t next_ = 0;  ///< The position of the next password in the file.
 };
 

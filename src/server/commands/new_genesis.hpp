@@ -19,7 +19,8 @@ struct NewGenesis {
 /// Why the flags of `otento genesis` are invalid.
 struct GenesisFlagError {
     std::string text;
-    bool show_usage = false;  ///< True if a flag is missing, so that the usage line helps.
+    /// True if a required flag is missing, so that the usage line should be printed with the error.
+    bool show_usage = false;
 };
 
 /// Builds a genesis file from --fund, --admin, --organisation and the chain ID. Without --admin,

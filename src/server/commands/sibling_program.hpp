@@ -13,8 +13,9 @@ namespace otento::commands {
 
 /// The result of running a program to completion.
 struct ProgramOutput {
-    int code = -1;       ///< The exit code; -1 if the program could not start or a signal ended it.
-    std::string text{};  ///< Its standard output and standard error, combined.
+    int code = -1;  ///< The exit code; -1 if the program could not start or a signal ended it.
+    /// The program's standard output and standard error, combined.
+    std::string text{};
 };
 
 /// Runs the sibling program `name`, waits for it to exit, and returns its output.

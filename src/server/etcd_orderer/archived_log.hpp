@@ -12,8 +12,8 @@ namespace otento::etcd_orderer {
 /// Tracks up to which log entry all blocks are archived. Not thread-safe.
 class ArchivedLog {
   public:
-    /// Records that all blocks in the log up to `entry` have a number of at most `block`. Call it
-    /// with increasing entries.
+    /// Records that the chain had reached at most block number `block` at log index `entry`.
+    /// Successive calls must pass increasing log indexes.
     void record(ordering::Index entry, uint64_t block, uint64_t now_ms) {
         if (checkpoints_.size() < CHECKPOINTS_MAX &&
             (checkpoints_.empty() || checkpoints_.back().entry < entry)) {
@@ -29,7 +29,8 @@ class ArchivedLog {
     }
     /// Returns the last log entry up to which all blocks are known to be archived.
     [[nodiscard]] ordering::Index until() const noexcept { return until_; }
-    /// Returns how long the oldest recorded block has waited to be archived, or 0 if none waits.
+    /// Returns how long the oldest block passed to record() has waited to be archived, or 0 if all
+    /// recorded blocks are archived.
     [[nodiscard]] uint64_t behind_ms(uint64_t now_ms) const noexcept {
         return checkpoints_.empty() ? 0 : now_ms - checkpoints_.front().at_ms;
     }

@@ -352,7 +352,8 @@ void EtcdHost::record_contact() {
 
 // --- The log
 
-/// Reads one batch only, so that a steady stream of blocks does not starve the thread's other work.
+/// Reads new log entries from etcd, but only one batch, so that a steady stream of blocks does not
+/// starve the thread's other work.
 bool EtcdHost::read_log() {
     if (delivered_ >= applied_ + UNAPPLIED_MAX) {
         head_ = std::max(head_, delivered_ + 1);  // Read again once more entries are applied.
@@ -453,7 +454,8 @@ void EtcdHost::compact_log(const std::vector<etcd::LiveMember>& live) {
     }
 }
 
-/// Starts reading the archive's head. The result limits the next compaction.
+/// Starts reading the number of the newest archived block. The next compaction of the log in etcd
+/// keeps all blocks that are not archived yet.
 void EtcdHost::query_archive() {
     const uint64_t now = now_ms();
     archived_.record(applied_, hooks_.head(), now);

@@ -26,7 +26,8 @@ struct EtcdHostOptions {
     raft::Member own;
     ordering::Index applied = 0;        ///< The last log entry that the local state has applied.
     raft::Configuration all_members{};  ///< All registered members, whether or not they are live.
-    ordering::Index all_members_index = 0;  ///< The log index up to which `all_members` is current.
+    /// The index of the etcd log entry at which the member list `all_members` was read.
+    ordering::Index all_members_index = 0;
     /// How many entries compaction keeps before the last one that the slowest live member has
     /// applied.
     uint64_t log_entries_kept = 10'000;
@@ -90,7 +91,8 @@ class EtcdHost final : public runtime::OrdererHost {
     struct CatchUp {
         uint64_t deadline_ms = 0;
         consensus::ReadService::Done done;
-        /// The log index that the read waits for; empty until etcd has been queried.
+        /// The log index that this node must apply before a linearizable read can proceed; empty
+        /// until etcd has been asked where the log ends.
         std::optional<ordering::Index> until{};
     };
     struct Describe {
@@ -107,8 +109,10 @@ class EtcdHost final : public runtime::OrdererHost {
         ordering::Index index = 0;
     };
     struct Notification {
-        bool entry = false;   ///< The log may have new entries.
-        bool leader = false;  ///< The leader may have changed.
+        /// True if etcd has signalled that the block log may have new entries.
+        bool entry = false;
+        /// True if etcd has signalled that the cluster's leader may have changed.
+        bool leader = false;
     };
     struct TransferLeadership {};
     struct LiveMembers {
@@ -121,7 +125,7 @@ class EtcdHost final : public runtime::OrdererHost {
                                  TransferLeadership, LiveMembers, Archived>;
     struct Lease {
         std::string id{};
-        /// When the lease expires in local monotonic time, less a safety margin.
+        /// The local monotonic time at which this node's etcd lease expires, less a safety margin.
         uint64_t until_ms = 0;
     };
 
@@ -135,8 +139,8 @@ class EtcdHost final : public runtime::OrdererHost {
     /// read.
     [[nodiscard]] bool read_log();
     enum class LogEnd : uint8_t { intact, lost, unknown };
-    /// Reads where the log ends. Halts this node and returns `lost` if that is before an entry that
-    /// a running node has applied. Returns `unknown` if etcd does not respond.
+    /// Reads where the log in etcd ends. Halts this node and returns `lost` if the log lacks an
+    /// entry that a running node has applied. Returns `unknown` if etcd does not respond.
     [[nodiscard]] LogEnd check_log_end(const std::vector<etcd::LiveMember>& live);
     [[nodiscard]] bool halted() const noexcept { return !expelled_.empty() || fetching_; }
     void resign();
@@ -187,9 +191,11 @@ class EtcdHost final : public runtime::OrdererHost {
     /// live without a lease in etcd.
     std::map<ordering::NodeId, uint64_t> presumed_until_ms_;
     ordering::Leadership leadership_{};
-    /// The election that this node has won. It leads once it has written the term's first entry.
+    /// The etcd leader election that this node has won, if any. The node becomes the leader once it
+    /// has written the new term's first log entry.
     std::optional<etcd::Leadership> won_;
-    std::string won_lease_;  ///< The ID of the lease with which the election was won.
+    /// The ID of the etcd lease with which this node won the leader election.
+    std::string won_lease_;
     std::deque<Proposal> proposals_;
     std::vector<CatchUp> reads_;
     ordering::Index delivered_;
@@ -214,7 +220,8 @@ class EtcdHost final : public runtime::OrdererHost {
     bool full_ = false;
     bool fetching_ = false;
     std::string expelled_;
-    /// True while the permission contracts exclude this node. It still applies blocks.
+    /// True while the permission contracts do not approve this node. Such a node does not lead, but
+    /// still applies blocks.
     bool excluded_ = false;
     uint64_t campaigns_ = 0;
     uint64_t changes_ = 0;

@@ -46,7 +46,8 @@ Result<void, std::string> copy_raft_log(storage::Disk& disk, const std::string& 
     });
 }
 
-/// Returns the IDs of the members that have not offered their log yet, separated by commas.
+/// Returns the comma-separated IDs of the members that have not yet announced in etcd that they are
+/// ready to migrate their Raft log.
 std::string missing_members(const config::NodeOptions& options, const raft::Configuration& members,
                             const std::vector<etcd::MigratingMember>& offers) {
     std::string missing;

@@ -19,11 +19,13 @@ namespace otento::etcd_orderer {
 
 namespace {
 
-/// The lifetime of a joining node's lease. It is long because nothing renews it during the fetch.
+/// The lifetime of a joining node's etcd lease. It is long because nothing renews the lease while
+/// the node fetches the state from another member.
 constexpr uint32_t JOINING_LEASE_S = 3'600;
 constexpr size_t SCAN_BATCH_ENTRIES = 32;
 
-/// Returns the block that the log builds on, or nothing if neither a record nor a block shows it.
+/// Returns the block after which the log in etcd begins, or nothing if etcd has no record of that
+/// block and the log contains no block from which to derive it.
 Result<std::optional<etcd::StartBlock>, std::string> find_start_block(etcd::LedgerLog& log) {
     TRY(const auto recorded, retry_until_reachable([&] { return log.start_block(); }));
     for (etcd::Index from = 1; !recorded;) {
@@ -46,8 +48,8 @@ Result<std::optional<etcd::StartBlock>, std::string> find_start_block(etcd::Ledg
     return recorded;
 }
 
-/// Looks for the head of an imported or restored chain in the log, and returns whether it is
-/// there. If so, the node continues after that entry.
+/// Searches the log in etcd for the head block of an imported or restored chain, and returns
+/// whether it is there. If so, the node applies the log from the entry after that block.
 Result<bool, std::string> find_head_in_log(const RegisteringNode& node, etcd::LedgerLog& log,
                                            etcd::Index first) {
     const auto head = node.chain.head();
@@ -158,7 +160,8 @@ Result<Hash, std::string> open_log(const RegisteringNode& node, etcd::LedgerLog&
     return *genesis;
 }
 
-/// Adds the node to the member list of a log that has the node's genesis.
+/// Registers this node as a member of the block log in etcd. The caller has checked that the log
+/// has the same genesis as this node.
 Result<Registration, std::string> add_member(const RegisteringNode& node, const etcd::Order& order,
                                              etcd::LedgerLog& log) {
     const config::Datadir& datadir = node.datadir;

@@ -17,10 +17,14 @@ namespace otento::etcd_orderer {
 
 /// What a node has learned by registering in etcd.
 struct Registration {
-    uint64_t raft_id = 0;               ///< This node's member ID.
-    raft::Configuration all_members{};  ///< All registered members, including this node.
-    raft::Index all_members_index = 0;  ///< Members that register later appear after this entry.
-    /// True if the log does not continue the local chain, so the node must first fetch the state.
+    uint64_t raft_id = 0;  ///< This node's member ID.
+    /// All members that are registered in etcd, including this node.
+    raft::Configuration all_members{};
+    /// The log index at which the member list was read from etcd. Members that register later
+    /// appear in later entries.
+    raft::Index all_members_index = 0;
+    /// True if the log in etcd lacks entries that follow this node's head block, so that the node
+    /// must first fetch the state from another member.
     bool needs_state = false;
 };
 

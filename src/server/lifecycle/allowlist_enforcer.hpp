@@ -13,13 +13,14 @@ namespace otento::lifecycle {
 /// may be offline. Only the announcer thread uses it.
 class AllowlistEnforcer {
   public:
-    /// The components that enforcement uses. All must outlive this object.
+    /// The components needed to enforce the node allowlist. All must outlive the AllowlistEnforcer.
     struct Parts {
         const chain::Chain& chain;
         runtime::ContractAllowlist& allowlist;
         runtime::OrdererHost& orderer;
         const Clock& clock;
-        /// False if etcd orders the blocks. An excluded node then withdraws by itself.
+        /// True if unapproved members are reported for removal from the Raft cluster. False if etcd
+        /// orders the blocks, because an unapproved node then withdraws by itself.
         bool removes_members = true;
     };
 
@@ -30,7 +31,9 @@ class AllowlistEnforcer {
 
   private:
     const Parts parts_;
-    uint64_t reported_ms_ = 0;  ///< The monotonic time of the last report.
+    /// The monotonic time at which this node last requested the removal of a member that the
+    /// permission contracts do not approve.
+    uint64_t reported_ms_ = 0;
 };
 
 }  // namespace otento::lifecycle

@@ -18,7 +18,8 @@ using ArchiveHead = std::function<Result<std::optional<uint64_t>, std::string>()
 /// `otento restore` each start a new generation.
 struct ArchivedGeneration {
     uint64_t generation = 0;
-    std::vector<std::string> members{};  ///< The node keys of that generation's members, in hex.
+    /// The node keys, in hex, of the members with which the cluster was last recovered or restored.
+    std::vector<std::string> members{};
 };
 
 /// Reads the latest generation from the archive. May block, and may outlive the node.

@@ -9,27 +9,30 @@
 
 namespace otento::lifecycle {
 
-/// Polls the archive's generation on its own thread. A request to the archive can block for a long
-/// time, so the destructor does not wait for the thread. It only ensures that the callback is not
-/// called again.
+/// Polls the block archive, on its own thread, to learn whether the cluster was recovered or
+/// restored. A request to the archive can block for a long time, so the destructor does not wait
+/// for the thread. It only ensures that the callback is not called again.
 class ArchiveWatch {
   public:
     using Callback = std::function<void(const ArchivedGeneration&)>;
 
-    /// @param on_read  Receives the result of each successful read, on the watch thread.
+    /// Starts polling the block archive for the cluster's latest generation.
+    /// @param on_read  Receives the result of each successful read, on the polling thread.
     ArchiveWatch(ReadArchivedGeneration read, Callback on_read);
     ArchiveWatch(const ArchiveWatch&) = delete;
     ArchiveWatch& operator=(const ArchiveWatch&) = delete;
     ~ArchiveWatch();
 
-    /// Returns true once the first read has succeeded or failed. Any thread may call it.
+    /// Returns true once the first read of the archive has succeeded or failed. Any thread may call
+    /// it.
     [[nodiscard]] bool has_checked() const noexcept { return shared_->checked; }
 
   private:
     struct Shared {
         Guarded<Callback> on_read;
         std::atomic<bool> checked = false;
-        Inbox<bool> stop{1};  ///< Closed to end the thread.
+        /// A queue that carries no messages. Closing it stops the thread that polls the archive.
+        Inbox<bool> stop{1};
     };
     const std::shared_ptr<Shared> shared_ = std::make_shared<Shared>();
 };

@@ -19,7 +19,7 @@ namespace otento::lifecycle {
 
 namespace {
 
-/// The steps of load_chain().
+/// Implements load_chain(), which opens the chain database at startup and sets a damaged one aside.
 struct ChainLoader {
     const config::NodeOptions& options;
     const config::Datadir& datadir;

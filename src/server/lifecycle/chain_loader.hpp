@@ -17,11 +17,12 @@ namespace otento::lifecycle {
 
 /// The sources from which a lost chain can be rebuilt.
 struct ChainSources {
-    /// The last Raft entry, if the local log is complete enough to rebuild the chain; otherwise 0.
+    /// The index of the last entry in the local Raft log, if replaying that log can rebuild the
+    /// chain; otherwise 0.
     raft::Index replay_until = 0;
     std::vector<p2p::Endpoint> members{};  ///< Other members, from which the state can be fetched.
 
-    /// Returns true if there is at least one source.
+    /// Returns true if the local Raft log or another member can supply the lost chain.
     [[nodiscard]] bool any() const noexcept { return replay_until != 0 || !members.empty(); }
 };
 

@@ -24,7 +24,7 @@ namespace otento::lifecycle {
 /// on the maintenance thread, and any thread may call the const functions.
 class ChainRepair {
   public:
-    /// The components that repairs use. All must outlive this object.
+    /// The components needed to repair the chain database. All must outlive the ChainRepair.
     struct Parts {
         chain::Chain& chain;
         health::ChainHealth& health;
@@ -35,7 +35,8 @@ class ChainRepair {
         std::shared_ptr<const txpool::PoolIndex> pool;
         runtime::TaskThreads& maintenance;
         RunState& run_state;
-        /// Returns the sources from which the chain can be rebuilt at present.
+        /// Returns from where a lost chain could be rebuilt now: the local Raft log, other members,
+        /// or both.
         std::function<ChainSources()> find_sources;
     };
 
@@ -66,7 +67,9 @@ class ChainRepair {
     std::unique_ptr<sync::BlockFetcher> block_fetcher_;
     /// Fetches a replacement for a damaged database; null unless that is in progress.
     Guarded<std::shared_ptr<sync::StateRenewal>> renewal_;
-    Published<std::string> advice_;  ///< What to do if the database cannot be replaced.
+    /// The message that tells the operator what to do because the damaged chain database cannot be
+    /// replaced; null unless that is the case.
+    Published<std::string> advice_;
 };
 
 }  // namespace otento::lifecycle

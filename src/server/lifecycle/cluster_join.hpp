@@ -25,7 +25,8 @@ void default_to_single_member(const config::NodeOptions& options, const chain::C
 /// restart, after which the node runs as a member. Thread-safe, except for start() and stop().
 class ClusterJoin {
   public:
-    /// The components that joining uses. All must outlive this object's threads.
+    /// The components needed to join or bootstrap a cluster. All must outlive ClusterJoin's
+    /// threads.
     struct Parts {
         const config::NodeOptions& options;
         const config::Datadir& datadir;
@@ -33,7 +34,9 @@ class ClusterJoin {
         const PeerSettings& settings;
         runtime::TaskThreads& maintenance;
         RunState& run_state;
-        ArchiveHead archive_head;  ///< Null if the node has no archive.
+        /// Reads the number of the newest block in the block archive; null if the node has no
+        /// archive.
+        ArchiveHead archive_head;
     };
     /// Returns the addresses of the members that are live in etcd.
     using LiveMembers = std::function<std::vector<sync::JoinTarget>()>;
@@ -46,12 +49,15 @@ class ClusterJoin {
     [[nodiscard]] Result<void, datadir::StartError> start(
         const sync::MemberIdentity& identity, const std::vector<p2p::Endpoint>& logged_members,
         LiveMembers live_members);
-    /// Starts a thread that asks the members in `wanted` to add this node until they do.
+    /// Starts a thread that sends join requests to the members in `wanted` until one of them adds
+    /// this node to the cluster.
     void start_joiner(sync::JoinOptions wanted);
-    /// Stops the threads. The maintenance thread must have stopped, because it can start a joiner.
+    /// Stops the threads that join or bootstrap a cluster. The maintenance thread must have stopped
+    /// first, because it can start a new attempt to join.
     void stop();
 
-    /// Returns the object that is asking to join, or null if none was started.
+    /// Returns the object that sends this node's requests to join the cluster, or null if none was
+    /// started.
     [[nodiscard]] std::shared_ptr<sync::Joiner> joiner() const {
         return joiner_.with([](const auto& current) { return current; });
     }
@@ -65,8 +71,12 @@ class ClusterJoin {
     [[nodiscard]] Result<void, datadir::StartError> bootstrap_or_join(sync::JoinOptions wanted);
 
     const Parts parts_;
-    Guarded<std::shared_ptr<sync::Joiner>> joiner_;  ///< Set before joining and after removal.
-    Guarded<std::shared_ptr<sync::Bootstrapper>> bootstrapper_;  ///< Set while no cluster exists.
+    /// Sends this node's requests to join the cluster. It exists only while the node is not a
+    /// member yet, or after the node was removed.
+    Guarded<std::shared_ptr<sync::Joiner>> joiner_;
+    /// Creates a new cluster together with the other new nodes. It exists only if this node started
+    /// before the cluster existed.
+    Guarded<std::shared_ptr<sync::Bootstrapper>> bootstrapper_;
 };
 
 }  // namespace otento::lifecycle

@@ -12,6 +12,7 @@ namespace otento::lifecycle {
 /// Decides whether and when the main loop starts a node again after a disk failure.
 class DiskRetry {
   public:
+    /// Creates the policy for restarting a node after disk failures.
     /// @param signals  The signals that the caller has blocked. SIGINT and SIGTERM end any wait.
     DiskRetry(const config::NodeOptions& options, const sigset_t& signals)
         : options_(options), signals_(signals) {}

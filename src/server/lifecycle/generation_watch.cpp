@@ -52,7 +52,8 @@ void GenerationWatch::stop() {
     archive_watch_.reset();
 }
 
-/// Handles the result of polling the other nodes. Runs on the discovery thread.
+/// Handles what the other nodes have reported about their members and about a later recovery or
+/// restore of the cluster. Runs on the discovery thread.
 void GenerationWatch::on_discovery(const sync::Discovery& found) {
     if (found.later_generation != 0) {
         supersede(found.later_generation);
@@ -68,7 +69,8 @@ void GenerationWatch::on_discovery(const sync::Discovery& found) {
     }
 }
 
-/// Supersedes this node if the archive has a later generation that does not include it.
+/// Takes this node out of service if the archive shows that the cluster was recovered or restored
+/// without it.
 void GenerationWatch::on_archive(const ArchivedGeneration& archived) {
     const raft::Configuration own = parts_.orderer.status()->configuration;
     // A new member knows its generation only when its log has reached its own entry.

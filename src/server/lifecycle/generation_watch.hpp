@@ -16,46 +16,56 @@
 
 namespace otento::lifecycle {
 
-/// The error with which a superseded node rejects requests.
+/// The error with which a node rejects requests after its cluster was recovered or restored without
+/// it.
 constexpr std::string_view SUPERSEDED_MESSAGE =
     "the cluster was recovered or restored without this node's log (otento recover or otento "
     "restore), so this node no longer serves its own copy and must join again. Start it with "
     "--join HOST:PORT of a current member, and add it with raft_addPeer or a join token";
 
-/// Polls other nodes and the archive for a later generation of the cluster. A node that finds one
-/// is superseded: it no longer votes, leads or serves. Thread-safe, except for start() and stop().
+/// Polls other nodes and the archive for a later generation of the cluster; each recovery or
+/// restore starts a new generation. A node that finds one is superseded: it no longer votes, leads
+/// or serves. Thread-safe, except for start() and stop().
 class GenerationWatch {
   public:
-    /// What the watch needs from the node. The references must outlive it.
+    /// The components needed to detect that the cluster was recovered or restored without this
+    /// node. The references must outlive the GenerationWatch.
     struct Parts {
         runtime::OrdererHost& orderer;
         const Clock& clock;
-        std::string log_directory;  ///< The Raft log's directory, where the verdict is stored.
+        /// The Raft log's directory. A file there records that the cluster was recovered or
+        /// restored without this node.
+        std::string log_directory;
         uint64_t raft_id = 0;
         crypto::PublicKey public_key;
-        /// Called from any thread when the node learns that it was removed or superseded.
+        /// Called from any thread when this node learns that it was removed from the cluster, or
+        /// that the cluster was recovered or restored without it.
         std::function<void()> on_excluded;
     };
 
     explicit GenerationWatch(Parts parts) : parts_(std::move(parts)) {}
 
-    /// Starts polling, unless an earlier run has already found that this node is superseded. Waits
-    /// up to five seconds for the first read of the archive. Used only with Raft.
+    /// Starts polling other nodes and the archive to learn whether the cluster was recovered or
+    /// restored without this node, unless that is already recorded on disk. Waits up to five
+    /// seconds for the first read of the archive. Used only with Raft.
     /// @param listed        The nodes of static-nodes.json.
     /// @param read_archive  Null if the node has no archive.
     [[nodiscard]] Result<void, std::string> start(const PeerSettings& settings,
                                                   const std::vector<p2p::Endpoint>& listed,
                                                   const ReadArchivedGeneration& read_archive);
-    /// Stops polling. This can take seconds if a request to an unreachable node is in progress.
+    /// Stops polling the other nodes and the archive. This can take seconds if a request to an
+    /// unreachable node is in progress.
     void stop();
 
-    /// Records on disk that `generation` has superseded this node's cluster, so that the node does
-    /// not lead or vote with the other old members, now or after a restart.
+    /// Records on disk that the cluster was recovered or restored without this node, as generation
+    /// number `generation`. The node then does not lead or vote with the other old members, now or
+    /// after a restart.
     void supersede(uint64_t generation);
 
-    /// Returns true if a later generation of the cluster exists without this node's log.
+    /// Returns true if the cluster has been recovered or restored without this node's Raft log.
     [[nodiscard]] bool is_superseded() const noexcept { return superseded_; }
-    /// Returns the generation that has superseded this node, or 0 if none is known.
+    /// Returns the generation number with which the cluster was recovered or restored without this
+    /// node, or 0 if no such recovery or restore is known.
     [[nodiscard]] uint64_t successor() const noexcept { return successor_; }
     /// Returns true until the first poll of the other nodes ends, for at most five seconds.
     [[nodiscard]] bool is_checking() const;
@@ -78,7 +88,9 @@ class GenerationWatch {
     Published<std::vector<p2p::Endpoint>> discovered_;
     uint64_t started_ns_ = 0;
     std::unique_ptr<sync::MemberDiscovery> discovery_;
-    std::unique_ptr<ArchiveWatch> archive_watch_;  ///< Null if the node has no archive.
+    /// Polls the block archive for a recovery or restore of the cluster; null if the node has no
+    /// archive.
+    std::unique_ptr<ArchiveWatch> archive_watch_;
 };
 
 }  // namespace otento::lifecycle

@@ -12,7 +12,8 @@ namespace otento::lifecycle {
 /// Reads the health of a member's clock, database and chain for the orderer's thread.
 class HealthMonitor {
   public:
-    /// The components that are monitored. All must outlive this object.
+    /// The components whose health decides whether this node may lead. All must outlive the
+    /// HealthMonitor.
     struct Parts {
         const chain::Chain& chain;
         const runtime::LedgerHost& ledger;
@@ -23,8 +24,9 @@ class HealthMonitor {
 
     explicit HealthMonitor(Parts parts) : parts_(parts) {}
 
-    /// Returns the current health signals, apart from those of the Raft log. Also passes `members`
-    /// to the agreed clock, and reports a failed database disk so that the node restarts.
+    /// Returns this node's current health measurements, apart from those of the Raft log. Also
+    /// tells the block timestamp clock who the `members` are, and reports a failed database disk so
+    /// that the node restarts.
     [[nodiscard]] health::HealthSignals check(const raft::Configuration& members);
 
   private:

@@ -27,7 +27,7 @@ void MemberRemoval::start_rejoining() {
     static_cast<void>(parts_.maintenance.run([this] { rejoin(); }));
 }
 
-/// Starts the joiner for a removed node. Runs on the maintenance thread.
+/// Starts asking the members to add this removed node again. Runs on the maintenance thread.
 void MemberRemoval::rejoin() {
     const bool already_asking = parts_.join.joiner() != nullptr;
     auto wanted = parts_.settings.join_options();

@@ -18,7 +18,8 @@ namespace otento::lifecycle {
 /// transactions off to the members, and asks to rejoin under a new Raft ID. Thread-safe.
 class MemberRemoval {
   public:
-    /// The components that removal uses. All must outlive this object.
+    /// The components needed to handle this node's removal from the cluster. All must outlive the
+    /// MemberRemoval.
     struct Parts {
         runtime::OrdererHost& orderer;
         const runtime::LedgerHost& ledger;
@@ -31,8 +32,9 @@ class MemberRemoval {
 
     explicit MemberRemoval(Parts parts) : parts_(parts) {}
 
-    /// Reacts to a sign that this node may have been removed: starts asking the members, in the
-    /// background, until they know it under a new ID. Does nothing if it is already asking.
+    /// Starts asking the members, in the background, to add this node again under a new Raft ID.
+    /// Call it when this node may have been removed from the cluster. Does nothing if the node is
+    /// already asking.
     void start_rejoining();
     /// Records that the members know this node's Raft ID with a different Raft log.
     void record_lost_log() noexcept { log_lost_ = true; }
@@ -52,7 +54,8 @@ class MemberRemoval {
     void rejoin();
 
     const Parts parts_;
-    std::atomic<bool> leaving_ = false;  ///< leave() has asked for this node's removal.
+    /// True once leave() has asked the cluster to remove this node.
+    std::atomic<bool> leaving_ = false;
     std::atomic<bool> log_lost_ = false;
 };
 

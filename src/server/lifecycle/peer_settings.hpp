@@ -24,7 +24,8 @@ struct NodeKeys {
 /// Derives peer connection options from the flags, the node key and the chain. Thread-safe.
 class PeerSettings {
   public:
-    /// All arguments must outlive the use of this object.
+    /// Keeps references to the node's flags, keys and chain, from which it derives peer connection
+    /// options. All arguments must outlive the use of this object.
     PeerSettings(const config::NodeOptions& options, const config::Datadir& datadir,
                  const NodeKeys& keys, const chain::Chain& chain,
                  const chain::GenesisDocument& genesis)

@@ -14,6 +14,7 @@ namespace otento::lifecycle {
 /// Records that the node must restart or exit, and wakes the main loop. Thread-safe.
 class RunState {
   public:
+    /// Creates the state of a node that has requested neither a restart nor an exit.
     /// @param wake  Wakes the main loop. It may be called from any thread.
     explicit RunState(std::function<void()> wake) : wake_(std::move(wake)) {}
 

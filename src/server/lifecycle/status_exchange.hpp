@@ -19,7 +19,8 @@ namespace otento::lifecycle {
 /// clock. Only the network thread may call the non-const functions.
 class StatusExchange {
   public:
-    /// The components that the status describes. All must outlive this object.
+    /// The components from which this node builds the status that it sends to its peers. All must
+    /// outlive the StatusExchange.
     struct Parts {
         const chain::Chain& chain;
         const ordering::Orderer& orderer;

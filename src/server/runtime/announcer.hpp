@@ -12,8 +12,8 @@ namespace otento::runtime {
 /// Runs a callback on its own thread, periodically and whenever wake() is called.
 class Announcer {
   public:
-    /// Sends pending notifications, and returns how long to wait before the next call unless wake()
-    /// is called.
+    /// A callback that sends the node's pending notifications. It returns how long the background
+    /// thread should wait before calling it again; wake() ends that wait early.
     using Announce = std::function<std::chrono::milliseconds()>;
 
     Announcer() = default;
@@ -22,15 +22,17 @@ class Announcer {
     ~Announcer() { stop(); }
 
     void start(Announce announce);
-    /// Makes the thread run the callback soon. Any thread may call it, even before start() or after
-    /// stop().
+    /// Makes the background thread run its notification callback now instead of at the next
+    /// interval. Any thread may call it, even before start() or after stop().
     void wake() { static_cast<void>(woken_.try_push(Wake{})); }
     void stop();
 
   private:
     struct Wake {};
 
-    Inbox<Wake> woken_{1};  ///< Has capacity 1, so that concurrent wake-ups are merged.
+    /// The queue of wake-up requests for the background thread. Its capacity is 1, so that
+    /// concurrent requests are merged.
+    Inbox<Wake> woken_{1};
     std::thread thread_;
 };
 

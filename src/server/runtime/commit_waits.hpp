@@ -26,7 +26,8 @@ class CommitWaits {
     void on_committed(std::span<const Hash> tx_hashes);
     /// Calls and removes the callbacks whose deadline has passed.
     void expire(uint64_t now_ns);
-    /// Caps the deadline of all current and future waits. Used at shutdown.
+    /// Caps the deadline of all current and future waits for a transaction to commit. Used at
+    /// shutdown.
     void end_by(uint64_t deadline_ns) noexcept { end_ns_ = deadline_ns; }
     /// Returns the earliest deadline, or UINT64_MAX if no callback waits.
     [[nodiscard]] uint64_t next_deadline_ns() const noexcept {

@@ -21,34 +21,38 @@ namespace otento::runtime {
 /// rejected.
 class ContractAllowlist {
   public:
-    /// Reloads the list from the head state if the contract has changed. Only one thread may call
-    /// it at a time.
+    /// Reloads the cached node allowlist from the head state if the permission contract has
+    /// changed. Only one thread may call it at a time.
     void refresh(const chain::ChainView& view);
 
     // Any thread may call the following functions.
-    /// Returns whether the node may connect, or nothing if the list does not decide it. A voter, or
-    /// a listed member, keeps its connections until the cluster has removed it.
+    /// Returns whether the permission contracts let a node connect, or nothing if their node list
+    /// does not decide it. A voter, or a listed member, keeps its connections until the cluster has
+    /// removed it.
     [[nodiscard]] std::optional<bool> permits(const p2p::NodeKey& node_key,
                                               const raft::Configuration& members) const;
-    /// Returns true if the node is listed and approved. Such a node may join without a token.
+    /// Returns true if the permission contracts list and approve the node. Such a node may join the
+    /// cluster without a join token.
     [[nodiscard]] bool approves(const p2p::NodeKey& node_key) const;
-    /// Returns whether the node is listed but not approved, or is missing from an enforced list.
+    /// Returns true if the permission contracts list the node without approving it, or if their
+    /// node list is enforced and lacks the node.
     [[nodiscard]] bool excludes(const p2p::NodeKey& node_key,
                                 const raft::Configuration& members) const;
-    /// Returns the Raft IDs of members that are listed but not approved, and are not yet marked for
-    /// removal.
+    /// Returns the Raft IDs of the members that the permission contracts list without approving
+    /// them, and that are not yet marked for removal.
     [[nodiscard]] std::vector<uint64_t> unapproved_members(
         const raft::Configuration& members) const;
 
   private:
     /// Maps each listed node to whether it is approved.
     using Approvals = std::map<p2p::NodeKey, bool>;
-    /// Returns whether a listed node is approved, or nothing for a node that is not listed.
+    /// Returns whether the permission contracts approve a node, or nothing if they do not list it.
     [[nodiscard]] std::optional<bool> find(const p2p::NodeKey& node_key) const;
     [[nodiscard]] bool is_enforced(const raft::Configuration& members) const;
 
     Published<Approvals> approvals_;
-    Hash storage_root_;  ///< The node contract's storage root at the last reload.
+    /// The storage root of the node permission contract when the allowlist was last reloaded.
+    Hash storage_root_;
 };
 
 }  // namespace otento::runtime

@@ -18,7 +18,8 @@ class HeadReport {
                                                     uint64_t now_ms);
 
   private:
-    /// The last reported head block number, or the head at startup.
+    /// The head block number in the last progress log line, or the head at startup before the first
+    /// line.
     std::optional<uint64_t> head_;
     uint64_t transactions_ = 0;
     uint64_t reported_ms_ = 0;

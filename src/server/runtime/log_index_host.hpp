@@ -21,7 +21,8 @@ class LogIndexHost {
 
     void run(const chain::Chain& chain);
 
-    Inbox<Nothing> stop_{0};  ///< Carries no messages. Closing it stops the thread.
+    /// A queue that carries no messages. Closing it stops the thread that indexes event logs.
+    Inbox<Nothing> stop_{0};
     std::thread thread_;
 };
 

@@ -45,8 +45,8 @@ class OrdererHost : public ordering::Orderer {
     virtual void hold_log(ordering::Index index) = 0;
     /// Stops this node from taking part in consensus until it restarts. status() reports `reason`.
     virtual void expel(std::string reason) = 0;
-    /// Calls `done` with the term and membership at a delivered log entry, or with nothing if the
-    /// entry has been compacted. `done` is called once, unless the host stops first.
+    /// Calls `done` with the term and membership at a committed log entry, or with nothing if the
+    /// entry has been compacted. `done` is called once, unless the orderer stops first.
     virtual void describe(ordering::Index index,
                           std::function<void(std::optional<ordering::SnapshotMeta>)> done) = 0;
     /// Reports that the ledger thread has applied all log entries up to `index`.

@@ -50,8 +50,8 @@ void RelayHost::stop() {
 
 // --- Any thread
 
-/// Queues accepted transactions. It avoids waking the relay thread while that waits for an
-/// acknowledgement or for a batch to fill.
+/// Queues accepted transactions for replication to other members. It avoids waking the relay thread
+/// while that thread waits for an acknowledgement or for a batch to fill.
 void RelayHost::accept(std::vector<Accepted> batch) {
     const size_t count = accepted_.with([&](std::vector<Accepted>& waiting) {
         std::ranges::move(batch, std::back_inserter(waiting));
@@ -152,8 +152,8 @@ void RelayHost::run() {
     }
 }
 
-/// Returns when the relay thread must wake next, and publishes until when accept() need not wake
-/// it.
+/// Returns when the relay thread must wake next. Also stores the time of its next scheduled send,
+/// so that accept() does not wake the thread needlessly before then.
 uint64_t RelayHost::next_wakeup_ns() {
     const uint64_t quiet_until_ns = relay_.next_frame_ns();
     quiet_until_ns_ = quiet_until_ns;
@@ -198,8 +198,8 @@ void RelayHost::handle(Message& message) {
         message);
 }
 
-/// Completes or registers a wait for a commit. No commit is missed, because later commits arrive as
-/// later messages.
+/// Calls the request's callback now if its transaction is committed, and otherwise registers it to
+/// wait. No commit is missed, because this thread learns of later commits through later messages.
 void RelayHost::await(Await& wanted) {
     if (is_committed(wanted.hash)) {
         wanted.done();

@@ -23,7 +23,8 @@ class RelayHost final : private consensus::RelayPort {
   public:
     struct Parts {
         const chain::Chain& chain;
-        /// The constructor reads the pool. Afterwards only its thread-safe index is used.
+        /// The node's transaction pool. Only the constructor reads it directly; later lookups use
+        /// the pool's thread-safe index.
         const txpool::TxPool& pool;
         std::unique_ptr<txpool::Journal> copies;
         const ordering::Orderer& orderer;
@@ -37,7 +38,7 @@ class RelayHost final : private consensus::RelayPort {
     void stop();
 
     // Any thread may call the following functions.
-    /// A transaction that is in the local pool and journal, and waits to be copied to another
+    /// A transaction that is in the local pool and journal, and waits to be replicated to another
     /// member. `again` is true if a client had already submitted it.
     struct Accepted {
         types::EncodedTransaction tx;
@@ -50,7 +51,8 @@ class RelayHost final : private consensus::RelayPort {
     void on_leadership(const ordering::Leadership& leadership);
     /// Delivers a frame from an authenticated member that carries or acknowledges transactions.
     void receive(uint64_t from, p2p::Channel channel, Bytes frame);
-    /// Sends a block's sender-recovery hints to every other member that supports them.
+    /// Sends a block's sender-recovery hints to every other member that supports them. The hints
+    /// let a member verify transaction senders faster than by full signature recovery.
     void spread(const consensus::HintsFrame& hints) const;
     /// Returns an error if the node cannot accept a new transaction now, because the relay is
     /// overloaded or no other member is reachable.
@@ -67,8 +69,8 @@ class RelayHost final : private consensus::RelayPort {
     void await_commit(const Hash& hash, uint64_t deadline_ns, CommitWaits::Done done);
     /// Caps the deadline of all await_commit() calls, because the node is stopping.
     void end_waits(uint64_t deadline_ns);
-    /// Calls `done` on the relay thread with the member for which this node stores a copy of the
-    /// transaction, or with nothing if it stores none.
+    /// Looks up whether this node stores a backup of a pending transaction that another member
+    /// accepted. Calls `done` on the relay thread with that member's ID, or with nothing.
     void find_copy(const Hash& hash, std::function<void(std::optional<ordering::NodeId>)> done);
 
   private:
@@ -128,8 +130,8 @@ class RelayHost final : private consensus::RelayPort {
 
     /// Accepted transactions that the relay thread has not collected yet.
     Guarded<std::vector<Accepted>> accepted_;
-    /// The monotonic time at which the relay thread next wakes by itself. Before then, accept()
-    /// wakes it only for a full batch.
+    /// The monotonic time at which the relay thread, which replicates accepted transactions, next
+    /// wakes by itself. Before then, accept() wakes it only for a full batch of transactions.
     std::atomic<uint64_t> quiet_until_ns_{0};
     /// The number of pending transactions at which accept() wakes the relay thread early.
     std::atomic<size_t> quiet_below_{0};

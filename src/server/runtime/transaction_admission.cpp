@@ -15,7 +15,8 @@ namespace {
 constexpr size_t QUEUE_CAPACITY = 10'000;
 /// Maximum number of transactions per sender-recovery batch.
 constexpr size_t RECOVERY_BATCH_MAX = 64;
-/// A transaction that arrives this long after the previous one is not queued for a batch.
+/// If at least this much time has passed since the previous transaction, the node counts as idle
+/// and recovers the sender immediately instead of in a batch.
 constexpr uint64_t IDLE_GAP_NS = NS_PER_MS;
 
 txpool::Outcome closed(std::string why) {

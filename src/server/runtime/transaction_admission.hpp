@@ -45,7 +45,8 @@ class TransactionAdmission {
 
   private:
     struct Arrival {
-        types::EncodedTransaction tx;  ///< The transaction. Its hash is not computed yet.
+        /// The submitted transaction, whose hash has not been computed yet.
+        types::EncodedTransaction tx;
         Done done;
     };
 
