@@ -20,7 +20,8 @@ std::string find_contradiction(uint64_t raft_id, const p2p::News& news, const Ow
     if (their_head <= view.head_number()) {
         const auto ours = view.hash_of(their_head);
         return ours && *ours && **ours != news.head
-                   ? fmt::format("member {} has a different block {}", raft_id, their_head)
+                   ? fmt::format("member {} has a different block {} than this node", raft_id,
+                                 their_head)
                    : std::string();
     }
     // A member that is merely ahead has also applied more of the log.

@@ -37,7 +37,7 @@ std::string name_flag(const ordering::Status& status) {
 std::string describe_situation(ordering::Doubt doubt) {
     switch (doubt) {
         case ordering::Doubt::log_empty:
-            return "the first election needs all members";
+            return "the cluster's first leader election needs all members to be online";
         case ordering::Doubt::log_copied:
             return "this data directory is a copy and may lack Raft entries that the node has "
                    "acknowledged, so the other members must elect a leader or all members must be "

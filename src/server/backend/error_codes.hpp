@@ -20,19 +20,20 @@ inline constexpr ErrorCode CHAIN_RULES_DIFFER{
 inline constexpr ErrorCode LEADER_INELIGIBLE{
     "LEADER_INELIGIBLE",
     "The node is ready, but avoids leadership because of a problem with its disk, clock or state.",
-    "Fix the problem that the reason names."};
+    "Fix the problem that /readyz names in its reason."};
 
 // The node is not ready, unless the meaning says otherwise.
 
 inline constexpr ErrorCode STARTING{
     "STARTING", "The node is checking that its cluster has not been restored elsewhere.",
-    "Wait up to five seconds."};
+    "Wait up to five seconds for the node to finish its startup check."};
 inline constexpr ErrorCode SHUTTING_DOWN{"SHUTTING_DOWN", "The node is stopping.",
                                          "Send requests to another node."};
 inline constexpr ErrorCode JOINING{
     "JOINING",
     "The node is joining or bootstrapping a cluster, or is fetching the state from a member.",
-    "Wait. If the reason does not change, follow its advice."};
+    "Wait for the node to join. If the reason that /readyz reports does not change, follow the "
+    "advice in it."};
 inline constexpr ErrorCode CATCHING_UP{
     "CATCHING_UP", "The node has not yet applied the entries that the leader has committed.",
     "Wait."};
@@ -42,12 +43,12 @@ inline constexpr ErrorCode NO_LEADER{
     "permanently lost, run otento recover."};
 inline constexpr ErrorCode NOT_A_MEMBER{
     "NOT_A_MEMBER", "The node was removed from the cluster, or the members do not know it.",
-    "Add it again with raft_addPeer or a join token."};
+    "Add the node to the cluster again with raft_addPeer or a join token."};
 inline constexpr ErrorCode RAFT_LOG_UNVERIFIED{
     "RAFT_LOG_UNVERIFIED",
     "This node's Raft log, or a peer's, is new, copied or damaged, so the node waits for other "
     "members.",
-    "Start the members that the reason names, or list permanently failed ones in "
+    "Start the members that /readyz names in its reason, or list permanently failed ones in "
     "--members.failed."};
 inline constexpr ErrorCode ORDERER_STALLED{
     "ORDERER_STALLED", "The Raft thread is blocked, or this leader's etcd lease has expired.",
@@ -55,7 +56,7 @@ inline constexpr ErrorCode ORDERER_STALLED{
 inline constexpr ErrorCode ORDERER_STOPPED{"ORDERER_STOPPED",
                                            "The node takes no part in ordering blocks, because its "
                                            "log has failed or the cluster excludes it.",
-                                           "Follow the advice in the reason."};
+                                           "Follow the advice in the reason that /readyz reports."};
 inline constexpr ErrorCode ETCD_UNAVAILABLE{
     "ETCD_UNAVAILABLE", "etcd is unreachable, out of space or rejecting this node's requests.",
     "Check the etcd cluster and the --order flags."};
@@ -64,12 +65,13 @@ inline constexpr ErrorCode WRITE_FAILED{
     "Free disk space or repair the disk. The node then resumes by itself."};
 inline constexpr ErrorCode HALTED{
     "HALTED", "The node cannot apply a committed block and has stopped applying blocks.",
-    "Follow the advice in the reason, and send requests to another node."};
+    "Follow the advice in the reason that /readyz reports, and send requests to another node."};
 inline constexpr ErrorCode DATABASE_DAMAGED{
     "DATABASE_DAMAGED",
     "The chain database is damaged. The node is not ready while it replaces the database, and "
     "stays ready if it cannot.",
-    "Wait for the replacement. If the reason says that none is possible, restore a backup."};
+    "Wait until the node has replaced its database. If /readyz reports that this is impossible, "
+    "restore a backup."};
 inline constexpr ErrorCode CHAIN_DIVERGED{
     "CHAIN_DIVERGED", "The node's blocks differ from those of the other members.",
     "Stop the node, give it the cluster's genesis file, move geth/chaindata away and start it "

@@ -171,7 +171,8 @@ void add_ledger(Families& out, const Readings& readings) {
                 "Number of transactions applied since the node started",
                 status.transactions_applied);
     out.counter("otento_senders_hinted_total",
-                "Number of transaction senders verified with a hint from the leader instead of a "
+                "Number of transaction senders verified with helper data from the leader, which is "
+                "faster than a "
                 "full signature recovery",
                 status.senders_hinted);
     out.counter(

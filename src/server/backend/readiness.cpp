@@ -82,8 +82,8 @@ std::optional<rpc::Readiness> find_ordering_problem(const ReadinessInputs& input
     // the node then restarts to fetch the state.
     if (status.leader_commit_index == 0 || applied < status.catch_up_index ||
         applied + READY_LAG_MAX < status.leader_commit_index) {
-        return not_ready(CATCHING_UP, fmt::format("catching up: entry {} of {}", applied,
-                                                  status.leader_commit_index));
+        return not_ready(CATCHING_UP, fmt::format("catching up: applied log entry {} of {}",
+                                                  applied, status.leader_commit_index));
     }
     return std::nullopt;
 }
@@ -105,7 +105,8 @@ rpc::Readiness assess_readiness(const ReadinessInputs& inputs) {
     }
     rpc::Readiness out{.ready = true, .reason = "in sync", .code = IN_SYNC.name};
     if (inputs.missing_blocks != 0) {
-        out.reason += fmt::format(", fetching {} old blocks meanwhile", inputs.missing_blocks);
+        out.reason += fmt::format(", still fetching {} old blocks from before this node joined",
+                                  inputs.missing_blocks);
         out.code = FETCHING_OLD_BLOCKS.name;
     }
     if (inputs.identity) {

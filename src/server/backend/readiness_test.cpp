@@ -37,9 +37,9 @@ TEST_F(ReadinessTest, a_ready_member_reports_its_most_serious_warning) {
     EXPECT_EQ(code(), "CHAIN_RULES_DIFFER");
     orderer.unfit_text = "slow disk";
     EXPECT_EQ(code(), "LEADER_INELIGIBLE");
-    EXPECT_EQ(
-        assess_readiness(inputs).reason,
-        "in sync, fetching 5 old blocks meanwhile; rules; not eligible for leadership: slow disk");
+    EXPECT_EQ(assess_readiness(inputs).reason,
+              "in sync, still fetching 5 old blocks from before this node joined; rules; not "
+              "eligible for leadership: slow disk");
     inputs.damage = {.ready = true, .reason = "damaged", .code = DATABASE_DAMAGED.name};
     EXPECT_EQ(code(), "DATABASE_DAMAGED");
 }

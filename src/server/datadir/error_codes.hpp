@@ -8,7 +8,7 @@ namespace otento::datadir {
 
 inline constexpr ErrorCode START_FAILED{
     "START_FAILED", "The node could not start, for a reason that has no code of its own.",
-    "Follow the advice in the message."};
+    "Follow the advice in the node's error message."};
 inline constexpr ErrorCode INVALID_CONFIGURATION{
     "INVALID_CONFIGURATION",
     "A flag, or a file that a flag names, is invalid or contradicts another flag.",
@@ -61,10 +61,10 @@ inline constexpr ErrorCode JOIN_FAILED{
     "JOIN_FAILED",
     "The node does not know where its cluster is, or cannot join it with its present data and "
     "flags.",
-    "Follow the advice in the message, and check --join and static-nodes.json."};
+    "Follow the advice in the node's error message, and check --join and static-nodes.json."};
 inline constexpr ErrorCode ETCD_START_FAILED{
     "ETCD_START_FAILED",
     "etcd rejected the node's requests, or the log in etcd does not continue the node's chain.",
-    "Follow the advice in the message, and check the --order flags."};
+    "Follow the advice in the node's error message, and check the --order flags."};
 
 }  // namespace otento::datadir

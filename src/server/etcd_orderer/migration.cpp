@@ -33,8 +33,9 @@ Result<void, std::string> copy_raft_log(storage::Disk& disk, const std::string& 
     const auto done = ordering::read_entries(
         disk, log_directory, from + 1, COPY_BATCH_ENTRIES,
         [&](const std::vector<raft::Entry>& entries) -> Result<void, std::string> {
-            logger::info("start", "writing entries {} to {} of {} into etcd", entries.front().index,
-                         entries.back().index, own.last_index);
+            logger::info("start",
+                         "migrating the Raft log: writing entries {} to {} of {} into etcd",
+                         entries.front().index, entries.back().index, own.last_index);
             return retry_until_reachable([&] { return log.import_entries(entries); });
         });
     if (!done) {

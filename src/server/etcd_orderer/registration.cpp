@@ -69,7 +69,7 @@ Result<bool, std::string> find_head_in_log(const RegisteringNode& node, etcd::Le
             block->header.number == number + 1 && block->header.parent_hash == head->hash;
         return follows ? std::optional(entry.index - 1) : std::nullopt;
     };
-    logger::info("start", "looking for block {} in the log", number);
+    logger::info("start", "searching the log in etcd for this node's head block {}", number);
     for (etcd::Index from = first;;) {
         TRY(const auto entries,
             retry_until_reachable([&] { return log.read(from, SCAN_BATCH_ENTRIES); }));
@@ -81,8 +81,10 @@ Result<bool, std::string> find_head_in_log(const RegisteringNode& node, etcd::Le
             if (!applied) {
                 continue;
             }
-            logger::info("start", "the log continues after block {} at entry {}", number,
-                         *applied + 1);
+            logger::info(
+                "start",
+                "found this node's head block {} in the log in etcd; continuing from log entry {}",
+                number, *applied + 1);
             if (*applied != 0 && !node.chain.commit_noop(*applied)) {
                 return Err("cannot write to the chain database in " + node.datadir.chain());
             }

@@ -70,7 +70,8 @@ void ChainRepair::replace_database(const std::string& damage) {
         return;
     }
     if (const auto marked = sync::mark_damaged(parts_.datadir.chain(), damage); !marked) {
-        logger::warn("chain", "cannot record the damage for the next start: {}", marked.error());
+        logger::warn("chain", "cannot mark the chain database as damaged for the next start: {}",
+                     marked.error());
     }
     const ChainSources sources = parts_.find_sources();
     if (!sources.members.empty()) {
@@ -124,7 +125,7 @@ std::optional<rpc::Readiness> ChainRepair::damage_notice() const {
     const auto running = renewal_.with([](const auto& current) { return current; });
     const std::string remedy = advice    ? *advice
                                : running ? running->progress()
-                                         : "it is being replaced";
+                                         : "the node is replacing the database";
     return rpc::Readiness{
         .ready = advice != nullptr,
         .reason = fmt::format("the chain's database is damaged ({}): {}", damage, remedy),

@@ -108,7 +108,8 @@ void MemberRemoval::leave() {
         logger::warn(
             "stop",
             "could not leave, so this node is still a member of the cluster, raft ID {}: {}", self,
-            responses.empty() ? "the leader did not respond in time" : responses[0].text);
+            responses.empty() ? "the leader did not respond to the removal request in time"
+                              : responses[0].text);
         return;
     }
     // The autopilot will remove this node if enough voters remain or a learner can replace it.

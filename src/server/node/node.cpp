@@ -296,7 +296,8 @@ StartResult Node::Components::open_raft() {
                  identity.raft_id, status->configuration.members.size(), status->leadership.term,
                  status->last_index,
                  status->doubt == ordering::Doubt::log_damaged
-                     ? ", part of the log was corrupt: distrusted until repaired from peers"
+                     ? ", part of the Raft log was corrupt: the log is not trusted until other "
+                       "members have repaired it"
                      : "");
     return {};
 }

@@ -196,7 +196,8 @@ void FrameRouter::answer_who(const p2p::Question& question, const sync::JoinRequ
         request.address.host = known.seen_host;
     }
     logger::info("p2p", "adding {} to the cluster: {}", consensus::enode_text(request.address),
-                 approved ? "the permission contracts approve it" : "it has the join token");
+                 approved ? "the permission contracts approve the joining node"
+                          : "the joining node presented the correct join token");
     parts_.raft.change_membership(std::move(request), respond);
 }
 

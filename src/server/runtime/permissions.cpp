@@ -69,7 +69,7 @@ void Permissions::take(List& list, std::string text) {
     }
     std::set<p2p::NodeKey> keys(read->keys.begin(), read->keys.end());
     for (const std::string& problem : read->problems) {
-        logger::warn("p2p", "{}; the entry is ignored", problem);
+        logger::warn("p2p", "invalid entry in a node list: {}; the entry is ignored", problem);
     }
     if (!read->problems.empty() && list.keys) {
         keys.merge(*list.keys);
