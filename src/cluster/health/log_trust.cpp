@@ -7,7 +7,8 @@
 namespace otento::health {
 namespace {
 
-/// Lists the awaited members, such as "member 2 (10.0.0.2:30303) and member 3 (...)".
+/// Lists the members that this node waits for before a leader can be elected, such as "member 2
+/// (10.0.0.2:30303) and member 3 (...)".
 std::string name_awaited(const ordering::Status& status) {
     std::string out;
     for (const raft::NodeId id : status.awaited) {
@@ -23,7 +24,8 @@ std::string name_awaited(const ordering::Status& status) {
     return out;
 }
 
-/// Returns the flag that excludes the awaited members, such as "--members.failed 2,3".
+/// Returns the command-line flag that declares the members this node waits for permanently failed,
+/// such as "--members.failed 2,3".
 std::string name_flag(const ordering::Status& status) {
     std::string out = "--members.failed ";
     for (const raft::NodeId id : status.awaited) {
@@ -35,7 +37,7 @@ std::string name_flag(const ordering::Status& status) {
 std::string describe_situation(ordering::Doubt doubt) {
     switch (doubt) {
         case ordering::Doubt::log_empty:
-            return "the first election needs all members";
+            return "the cluster's first leader election needs all members to be online";
         case ordering::Doubt::log_copied:
             return "this data directory is a copy and may lack Raft entries that the node has "
                    "acknowledged, so the other members must elect a leader or all members must be "

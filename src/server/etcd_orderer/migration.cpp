@@ -33,8 +33,9 @@ Result<void, std::string> copy_raft_log(storage::Disk& disk, const std::string& 
     const auto done = ordering::read_entries(
         disk, log_directory, from + 1, COPY_BATCH_ENTRIES,
         [&](const std::vector<raft::Entry>& entries) -> Result<void, std::string> {
-            logger::info("start", "writing entries {} to {} of {} into etcd", entries.front().index,
-                         entries.back().index, own.last_index);
+            logger::info("start",
+                         "migrating the Raft log: writing entries {} to {} of {} into etcd",
+                         entries.front().index, entries.back().index, own.last_index);
             return retry_until_reachable([&] { return log.import_entries(entries); });
         });
     if (!done) {
@@ -46,7 +47,8 @@ Result<void, std::string> copy_raft_log(storage::Disk& disk, const std::string& 
     });
 }
 
-/// Returns the IDs of the members that have not offered their log yet, separated by commas.
+/// Returns the comma-separated IDs of the members that have not yet announced in etcd that they are
+/// ready to migrate their Raft log.
 std::string missing_members(const config::NodeOptions& options, const raft::Configuration& members,
                             const std::vector<etcd::MigratingMember>& offers) {
     std::string missing;

@@ -27,7 +27,7 @@ void MemberRemoval::start_rejoining() {
     static_cast<void>(parts_.maintenance.run([this] { rejoin(); }));
 }
 
-/// Starts the joiner for a removed node. Runs on the maintenance thread.
+/// Starts asking the members to add this removed node again. Runs on the maintenance thread.
 void MemberRemoval::rejoin() {
     const bool already_asking = parts_.join.joiner() != nullptr;
     auto wanted = parts_.settings.join_options();
@@ -108,7 +108,8 @@ void MemberRemoval::leave() {
         logger::warn(
             "stop",
             "could not leave, so this node is still a member of the cluster, raft ID {}: {}", self,
-            responses.empty() ? "the leader did not respond in time" : responses[0].text);
+            responses.empty() ? "the leader did not respond to the removal request in time"
+                              : responses[0].text);
         return;
     }
     // The autopilot will remove this node if enough voters remain or a learner can replace it.
