@@ -41,8 +41,8 @@ class Scanner {
         rest_.remove_prefix(digits);
         return out;
     }
-    /// Consumes the digits after the decimal point and returns them as nanoseconds. Finer digits
-    /// are dropped.
+    /// Consumes the digits after the decimal point of a timestamp's seconds and returns them as
+    /// nanoseconds. Digits after the ninth are dropped.
     [[nodiscard]] std::optional<uint64_t> fraction_ns() noexcept {
         uint64_t unit = NS_PER_SECOND;
         uint64_t out = 0;

@@ -19,8 +19,8 @@
 
 namespace otento::cli {
 
-/// Parses the normalised `text` into `variable`, converting durations and sizes to the unit of
-/// `kind`. Returns the error if the text is invalid.
+/// Parses the normalised flag value `text` into `variable`. A duration or size is first converted
+/// to the unit that `kind` names, such as milliseconds. Returns the error if the text is invalid.
 template <typename T>
 Wrong store(ValueKind kind, T& variable, std::string_view text) {
     const auto plain = in_unit(kind, text);
@@ -30,11 +30,13 @@ Wrong store(ValueKind kind, T& variable, std::string_view text) {
 /// Describes a flag's value: its kind, and the function that stores it.
 struct Value {
     ValueKind kind = ValueKind::text;
-    /// Stores the normalised value and returns an error if it is invalid. Empty if the flag sets
-    /// nothing.
+    /// Callback that stores the flag's normalised value in its variable, and returns an error if
+    /// the value is invalid. It is unset for a flag whose value is ignored.
     std::function<Wrong(std::string_view)> store = {};
     std::string initial = {};  ///< The default value as shown in the help; empty for none.
-    bool adds = false;         ///< If true, repeating the flag appends instead of replacing.
+    /// If true, each repetition of the flag appends to its list of values instead of replacing the
+    /// list.
+    bool adds = false;
 
     Value(ValueKind of) : kind(of) {}
 
@@ -46,8 +48,8 @@ struct Value {
           store([of, &variable](std::string_view text) { return cli::store(of, variable, text); }),
           initial(shown(variable)) {}
 
-    /// Stores the flag's value in `variable` and rejects it with the message `otherwise` unless
-    /// `allowed` returns true.
+    /// Creates a Value that stores the flag's value in `variable`. If the predicate `allowed`
+    /// returns false for the value, the flag is rejected with the message `otherwise`.
     template <typename T, std::predicate<const T&> Allowed>
     Value(ValueKind of, T& variable, Allowed allowed, std::string_view otherwise)
         : kind(of),
@@ -78,15 +80,17 @@ Value each(ValueKind kind, std::vector<T>& list) {
 
 struct Flag {
     /// The flag's names, without dashes. The first is the documented name and the others are
-    /// aliases. A name that starts with a capital letter is not a flag (see is_flag): it is a
-    /// settings-file key, or a positional argument from the usage line, whose value this row
-    /// stores.
+    /// aliases. A name that starts with a capital letter is not a command-line flag (see is_flag).
+    /// It names a settings-file key or a positional argument, whose value is then stored like a
+    /// flag's.
     std::vector<std::string_view> names;
     Value value;
-    std::string_view help = {};  ///< Description in `--help`. An empty one hides the flag.
+    /// The flag's description in `--help`. If it is empty, `--help` does not list the flag.
+    std::string_view help = {};
     /// One-line notice to print whenever the flag is used; empty for none.
     std::string_view notice = {};
-    /// If not empty, the flag is unsupported and unsafe to ignore: using it fails with this reason.
+    /// The error message for a flag that is unsupported and unsafe to ignore. Using such a flag
+    /// fails with this message. It is empty for all other flags.
     std::string_view rejection = {};
     /// The subcommands that accept this flag. If empty, it is a flag of the program itself and of
     /// every subcommand with `takes_program_flags`.
@@ -103,20 +107,24 @@ struct Command {
     /// The subcommand's name, of one or two words: "import", "bench evm". Empty for the program
     /// itself.
     std::string_view name = {};
-    std::string_view flags = {};  ///< The main flags, as shown in the usage line.
+    /// The command's most important flags as its usage line shows them, such as "--datadir DIR".
+    std::string_view flags = {};
     /// Synopsis of the positional arguments, such as "FILE [FIRST LAST]". Brackets mark optional
     /// arguments, and "…" allows any number.
     std::string_view arguments = {};
     std::string_view summary = {};
     bool takes_program_flags = true;
-    /// If not empty, running the command fails with this message, which should name an alternative.
+    /// The error message for an unsupported subcommand, which should name an alternative. It is
+    /// empty if the subcommand is supported.
     std::string_view rejection = {};
 };
 
 struct Program {
     std::string_view name;
-    std::span<const Command> commands;  ///< The first entry describes the program itself.
-    std::string_view remarks = {};      ///< Paragraph printed in the help before the flags.
+    /// The program's commands. The first entry describes the program itself, and the others
+    /// describe its subcommands.
+    std::span<const Command> commands;
+    std::string_view remarks = {};  ///< Paragraph printed in the help before the flags.
 };
 
 /// Returns false if `name` starts with a capital letter, which marks a settings-file key or a

@@ -11,7 +11,8 @@ namespace otento::cli {
 
 /// The description of one flag or subcommand, shared by `--help`, man pages and shell completion.
 struct HelpEntry {
-    std::string head;  ///< The synopsis, such as "--port, --p PORT" or "import FILE…".
+    /// The flag or subcommand as a user types it, such as "--port, --p PORT" or "import FILE…".
+    std::string head;
     std::string text;
 };
 

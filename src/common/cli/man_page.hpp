@@ -10,7 +10,7 @@
 namespace otento::cli {
 
 struct ManPage {
-    std::string_view name;      ///< Name of the page in section 1, such as "otento".
+    std::string_view name;      ///< The name of the man page, such as "otento".
     std::string_view version;   ///< The version shown in the page's footer.
     std::string_view see_also;  ///< Related pages, such as "otento-console(1)".
 };

@@ -52,7 +52,8 @@ std::string markdown_flags(std::span<const Flag> flags, const Command& command,
     return out;
 }
 
-/// Returns a table of the flags that `--help` omits but that print a notice or a rejection.
+/// Returns a Markdown table of the flags that `--help` omits and that either print a notice or fail
+/// with an error when used.
 std::string markdown_unlisted_flags(std::span<const Flag> flags) {
     std::string rows;
     for (const Flag& flag : flags) {

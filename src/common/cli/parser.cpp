@@ -26,7 +26,7 @@ struct Scanned {
     std::vector<std::string> positional;
     bool help = false;
     bool version = false;
-    /// The first error found. It is not reported if the user asks for help.
+    /// The first error found in the command line. It is not reported if the user asks for help.
     std::string first_error = {};
 };
 
@@ -138,9 +138,9 @@ class Parser {
         return Err(near.empty() ? message : fmt::format("{}; did you mean --{}?", message, near));
     }
 
-    /// Checks the number of positional arguments and stores them. An argument with a row of the
-    /// same name in the flag table is stored by that row. All others are files, addresses or
-    /// endpoints, and are normalised like paths.
+    /// Checks the number of positional arguments and stores them. If the flag table has an entry
+    /// with an argument's name, that entry parses and stores the argument. All other arguments are
+    /// files, addresses or endpoints, and are normalised like paths.
     Result<void, std::string> take_arguments(Arguments& out) const {
         const std::string_view synopsis = out.command->arguments;
         std::vector<std::string_view> names;
@@ -214,7 +214,8 @@ class Parser {
         out.flags.push_back(std::move(written));
     }
 
-    /// Reads the flag's value from the words after index `at`, and advances `at` past it.
+    /// Reads a flag's value from the command-line words that follow the flag at index `at`, and
+    /// advances `at` past the value.
     void take_value(std::span<const std::string> words, size_t& at, ValueKind kind,
                     RawFlag& written, Scanned& out) const {
         if (at + 1 < words.size() && words[at + 1] == "=") {

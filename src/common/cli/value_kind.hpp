@@ -11,19 +11,20 @@
 namespace otento::cli {
 
 enum class ValueKind : uint8_t {
-    toggle,        ///< A boolean. On the command line, the flag alone means true.
-    text,          ///< Any single line of text.
-    script,        ///< Source code, which is used unchanged.
-    word,          ///< A case-insensitive keyword.
-    words,         ///< A list of paths.
-    path,          ///< The path of a file or directory.
-    paths,         ///< A list of paths.
+    /// A boolean flag value. On the command line, the flag without a value means true.
+    toggle,
+    text,          ///< A flag value that is any single line of text.
+    script,        ///< A flag value that is source code. It is used exactly as typed.
+    word,          ///< A flag value that is one case-insensitive keyword.
+    words,         ///< A flag value that is a comma-separated list of names.
+    path,          ///< A flag value that is the path of a file or directory.
+    paths,         ///< A flag value that is a comma-separated list of paths.
     host,          ///< A host name or IP address, without a port.
     port,          ///< A port number from 0 to 65535.
     number,        ///< An integer, in decimal or 0x-prefixed hexadecimal.
     decimal,       ///< A decimal number, with or without a fraction.
     milliseconds,  ///< A number of milliseconds, or a Go duration such as 1h30m or 500ms.
-    seconds,       ///< A number of bytes, or a size with a unit such as 64MB.
+    seconds,       ///< A number of seconds, or a Go duration such as 1h30m.
     megabytes,     ///< A number of megabytes, or a size with a unit such as 2GB.
     bytes,         ///< A number of bytes, or a size with a unit such as 64MB.
     ether,         ///< An amount of ether with up to 18 decimals.
@@ -41,7 +42,8 @@ enum class ValueKind : uint8_t {
 
 struct CleanValue {
     std::string text;
-    std::string notice = {};  ///< A warning about a suspicious but accepted value; empty for none.
+    /// A warning to show if the flag's value is suspicious but accepted; otherwise empty.
+    std::string notice = {};
 };
 
 /// Normalises a value by removing accidental characters: Windows line endings, and surrounding
@@ -50,8 +52,8 @@ struct CleanValue {
 /// not of this kind, returns an error that says what it must be.
 [[nodiscard]] Result<CleanValue, std::string> clean_value(ValueKind kind, std::string_view typed);
 
-/// Converts a normalised duration or size ("2gb") to a plain number in the unit of `kind`. Returns
-/// values of other kinds unchanged.
+/// Converts a normalised duration or size ("2gb") to a plain number in the unit that `kind` names,
+/// such as megabytes. If `kind` is not a duration or size, returns `text` unchanged.
 [[nodiscard]] Result<std::string, std::string> in_unit(ValueKind kind, std::string_view text);
 
 /// Returns `text` without leading and trailing white space, including Unicode spaces.

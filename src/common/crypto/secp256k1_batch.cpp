@@ -22,12 +22,14 @@ std::optional<Affine> point_at(const uint256& x, const uint256& y) noexcept {
     return is_point ? std::optional(out) : std::nullopt;
 }
 
-/// The batch verification equation: the sum of weight * (hash/s * G + r/s * Q - R) over all
-/// signatures must be the point at infinity.
+/// The equation that verifies a batch of ECDSA signatures. Over all signatures, the sum of
+/// weight * (hash/s * G + r/s * Q - R) must be the point at infinity. G is the generator, Q the
+/// signer's public key, R the nonce point, and each weight is random.
 class Equation {
   public:
-    /// Adds one signature's terms to the equation. Returns false if the hint is not a valid point R
-    /// for this signature.
+    /// Adds one ECDSA signature's terms to the batch verification equation. `hint` gives the
+    /// claimed public key and the y coordinate of the nonce point R. Returns false if R is not on
+    /// the curve or does not match the signature.
     [[nodiscard]] bool add_signature(const SignedHash& in, const RecoveryHint& hint,
                                      const uint256& inverse_s, const uint256& weight) {
         const auto point = point_at(in.signature.r, uint256::from(hint.r_y));

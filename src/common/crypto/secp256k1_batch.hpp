@@ -8,9 +8,9 @@
 
 namespace otento::crypto::points {
 
-/// Returns true if every hint that is present equals the result of recovering its signature.
-/// Correct hints always pass. A batch with a wrong hint passes with probability 2^-128, using fresh
-/// randomness in each call. Call it only if uses_hints() is true.
+/// Checks a batch of recovery hints, each of which claims a signature's public key and nonce point.
+/// Returns true if all supplied hints are correct. The check is randomised and misses a wrong hint
+/// with probability 2^-128. Call it only if uses_hints() is true.
 [[nodiscard]] bool verify_batch(std::span<const SignedHash> in, std::span<const MaybeHint> hints);
 
 }  // namespace otento::crypto::points

@@ -14,8 +14,8 @@
 namespace otento::crypto::points {
 namespace {
 
-/// Sums each of several consecutive runs of points. A run is reduced to one point, or to none if
-/// its points cancel.
+/// Sums many groups of curve points at once; a group ("run") is a consecutive range of one array.
+/// Each group is reduced to one point, or to none if its sum is the point at infinity.
 class RunAdder {
   public:
     void reduce(std::vector<Affine>& points, std::span<uint32_t> lengths) {
@@ -26,12 +26,17 @@ class RunAdder {
 
   private:
     struct Slope {
-        Field height;  ///< The slope's numerator; after find_slopes(), the slope itself.
-        Field width;   ///< The slope's denominator; zero if the points cancel.
+        /// Numerator of the slope of the line through two curve points. find_slopes() replaces it
+        /// with the slope itself.
+        Field height;
+        /// Denominator of the slope of the line through two curve points. It is zero if their sum
+        /// is the point at infinity.
+        Field width;
     };
 
-    /// Computes the slope through each pair of neighbouring points, using one inversion for all.
-    /// Returns false if no run has a pair left.
+    /// Pairs up neighbouring points in each group that is being summed, and computes the slope of
+    /// the line through each pair with one shared field inversion. Returns false if no group has
+    /// two points left.
     bool find_slopes(const std::vector<Affine>& points, std::span<const uint32_t> lengths) {
         slopes_.clear();
         slopes_.reserve(points.capacity() / 2);
@@ -97,14 +102,15 @@ class RunAdder {
 
 class Buckets {
   public:
-    /// Creates `count` buckets and reserves memory for `points` points, each added to about `puts`
-    /// buckets.
+    /// Creates `count` buckets for Pippenger's multi-scalar multiplication. Reserves memory for
+    /// `points` curve points, each of which will be added to about `puts` buckets.
     Buckets(size_t count, size_t points, size_t puts) : sizes_(count) {
         points_.reserve(2 * points);
         entries_.reserve(points * puts);
     }
 
-    /// Selects the point that subsequent calls to put() add to buckets.
+    /// Sets the curve point that the following calls to put() add to buckets, which are the partial
+    /// sums of Pippenger's multi-scalar multiplication.
     void next_point(const Affine& point) {
         points_.push_back(point);
         points_.push_back({point.x, negated(point.y)});
@@ -115,7 +121,8 @@ class Buckets {
         ++sizes_[bucket];
     }
 
-    /// Returns the sum of each bucket, or nothing for a bucket that sums to the point at infinity.
+    /// Returns the sum of the curve points in each bucket of Pippenger's multi-scalar
+    /// multiplication. The entry is empty if a bucket's sum is the point at infinity.
     [[nodiscard]] std::vector<std::optional<Affine>> sums() && {
         constexpr size_t AT_ONCE = 2048;  // Number of points that fit in the CPU cache.
         const std::vector<uint32_t> order = by_bucket();
@@ -175,8 +182,8 @@ void add_any(Point& sum, const Affine& point) noexcept {
     }
 }
 
-/// Chooses the digit width for this number of terms. Wider digits mean fewer additions per term but
-/// more buckets to sum.
+/// Returns the window size in bits for a multi-scalar multiplication of `terms` points. A wider
+/// window means fewer additions per point but more partial sums (buckets) to combine.
 unsigned digit_width(size_t terms) noexcept {
     return terms < 200 ? 4 : terms < 600 ? 5 : terms < 2000 ? 6 : 7;
 }

@@ -12,8 +12,9 @@
 namespace otento::crypto::points {
 
 struct Term {
-    Affine point;    ///< Must be on the curve.
-    uint256 factor;  ///< In two's complement, with a magnitude of at most 128 bits.
+    Affine point;  ///< The point to multiply, which must be on the secp256k1 curve.
+    /// The point's multiplier, in two's complement; 128 bits of magnitude at most.
+    uint256 factor;
 };
 
 /// Returns the sum of factor * point over all terms. The result's z is zero if the sum is the point

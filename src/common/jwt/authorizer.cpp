@@ -15,7 +15,8 @@ constexpr int64_t LEEWAY_S = 60;
 /// Minimum interval between key reloads, so that tokens with unknown key IDs cannot trigger a
 /// request to the provider each time.
 constexpr uint64_t READ_AGAIN_AFTER_NS = 60 * NS_PER_SECOND;
-/// Keys are reloaded at this age, so that keys that the provider has revoked stop working.
+/// The keys that verify tokens are reloaded at this age, so that keys that the identity provider
+/// has revoked stop working.
 constexpr uint64_t KEYS_AGE_MAX_NS = 3'600 * NS_PER_SECOND;
 constexpr std::string_view SCHEME = "bearer ";
 
@@ -30,8 +31,8 @@ std::string Authorizer::key_error() const {
     return known_.with([](const Known& known) { return known.key_error; });
 }
 
-/// Loads the keys from the source. If that fails, the previous keys stay in use, because the
-/// provider may be down temporarily.
+/// Loads the keys that verify tokens by calling the configured callback. If that fails, the
+/// previous keys stay in use, because the identity provider may be down temporarily.
 void Authorizer::read_keys() {
     known_.with([now_ns = clock_.monotonic_ns()](Known& known) { known.read_at_ns = now_ns; });
     auto keys = source_();

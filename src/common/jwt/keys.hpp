@@ -24,12 +24,13 @@ class Keys {
 
     enum class Verdict {
         good,
-        forged,       ///< A matching key exists, but the signature does not verify.
+        /// The token names a known key, but its signature does not verify with that key.
+        forged,
         unknown_key,  ///< No key has the token's key ID and algorithm.
     };
     [[nodiscard]] Verdict check(const Token& token) const;
 
-    struct Key;  ///< One verification key; defined in keys.cpp.
+    struct Key;  ///< One key that verifies token signatures; defined in keys.cpp.
 
   private:
     explicit Keys(std::vector<std::shared_ptr<const Key>> keys);

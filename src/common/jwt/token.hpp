@@ -28,9 +28,10 @@ struct Claims {
 
 struct Token {
     std::string algorithm;
-    std::string key_id;  ///< The header's key ID (kid); empty if it has none.
+    /// The key ID (kid) in the JSON Web Token's header; empty if there is none.
+    std::string key_id;
     Claims claims;
-    std::string payload;  ///< All claims, as JSON.
+    std::string payload;  ///< The JSON Web Token's payload: all its claims, as JSON text.
     std::string signed_part;
     Bytes signature;
 };

@@ -5,7 +5,8 @@
 
 namespace otento::text {
 
-/// A message that names the file, field or flag at fault. Callers only print it.
+/// An error in a file, field or flag that an operator supplied. Its message names the faulty input
+/// and is meant only for printing.
 struct Error {
     std::string message;
 };

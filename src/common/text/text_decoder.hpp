@@ -25,7 +25,8 @@ class TextDecoder {
   private:
     enum class Encoding { unknown, utf8, utf16_little, utf16_big };
 
-    /// Decodes `bytes` into `out` and returns the number of bytes consumed, as does take_utf16().
+    /// Decodes `bytes` as UTF-8, appends the text to `out` and returns the number of bytes
+    /// consumed.
     size_t take_utf8(std::string_view bytes, bool last, std::string& out);
     size_t take_utf16(std::string_view bytes, bool last, std::string& out);
     void append_lines(std::string_view text, std::string& out);

@@ -21,15 +21,16 @@ class BlockWaits {
     BlockWaits(const Backend& backend, const Clock& clock, std::function<void()> wake)
         : backend_(backend), clock_(clock), wake_(std::move(wake)) {}
 
-    /// Registers a waiter. `done` is called once with the head block's number, when the head
-    /// reaches `number` or the deadline passes. Returns false if too many clients are already
-    /// waiting.
+    /// Registers a client that waits for block `number`. `done` is called once with the head
+    /// block's number, when the head reaches `number` or the deadline passes. Returns false if too
+    /// many clients are already waiting.
     [[nodiscard]] bool add(uint64_t number, uint64_t deadline_ns, Done done);
 
-    /// Completes the waiters whose block has arrived or whose deadline has passed.
+    /// Responds to each long-polling client whose awaited block has arrived or whose deadline has
+    /// passed.
     ///
-    /// @param finishing True if the node is stopping, which completes all waiters.
-    /// @return How long the caller may sleep before the next call, unless it is woken.
+    /// @param finishing True if the node is stopping; all waiting clients then get a response.
+    /// @return How long the calling thread may sleep before the next call, unless it is woken.
     std::chrono::milliseconds announce(bool finishing);
 
   private:

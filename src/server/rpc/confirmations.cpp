@@ -7,11 +7,11 @@
 namespace otento::rpc {
 namespace {
 
-/// A client that still polls the head this long after requesting a receipt is assumed to wait for
-/// confirmations. One or two earlier polls do not count.
+/// A client is assumed to wait for block confirmations if it keeps polling for the newest block for
+/// this long after requesting a receipt. One or two quick polls are not enough.
 constexpr uint64_t WAIT_THRESHOLD_NS = NS_PER_SECOND * 9 / 10;
-/// A client is assumed to have left if it has not polled for this long. Libraries poll every one to
-/// four seconds.
+/// A client is assumed to have stopped waiting for block confirmations if it has not polled for the
+/// newest block for this long. Client libraries poll every one to four seconds.
 constexpr uint64_t POLL_GAP_MAX_NS = 10 * NS_PER_SECOND;
 constexpr uint64_t WAIT_EXPIRY_NS = 60 * NS_PER_SECOND;
 

@@ -13,8 +13,9 @@ namespace otento::rpc {
 /// thread may call it, and a call costs a few nanoseconds.
 class Confirmations {
   public:
-    /// `most` is the largest number of confirmations, counting the transaction's own block, that a
-    /// client is assumed to wait for. 0 or 1 disables the detection.
+    /// Creates a detector of clients that wait for block confirmations. `most` is the largest
+    /// number of confirmations, counting the transaction's own block, that a client is assumed to
+    /// wait for. 0 or 1 disables the detection.
     Confirmations(const Clock& clock, uint64_t most) : clock_(clock), most_(most) {}
 
     /// Records that a client requested a receipt. `block` is the block that contains the
@@ -23,14 +24,15 @@ class Confirmations {
     /// Records that a client requested the newest block or its number.
     void on_head_request() noexcept;
     /// Records that a client read an account at an earlier block and that the account has changed
-    /// since. Hardhat Ignition refuses to start in that case and does not poll. `head` is the
-    /// newest block.
+    /// since. This counts as waiting for confirmations, because the deployment tool Hardhat
+    /// Ignition makes this check and, instead of polling, refuses to start until more blocks exist.
+    /// `head` is the newest block's number.
     void on_history_request(uint64_t head) noexcept;
     /// Records whether any client subscribes to new blocks.
     void set_has_subscribers(bool followed) noexcept { has_subscribers_.store(followed, RELAXED); }
 
-    /// Returns the number of the block after `head` that clients are waiting for, or 0 if none is
-    /// waiting.
+    /// Returns the block number that the chain should reach for clients that wait for
+    /// confirmations, or 0 if no client is waiting. `head` is the newest block's number.
     [[nodiscard]] uint64_t awaited(uint64_t head) const noexcept;
 
   private:
@@ -40,10 +42,13 @@ class Confirmations {
     const uint64_t most_;
     std::atomic<uint64_t> receipt_block_ = 0;
     std::atomic<uint64_t> receipt_at_ns_ = 0;
-    /// Time of the first head request since the receipt request; 0 if there was none.
+    /// Time at which a client first polled for the newest block after the last recorded receipt
+    /// request; 0 if none has polled since.
     std::atomic<uint64_t> first_poll_ns_ = 0;
     std::atomic<uint64_t> last_poll_ns_ = 0;
-    std::atomic<uint64_t> depth_at_ns_ = 0;  ///< Time of the last call to on_history_request().
+    /// Time at which a client last read an account at an earlier block and the account had changed
+    /// since; see on_history_request().
+    std::atomic<uint64_t> depth_at_ns_ = 0;
     std::atomic<bool> has_subscribers_ = false;
 };
 

@@ -10,8 +10,8 @@ namespace otento::rpc {
 namespace {
 
 using Answer = Result<void, Error>;
-/// Changed addresses, keyed by their hashes. This gives the same order as geth, which walks the
-/// state trie.
+/// The addresses of changed accounts, keyed by the hash of the address. This gives the same order
+/// as geth, which walks the state trie.
 using Changed = std::map<Hash, Address>;
 
 /// Returns the state changes of a block by executing it again.

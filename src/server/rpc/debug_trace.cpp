@@ -51,8 +51,8 @@ Answer finish(const Traced& traced, const Context& context) {
     return traced ? Answer{} : Answer{Err(no_trace(traced.error(), context))};
 }
 
-/// Calls `use` with a Replay that starts from the state before `block`, and converts any failure to
-/// a JSON-RPC error.
+/// Calls `use` with a Replay, the object that re-executes transactions for tracing, set to the
+/// state before `block`. Converts any failure to a JSON-RPC error.
 template <typename Use>
 Answer replay(const Context& context, const PastBlock& block, tracing::Guard& guard, Use&& use) {
     TRY(const auto traced,

@@ -18,8 +18,8 @@ Error failure_of(const SimulatedCall& call) {
                                    call.gas_capped ? " (this node caps the gas of calls)" : "")};
 }
 
-/// Writes the result of the call at `index` in `block`. `timestamp` is the block's time in the unit
-/// that this node reports.
+/// Writes the eth_simulateV1 result of the call at `index` in the simulated `block`. `timestamp` is
+/// the block's time in the unit that this node uses in JSON-RPC responses.
 void write_call(const SimulatedBlock& block, size_t index, uint64_t timestamp, uint64_t first_log,
                 Writer& out) {
     const SimulatedCall& call = block.calls[index];

@@ -18,10 +18,13 @@ struct Filter {
     Kind kind = Kind::blocks;
     jsonrpc::LogFilter logs = {};
     bool full = false;  ///< If true, report pending transactions as objects instead of hashes.
-    uint64_t next = 0;  ///< Number of the first block or pool arrival not yet reported.
+    /// The filter's cursor: the number of the first block that it has not reported yet. For pending
+    /// transactions, it is a sequence number in the order of arrival in the pool.
+    uint64_t next = 0;
 };
 
-/// The thread-safe set of installed filters. A filter expires if no client uses it for IDLE_NS.
+/// The thread-safe set of filters that clients have installed with eth_newFilter and related
+/// methods. A filter expires if no client uses it for IDLE_NS.
 class Filters {
   public:
     static constexpr size_t COUNT_MAX = 10'000;
@@ -34,7 +37,8 @@ class Filters {
     /// Returns the filter with this ID and resets its idle timer. Returns nothing if it is unknown
     /// or has expired.
     [[nodiscard]] std::optional<Filter> find(const std::string& id);
-    /// Records that the filter has reported everything before position `next`.
+    /// Moves the cursor of filter `id` to `next`, the number of the first block or pending
+    /// transaction that the client has not received yet.
     void advance(const std::string& id, uint64_t next);
     /// Uninstalls a filter. Returns false if there is none with this ID.
     [[nodiscard]] bool remove(const std::string& id);

@@ -9,9 +9,11 @@
 namespace otento::rpc {
 
 struct Freshness {
-    /// The node must have this block before it responds; 0 for no minimum.
+    /// Number of the block that this node must have before it responds to the request; 0 for no
+    /// minimum.
     uint64_t min_block = 0;
-    /// If true, the node must first apply everything that was committed when the request arrived.
+    /// If true, the read is linearizable: before responding, this node must apply everything that
+    /// the cluster had committed when the request arrived.
     bool linearizable = false;
     [[nodiscard]] bool asked() const noexcept { return min_block != 0 || linearizable; }
 };
@@ -20,8 +22,8 @@ struct Freshness {
 /// or from the query `?minBlock=N&fresh=true`. Returns an error message for an invalid value.
 [[nodiscard]] Result<Freshness, std::string> freshness_of(const net::HttpRequest& request);
 
-/// Waits until this node's state satisfies `wanted`, then calls `done` once with an empty string.
-/// If it does not in time, calls `done` with the reason.
+/// Waits until this node's chain is as up to date as `wanted` demands, then calls `done` once with
+/// an empty string. On a timeout, calls `done` with an error message instead.
 void await_freshness(Backend& backend, const Freshness& wanted,
                      std::function<void(std::string problem)> done);
 

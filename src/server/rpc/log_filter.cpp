@@ -71,8 +71,8 @@ Result<BlockRange, Error> range_of(const Context& context, const LogFilter& filt
 
 namespace {
 
-/// Writes the matching logs of block `number`. `found` is the number of logs written so far;
-/// returns the new total.
+/// Writes the logs of block `number` that match `query` as JSON. `found` is the number of logs
+/// already written for earlier blocks. Returns the new total.
 Result<uint64_t, Error> write_logs_of(const Context& context, const chain::LogQuery& query,
                                       uint64_t number, uint64_t found, Writer& out) {
     if (context.expired()) {

@@ -19,7 +19,9 @@ inline constexpr uint64_t WAIT_MS_MAX = 25'000;
 /// A snapshot of the cluster's members. `revision` is a hash of the list, so it changes with the
 /// list and is equal on all nodes that see the same one.
 struct MemberView {
-    std::string members;  ///< JSON in the format of raft_cluster, with `inSync` added.
+    /// The cluster's members as JSON, in the format that raft_cluster returns. Each also has an
+    /// `inSync` field, which is true if it is active and has nearly caught up.
+    std::string members;
     std::string revision;
 };
 [[nodiscard]] MemberView view_members(const Backend& backend);
@@ -34,11 +36,13 @@ class MemberWaits {
     MemberWaits(const Backend& backend, const Clock& clock, std::function<void()> wake)
         : backend_(backend), clock_(clock), wake_(std::move(wake)) {}
 
-    /// Registers a waiter. `done` is called once, as soon as the members' revision differs from
-    /// `after` or the deadline passes. Returns false if too many clients are already waiting.
+    /// Registers a client that waits for a membership change. `after` is the revision (hash) of the
+    /// member list that the client knows. `done` is called once, when the revision changes or the
+    /// deadline passes. Returns false if too many clients are already waiting.
     [[nodiscard]] bool add(const std::string& after, uint64_t deadline_ns, Done done);
 
-    /// Marks the node as stopping, so that announce() completes all current and future waiters.
+    /// Marks the node as stopping, so that announce() responds at once to all clients that wait for
+    /// a membership change, now or later.
     void finish() {
         finishing_ = true;
         wake_();
@@ -46,8 +50,9 @@ class MemberWaits {
 
     [[nodiscard]] bool finishing() const noexcept { return finishing_; }
 
-    /// Completes the waiters whose revision is outdated or whose deadline has passed. Returns how
-    /// long the caller may sleep before the next call, unless it is woken.
+    /// Responds to each long-polling client whose known member list is outdated or whose deadline
+    /// has passed. Returns how long the calling thread may sleep before the next call, unless it is
+    /// woken.
     std::chrono::milliseconds announce();
 
   private:

@@ -15,11 +15,14 @@ namespace otento::rpc {
 inline constexpr int UNAUTHORIZED = 4100;
 
 struct OperatorGuard {
-    /// Returns why an Authorization header is invalid, or an empty string if it is valid. If this
-    /// function is empty, no client needs a token. Otherwise browsers need one, and so do requests
-    /// with the header Otento-Require-Token.
+    /// Callback that checks the operator's token in an Authorization header. It returns why the
+    /// token is invalid, or an empty string if it is valid. If the callback is unset, no client
+    /// needs a token. If it is set, browsers and requests with the header Otento-Require-Token need
+    /// the token for methods that change the cluster.
     std::function<std::string(std::string_view authorization)> verify = {};
-    bool remote_clients = false;  ///< Clients that do not connect over loopback need one too.
+    /// If true, all clients that connect from a non-loopback address need the operator's token for
+    /// methods that change the cluster.
+    bool remote_clients = false;
 
     /// Returns the error for a client that may not call `method`, or nothing if the client may.
     [[nodiscard]] std::optional<jsonrpc::Error> check(std::string_view method,

@@ -32,10 +32,14 @@ struct Change {
     std::string_view signature;
     std::string_view summary;
     std::string_view function;  ///< Name of the contract function to call.
-    std::string_view kinds;     ///< One ParameterKind character for each RPC parameter.
-    /// If true, the contract takes the first two parameters in reverse order.
+    /// The types of the RPC method's parameters, one letter each as defined by ParameterKind. For
+    /// example, "ta" means a text and an address.
+    std::string_view kinds;
+    /// If true, the permission contract's function takes the RPC method's first two parameters in
+    /// reverse order.
     bool swapped = false;
-    /// If true, the first parameter is an account that must already have a role.
+    /// If true, the RPC method's first parameter is an account that must already have a role in the
+    /// permission contracts.
     bool needs_known_account = false;
 };
 
@@ -109,8 +113,8 @@ Result<uint64_t, jsonrpc::Cause> decode_code(jsonrpc::Value value) {
     return jsonrpc::decode_number64(value, "expected a number");
 }
 
-/// The arguments of a contract call with their Solidity types. In the v2 contracts, a node takes
-/// four arguments.
+/// The arguments of a call to a permission contract, with their Solidity types. In version 2 of
+/// GoQuorum's contracts, one node's address is passed as four arguments.
 struct Arguments {
     std::vector<Argument> values;
     std::vector<std::string_view> types;
@@ -249,8 +253,8 @@ Outcome outcome_of(const Backend& backend, const Hash& hash) {
                                               to_hex0x(hash))));
 }
 
-/// Returns the candidate senders: the `named` account, or all unlocked accounts if none is named,
-/// as with some client libraries.
+/// Returns the accounts to try as the sender of a permission transaction. That is `named` if the
+/// client gave a sender. Some client libraries give none; all unlocked accounts are then returned.
 Result<std::vector<Address>, Error> senders_of(const Context& context,
                                                const std::optional<Address>& named) {
     const keystore::Accounts& keys = context.backend.local_accounts().keys;
@@ -269,8 +273,8 @@ Result<std::vector<Address>, Error> senders_of(const Context& context,
                                   "one and pass {\"from\": ADDRESS} as the last parameter"));
 }
 
-/// Builds the transaction for `change`, using the first candidate sender for which the dry run
-/// succeeds.
+/// Builds the transaction that makes the permission change `change`. It tries each possible sender
+/// account in a dry run and uses the first one that the contracts accept.
 Result<jsonrpc::Document, Error> prepare(const Context& context, const Change& change,
                                          const Params& params) {
     const auto contracts = permission_rules(context);

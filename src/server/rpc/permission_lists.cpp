@@ -68,8 +68,8 @@ void write_list(Writer& out, const std::vector<T>& list) {
     out.end_array();
 }
 
-/// Writes `list` under `key`, adding to each entry a field `name` that spells out its numeric
-/// status or access level.
+/// Writes a list of permission entries, such as accounts or roles, as a JSON array under `key`.
+/// Each entry gets an extra field called `name` with its numeric status or access level in words.
 template <typename T>
 void write_described(Writer& out, std::string_view key, const std::vector<T>& list,
                      std::string_view name, const auto& display_name) {
@@ -83,7 +83,8 @@ void write_described(Writer& out, std::string_view key, const std::vector<T>& li
     out.end_array();
 }
 
-/// Writes the RPC method and parameters that approve the pending proposal.
+/// Writes, as JSON, the RPC method and parameters that an administrator must call to approve the
+/// pending permission proposal.
 void write_approval(Writer& out, const permission::Proposal& proposal,
                     const std::vector<permission::Node>& nodes) {
     const auto node = std::ranges::find_if(nodes, [&](const permission::Node& one) {

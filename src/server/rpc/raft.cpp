@@ -173,8 +173,8 @@ Result<uint64_t, jsonrpc::Cause> decode_wait(jsonrpc::Value value) {
     return jsonrpc::decode_number64(value, "expected a number of milliseconds");
 }
 
-/// The same as the headers of HTTP ask for (freshness.hpp), for those who have a connection; with a
-/// time also for a block that nobody has minted yet.
+/// Implements otento_awaitBlock, which gives WebSocket and IPC clients the same up-to-date reads as
+/// the HTTP headers in freshness.hpp. With waitMs, it also waits for a block not yet created.
 void otento_await_block(Context& context, const Params& params, Reply reply) {
     const auto number = params.optional(0, jsonrpc::decode_quantity64);
     const auto wait_ms = params.optional(1, decode_wait);

@@ -157,7 +157,8 @@ class Simulator final : private execution::BlockHashes {
                                      : committed_.block_hash(number);
     }
 
-    /// Returns the block's header with the fields that are known before execution.
+    /// Returns the header of a block to simulate, filled in with the fields that are known before
+    /// execution.
     [[nodiscard]] types::Header header_of(const Plan& plan) const {
         const jsonrpc::BlockOverride& change = plan.wanted.block;
         types::Header out =
@@ -289,7 +290,8 @@ class Simulator final : private execution::BlockHashes {
         return {};
     }
 
-    /// Returns the intermediate state root after `diff`, which receipts need before Byzantium.
+    /// Returns the state root that results from applying the changes in `diff`. Receipts before the
+    /// Byzantium fork contain this intermediate root.
     Hash root_with(const state::StateDiff& diff) {
         auto root = roots_.peek(diff);
         if (!root) {
@@ -310,7 +312,9 @@ class Simulator final : private execution::BlockHashes {
     chain::ViewHashes committed_;
     std::vector<Hash> simulated_;
     TransferLog log_;
-    uint64_t gas_left_;  ///< Gas that remains under the node's cap for all calls together.
+    /// Gas that the remaining calls of this eth_simulateV1 request may use together, under the
+    /// node's RPC gas cap.
+    uint64_t gas_left_;
     std::optional<chain::ReadFault> fault_;
 };
 

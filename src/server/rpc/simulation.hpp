@@ -12,7 +12,7 @@ struct SimulatedCall {
     evm::Status status = evm::Status::success;
     Bytes output;
     uint64_t gas_used = 0;
-    uint64_t gas_peak = 0;  ///< Gas used before refunds.
+    uint64_t gas_peak = 0;  ///< Gas that the simulated call used, before refunds are subtracted.
     /// True if the node's gas cap gave the call less gas than it requested.
     bool gas_capped = false;
     std::vector<types::Log> logs;

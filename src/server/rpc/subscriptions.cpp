@@ -101,8 +101,9 @@ class Subscriptions::Subscription {
     [[nodiscard]] bool follows_blocks() const {
         return interest_.topic == Topic::new_heads || interest_.topic == Topic::logs;
     }
-    /// Returns the number of the first block or pool arrival that this subscription has not been
-    /// sent.
+    /// Returns this subscription's cursor: the number of the first block that its client has not
+    /// been sent. For pending transactions, it is a sequence number in the order of arrival in the
+    /// pool.
     [[nodiscard]] uint64_t next() const { return next_; }
     void notify(BlockNotification& notification) {
         if (next_ != notification.number()) {
@@ -146,7 +147,9 @@ class Subscriptions::Subscription {
     const std::string prefix_;
     const std::weak_ptr<net::MessagePeer> peer_;
     Guarded<Phase> phase_;
-    uint64_t next_;  ///< Position of the next notification. Only announce() uses it.
+    /// Number of the next block, or sequence number of the next pending transaction, to send to the
+    /// subscriber. Only the thread that calls announce() uses it.
+    uint64_t next_;
 };
 
 namespace {

@@ -21,7 +21,9 @@ enum class Topic : uint8_t { new_heads, logs, pending_transactions, syncing, mem
 
 struct Interest {
     Topic topic = Topic::new_heads;
-    jsonrpc::LogFilter filter = {};  ///< Selects the logs if the topic is `logs`.
+    /// The addresses and topics that a log must match to be sent to the subscriber. Only a `logs`
+    /// subscription uses this filter.
+    jsonrpc::LogFilter filter = {};
     bool full = false;  ///< If true, send pending transactions as objects instead of hashes.
 };
 
@@ -32,7 +34,8 @@ class Subscriptions {
   public:
     static constexpr size_t PER_CONNECTION_MAX = 1'000;
 
-    /// `wake` is called, from any thread, whenever announce() has work to do.
+    /// Creates an empty set of eth_subscribe subscriptions. It calls `wake`, from any thread,
+    /// whenever announce() should be called to send notifications.
     Subscriptions(const Backend& backend, Confirmations& waiting, std::function<void()> wake);
     ~Subscriptions();
     Subscriptions(const Subscriptions&) = delete;
@@ -47,8 +50,8 @@ class Subscriptions {
     /// subscription with this ID.
     [[nodiscard]] bool remove(const net::MessagePeer& peer, const std::string& id);
 
-    /// Sends all pending notifications. Returns how long the caller may sleep before the next call,
-    /// unless it is woken.
+    /// Sends all pending eth_subscribe notifications. Returns how long the calling thread may sleep
+    /// before the next call, unless it is woken.
     std::chrono::milliseconds announce();
 
   private:
@@ -56,7 +59,8 @@ class Subscriptions {
     using Key = std::pair<const net::MessagePeer*, std::string>;
     struct Registry {
         std::map<Key, std::shared_ptr<Subscription>> all;
-        /// When `all` reaches this size, subscriptions of closed connections are removed.
+        /// When the number of subscriptions reaches this threshold, those of closed connections are
+        /// removed.
         size_t cleaned_at = 64;
     };
     using Snapshot = std::vector<std::shared_ptr<Subscription>>;

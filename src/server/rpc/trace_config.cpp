@@ -23,7 +23,8 @@ constexpr Unit UNITS[] = {
     {"ms", 1e6}, {"m", 60e9}, {"s", 1e9},       {"h", 3600e9},
 };
 
-/// Upper bound for a duration, about 30 years. Longer ones are clamped to prevent overflow.
+/// Upper bound for a trace timeout in nanoseconds, about 30 years. Longer timeouts are clamped to
+/// prevent overflow.
 constexpr double NS_MAX = 1e18;
 
 /// Decodes the member `name` of `object`, or returns nothing if it is missing or null. `index` is

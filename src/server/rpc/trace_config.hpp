@@ -18,8 +18,8 @@ struct CallTraceConfig {
     TraceConfig trace;
     jsonrpc::StateOverride state;
     jsonrpc::BlockOverride block;
-    /// If set, the call runs on the state before this transaction of the block instead of the state
-    /// after the block.
+    /// Index of a transaction in the block. If it is set, the traced call runs on the state before
+    /// that transaction instead of the state after the block.
     std::optional<uint64_t> tx_index;
 };
 

@@ -21,7 +21,8 @@ class TransferLog final : public evm::Tracer {
                 int depth) override;
     [[nodiscard]] bool wants_steps() const override { return false; }
 
-    /// Returns and clears the logs of the last call, in order. A failed call has none.
+    /// Returns the event logs that the last simulated call emitted, in order, and clears them. A
+    /// failed call has no logs.
     [[nodiscard]] std::vector<types::Log> take() { return std::exchange(logs_, {}); }
 
   private:
@@ -29,7 +30,9 @@ class TransferLog final : public evm::Tracer {
 
     bool transfers_;
     std::vector<types::Log> logs_;
-    std::vector<size_t> frames_;  ///< For each open call frame, the number of logs when it started.
+    /// For each EVM call frame that is still running, the number of logs that had been collected
+    /// when the frame started.
+    std::vector<size_t> frames_;
 };
 
 }  // namespace otento::rpc

@@ -12,7 +12,8 @@ namespace {
 
 using types::RecoveredTransaction;
 
-/// Starts the result object with its cause and reason. The caller may add fields before closing it.
+/// Starts the JSON object that otento_whyPending returns, with `cause` as a code for programs and
+/// `reason` as text for people. The caller may add fields before closing the object.
 Writer begin(std::string_view cause, std::string_view reason) {
     Writer out;
     out.begin_object();
@@ -33,7 +34,9 @@ struct NextBlockTerms {
     uint64_t gas_limit = 0;
     uint256 base_fee;
     execution::Rules rules;
-    uint8_t acts = permission::ALL_ACTS;  ///< Bit mask of the actions that the sender is permitted.
+    /// Bit mask of the actions (permission::Act) that the permission contracts allow the
+    /// transaction's sender to perform.
+    uint8_t acts = permission::ALL_ACTS;
 };
 
 Result<NextBlockTerms, Error> terms_for(const chain::ChainView& view, const Address& sender) {
@@ -51,7 +54,7 @@ Result<NextBlockTerms, Error> terms_for(const chain::ChainView& view, const Addr
 }
 
 /// Returns why no block can include `tx` even when its nonce is next, or nothing if a block can.
-/// `what` is the subject with which the explanation starts.
+/// `what` is the opening words of the explanation, such as "The transaction".
 std::optional<Writer> find_obstacle(const types::Transaction& tx, const NextBlockTerms& terms,
                                     const std::string& what) {
     if (!permission::may_submit(tx, terms.acts)) {
@@ -90,9 +93,9 @@ std::optional<Writer> find_obstacle(const types::Transaction& tx, const NextBloc
 
 using Entries = std::vector<txpool::PoolIndex::Entry>;
 
-/// Looks for a cause among the sender's own transactions: a nonce gap, a problem with the sender's
-/// first pooled transaction, or a problem with `tx` itself. `own` holds all pooled transactions of
-/// the sender, ordered by nonce.
+/// Looks among the sender's pooled transactions for the reason why `tx` is not in a block yet: a
+/// nonce gap, a problem with the first of them, or a problem with `tx` itself. `own` holds all
+/// pooled transactions of the sender, ordered by nonce.
 std::optional<Writer> find_own_cause(const RecoveredTransaction& tx, const Entries& own,
                                      const NextBlockTerms& terms) {
     uint64_t next = terms.nonce;
@@ -124,8 +127,8 @@ std::optional<Writer> find_own_cause(const RecoveredTransaction& tx, const Entri
     return find_obstacle(tx.tx, terms, "The transaction");
 }
 
-/// Returns the cause when nothing is wrong with the transaction itself: no leader, a node that is
-/// not ready, or none.
+/// Explains why a valid transaction is still pending: the cluster has no leader, this node is not
+/// ready, or nothing is blocking the transaction.
 Writer find_common_cause(const Backend& backend) {
     const Readiness readiness = backend.readiness();
     if (!backend.raft_leader()) {
@@ -149,7 +152,8 @@ Outcome explain_pooled(const Context& context, const RecoveredTransaction& tx, c
     return end(std::move(out));
 }
 
-/// Returns the result for a transaction that is already in a block, or nothing if it is in none.
+/// Returns the otento_whyPending response for a transaction that is already in a block, or nothing
+/// if no block contains it.
 Result<std::optional<std::string>, Error> explain_mined(const chain::ChainView& view,
                                                         const Hash& hash) {
     TRY(const auto mined, find_mined(view, hash));
@@ -178,8 +182,8 @@ std::string explain_absent(std::optional<uint64_t> keeps_for) {
     return end(std::move(out));
 }
 
-/// Returns the result for a transaction that is in a block or in this node's pool, or nothing if it
-/// is in neither.
+/// Returns the otento_whyPending response for a transaction that is in a block or in this node's
+/// pool, or nothing if it is in neither.
 Result<std::optional<std::string>, Error> explain_present(Context& context, const Hash& hash) {
     const auto pooled = context.backend.pool_transaction(hash);
     const Entries own = pooled ? context.backend.pool_content(pooled->sender) : Entries{};
