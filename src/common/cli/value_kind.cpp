@@ -205,7 +205,8 @@ Result<CleanValue, std::string> clean_path(std::string_view typed) {
             .text = as_typed,
             .notice =
                 changed
-                    ? fmt::format("{} exists under exactly this name, so it is used unchanged; "
+                    ? fmt::format("the path {} exists under exactly this name, including "
+                                  "characters that look accidental, so it is used unchanged; "
                                   "rename it and correct the script or file that supplies the name",
                                   in_quotes(typed))
                     : std::string()};

@@ -12,7 +12,8 @@ using keccak::RATE_BYTES;
 using keccak::RATE_WORDS;
 using keccak::STATE_WORDS;
 
-static_assert(std::endian::native == std::endian::little, "lanes are read as they lie in memory");
+static_assert(std::endian::native == std::endian::little,
+              "Keccak needs a little-endian CPU, because input is read directly as 64-bit words");
 
 [[gnu::noinline]] void permute_portable(uint64_t* state) noexcept {
     keccak::permute(state);

@@ -53,7 +53,8 @@ inline Result<Value, std::string> result_of(Value responses, std::string_view id
         return Err(error ? std::string(text_of(*error, "message"))
                          : "the JSON-RPC response has neither a result nor an error");
     }
-    return Err(std::string("the JSON-RPC batch response lacks the result of a call"));
+    return Err(std::string(
+        "the JSON-RPC batch response has no entry for one of the calls in the request"));
 }
 
 }  // namespace otento::jsonrpc

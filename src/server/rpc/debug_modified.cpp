@@ -34,8 +34,9 @@ Result<state::StateDiff, Error> diff_of(const chain::ChainView& view,
                                 block.ommers);
                         }));
     if (!outcome) {
-        return Err(server_error(fmt::format(
-            "block {} could not be executed again to find its changes", block.header.number)));
+        return Err(server_error(
+            fmt::format("could not re-execute block {} to find the accounts that it modified",
+                        block.header.number)));
     }
     return std::move(outcome->diff);
 }

@@ -15,8 +15,8 @@ inline constexpr ErrorCode OPERATOR_TOKEN_REQUIRED{
 inline constexpr ErrorCode MEMBERSHIP_CHANGE_FAILED{
     "MEMBERSHIP_CHANGE_FAILED",
     "A change of members, leader or autopilot settings was rejected or was not committed in time.",
-    "Read the message, and check raft_cluster before retrying, because a change that timed out can "
-    "still be committed."};
+    "Read the error message, and call raft_cluster to see the current members before retrying, "
+    "because a cluster change that timed out can still be committed."};
 
 inline constexpr ErrorCode AUTOPILOT_UNAVAILABLE{
     "AUTOPILOT_UNAVAILABLE",
@@ -36,7 +36,7 @@ inline constexpr ErrorCode TRANSACTIONS_NOT_ACCEPTED{
 inline constexpr ErrorCode SEND_QUEUE_FULL{
     "SEND_QUEUE_FULL",
     "Too many transactions from one account are waiting for this node to sign and submit them.",
-    "Wait for earlier calls to return, then retry."};
+    "Wait until the account's earlier transactions have been submitted, then retry."};
 
 inline constexpr ErrorCode FRESHNESS_NOT_REACHED{
     "FRESHNESS_NOT_REACHED",
@@ -71,29 +71,31 @@ inline constexpr ErrorCode TOO_MANY_FILTERS{"TOO_MANY_FILTERS",
 
 inline constexpr ErrorCode TOO_MANY_SUBSCRIPTIONS{
     "TOO_MANY_SUBSCRIPTIONS", "The connection has reached its limit of subscriptions.",
-    "Unsubscribe from some, or open another connection."};
+    "End unused subscriptions with eth_unsubscribe, or open another connection."};
 
-inline constexpr ErrorCode TRACE_TOO_LARGE{
-    "TRACE_TOO_LARGE", "A trace exceeds the size limit for a response.",
-    "Set disableStack or limit, or use a smaller tracer such as callTracer."};
+inline constexpr ErrorCode TRACE_TOO_LARGE{"TRACE_TOO_LARGE",
+                                           "A trace exceeds the size limit for a response.",
+                                           "Set the trace option disableStack or limit, or use a "
+                                           "tracer with less output, such as callTracer."};
 
 inline constexpr ErrorCode METHOD_NOT_SUPPORTED{
     "METHOD_NOT_SUPPORTED", "The method exists in geth or GoQuorum but does not apply to Otento.",
-    "Use the alternative that the message names."};
+    "Read the error message, which gives the reason and any alternative to this method."};
 
 inline constexpr ErrorCode PERMISSIONS_NOT_CONFIGURED{
     "PERMISSIONS_NOT_CONFIGURED",
     "A quorumPermission method was called on a chain without permission contracts.",
-    "Call these methods only on a permissioned chain; otento_permissions returns null on any "
-    "other."};
+    "Call quorumPermission methods only on a chain with permission contracts; otento_permissions "
+    "returns null on a chain without them."};
 
 inline constexpr ErrorCode PERMISSION_CHANGE_PENDING{
     "PERMISSION_CHANGE_PENDING",
     "The transaction of a permission change was submitted but did not reach a block in time.",
-    "Request the receipt of the transaction named in the message instead of repeating the call."};
+    "Request the receipt of the transaction named in the error message instead of repeating the "
+    "call."};
 
 inline constexpr ErrorCode GENESIS_FILE_MISSING{
     "GENESIS_FILE_MISSING", "The data directory of this node has no genesis file.",
-    "Request the file from a node that was initialised with 'otento init'."};
+    "Request the genesis file from a node that was initialised with 'otento init'."};
 
 }  // namespace otento::rpc::error_codes

@@ -13,9 +13,12 @@ Error failure_of(const SimulatedCall& call) {
     if (call.status == evm::Status::revert) {
         return execution_reverted(call.output);
     }
-    return {.code = VM_ERROR,
-            .message = fmt::format("{}{}", failure_text(call.status),
-                                   call.gas_capped ? " (this node caps the gas of calls)" : "")};
+    return {
+        .code = VM_ERROR,
+        .message = fmt::format(
+            "{}{}", failure_text(call.status),
+            call.gas_capped ? " (this node's RPC gas cap gave the call less gas than it requested)"
+                            : "")};
 }
 
 /// Writes the eth_simulateV1 result of the call at `index` in the simulated `block`. `timestamp` is

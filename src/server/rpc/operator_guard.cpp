@@ -28,7 +28,8 @@ std::optional<jsonrpc::Error> OperatorGuard::check(std::string_view method,
     return coded_error(
         error_codes::OPERATOR_TOKEN_REQUIRED,
         fmt::format("{} changes the cluster, so {} need the operator's token: {}", method,
-                    browser ? "web pages" : "clients of this address", cause),
+                    browser ? "web pages" : "clients that connect from an untrusted address",
+                    cause),
         UNAUTHORIZED);
 }
 

@@ -100,7 +100,8 @@ constexpr Change CHANGES[] = {
      "organisation.",
      "updateAccountStatus", "tau"},
     {"quorumPermission_withdrawPendingOp", "[sender] -> done",
-     "Withdraws the proposal that is waiting for approval.", "withdrawPendingOp", ""},
+     "Withdraws the proposed permission change that is waiting for the administrators' approval.",
+     "withdrawPendingOp", ""},
 };
 
 /// Parses an action or access code. Some libraries send it as a one-digit string instead of a

@@ -226,7 +226,8 @@ void add_raft_methods(std::vector<Method>& out) {
          .sync = raft_get_raft_id},
         {.name = "raft_addPeer",
          .signature = "enode -> raft id of the new member",
-         .summary = "Adds a node to the cluster as a peer and returns its Raft ID.",
+         .summary = "Adds a node to the cluster and returns its Raft ID; the node votes once it is "
+                    "in sync.",
          .async = raft_add_peer,
          .changes_cluster = true},
         {.name = "raft_addLearner",
@@ -253,9 +254,9 @@ void add_raft_methods(std::vector<Method>& out) {
          .changes_cluster = true},
         {.name = "otento_awaitBlock",
          .signature = "[number], [waitMs] -> number of the newest block",
-         .summary = "Waits until this node has the given block, or everything committed so far, "
-                    "and returns its newest block number; with waitMs it also waits that long for "
-                    "a block that does not exist yet.",
+         .summary = "Waits until this node has the given block, or all committed blocks if none is "
+                    "given, and returns the newest block number; with waitMs it waits up to that "
+                    "many milliseconds for a block that does not exist yet.",
          .async = otento_await_block},
         {.name = "otento_status",
          .signature = "-> identity, role, head block and readiness",

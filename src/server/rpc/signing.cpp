@@ -14,7 +14,7 @@ namespace {
 constexpr uint8_t V_OFFSET = 27;  // Yellow Paper appendix F.
 
 Error no_signature() {
-    return server_error("the key of this account cannot sign");
+    return server_error("could not create a signature with this account's private key");
 }
 
 struct Send {

@@ -32,13 +32,14 @@ constexpr char NO_ASYNC_SEND[] =
 
 template <const char* REASON>
 constexpr Method unsupported(std::string_view name, std::string_view signature) {
-    return {.name = name,
-            .signature = signature,
-            .summary = "Is not supported and always returns error -32004 with the reason.",
-            .sync = [](Context&, const Params&, Writer&) -> Result<void, Error> {
-                return Err(coded_error(error_codes::METHOD_NOT_SUPPORTED, REASON,
-                                       jsonrpc::METHOD_NOT_SUPPORTED));
-            }};
+    return {
+        .name = name,
+        .signature = signature,
+        .summary = "This method is not supported and always returns error -32004 with the reason.",
+        .sync = [](Context&, const Params&, Writer&) -> Result<void, Error> {
+            return Err(coded_error(error_codes::METHOD_NOT_SUPPORTED, REASON,
+                                   jsonrpc::METHOD_NOT_SUPPORTED));
+        }};
 }
 
 }  // namespace

@@ -175,8 +175,8 @@ std::string explain_absent(std::optional<uint64_t> keeps_for) {
     }
     Writer out = begin(
         "otherPool",
-        fmt::format("The transaction is in the pool of {}, and this node only keeps a copy: query "
-                    "that member.",
+        fmt::format("The transaction is in the pool of {}, and this node only keeps a backup copy: "
+                    "ask that member why it is pending.",
                     *keeps_for == 0 ? "another member" : fmt::format("member {}", *keeps_for)));
     out.member("raftId", *keeps_for);
     return end(std::move(out));
