@@ -10,8 +10,8 @@ namespace otento::rpc {
 namespace {
 
 using Answer = Result<void, Error>;
-/// Changed addresses, keyed by their hashes. This gives the same order as geth, which walks the
-/// state trie.
+/// The addresses of changed accounts, keyed by the hash of the address. This gives the same order
+/// as geth, which walks the state trie.
 using Changed = std::map<Hash, Address>;
 
 /// Returns the state changes of a block by executing it again.
@@ -34,8 +34,9 @@ Result<state::StateDiff, Error> diff_of(const chain::ChainView& view,
                                 block.ommers);
                         }));
     if (!outcome) {
-        return Err(server_error(fmt::format(
-            "block {} could not be executed again to find its changes", block.header.number)));
+        return Err(server_error(
+            fmt::format("could not re-execute block {} to find the accounts that it modified",
+                        block.header.number)));
     }
     return std::move(outcome->diff);
 }
