@@ -20,9 +20,10 @@ constexpr uint64_t FIRST_TOPIC = 3;
 
 using PostingsKey = std::array<uint8_t, 2 + 8>;
 
-/// Hashes a term to its bucket and fingerprint; the result is never 0. This function is part of the
-/// data format. A deliberate collision only causes extra blocks to be searched, which emitting the
-/// term itself would also do.
+/// Hashes a search term of the log index (a log's address, or a topic and its position) to a bucket
+/// and fingerprint; the result is never 0. This function is part of the data format. An attacker
+/// who finds a collision only makes queries search extra blocks, which emitting a matching log
+/// would also do.
 [[nodiscard]] uint64_t term_of(uint64_t position, const Hash& value) noexcept {
     constexpr uint64_t GOLDEN_RATIO = 0x9e3779b97f4a7c15;
     uint64_t hash = position * GOLDEN_RATIO;
@@ -45,9 +46,10 @@ void sort_unique(std::vector<uint64_t>& values) {
     values.erase(std::unique(values.begin(), values.end()), values.end());
 }
 
-/// Returns one list of alternative terms for each condition of `query`; a block must have one term
-/// from every list. The most selective lists come first: event arguments are usually rarer than the
-/// contract, which is rarer than the event signature.
+/// Returns the log index's search terms (hashed addresses and topics) for `query`, as one list of
+/// alternatives per condition; a block must have one term from every list. The most selective lists
+/// come first: event arguments are usually rarer than the contract, which is rarer than the event
+/// signature.
 [[nodiscard]] std::vector<std::vector<uint64_t>> terms_of(const LogQuery& query) {
     std::vector<std::vector<uint64_t>> out;
     const auto add = [&out](uint64_t position, const auto& alternatives) {
@@ -169,7 +171,8 @@ std::optional<LogCandidates> LogIndex::find(uint64_t from, uint64_t to,
     return out;
 }
 
-/// Returns the blocks that have any of the terms, from all segments that overlap the range.
+/// Returns the blocks that have a log with any of the addresses or topics in `any`. It reads every
+/// segment of the log index that overlaps the blocks `from` to `to`.
 std::optional<LogIndex::Hits> LogIndex::scan(uint64_t from, uint64_t to, const Terms& any) const {
     Hits out;
     std::vector<uint64_t> blocks;
@@ -198,8 +201,8 @@ std::optional<LogIndex::Hits> LogIndex::scan(uint64_t from, uint64_t to, const T
     return out;
 }
 
-/// Removes the blocks that have none of the terms from `hits`. Returns false if the index cannot be
-/// read.
+/// Removes from `hits` the blocks that have no log with any of the addresses or topics in `any`.
+/// Returns false if the log index cannot be read.
 bool LogIndex::narrow(Hits& hits, const Terms& any) const {
     std::vector<uint64_t> having;
     for (auto& [segment, blocks] : hits) {

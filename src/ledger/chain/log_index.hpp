@@ -15,20 +15,23 @@
 
 namespace otento::chain {
 
-/// Collects the index entries (postings) of consecutive blocks until they are written together.
+/// A segment of the log index. It collects the addresses and topics of the logs in consecutive
+/// blocks until they are written to disk together.
 class LogSegment {
   public:
-    /// Size limits of a segment. Blocks that are not indexed yet are searched by bloom filter and
-    /// receipts, and these limits keep that search to milliseconds.
+    /// Size limits of a segment, the range of blocks that is added to the log index at once. Newer
+    /// blocks are searched by bloom filter and receipts, and these limits keep that search to
+    /// milliseconds.
     static constexpr uint64_t BLOCKS_MAX = 2048;
     static constexpr size_t LOGS_MAX = 16'384;
 
     explicit LogSegment(uint64_t first) noexcept : first_(first) {}
 
-    /// Adds a log of block `number`, which must be below limit().
+    /// Adds the address and topics of a log from block `number` to this index segment. `number`
+    /// must be below limit().
     void add(uint64_t number, const types::Log& log);
 
-    /// Returns the first block that does not fit in this segment.
+    /// Returns the first block number beyond the range that this log index segment can cover.
     [[nodiscard]] uint64_t limit() const noexcept { return first_ + BLOCKS_MAX; }
     [[nodiscard]] bool has_enough_logs() const noexcept { return logs_ >= LOGS_MAX; }
 
@@ -36,9 +39,10 @@ class LogSegment {
     friend class LogIndex;
     uint64_t first_;
     size_t logs_ = 0;
-    /// Each entry is a term, with the block's offset from `first_` in the low 16 bits.
+    /// The index entries collected so far. Each is the hash of a log's address or topic, with the
+    /// block's offset from `first_` in the low 16 bits.
     std::vector<uint64_t> postings_;
-    /// A small cache of recent postings that filters out most duplicates.
+    /// Recently added index entries, kept so that most duplicates are not added again.
     std::array<uint64_t, 256> recent_{};
 };
 
@@ -50,19 +54,22 @@ class LogIndex {
     LogIndex(database::KeyValueStore& kv, database::ColumnId column) noexcept
         : kv_(kv), column_(column) {}
 
-    /// Returns the first block that is not indexed, or nothing if that record cannot be read.
+    /// Returns the first block that the log index does not cover yet, or nothing if the stored
+    /// block number cannot be read.
     [[nodiscard]] std::optional<uint64_t> end() const;
-    /// Returns the blocks that may match `query` in the first part of the range `from` to `to`.
-    /// Returns nothing if `from` is not indexed or the index cannot be read.
+    /// Returns the blocks that may have logs matching `query`. One call searches a limited number
+    /// of blocks, starting at `from` and ending no later than `to`; the result says where to
+    /// continue. Returns nothing if `from` is not indexed or the index cannot be read.
     [[nodiscard]] std::optional<LogCandidates> find(uint64_t from, uint64_t to,
                                                     const LogQuery& query) const;
-    /// Writes `segment`, which must start at end() and hold all logs up to and including block
-    /// `last`.
+    /// Appends `segment` to the stored log index. It must start at end() and hold all logs up to
+    /// and including block `last`.
     [[nodiscard]] database::StoreResult<void> append(const LogSegment& segment, uint64_t last);
 
   private:
     using Terms = std::vector<uint64_t>;
-    /// Candidate blocks, grouped by the last block of their segment.
+    /// Numbers of the blocks that may have matching logs, grouped by the last block of the index
+    /// segment that lists them.
     using Hits = std::map<uint64_t, std::vector<uint64_t>>;
 
     [[nodiscard]] std::optional<Hits> scan(uint64_t from, uint64_t to, const Terms& any) const;
@@ -74,8 +81,9 @@ class LogIndex {
     database::ColumnId column_;
 };
 
-/// Appends to `out` the blocks that `record` lists for `fingerprint`. `last` is the last block of
-/// the record's segment. Returns false if the record is malformed.
+/// Appends to `out` the blocks that the log index record `record` lists under `fingerprint`, the
+/// hash of an address or topic. `last` is the last block that the record covers. Returns false if
+/// the record is malformed.
 [[nodiscard]] bool decode_postings(BytesView record, uint64_t last, uint32_t fingerprint,
                                    std::vector<uint64_t>& out);
 

@@ -31,7 +31,8 @@ Result<bool, std::string> LogIndexer::step(uint64_t head) {
     return next_ <= head;
 }
 
-/// Adds logs to the current segment up to block `head`, or until the segment is full.
+/// Adds the logs of the next blocks to the unwritten segment of the log index, until it reaches
+/// block `head` or the segment is full.
 Result<void, std::string> LogIndexer::read_up_to(uint64_t head) {
     // Small, because a few large blocks can fill the segment.
     constexpr uint64_t HEADERS_AT_ONCE = 128;

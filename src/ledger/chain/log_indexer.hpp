@@ -18,9 +18,10 @@ class LogIndexer {
   public:
     explicit LogIndexer(std::shared_ptr<ViewSource> source) noexcept : source_(std::move(source)) {}
 
-    /// Indexes at most one segment on the way to block `head`. Does nothing while old blocks are
-    /// still missing. After an error, the next call retries the same segment. Returns true if more
-    /// work is ready now.
+    /// Adds the logs of further blocks, up to block `head`, to the log index, and writes at most
+    /// one segment (range of blocks). Does nothing while the node is still downloading old blocks.
+    /// After an error, the next call retries the same segment. Returns true if more work is ready
+    /// now.
     [[nodiscard]] Result<bool, std::string> step(uint64_t head);
     /// Returns the first block that the indexer has not read yet.
     [[nodiscard]] uint64_t next() const noexcept { return next_; }
@@ -29,7 +30,8 @@ class LogIndexer {
     [[nodiscard]] Result<void, std::string> read_up_to(uint64_t head);
 
     std::shared_ptr<ViewSource> source_;
-    /// The segment being filled. If empty, the next one starts where the index ends.
+    /// The log index entries that are collected but not written yet. If there is no such segment,
+    /// the next one starts at the first block that is not indexed.
     std::optional<LogSegment> segment_;
     uint64_t next_ = 0;
 };

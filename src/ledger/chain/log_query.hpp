@@ -15,16 +15,19 @@ class LogQuery {
     LogQuery(std::vector<Address> addresses, std::vector<std::vector<Hash>> topics);
 
     [[nodiscard]] bool matches(const types::Log& log) const noexcept;
-    /// Returns false if the bloom filter proves that none of its logs matches.
+    /// Returns false if a block's bloom filter proves that no log in the block matches this query.
     [[nodiscard]] bool may_match(const types::Bloom& bloom) const noexcept;
 
     [[nodiscard]] const std::vector<Address>& addresses() const noexcept { return addresses_; }
     [[nodiscard]] const std::vector<std::vector<Hash>>& topics() const noexcept { return topics_; }
 
   private:
-    std::vector<Address> addresses_;         ///< Sorted for binary search.
-    std::vector<std::vector<Hash>> topics_;  ///< Each position's list is sorted.
-    /// A matching bloom filter contains at least one item from each list.
+    /// The contract addresses that the query accepts, sorted for binary search.
+    std::vector<Address> addresses_;
+    /// The topics that the query accepts at each topic position. Each list is sorted.
+    std::vector<std::vector<Hash>> topics_;
+    /// The query's addresses and topics as bloom filter items, in one list per condition. A block
+    /// can match only if its bloom filter contains at least one item from each list.
     std::vector<std::vector<types::BloomItem>> bloom_items_;
 };
 
@@ -40,7 +43,8 @@ struct LogAt {
 struct LogCandidates {
     /// Candidate blocks in ascending order. No other block before `end` has a match.
     std::vector<uint64_t> blocks;
-    uint64_t end = 0;  ///< The block at which the next step starts; always above this step's start.
+    /// The block at which the search continues; always above the first block just searched.
+    uint64_t end = 0;
 };
 
 }  // namespace otento::chain

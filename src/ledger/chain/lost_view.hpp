@@ -9,8 +9,8 @@ namespace otento::chain {
 
 class LostView final : public ChainView {
   public:
-    /// `genesis` is a view of the same chain with only its genesis block. `why` is the error
-    /// message that queries return.
+    /// Creates a chain view that fails every query with the message `why`. `genesis` is a view of
+    /// the same chain with only its genesis block, and supplies the configuration and the head.
     LostView(std::shared_ptr<const ChainView> genesis, std::string why)
         : genesis_(std::move(genesis)), why_(std::move(why)) {}
 

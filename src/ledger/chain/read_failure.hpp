@@ -11,13 +11,15 @@
 
 namespace otento::chain {
 
-/// Returns `corrupt` if the store has reported damage, and `storage` otherwise.
+/// Returns the failure for a database read that failed. Its code is `corrupt` if the database has
+/// reported damaged data, and `storage` otherwise.
 [[nodiscard]] inline Err<ChainFailure> read_failure(const ViewSource& source, std::string text) {
     const ChainError error = *source.damage_reported ? ChainError::corrupt : ChainError::storage;
     return Err(ChainFailure{.error = error, .detail = std::move(text)});
 }
 
-/// Returns the record of a read that succeeded, which is empty if the record does not exist.
+/// Converts a failed database read to a ChainFailure. If the read succeeded, returns the record, or
+/// an empty optional if the record does not exist.
 template <typename T>
 [[nodiscard]] Result<std::optional<T>, ChainFailure> checked_read(const ViewSource& source,
                                                                   BlockStore::ReadResult<T> read) {

@@ -21,21 +21,22 @@ struct Datadir {
     /// Returns the directory of the chain database that a downloaded state replaced. It is kept
     /// while its blocks are still useful.
     [[nodiscard]] std::string former_chain() const { return geth() + "/chaindata.former"; }
-    /// Returns the path of a marker file. It exists if this node is too far behind for the other
-    /// members' logs and must download their state.
+    /// Returns the path of a marker file. It exists if this node is too far behind to catch up from
+    /// the other members' Raft logs and must download the chain state from them.
     [[nodiscard]] std::string fetch_wanted() const { return geth() + "/fetch-wanted"; }
     [[nodiscard]] std::string journal() const { return geth() + "/transactions.journal"; }
-    /// Returns the path of a file that exists while etcd orders the blocks. It holds what Raft
-    /// needs to take over again.
+    /// Returns the path of a file that exists while etcd, instead of Raft, orders the blocks. It
+    /// holds the data that the node needs to switch back to Raft.
     [[nodiscard]] std::string ordered_by_etcd() const { return geth() + "/ordered-by-etcd"; }
     /// Returns the path of the file that records where the Raft log starts after a migration from
     /// etcd.
     [[nodiscard]] std::string raft_base() const { return geth() + "/raft-base"; }
     /// Returns the path of the file in which `otento restore` records the generation of the cluster
-    /// that this node will bootstrap.
+    /// that this node will bootstrap. The generation is a number that rises with each restore or
+    /// recovery.
     [[nodiscard]] std::string generation() const { return geth() + "/generation"; }
-    /// Returns the path of the journal with this node's copies of transactions that other members
-    /// accepted.
+    /// Returns the path of the journal in which this node keeps backup copies of pending
+    /// transactions that other members accepted from clients.
     [[nodiscard]] std::string copies() const { return geth() + "/copies.journal"; }
 };
 

@@ -120,7 +120,7 @@ Result<void, Error> GenesisConfigReader::read_field(const JsonInput& field) {
     return {};
 }
 
-/// Reads `field` if it belongs to the fork schedule. Returns false for any other key.
+/// Reads `field` of the genesis `config` if it schedules a fork. Returns false for any other key.
 Result<bool, Error> GenesisConfigReader::read_schedule(const JsonInput& field) {
     for (const ForkField& fork : fork_fields()) {
         if (is(field, fork.key)) {
@@ -152,7 +152,8 @@ Result<bool, Error> GenesisConfigReader::read_schedule(const JsonInput& field) {
     return true;
 }
 
-/// Reads `field` if it is one of the IGNORED_KEYS that matter on public Ethereum chains.
+/// Reads `field` of the genesis `config` if it is a key that private chains ignore (IGNORED_KEYS)
+/// but that affects a public Ethereum chain.
 void GenesisConfigReader::read_ethereum_field(const JsonInput& field) {
     types::EthereumOptions& ethereum = config_.ethereum;
     if (std::ranges::any_of(BOMB_FORK_KEYS, [&](std::string_view key) { return is(field, key); })) {
@@ -377,8 +378,8 @@ void GenesisConfigReader::settle_code_sizes() {
     }
 }
 
-/// Infers the block from which GoQuorum 2.6 or later ran the chain, unless the file states it. That
-/// is no later than the first fork that only those versions support.
+/// Infers the block at which the chain was upgraded to GoQuorum 2.6 or later, unless the genesis
+/// file states it. The upgrade happened no later than the first fork that older versions lack.
 void GenesisConfigReader::settle_upgrade() {
     types::ClassicOptions& classic = config_.classic;
     if (classic.upgrade_known) {

@@ -20,8 +20,8 @@ class GenesisConfigReader {
     /// merged into the first, as in Go's JSON decoder.
     [[nodiscard]] Result<void, Error> read(const JsonInput& config);
 
-    /// Checks the keys read so far against each other and returns the chain configuration. `config`
-    /// is used only to locate errors.
+    /// Checks that the genesis settings read so far are consistent, and returns the chain
+    /// configuration. The JSON object `config` is used only to give errors a position in the file.
     [[nodiscard]] Result<types::ChainConfig, Error> finish(const JsonInput& config);
 
     /// Returns true if the file has a `config.otento` section.

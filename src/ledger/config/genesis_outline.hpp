@@ -12,7 +12,7 @@ namespace otento::config {
 
 struct GenesisOutline {
     types::ChainConfig config;
-    Hash digest;  ///< Fingerprint of the file's text; see digest_document().
+    Hash digest;  ///< Fingerprint of the genesis file's text; see digest_document().
 };
 
 /// Reads and validates the chain configuration in a genesis file. The accounts are skipped and not

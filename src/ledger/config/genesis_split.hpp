@@ -42,7 +42,8 @@ class GenesisSplitter {
     std::vector<JsonOrigin::Seam> seams_{JsonOrigin::Seam{}};
     JsonOrigin::Seam here_;  ///< The position in the file just after the text processed so far.
 
-    size_t depth_ = 0;  ///< Number of open brackets; 1 among the top-level keys.
+    /// Current JSON nesting depth, which is 1 directly inside the top-level object.
+    size_t depth_ = 0;
     bool in_string_ = false;
     bool escaped_ = false;
     std::string last_string_;   ///< The last top-level string, which is a key if a colon follows.

@@ -11,7 +11,8 @@
 namespace otento::config {
 namespace {
 
-/// Maximum length of a key shown in a path. A storage key fits.
+/// Maximum length of a JSON key in the path that an error message shows. It is long enough for a
+/// 32-byte storage key in hex.
 constexpr size_t NAME_BYTES_MAX = 80;
 
 bool is_digit(char c) noexcept {

@@ -50,8 +50,8 @@ Wrong set_listen_address(NodeOptions& options, std::string_view value) {
     return cli::assign(options.p2p_port, value.substr(colon + 1));
 }
 
-/// Returns a Value that sets the listener's host and enables the listener. geth's TOML file has no
-/// separate key to enable one.
+/// Returns the handler for a setting that names a JSON-RPC server's host. It also enables that
+/// server, because geth's TOML file has no separate key to enable one.
 cli::Value opens(ListenerOptions& listener) {
     return {host, [&listener](std::string_view value) {
                 listener.enabled = !value.empty();

@@ -17,7 +17,8 @@ struct SettingsReader {
     std::span<const cli::Flag> flags;
     const cli::Command& command;
     std::vector<std::string>& notices;
-    bool shared = false;  ///< If true, the file may also set flags of other subcommands.
+    /// If true, the settings file may also set flags of subcommands other than the running one.
+    bool shared = false;
 };
 
 /// Applies TOML settings to the reader's flags. Each key is a flag's name: `networkid = 10`,

@@ -26,7 +26,9 @@ struct BenchOptions {
     uint32_t samples = 7;
     double min_time_s = 0.15;
     // bench block
-    std::string blocks;  ///< Path of a file of blocks; empty generates blocks of `kind`.
+    /// Path of the file with the blocks to benchmark. If it is empty, blocks of `kind` are
+    /// generated.
+    std::string blocks;
     std::string kind;
     uint32_t repeat = 1;
     uint64_t accounts = 10'000;
@@ -44,7 +46,8 @@ struct ToolOptions {
     /// Lets `init` accept the genesis file of a public Ethereum client.
     bool public_rules = false;
     std::string yes;  ///< Chain ID that confirms `recover`; empty prompts the user for it.
-    /// Lets `recover` continue although the archive is ahead, differs or cannot be read.
+    /// Lets `otento recover` continue even if the chain's archive is ahead of this node, differs
+    /// from its chain or cannot be read.
     bool ignore_archive = false;
 
     // genesis
@@ -67,7 +70,8 @@ struct ToolOptions {
     std::optional<uint64_t> last_block;
 
     // audit
-    /// Paths of member lists; empty uses the data directory's list.
+    /// Paths of the static-nodes.json files that list the cluster's members. If there are none, the
+    /// file in the data directory is used.
     std::vector<std::string> static_nodes;
 
     // follow and cutover
@@ -83,7 +87,8 @@ struct ToolOptions {
     std::string endpoint;
     std::string region;
     bool once = false;
-    bool repair = false;  ///< `archive` rewrites missing and damaged files, then exits.
+    /// If true, `otento archive` fetches the archive's missing and damaged files again, then exits.
+    bool repair = false;
     std::optional<uint64_t> to_block;
     std::optional<uint64_t> to_time_ns;
     std::optional<uint64_t> if_ends_at;

@@ -27,16 +27,18 @@ namespace {
 constexpr int BLOOM_BITS_PER_KEY = 10;
 /// The thresholds at which tiered compaction merges a column's sorted runs.
 struct Tiers {
-    int runs;  ///< Number of runs at which merging starts.
-    /// A run joins a merge if it is at most this much larger than the newer runs together.
+    int runs;  ///< Number of RocksDB sorted runs at which compaction starts to merge them.
+    /// Compaction includes a RocksDB sorted run in a merge if the run is at most this many percent
+    /// larger than all newer runs together.
     unsigned larger_percent;
-    /// All runs are merged when the newer ones reach this percentage of the oldest run's size.
+    /// Compaction merges all RocksDB sorted runs when the newer ones together reach this percentage
+    /// of the oldest one's size.
     unsigned waiting_percent;
 };
 constexpr Tiers TIERED{.runs = 8, .larger_percent = 30, .waiting_percent = 100};
 constexpr Tiers LAZY{.runs = 16, .larger_percent = 1, .waiting_percent = 200};
-/// Minimum number of runs per merge. Flushes vary in size, and with a lower value two or three of
-/// them would be merged repeatedly.
+/// Minimum number of RocksDB sorted runs that one compaction merges. Flushed files vary in size,
+/// and with a lower value two or three of them would be merged repeatedly.
 constexpr unsigned MERGED_RUNS_MIN = 4;
 /// The allocation unit of a write buffer. With RocksDB's default of one megabyte, a dozen nearly
 /// empty columns would use up the shared budget and be flushed constantly.

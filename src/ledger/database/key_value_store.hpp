@@ -33,12 +33,12 @@ enum class Compression : uint8_t { none, lz4, zstd };
 
 /// The compaction strategy: how table files are merged in the background.
 enum class Merging : uint8_t {
-    leveled,  ///< Does not rewrite files that do not overlap. Suits keys that only increase.
-    /// Occasionally merges files of similar size. Suits keys in random order. A column needs twice
-    /// its disk space while its oldest and largest files are merged.
+    leveled,  ///< Leveled compaction. Suits increasing keys, whose files are not rewritten.
+    /// Tiered compaction, which occasionally merges files of similar size. Suits random keys. A
+    /// column needs twice its disk space while its oldest and largest files are merged.
     tiered,
-    /// Like `tiered`, with wider tiers. Suits random keys that are written once: each is rewritten
-    /// only a few times, but a read checks more files.
+    /// Tiered compaction that lets more files accumulate. Suits random keys that are written once:
+    /// each is rewritten only a few times, but a read checks more files.
     lazy,
 };
 
@@ -47,7 +47,7 @@ enum class Merging : uint8_t {
 struct ColumnFamily {
     std::string name;
     Compression compression = Compression::none;
-    /// Adds a 10-bit-per-key filter, so that most misses need no disk read.
+    /// If true, a bloom filter (10 bits per key) saves most disk reads for keys that do not exist.
     bool bloom_filter = true;
     Merging merging = Merging::leveled;
     /// If true, compaction starts a new file whenever the first key byte changes. A frequently
@@ -61,10 +61,10 @@ using ColumnId = uint32_t;
 
 /// Describes data in the store that can no longer be read.
 struct Damage {
-    std::string text;  ///< A message for the operator.
-    /// Empty if the damage was found while files were being merged or written.
+    std::string text;  ///< A description of the damaged data for the operator.
+    /// The damaged column family; empty if a flush or compaction found the damage.
     std::optional<ColumnId> column;
-    Bytes key;  ///< The key that was being read; empty if any key in the column may be affected.
+    Bytes key;  ///< The key whose data is damaged; empty if any key of the column may be.
 };
 
 struct StoreOptions {
@@ -78,7 +78,7 @@ struct StoreOptions {
     uint64_t write_buffers_bytes = 32 << 20;
     uint64_t wal_bytes_max = 64 << 20;
     int background_jobs = 2;
-    /// Set it to false to disable compaction in a store that is opened only briefly.
+    /// If false, background compaction is disabled. Use that for a store that is open only briefly.
     bool merges = true;
     /// If true, no file is changed and commits are rejected. This can open the readable part of a
     /// damaged store.
@@ -89,10 +89,10 @@ struct StoreOptions {
 };
 
 enum class Durability : uint8_t {
-    /// Written to the write-ahead log without syncing. It survives a process crash, but a power
-    /// loss can drop the latest commits.
+    /// The commit is written to the write-ahead log without syncing. It survives a process crash,
+    /// but a power loss can drop the latest commits.
     logged,
-    synced,  ///< Synced to disk before commit() returns.
+    synced,  ///< The changes are synced to disk before commit() returns.
 };
 
 struct StoreStatistics {
@@ -175,10 +175,10 @@ class StoreIterator {
 };
 
 struct IterateOptions {
-    BytesView lower{};  ///< Inclusive lower bound; empty for none.
-    BytesView upper{};  ///< Exclusive upper bound; empty for none.
+    BytesView lower{};  ///< Inclusive lower bound of the keys to read; empty for no bound.
+    BytesView upper{};  ///< Exclusive upper bound of the keys to read; empty for no bound.
     const StoreSnapshot* snapshot = nullptr;
-    /// Set it to false for large scans, which would otherwise evict everything else from the cache.
+    /// If true, data read is cached. Disable it for large scans, which would evict everything else.
     bool fill_cache = true;
 };
 

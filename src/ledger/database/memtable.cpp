@@ -78,7 +78,9 @@ class HintedList final : public rocksdb::MemTableRep {
 
   private:
     const std::unique_ptr<MemTableRep> list_;
-    void* hint_ = nullptr;  ///< The last insert position; the allocator owns its memory.
+    /// The skip list position of the last insert, where the next insert starts its search.
+    /// RocksDB's allocator owns the memory.
+    void* hint_ = nullptr;
 };
 
 class MemtableFactory final : public rocksdb::SkipListFactory {
@@ -93,7 +95,8 @@ class MemtableFactory final : public rocksdb::SkipListFactory {
     }
 
   private:
-    /// Memtables may refer to it, because a column's factory outlives all its memtables.
+    /// The key comparator for the memtables that this factory creates. They can keep a reference to
+    /// it, because the factory outlives them.
     EntryOrder order_;
 };
 

@@ -46,7 +46,7 @@ class KeccakMemo {
         uint256 hash;
     };
 
-    uint64_t filled_ = 0;  ///< Bit i is set if entry i is valid.
+    uint64_t filled_ = 0;  ///< Bit i is set if cache entry i holds a hash.
     std::array<Entry, size_t{1} << INDEX_BITS> entries_;
 };
 

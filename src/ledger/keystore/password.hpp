@@ -16,7 +16,7 @@ struct Password {
     /// The password as the user typed it, which is used for new keys. Empty if the file's encoding
     /// is not recognised.
     std::optional<std::string> text{};
-    /// If `text` is empty, an error message that names the file and the remedy.
+    /// An error message, with the file's name and the remedy, for a password that was not decoded.
     std::string why_no_text{};
     /// The line's raw bytes, if they differ from `text` because of a byte-order mark, UTF-16 or a
     /// legacy code page. geth uses the raw bytes, so a key that it encrypted with such a file opens

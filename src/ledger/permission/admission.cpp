@@ -3,7 +3,8 @@
 namespace otento::permission {
 namespace {
 
-/// An EIP-7702 authorization counts, because the delegated code can spend the account's balance.
+/// Returns true if the transaction can transfer ether. That includes one with an EIP-7702
+/// authorization, because the delegated code can spend the account's balance.
 bool can_move_ether(const types::Transaction& tx) noexcept {
     return !tx.value.is_zero() || !tx.authorization_list.empty();
 }

@@ -36,7 +36,8 @@ uint16_t port_in(const uint256& word, unsigned index) {
     return static_cast<uint16_t>((word >> (16 * index)).low64());
 }
 
-/// Returns the records of the list at slot `at` in insertion order, skipping withdrawn ones.
+/// Returns the records of the permission contract's array at storage slot `at`, in insertion order.
+/// It skips records that were proposed and then withdrawn.
 template <typename At>
 auto list(const Slots& slots, uint64_t at, At&& record) {
     std::vector<std::invoke_result_t<At&, const uint256&>> out;

@@ -16,7 +16,7 @@ using types::PermissionRules;
 /// An organisation or sub-organisation. docs/reference/permission-contracts.md#status-codes lists
 /// the `status` values of all records.
 struct Organisation {
-    std::string full_id;  ///< The dotted path, such as "ACME.SALES" for a sub-organisation.
+    std::string full_id;  ///< The organisation's full dotted name, such as "ACME.SALES".
     std::string id;
     std::string parent;
     /// The top-level organisation that contains this one, or this one itself.
@@ -52,7 +52,7 @@ struct Node {
 
 /// The change that is waiting for the votes of the network administrators.
 struct Proposal {
-    uint64_t kind = 0;  ///< The type of change; 0 if none is pending.
+    uint64_t kind = 0;  ///< The type of the proposed change; 0 if no proposal is pending.
     std::string organisation;
     std::string node;
     Address account;
@@ -66,7 +66,7 @@ constexpr uint64_t APPROVED = 2;  ///< The status of an approved organisation, n
 /// must outlive it.
 class Registry {
   public:
-    /// Maximum number of records that one list returns.
+    /// Maximum number of records read from one list in the permission contracts.
     static constexpr uint64_t RECORDS_MAX = 1'000'000;
 
     Registry(const PermissionRules& rules, const state::StateView& state);

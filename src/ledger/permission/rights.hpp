@@ -40,7 +40,7 @@ class Rights {
   public:
     static constexpr size_t REMEMBERED_MAX = 1 << 18;
 
-    /// `rules` must not be null.
+    /// Creates a permission checker for `rules`, which must not be null.
     explicit Rights(std::shared_ptr<const PermissionRules> rules) : rules_(std::move(rules)) {}
 
     /// Returns true if `sender` may send `tx`. `before` is the state of the parent of the block

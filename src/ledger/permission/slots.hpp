@@ -12,7 +12,7 @@ namespace otento::permission {
 /// thread-safe, and the state must outlive it.
 class Slots {
   public:
-    static constexpr uint64_t TEXT_BYTES_MAX = 4096;  ///< Longer strings are truncated.
+    static constexpr uint64_t TEXT_BYTES_MAX = 4096;  ///< Read limit for a stored string, in bytes.
 
     Slots(const state::StateView& state, const Address& contract) noexcept
         : state_(state), contract_(contract) {}

@@ -18,8 +18,8 @@ using types::PermissionRules;
 
 constexpr uint64_t GAS = 100'000'000;  // Gas limit of each setup call. No account pays for it.
 
-/// An in-memory state that holds only the permission contracts, as their constructors would leave
-/// them, on which the setup calls run.
+/// An in-memory state on which the calls that initialise the permission contracts run. It starts
+/// with only those contracts, as their constructors would leave them.
 class SetupState {
   public:
     explicit SetupState(const PermissionRules& rules) : rules_(rules) {

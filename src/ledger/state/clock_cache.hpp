@@ -62,7 +62,7 @@ class ClockCache {
     struct Entry {
         Key key;
         uint32_t extra_bytes : 31;
-        uint32_t used : 1;  ///< Set if the entry was read since the clock hand last passed it.
+        uint32_t used : 1;  ///< Set on a read; cleared when the eviction scan passes the entry.
         Value value;
     };
     static constexpr uint32_t EXTRA_BYTES_MAX = INT32_MAX;
@@ -79,8 +79,8 @@ class ClockCache {
         return &entry.value;
     }
 
-    /// Evicts one entry. The newest entry moves into the freed position, so it survives a full turn
-    /// of the clock hand.
+    /// Evicts one cache entry with the CLOCK algorithm. The newest entry moves into the freed
+    /// position, so the eviction scan reaches it last.
     void evict() {
         const auto last = static_cast<uint32_t>(entries_.size() - 1);
         const auto advance = [&] { hand_ = hand_ < last ? hand_ + 1 : 0; };

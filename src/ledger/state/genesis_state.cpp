@@ -25,7 +25,8 @@ struct Hashed {
 };
 using HashedAccount = Hashed<Address, GenesisAccount>;
 
-/// Returns the items whose value satisfies `counts`, sorted by the hash of their key.
+/// Returns the map entries for whose value the predicate `counts` returns true, sorted by the hash
+/// of their key.
 template <typename Key, typename Value, typename Counts>
 std::vector<Hashed<Key, Value>> by_hash(const std::map<Key, Value>& items, Counts&& counts) {
     std::vector<BytesView> keys;

@@ -11,7 +11,7 @@ namespace otento::state {
 /// Returns the state root of the accounts in `genesis`.
 [[nodiscard]] Hash genesis_root(const types::Genesis& genesis);
 
-/// The caches that keep the written genesis state in memory, as far as it fits.
+/// The caches that are filled with as much of the genesis state as fits while it is written.
 struct GenesisCaches {
     BaseState& base;
     TrieStore& tries;

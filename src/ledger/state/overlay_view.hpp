@@ -17,15 +17,15 @@ class OverlayView final : public StateView {
     [[nodiscard]] std::optional<Account> account(const Address& address) const override;
     [[nodiscard]] Hash storage(const Address& address, const Hash& key) const override;
     [[nodiscard]] std::shared_ptr<const Bytes> code(const Hash& code_hash) const override;
-    /// Returns true if the account may have storage. It can return true even if the overlay has set
-    /// all of the base's slots to zero.
+    /// Returns true if the account may have storage. It can return true even if the in-memory
+    /// changes have set all of the account's stored slots to zero.
     [[nodiscard]] bool has_storage(const Address& address) const override;
     [[nodiscard]] bool failed() const noexcept override { return base_.failed(); }
 
   private:
     struct Changed {
-        std::optional<Account> account;  ///< Empty if the account was deleted.
-        bool hides_slots = false;        ///< True if the account's storage in the base was cleared.
+        std::optional<Account> account;  ///< The account's new value; empty if it was deleted.
+        bool hides_slots = false;        ///< True if the account's earlier storage was cleared.
         std::map<Hash, Hash> slots;
     };
 

@@ -10,12 +10,12 @@
 
 namespace otento::state {
 
-/// The reason why this node cannot serve a read.
+/// The reason why this node cannot return a requested block or state.
 struct ReadFault {
     enum Kind : uint8_t {
         not_here,    ///< The data exists, but this node has not downloaded it yet.
         unreadable,  ///< The data was on this node's disk but cannot be read.
-        too_old,     ///< Reconstructing the data would take too long.
+        too_old,     ///< The requested state is so old that rebuilding it would take too long.
     };
     Kind kind = unreadable;
     std::string text{};  ///< A one-sentence error message for the client.
@@ -28,7 +28,7 @@ using Found = Result<std::optional<T>, ReadFault>;
 /// Read access to the state after one block. It is immutable, and thread-safe if its view is.
 class StateReader {
   public:
-    /// `view` must not be null.
+    /// Creates a reader of the state in `view`, which must not be null.
     explicit StateReader(std::shared_ptr<const StateView> view) : view_(std::move(view)) {}
 
     [[nodiscard]] Found<Account> account(const Address& address) const {

@@ -161,8 +161,8 @@ Result<StateTries::StorageTrie, StoreError> StateTries::open_storage(
                : Err(StoreError::corrupt);
 }
 
-/// Adds to `leaves` all slots of a storage area that has been deleted since, and whose trie is
-/// therefore no longer stored.
+/// Adds to `leaves` all storage slots under the key prefix `area`. It is used for contract storage
+/// that a later block deleted, and whose trie is therefore no longer stored.
 Result<void, StoreError> StateTries::add_area(const Hash& area, ChangedLeaves& leaves) const {
     const KeyBuffer end = after_prefix(area);
     database::StoreIterator at = source_->kv.iterate(

@@ -32,7 +32,7 @@ class StateTries {
     [[nodiscard]] Result<Hash, StoreError> apply(const StateDiff& diff);
 
   private:
-    /// Keys that changed in the blocks after this state, up to the last flush.
+    /// Keys changed between the requested state and the newer trie on disk, which must be reverted.
     struct Undone {
         std::set<Address> accounts;
         std::map<Address, std::set<Hash>> slots;

@@ -11,16 +11,19 @@ struct CallLog {
     Address address;
     std::vector<Hash> topics;
     Bytes data;
-    uint64_t index = 0;     ///< The log's index within its block.
-    uint64_t position = 0;  ///< Number of calls that the same frame made before this log.
+    uint64_t index = 0;  ///< The log's index within its block.
+    /// Number of sub-calls that the emitting call frame made before this log.
+    uint64_t position = 0;
 };
 
 /// A message call, a creation or a SELFDESTRUCT.
 struct CallFrame {
     uint8_t op = 0;  ///< The opcode that creates this kind of frame.
     Address from;
-    std::optional<Address> to;     ///< Absent for a creation that failed.
-    std::optional<uint256> value;  ///< Absent for STATICCALL.
+    /// The call's recipient or the new contract; absent if creating the contract failed.
+    std::optional<Address> to;
+    /// The amount of wei that the call carries; absent for STATICCALL.
+    std::optional<uint256> value;
     uint64_t gas = 0;
     uint64_t gas_used = 0;
     Bytes input;

@@ -12,7 +12,8 @@ namespace otento::tracing {
 namespace {
 
 struct ParityText {
-    std::string_view ours;  ///< The prefix of geth's error message.
+    /// The start of a geth error message that is translated to Parity's wording.
+    std::string_view ours;
     std::string_view parity;
 };
 
@@ -85,7 +86,8 @@ void write_result(Writer& out, const CallFrame& frame, bool creates) {
     out.end_object();
 }
 
-/// Writes the selected hash of `position`, or null for a traced call, which is not in a block.
+/// Writes the block hash or transaction hash from `position`, as selected by the member pointer
+/// `hash`. Writes null for a simulated call, which is not in a block.
 void write_hash(Writer& out, const TxPosition* position, Hash TxPosition::* hash) {
     if (position != nullptr) {
         out.data(position->*hash);

@@ -79,8 +79,9 @@ class PrestateTracer final : public Tracer {
         }
     }
 
-    /// Records the callee. At the top level, it does not follow a delegation, because one set by
-    /// this transaction is not part of the prestate.
+    /// Records the called account in the prestate. For the transaction's top-level call, it does
+    /// not follow an EIP-7702 delegation, because one set by this transaction is not part of the
+    /// prestate.
     void on_enter(const evm::TraceEnter& frame) override {
         if (frame.depth != 0) {
             look_up_callee(frame.to);
@@ -183,8 +184,8 @@ class PrestateTracer final : public Tracer {
         }
     }
 
-    /// Computes the diff, keeping only the accounts that changed. A deleted account appears only in
-    /// `before_`, with all its recorded fields.
+    /// Compares the recorded accounts with their state after the transaction, and keeps only those
+    /// that changed. A deleted account appears only in `before_`, with all its recorded fields.
     void compare() {
         for (auto at = before_.begin(); at != before_.end();) {
             auto& [address, before] = *at;
@@ -202,8 +203,8 @@ class PrestateTracer final : public Tracer {
         }
     }
 
-    /// Returns the account's changed fields, and removes the slots that are unchanged or were zero
-    /// from `before`.
+    /// Returns the account's fields that the transaction changed. It also removes from `before`,
+    /// the account's prior state, the storage slots that are unchanged or were zero.
     [[nodiscard]] Account changes_of(const Address& address, Account& before) const {
         const Account now = read(address);
         Account out;

@@ -6,12 +6,12 @@ using execution::TxError;
 
 namespace {
 
-/// A transaction with a higher gas limit can run for seconds, so the guard is checked even while it
-/// is being skipped. Smaller ones run unchecked, because checking makes each opcode several times
-/// slower.
+/// Gas limit above which a transaction that is replayed without tracing is still checked against
+/// the trace's time limits, because it can run for seconds. Smaller transactions run unchecked,
+/// because checking makes each opcode several times slower.
 constexpr uint64_t UNWATCHED_GAS_MAX = 100'000'000;
 
-/// A tracer that stops the execution when the guard ends the trace.
+/// A tracer that stops the EVM when the trace hits a time or size limit or the client disconnects.
 class Watch : public evm::Tracer {
   public:
     explicit Watch(Guard& guard) : guard_(guard) {}
@@ -38,7 +38,8 @@ class Watch : public evm::Tracer {
     Guard& guard_;
 };
 
-/// Forwards execution events to a tracer until the guard ends the trace.
+/// Forwards EVM execution events to a tracer until the trace hits a time or size limit or the
+/// client disconnects.
 class Observer final : public Watch {
   public:
     Observer(Tracer& tracer, Guard& guard) : Watch(guard), tracer_(tracer) {}

@@ -28,7 +28,8 @@ struct PastBlock {
 /// arguments must outlive it.
 class Replay {
   public:
-    /// `parent` is the state before the block, and `rules` are the rules in force for the block.
+    /// Prepares to execute a block's transactions again. `parent` is the state before the block,
+    /// and `rules` are the rules in force for the block.
     Replay(const state::StateView& parent, const execution::Rules& rules, const PastBlock& block,
            const execution::BlockHashes* hashes, Guard& guard);
 
@@ -48,8 +49,9 @@ class Replay {
     const execution::BlockContext context_;
     Guard& guard_;
     execution::BlockExecutor executor_;
-    size_t next_ = 0;    ///< Index of the next transaction.
-    uint64_t logs_ = 0;  ///< Number of logs emitted so far.
+    size_t next_ = 0;  ///< Index within the block of the next transaction to replay.
+    /// Number of logs that the block's replayed transactions have emitted so far.
+    uint64_t logs_ = 0;
 };
 
 /// Executes a call under a tracer from `make`, and writes the trace to `out`. The call modifies

@@ -19,7 +19,8 @@ struct StructSettings {
     bool stack = true;
     bool storage = true;
     bool return_data = false;
-    uint64_t steps_max = 0;  ///< Maximum number of entries; 0 for no limit.
+    /// Maximum number of opcode steps that the trace records; 0 for no limit.
+    uint64_t steps_max = 0;
 };
 
 class StructLogger final : public Tracer {
@@ -159,9 +160,10 @@ class StructLogger final : public Tracer {
     const TraceContext& trace_;
     const StructSettings settings_;
     std::map<Address, Slots> storage_;
-    Writer entries_;  ///< The JSON objects of the entries written so far.
+    Writer entries_;  ///< The JSON objects of the opcode steps recorded so far.
     uint64_t steps_ = 0;
-    bool is_open_ = false;  ///< True if the last entry's object is not closed yet.
+    /// True if the JSON object of the last opcode step still lacks its closing brace.
+    bool is_open_ = false;
     uint64_t gas_used_ = 0;
     evm::Status status_ = evm::Status::success;
     Bytes output_;

@@ -29,16 +29,21 @@ struct TraceContext {
     const execution::BlockContext& block;
     const types::Transaction& tx;
     const Address& from;
-    const TxPosition* position;  ///< Null for a traced call, which is not in a block.
-    Guard& guard;                ///< A tracer must call guard.take() before it stores data.
+    /// The transaction's position in the chain; null for a simulated call, which is not in a block.
+    const TxPosition* position;
+    /// Enforces the trace's time and size limits. A tracer must call guard.take() before it stores
+    /// data.
+    Guard& guard;
 };
 
-/// Base class of the tracers. It receives every execution event until the guard ends the trace.
+/// Base class of the tracers. It receives every EVM execution event until the trace hits a time or
+/// size limit or the client disconnects.
 class Tracer : public evm::Tracer {
   public:
-    /// Called before the sender is charged for gas.
+    /// Notifies the tracer that the transaction starts, before the sender is charged for gas.
     virtual void begin() {}
-    /// Called after fees, refunds and account deletions have been applied.
+    /// Notifies the tracer that the transaction has ended, after fees, refunds and account
+    /// deletions have been applied.
     virtual void end(const TxResult& result) { (void)result; }
     /// Writes the trace as exactly one JSON value. It is called once, after end().
     virtual void write(Writer& out) = 0;

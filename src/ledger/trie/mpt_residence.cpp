@@ -5,8 +5,8 @@
 namespace otento::trie {
 namespace {
 
-/// Calls `visit(link)` for each child of the large `node` that is itself large and loaded in
-/// memory. During each call, `path` is that child's path.
+/// Calls `visit(link)` for each child of the trie node `node` that is loaded in memory and has more
+/// than SMALL_LEAVES_MAX leaves below it. During each call, `path` is that child's path.
 template <typename Visit>
 void for_each_large(Node& node, Path& path, Visit&& visit) {
     if (node.kind == NodeKind::extension) {

@@ -16,7 +16,9 @@ enum class PoolError : uint8_t {
     already_known,
     already_mined,  ///< The transaction is already in a block.
     replacement_underpriced,
-    replacement_early,  ///< The transaction to replace has not waited for REPLACE_AFTER_MS yet.
+    /// The pooled transaction with the same nonce cannot be replaced yet, because it has waited for
+    /// less than REPLACE_AFTER_MS.
+    replacement_early,
     oversized,
     pool_full,
     account_limit,
@@ -25,12 +27,17 @@ enum class PoolError : uint8_t {
 /// The node is not accepting transactions, temporarily or permanently.
 struct Closed {
     enum class Why : uint8_t {
-        /// The node is not a member or cannot confirm that it is; `detail` is the full message.
+        /// The transaction is rejected because this node is not a cluster member or cannot confirm
+        /// that it is one; `detail` is the full error message.
         not_member,
-        no_peers,      ///< No other member is reachable to store a second copy.
-        copy_backlog,  ///< Too many transactions are waiting for their second copy.
-        unwritable,    ///< The journal cannot be written; `detail` is the disk error.
-        unreadable,    ///< The state cannot be read.
+        /// No other cluster member is reachable to store a backup copy of the transaction.
+        no_peers,
+        /// Too many transactions are waiting for another cluster member to store a backup copy.
+        copy_backlog,
+        /// The transaction cannot be written to the journal on disk; `detail` is the disk error.
+        unwritable,
+        /// This node cannot read the chain state, so it cannot validate the transaction.
+        unreadable,
         shutting_down,
     };
     Why why = Why::not_member;

@@ -8,15 +8,15 @@
 
 namespace otento::types {
 
-/// A transaction as members exchange it and journals store it. It is not decoded, because that
-/// costs a signature recovery and most copies held for other members are never used.
+/// A transaction as members exchange it and journals store it. It stays encoded, because decoding
+/// costs a signature recovery and most backups of other members' transactions are never used.
 struct EncodedTransaction {
     std::shared_ptr<const Bytes> encoded;  ///< The transaction's canonical encoding.
     Hash hash;
-    /// Unix time in milliseconds at which a client submitted it; 0 if unknown.
+    /// Unix time in milliseconds at which a client submitted the transaction; 0 if unknown.
     uint64_t accepted_ms = 0;
-    /// Speeds up sender recovery. It is untrusted until the sender is recovered, and is not
-    /// journaled.
+    /// The sender's public key and signature point, which speed up sender recovery. They are
+    /// untrusted until the sender is recovered, and are not written to the journal.
     crypto::MaybeHint hint{};
 };
 
