@@ -17,7 +17,7 @@ namespace {
     auto outcomes = decode_receipts(receipts);
     if (!outcomes || outcomes->size() != block.transactions.size() ||
         execution::receipts_root(*outcomes) != block.header.receipts_root) {
-        return Err(std::string("its receipts do not match the header's receipts root"));
+        return Err(std::string("the block's receipts do not match the header's receipts root"));
     }
     uint64_t gas_before = 0;
     for (size_t i = 0; i < outcomes->size(); ++i) {
@@ -74,12 +74,16 @@ namespace {
     const uint64_t number = block.block->header.number;
     TRY(const auto indexed, blocks.number_of(block.hash));
     if (indexed != number) {
-        return Err(std::string("the index does not list its hash under its number"));
+        return Err(std::string(
+            "the chain database's block index does not map this block's hash to its number"));
     }
     for (size_t i = 0; i < block.tx_hashes.size(); ++i) {
         TRY(const auto location, blocks.find_transaction(block.tx_hashes[i]));
         if (!location || location->number != number || location->index != i) {
-            return Err(fmt::format("the index does not list transaction {} at its position", i));
+            return Err(
+                fmt::format("the chain database's transaction index does not list transaction {} "
+                            "at its position in this block",
+                            i));
         }
     }
     return {};
@@ -93,7 +97,7 @@ Result<void, std::string> verify_stored_block(const ViewSource& source, uint64_t
     TRY(const auto stored, source.blocks.block(number));
     TRY(const auto header, source.blocks.header(number));
     if (!encoded || !stored || !header) {
-        return Err(std::string("it is not in the database"));
+        return Err(std::string("the block is missing from the chain database"));
     }
     auto decoded =
         decode_and_recover(std::make_shared<const Bytes>(std::move(encoded->block)), source.config);
@@ -102,15 +106,18 @@ Result<void, std::string> verify_stored_block(const ViewSource& source, uint64_t
     }
     // The store has two copies of the header: one in the body's record and one in its own.
     if (decoded->hash != hash || types::header_hash(*header) != hash) {
-        return Err(std::string("its header does not match its hash"));
+        return Err(std::string("the header in the chain database does not match the block's hash"));
     }
     TRY(const ExecutedBlock proven, prove(*std::move(decoded), encoded->receipts));
     // No root covers the following fields. They are derived from the body and the receipts.
     if (stored->senders != proven.senders) {
-        return Err(std::string("its stored senders are not the signers of its transactions"));
+        return Err(
+            std::string("the senders stored in the chain database are not the signers of the "
+                        "block's transactions"));
     }
     if (stored->receipts != proven.receipts) {
-        return Err(std::string("a receipt has the wrong gas used or contract address"));
+        return Err(std::string(
+            "a receipt in the chain database has the wrong gas used or contract address"));
     }
     return verify_indexes(source.blocks, proven);
 }
@@ -122,7 +129,7 @@ Result<Backfill, std::string> Backfill::of(std::shared_ptr<ViewSource> source) {
     }
     TRY(const auto above, source->blocks.header(begin));
     if (!above) {
-        return Err(fmt::format("block {} is missing from the database", begin));
+        return Err(fmt::format("block {} is missing from the chain database", begin));
     }
     return Backfill(std::move(source), above->parent_hash);
 }
@@ -152,7 +159,10 @@ Result<BlockRepair, std::string> Backfill::repair(uint64_t number) const {
     for (uint64_t above = number + 1;; ++above) {
         const auto header = source_->blocks.header(above);
         if (header && !*header) {
-            return Err(fmt::format("no header above block {} can be read", number));
+            return Err(
+                fmt::format("cannot repair block {}: the chain database has no readable header of "
+                            "a later block to verify it against",
+                            number));
         }
         if (header) {
             return BlockRepair(source_, number, above - 1, (*header)->parent_hash);
@@ -194,7 +204,7 @@ Result<void, std::string> checkpoint_state(const database::KeyValueStore& store,
     const BlockStore blocks(**copy, BlockStore::first_column(), {});
     TRY(const auto head, blocks.head());
     if (!head) {
-        return Err(std::string("the database has no head block"));
+        return Err(std::string("the copy of the chain database has no head block"));
     }
     auto batch = (*copy)->batch();
     TRY_VOID(blocks.stage_newest(batch, BlockStore(store, BlockStore::first_column(), {}),

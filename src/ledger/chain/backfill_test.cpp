@@ -155,7 +155,9 @@ TEST_F(BackfillTest, hashes_that_do_not_lead_to_the_head_are_noticed) {
     ASSERT_TRUE(opened);
     const auto proven = (*opened)->prove_state();
     ASSERT_FALSE(proven);
-    EXPECT_EQ(proven.error().detail, "header of block 299");
+    EXPECT_EQ(proven.error().detail,
+              "the header of block 299 in the chain database is unreadable or does not match the "
+              "block's hash");
 }
 
 TEST_F(BackfillTest, rejects_a_head_header_that_does_not_match_its_stored_hash) {
@@ -176,7 +178,9 @@ TEST_F(BackfillTest, rejects_a_head_header_that_does_not_match_its_stored_hash) 
     ASSERT_TRUE(opened) << opened.error().detail;
     const auto proven = (*opened)->prove_state();
     ASSERT_FALSE(proven);
-    EXPECT_EQ(proven.error().detail, "header of block 300");
+    EXPECT_EQ(proven.error().detail,
+              "the header of block 300 in the chain database is unreadable or does not match the "
+              "block's hash");
 }
 
 /// Edits the head block of a fetched state while its header and hash stay the same.
@@ -233,9 +237,9 @@ TEST_F(EditedHeadTest, rejects_a_body_that_does_not_match_the_header) {
 }
 
 TEST_F(EditedHeadTest, rejects_receipts_that_do_not_match_the_header) {
-    expect_rejected("its receipts",
+    expect_rejected("block's receipts",
                     [](Block&, ExecutedBlock& head) { head.receipts[0].success = false; });
-    expect_rejected("its receipts",
+    expect_rejected("block's receipts",
                     [](Block&, ExecutedBlock& head) { head.receipts[1].logs.clear(); });
 }
 
@@ -261,7 +265,8 @@ TEST_F(EditedHeadTest, rejects_a_header_record_that_differs_from_the_block) {
         append(record, types::encode_header(header));
         batch.put(BlockStore::block_columns().front(), number, record);
     };
-    EXPECT_EQ(rejection_after(edit), "block 300: its header does not match its hash");
+    EXPECT_EQ(rejection_after(edit),
+              "block 300: the header in the chain database does not match the block's hash");
 }
 
 TEST_F(BackfillTest, what_is_not_proven_is_not_taken) {
@@ -277,10 +282,10 @@ TEST_F(BackfillTest, what_is_not_proven_is_not_taken) {
     refused({whole[0], whole[2]}, "block 298 does not match the parent hash in the next block");
     auto changed = whole;
     changed[2].receipts = {0xc0};
-    refused(changed, "block 297: its receipts do not match the header's receipts root");
+    refused(changed, "block 297: the block's receipts do not match the header's receipts root");
     changed = whole;
     changed[1].receipts.pop_back();
-    refused(changed, "block 298: its receipts");
+    refused(changed, "block 298: the block's receipts");
     changed = whole;
     changed[1].block.back() ^= 1;
     EXPECT_FALSE(missing.add(changed));

@@ -321,8 +321,10 @@ BlockStore::ReadResult<uint64_t> BlockStore::number_of(const Hash& block_hash) c
         return std::optional<uint64_t>{};
     }
     if (record->size() != 8) {
-        return damaged(numbers, block_hash,
-                       fmt::format("corrupt number of block {}", to_hex0x(block_hash)));
+        return damaged(
+            numbers, block_hash,
+            fmt::format("the block index record that maps hash {} to a block number is corrupt",
+                        to_hex0x(block_hash)));
     }
     return std::optional<uint64_t>{load_be<uint64_t>(record->data())};
 }
@@ -333,8 +335,10 @@ BlockStore::ReadResult<TxLocation> BlockStore::find_transaction(const Hash& tx_h
         return std::optional<TxLocation>{};
     }
     if (record->size() != 12) {
-        return damaged(tx_index, tx_hash,
-                       fmt::format("corrupt index of transaction {}", to_hex0x(tx_hash)));
+        return damaged(
+            tx_index, tx_hash,
+            fmt::format("the index record that locates transaction {} in the chain is corrupt",
+                        to_hex0x(tx_hash)));
     }
     return std::optional<TxLocation>{TxLocation{.number = load_be<uint64_t>(record->data()),
                                                 .index = load_be<uint32_t>(record->data() + 8)}};
@@ -495,7 +499,8 @@ Result<void, std::string> BlockStore::stage_newest(WriteBatch& batch, const Bloc
     const auto copy = [&](Column which, uint64_t number) -> Result<void, std::string> {
         TRY(const auto record, from.get(which, number_key(number)));
         if (!record) {
-            return Err(fmt::format("block {} is not in the source database", number));
+            return Err(
+                fmt::format("cannot copy block {}: it is missing from the chain database", number));
         }
         batch.put(column(which), number_key(number), *record);
         return {};

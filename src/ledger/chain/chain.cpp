@@ -38,7 +38,7 @@ std::string_view to_string(ChainError error) noexcept {
         case ChainError::wrong_parent:
             return "the block is not a child of the head block";
         case ChainError::in_use:
-            return "the database is in use by another process";
+            return "the chain database is in use by another process";
     }
     return "chain error";
 }
@@ -297,7 +297,9 @@ Result<void, ChainFailure> Chain::Impl::load(const ChainOptions& options,
     TRY(const auto applied, checked_read(*source, source->blocks.applied_index()));
     TRY(const auto carried, checked_read(*source, source->blocks.head_index()));
     if (!head_record) {
-        return failure(ChainError::corrupt, "the head record is missing");
+        return failure(
+            ChainError::corrupt,
+            "the chain database has no record of which block is the latest (the head block)");
     }
     const uint64_t number = head_record->number;
     TRY(auto block, checked_read(*source, source->blocks.block(number)));
@@ -306,12 +308,16 @@ Result<void, ChainFailure> Chain::Impl::load(const ChainOptions& options,
     }
     if (state->number() != number || state->state_root() != block->block->header.state_root) {
         return failure(ChainError::corrupt,
-                       fmt::format("state is at block {}, chain at {}", state->number(), number));
+                       fmt::format("the chain database is inconsistent: its state (block {}) does "
+                                   "not match its head block {}",
+                                   state->number(), number));
     }
     for (uint64_t n = number - std::min(number, BLOCK_HASH_WINDOW); n < number; ++n) {
         TRY(const auto hash, checked_read(*source, source->blocks.hash_of(n)));
         if (!hash) {
-            return failure(ChainError::corrupt, fmt::format("the hash of block {} is missing", n));
+            return failure(
+                ChainError::corrupt,
+                fmt::format("the hash of block {} is missing from the chain database", n));
         }
         recent_hashes_.push_back(*hash);
     }
@@ -355,14 +361,20 @@ Result<void, ChainFailure> Chain::Impl::prove_hashes() const {
     uint64_t number = head->block->header.number;
     // The members confirm only the head's hash. This check ties the state root to that hash.
     if (types::header_hash(head->block->header) != head->hash) {
-        return failure(ChainError::corrupt, fmt::format("invalid header of block {}", number));
+        return failure(ChainError::corrupt,
+                       fmt::format("the header of block {} in the chain database is unreadable or "
+                                   "does not match the block's hash",
+                                   number));
     }
     Hash expected = head->block->header.parent_hash;
     for (size_t known = recent_hashes_.size(); known > 1; --known) {
         const auto header = source->blocks.header(--number);
         if (!header || !*header || types::header_hash(**header) != expected ||
             recent_hashes_[known - 2] != expected) {
-            return failure(ChainError::corrupt, fmt::format("invalid header of block {}", number));
+            return failure(ChainError::corrupt,
+                           fmt::format("the header of block {} in the chain database is unreadable "
+                                       "or does not match the block's hash",
+                                       number));
         }
         expected = (*header)->parent_hash;
     }
@@ -539,8 +551,9 @@ Result<PendingPtr, BlockFault> Chain::Impl::verify(const PendingPtr& parent,
     if (header.parent_hash != hash_of(parent)) {
         return Err(BlockFault{
             .error = BlockError::unknown_parent,
-            .detail = fmt::format("block {} builds on {}, not on {}", header.number,
-                                  to_hex0x(header.parent_hash), to_hex0x(hash_of(parent)))});
+            .detail = fmt::format("block {} has the parent hash {}, but the expected parent is {}",
+                                  header.number, to_hex0x(header.parent_hash),
+                                  to_hex0x(hash_of(parent)))});
     }
     TRY_VOID(check_header(source->config, header, header_of(parent)));
     const Rules rules = execution::rules_at(source->config, header.number, header.timestamp);
@@ -790,7 +803,8 @@ Result<void, ChainFailure> Chain::prove_state() {
     const Hash& expected = head()->block->header.state_root;
     if (*root != expected) {
         return failure(ChainError::corrupt,
-                       fmt::format("the state has the root {}, but block {} says {}",
+                       fmt::format("the state in the chain database has the root {}, but the "
+                                   "header of block {} has the state root {}",
                                    to_hex0x(*root), head_number(), to_hex0x(expected)));
     }
     return {};

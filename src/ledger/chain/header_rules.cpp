@@ -65,10 +65,12 @@ constexpr uint64_t QUORUM_GAS_LIMIT_DIVISOR = 4096;
     const uint64_t change =
         header.gas_limit > before ? header.gas_limit - before : before - header.gas_limit;
     if (change != 0 && change >= before / GAS_LIMIT_BOUND_DIVISOR) {
-        return wrong(fmt::format("gas limit {} is too far from {}", header.gas_limit, before));
+        return wrong(
+            fmt::format("block gas limit {} is too far from the parent block's limit of {}",
+                        header.gas_limit, before));
     }
     if (header.gas_limit < GAS_LIMIT_MIN || header.gas_limit > GAS_LIMIT_MAX) {
-        return wrong(fmt::format("gas limit {} is out of range", header.gas_limit));
+        return wrong(fmt::format("block gas limit {} is out of range", header.gas_limit));
     }
     if (header.gas_used > header.gas_limit) {
         return wrong(
@@ -77,7 +79,7 @@ constexpr uint64_t QUORUM_GAS_LIMIT_DIVISOR = 4096;
     if (rules.at_least(Fork::london)) {
         const uint256 expected = rules.fee_market ? execution::next_base_fee(parent) : uint256{};
         if (*header.base_fee_per_gas != expected) {
-            return wrong(fmt::format("base fee {} instead of {}",
+            return wrong(fmt::format("the block header has base fee {} instead of {}",
                                      header.base_fee_per_gas->to_decimal(), expected.to_decimal()));
         }
     }
@@ -102,7 +104,8 @@ constexpr uint64_t QUORUM_GAS_LIMIT_DIVISOR = 4096;
                                                     const Header& parent, const Rules& rules) {
     const uint64_t before = parent_time(config, parent);
     if (header.timestamp < before) {
-        return wrong(fmt::format("timestamp {} before the parent's {}", header.timestamp, before));
+        return wrong(
+            fmt::format("block timestamp {} is before the parent's {}", header.timestamp, before));
     }
     if (header.extra_data.size() > EXTRA_DATA_MAX) {
         return wrong("extra data too long");
@@ -136,8 +139,8 @@ constexpr uint64_t QUORUM_GAS_LIMIT_DIVISOR = 4096;
     }
     const uint64_t expected = execution::next_excess_blob_gas(parent, rules);
     if (*header.excess_blob_gas != expected) {
-        return wrong(
-            fmt::format("excess blob gas {} instead of {}", *header.excess_blob_gas, expected));
+        return wrong(fmt::format("the block header has excess blob gas {} instead of {}",
+                                 *header.excess_blob_gas, expected));
     }
     return {};
 }
@@ -146,8 +149,8 @@ constexpr uint64_t QUORUM_GAS_LIMIT_DIVISOR = 4096;
                                                       const Header& header, const Header& parent,
                                                       const Rules& rules) {
     if (header.timestamp <= parent.timestamp) {
-        return wrong(fmt::format("timestamp {} not after the parent's {}", header.timestamp,
-                                 parent.timestamp));
+        return wrong(fmt::format("block timestamp {} is not after the parent's {}",
+                                 header.timestamp, parent.timestamp));
     }
     if (header.extra_data.size() > ETHEREUM_EXTRA_DATA_MAX) {
         return wrong("extra data too long");

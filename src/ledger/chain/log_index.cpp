@@ -144,7 +144,8 @@ std::optional<uint64_t> LogIndex::end() const {
         return std::nullopt;
     }
     if (*record && (*record)->size() != sizeof(uint64_t)) {
-        kv_.report_damage(column_, bytes_of(INDEX_END_KEY), "corrupt end marker in the log index");
+        kv_.report_damage(column_, bytes_of(INDEX_END_KEY),
+                          "the record of how many blocks the event log index covers is corrupt");
         return std::nullopt;
     }
     return *record ? load_be<uint64_t>((*record)->data()) : 0;

@@ -11,7 +11,7 @@ Result<bool, std::string> LogIndexer::step(uint64_t head) {
     if (!segment_) {
         const auto end = source_->log_index.end();
         if (!end) {
-            return Err(std::string("the log index cannot be read"));
+            return Err(std::string("the event log index in the chain database cannot be read"));
         }
         next_ = *end;
         segment_.emplace(next_);

@@ -49,9 +49,11 @@ database::StoreResult<std::shared_ptr<ViewSource>> ViewSource::open(const ChainO
         }
     };
     if (has_lost_its_files(options.path)) {
-        return Err(
-            database::StoreError{database::StoreError::corrupt,
-                                 fmt::format("{}: the file CURRENT is missing", options.path)});
+        return Err(database::StoreError{
+            database::StoreError::corrupt,
+            fmt::format(
+                "{}: the file CURRENT is missing, so RocksDB cannot open this chain database",
+                options.path)});
     }
     TRY(auto kv, database::KeyValueStore::open(store));
     auto source = std::make_shared<ViewSource>(std::move(kv), options.config(),

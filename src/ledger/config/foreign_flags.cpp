@@ -232,10 +232,13 @@ void add_dangerous(std::vector<Flag>& out) {
                  "would be missing",
                  {"plugins"});
     add_rejected(out, ValueKind::toggle,
-                 "every node stores the full chain; start this node as a member or a learner",
+                 "qlight clients are not supported, because every node stores the full chain; "
+                 "start this node as a member or a learner",
                  {"qlight.client"});
-    add_rejected(out, ValueKind::toggle, "a member of a Raft cluster runs until it is stopped",
-                 {"exitwhensynced"});
+    add_rejected(
+        out, ValueKind::toggle,
+        "Otento cannot exit after syncing: a member of a Raft cluster runs until it is stopped",
+        {"exitwhensynced"});
 }
 
 }  // namespace

@@ -104,21 +104,22 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
         "Node to copy blocks from: a URL, HOST:PORT or an IPC socket path");
     add(followers, {"until", "height"}, {number, tool.height}, "Number of the last block to copy");
     add(followers, {"poll"}, {milliseconds, tool.poll_ms},
-        "Interval at which the source is polled for new blocks");
+        "Interval at which the node named by --from is polled for new blocks");
     add(followers, {"quiet-period", "quiet"}, {milliseconds, tool.quiet_ms},
-        "How long the source must mint no block for the cutover to pass");
+        "How long the GoQuorum network must create no block before 'otento cutover' accepts that "
+        "it has stopped");
     add(followers, {"wait-timeout", "patience"}, {milliseconds, tool.wait_timeout_ms},
-        "How long the cutover waits for the source to deliver missing blocks, and for a running "
-        "'otento follow' to exit");
+        "How long 'otento cutover' waits for the GoQuorum node to deliver missing blocks, and for "
+        "a running 'otento follow' to exit");
     add(followers, {"discard-later-blocks", "leave-behind"}, {toggle, tool.leave_behind},
-        "Let the cutover pass even if the source has blocks after the cutover block. Those blocks "
-        "are not copied");
+        "Let 'otento cutover' succeed even if the GoQuorum node has blocks after the last block to "
+        "migrate. Those blocks are not copied");
 
     add({"recover"}, {"yes"}, {word, tool.yes},
         "Confirm the recovery without a prompt. The value must be the chain ID");
     add({"recover"}, {"ignore-archive"}, {toggle, tool.ignore_archive},
-        "Recover even if the archive named by --archive has other blocks or a later generation, or "
-        "cannot be read. Blocks that only the archive has are lost");
+        "Recover even if the archive named by --archive has other blocks, records a later recovery "
+        "or restore, or cannot be read. Blocks that only the archive has are lost");
 
     add({"archive"}, {"from"}, {text, tool.from},
         "Comma-separated nodes to copy blocks from: URLs, HOST:PORT or IPC socket paths. One node "
@@ -126,7 +127,7 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
     add({"archive"}, {"to"}, {path, tool.archive_location},
         "Location of the archive: a directory or s3://BUCKET/PREFIX");
     add({"archive"}, {"once"}, {toggle, tool.once},
-        "Copy up to the source's current head, then exit");
+        "Archive the blocks up to the current head of the node named by --from, then exit");
     add({"archive"}, {"repair"}, {toggle, tool.repair},
         "Fetch the archive's missing and damaged files again, verify the archive and exit");
     add({"restore"}, {"from"}, {path, tool.archive_location},

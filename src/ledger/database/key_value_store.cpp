@@ -181,8 +181,10 @@ class ErrorWatch final : public rocksdb::EventListener {
             return none;
         });
         if (is_first) {
-            logger::error("storage", "the store accepts no writes until it is reopened: {}",
-                          failure->text);
+            logger::error(
+                "storage",
+                "after a failed write, the database accepts no writes until it is reopened: {}",
+                failure->text);
         }
     }
     [[nodiscard]] std::shared_ptr<const StoreError> first() const {
@@ -255,8 +257,8 @@ class StoreImpl {
         if (db != nullptr) {
             const rocksdb::Status status = db->Close();
             if (!status.ok()) {
-                logger::warn("storage", "closing the store failed path={} reason={}", options.path,
-                             status.ToString());
+                logger::warn("storage", "closing the database failed path={} reason={}",
+                             options.path, status.ToString());
             }
         }
     }
@@ -422,7 +424,8 @@ StoreResult<std::shared_ptr<StoreImpl>> open_store(const StoreOptions& options) 
         const auto same = [&](const auto& known) { return known.name == family.name; };
         if (family.name.empty() || std::any_of(descriptors.begin(), descriptors.end(), same)) {
             return Err(
-                StoreError{StoreError::bad_options, "column family named twice: " + family.name});
+                StoreError{StoreError::bad_options,
+                           "a database column family name is empty or used twice: " + family.name});
         }
         descriptors.emplace_back(family.name, family_options(family, impl->cache));
     }

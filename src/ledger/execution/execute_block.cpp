@@ -31,7 +31,7 @@ std::string_view to_string(BlockError error) noexcept {
         case BlockError::state_root:
             return "state root mismatch";
         case BlockError::state_unreadable:
-            return "state cannot be read";
+            return "state cannot be read from the chain database";
         case BlockError::header:
             return "invalid header";
         case BlockError::unknown_parent:
@@ -63,9 +63,14 @@ template <typename T>
 [[nodiscard]] BlockFault system_fault(SystemCallError error) {
     switch (error) {
         case SystemCallError::contract_missing:
-            return {.error = BlockError::system_call, .detail = "request contract without code"};
+            return {
+                .error = BlockError::system_call,
+                .detail = "a system contract for execution-layer requests (EIP-7685) has no code"};
         case SystemCallError::call_failed:
-            return {.error = BlockError::system_call, .detail = "request contract call failed"};
+            return {
+                .error = BlockError::system_call,
+                .detail =
+                    "the call to a system contract for execution-layer requests (EIP-7685) failed"};
         case SystemCallError::bad_deposit:
             return {.error = BlockError::system_call, .detail = "malformed deposit event"};
     }

@@ -15,7 +15,7 @@ std::optional<std::string> administrators_warning(std::span<const Address> admin
     }
     return fmt::format(
         "the genesis file names only {}. Name at least three, with 'otento genesis --admin A,B,C' "
-        "or in config.otento.permissions.accounts. If the ledger already runs, keep the file and "
+        "or in config.otento.permissions.accounts. If the network already runs, keep the file and "
         "add administrators with quorumPermission.assignAdminRole",
         count == 1 ? "one network administrator. If that key is lost, no account can administer "
                      "the network again"

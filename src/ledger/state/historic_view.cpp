@@ -26,8 +26,9 @@ std::optional<AccountRecord> HistoricView::record(const Address& address) const 
 }
 
 void HistoricView::report(Column column, BytesView key) const {
-    source_->kv.report_damage(source_->columns(column), key,
-                              "a state record is missing or malformed");
+    source_->kv.report_damage(
+        source_->columns(column), key,
+        "a record needed to read an earlier block's state is missing or malformed");
     failed_ = true;
 }
 

@@ -15,19 +15,20 @@ using database::WriteBatch;
 std::string_view to_string(StoreError error) noexcept {
     switch (error) {
         case StoreError::io:
-            return "state store cannot be read or written";
+            return "the state in the chain database cannot be read or written";
         case StoreError::corrupt:
-            return "state store is corrupt";
+            return "the state in the chain database is corrupt";
         case StoreError::wrong_parent:
-            return "the block is not a child of the committed state";
+            return "the block is not a child of the last block whose state was committed";
         case StoreError::too_deep:
-            return "too many uncommitted blocks";
+            return "too many executed blocks are waiting to be committed";
         case StoreError::too_old:
-            return "too many changes since that state";
+            return "the requested state is too old: rebuilding it would undo too many later "
+                   "changes";
         case StoreError::pruned:
             break;
     }
-    return "state is not kept";
+    return "the requested block's state is not kept on this node";
 }
 
 class Store::Impl {
