@@ -11,7 +11,7 @@ Result<bool, std::string> LogIndexer::step(uint64_t head) {
     if (!segment_) {
         const auto end = source_->log_index.end();
         if (!end) {
-            return Err(std::string("the log index cannot be read"));
+            return Err(std::string("the event log index in the chain database cannot be read"));
         }
         next_ = *end;
         segment_.emplace(next_);
@@ -31,7 +31,8 @@ Result<bool, std::string> LogIndexer::step(uint64_t head) {
     return next_ <= head;
 }
 
-/// Adds logs to the current segment up to block `head`, or until the segment is full.
+/// Adds the logs of the next blocks to the unwritten segment of the log index, until it reaches
+/// block `head` or the segment is full.
 Result<void, std::string> LogIndexer::read_up_to(uint64_t head) {
     // Small, because a few large blocks can fill the segment.
     constexpr uint64_t HEADERS_AT_ONCE = 128;

@@ -27,16 +27,18 @@ namespace {
 constexpr int BLOOM_BITS_PER_KEY = 10;
 /// The thresholds at which tiered compaction merges a column's sorted runs.
 struct Tiers {
-    int runs;  ///< Number of runs at which merging starts.
-    /// A run joins a merge if it is at most this much larger than the newer runs together.
+    int runs;  ///< Number of RocksDB sorted runs at which compaction starts to merge them.
+    /// Compaction includes a RocksDB sorted run in a merge if the run is at most this many percent
+    /// larger than all newer runs together.
     unsigned larger_percent;
-    /// All runs are merged when the newer ones reach this percentage of the oldest run's size.
+    /// Compaction merges all RocksDB sorted runs when the newer ones together reach this percentage
+    /// of the oldest one's size.
     unsigned waiting_percent;
 };
 constexpr Tiers TIERED{.runs = 8, .larger_percent = 30, .waiting_percent = 100};
 constexpr Tiers LAZY{.runs = 16, .larger_percent = 1, .waiting_percent = 200};
-/// Minimum number of runs per merge. Flushes vary in size, and with a lower value two or three of
-/// them would be merged repeatedly.
+/// Minimum number of RocksDB sorted runs that one compaction merges. Flushed files vary in size,
+/// and with a lower value two or three of them would be merged repeatedly.
 constexpr unsigned MERGED_RUNS_MIN = 4;
 /// The allocation unit of a write buffer. With RocksDB's default of one megabyte, a dozen nearly
 /// empty columns would use up the shared budget and be flushed constantly.
@@ -179,8 +181,10 @@ class ErrorWatch final : public rocksdb::EventListener {
             return none;
         });
         if (is_first) {
-            logger::error("storage", "the store accepts no writes until it is reopened: {}",
-                          failure->text);
+            logger::error(
+                "storage",
+                "after a failed write, the database accepts no writes until it is reopened: {}",
+                failure->text);
         }
     }
     [[nodiscard]] std::shared_ptr<const StoreError> first() const {
@@ -253,8 +257,8 @@ class StoreImpl {
         if (db != nullptr) {
             const rocksdb::Status status = db->Close();
             if (!status.ok()) {
-                logger::warn("storage", "closing the store failed path={} reason={}", options.path,
-                             status.ToString());
+                logger::warn("storage", "closing the database failed path={} reason={}",
+                             options.path, status.ToString());
             }
         }
     }
@@ -420,7 +424,8 @@ StoreResult<std::shared_ptr<StoreImpl>> open_store(const StoreOptions& options) 
         const auto same = [&](const auto& known) { return known.name == family.name; };
         if (family.name.empty() || std::any_of(descriptors.begin(), descriptors.end(), same)) {
             return Err(
-                StoreError{StoreError::bad_options, "column family named twice: " + family.name});
+                StoreError{StoreError::bad_options,
+                           "a database column family name is empty or used twice: " + family.name});
         }
         descriptors.emplace_back(family.name, family_options(family, impl->cache));
     }
