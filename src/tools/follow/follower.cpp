@@ -50,7 +50,7 @@ const FollowStatus& Follower::fail(const SourceFailure& failure) {
         case SourceError::wrong_block:
             break;
     }
-    // A bit may flip on the way: it is asked again once.
+    // The response may have been corrupted in transit, so the block is requested once more.
     if (!suspicion_) {
         suspicion_ = failure.text;
         logger::warn("follow", "{}; requesting the block again", failure.text);
