@@ -12,8 +12,8 @@ namespace otento::crypto::points {
 
 inline constexpr Field ONE{{1, 0, 0, 0}};
 inline constexpr Field SEVEN{{7, 0, 0, 0}};
-/// A primitive cube root of 1 in the field. It gives the endomorphism lambda * (x, y) = (beta * x,
-/// y).
+/// A primitive cube root of 1 in the field. It gives the endomorphism
+/// lambda * (x, y) = (beta * x, y).
 inline constexpr Field BETA{
     {0xc1396c28719501ee, 0x9cf0497512f58995, 0x6e64479eac3434e9, 0x7ae96a2b657c0710}};
 inline constexpr Field BASE_X{

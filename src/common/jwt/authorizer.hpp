@@ -24,8 +24,8 @@ struct Rules {
 /// Verifies the bearer tokens of HTTP requests. It is thread-safe.
 class Authorizer {
   public:
-    /// Callback that loads the verification keys, or returns why it cannot. It is called again, at
-    /// most once a minute, when a token names an unknown key.
+    /// Callback that loads the verification keys, or returns why it cannot. It is called again when
+    /// the keys are an hour old or a token names an unknown key, at most once a minute.
     using KeySource = std::function<Result<Keys, std::string>()>;
 
     Authorizer(KeySource source, Rules rules, const Clock& clock);

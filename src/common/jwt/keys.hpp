@@ -24,7 +24,7 @@ class Keys {
 
     enum class Verdict {
         good,
-        /// The token names a known key, but its signature does not verify with that key.
+        /// Keys match the token's algorithm and key ID (if any), but none verifies its signature.
         forged,
         unknown_key,  ///< No key has the token's key ID and algorithm.
     };

@@ -3,8 +3,8 @@
 // address or topic together with its position in a log; it hashes to a bucket and a fingerprint.
 //
 // Layout of the column `log_index`, with sizes in bytes and all numbers big-endian:
-// - The key bucket (2) || last block of the segment (8) holds sorted postings, each fingerprint (4)
-// || distance below that last block (2).
+// - The key `bucket (2) || last block of the segment (8)` holds sorted postings. Each posting is
+//   `fingerprint (4) || distance below that last block (2)`.
 // - The key "end" holds the first block that is not indexed (8).
 #pragma once
 

@@ -23,7 +23,7 @@ class Confirmations {
     void on_receipt_request(uint64_t block) noexcept;
     /// Records that a client requested the newest block or its number.
     void on_head_request() noexcept;
-    /// Records that a client read an account at an earlier block and that the account has changed
+    /// Records that a client read an account's nonce at an earlier block and that it has changed
     /// since. This counts as waiting for confirmations, because the deployment tool Hardhat
     /// Ignition makes this check and, instead of polling, refuses to start until more blocks exist.
     /// `head` is the newest block's number.
@@ -46,7 +46,7 @@ class Confirmations {
     /// request; 0 if none has polled since.
     std::atomic<uint64_t> first_poll_ns_ = 0;
     std::atomic<uint64_t> last_poll_ns_ = 0;
-    /// Time at which a client last read an account at an earlier block and the account had changed
+    /// Time at which a client last read an account's nonce at an earlier block and it had changed
     /// since; see on_history_request().
     std::atomic<uint64_t> depth_at_ns_ = 0;
     std::atomic<bool> has_subscribers_ = false;

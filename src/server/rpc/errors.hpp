@@ -22,8 +22,8 @@ using jsonrpc::Error;
 /// Returns the error for a failed change of members, leader or autopilot settings. It has the code
 /// MEMBERSHIP_CHANGE_FAILED unless `message` is one of GoQuorum's.
 [[nodiscard]] Error membership_error(std::string message);
-/// Returns the code for a rejected transaction, or null if the rejection uses a message of geth or
-/// GoQuorum.
+/// Returns the code for a rejected transaction, or null if the rejection can use a message of geth
+/// or GoQuorum, as Closed::Why::not_member can.
 [[nodiscard]] const ErrorCode* rejection_code(const txpool::Rejection& rejection) noexcept;
 /// Returns the error for a rejected transaction. `code` is the result of rejection_code().
 [[nodiscard]] Error submit_error(std::string message, const ErrorCode* code);

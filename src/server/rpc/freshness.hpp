@@ -23,7 +23,7 @@ struct Freshness {
 [[nodiscard]] Result<Freshness, std::string> freshness_of(const net::HttpRequest& request);
 
 /// Waits until this node's chain is as up to date as `wanted` demands, then calls `done` once with
-/// an empty string. On a timeout, calls `done` with an error message instead.
+/// an empty string. `done` gets an error message on a timeout or if `min_block` does not exist yet.
 void await_freshness(Backend& backend, const Freshness& wanted,
                      std::function<void(std::string problem)> done);
 

@@ -21,7 +21,7 @@ struct BlockRange {
     uint64_t from = 0;
     uint64_t to = 0;
 };
-/// Resolves the filter's block range. A missing bound defaults to the head block.
+/// Resolves the filter's block hash or range. A missing bound defaults to the head block.
 [[nodiscard]] Result<BlockRange, Error> range_of(const Context& context,
                                                  const jsonrpc::LogFilter& filter);
 /// Writes the logs in `range` that match `filter` as a JSON array.
