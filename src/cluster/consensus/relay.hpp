@@ -165,7 +165,7 @@ class Relay {
     };
     struct Held {
         EncodedTransaction tx;
-        /// The member that sent the transaction; 0 if a client of this node did.
+        /// The sending member; 0 for a local client, or this node's ID for a copy from the journal.
         ordering::NodeId origin = 0;
         /// True if another member has also stored the transaction.
         bool is_safe = false;

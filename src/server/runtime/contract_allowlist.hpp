@@ -17,8 +17,8 @@ namespace otento::runtime {
 ///
 /// The list is enforced once it names most of the cluster's voters. The first entry therefore locks
 /// out no member, one unlisted member cannot turn the list off, and a cluster whose nodes are
-/// replaced with new keys can leave it empty. A node that is listed but not approved is always
-/// rejected.
+/// replaced with new keys can leave it empty. A listed but unapproved node is rejected even if
+/// the list is not enforced, but a member keeps its connections until the cluster removes it.
 class ContractAllowlist {
   public:
     /// Reloads the cached node allowlist from the head state if the permission contract has
