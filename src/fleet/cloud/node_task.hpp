@@ -18,7 +18,7 @@ struct TaskSettings {
     std::string genesis{};   ///< Location of the genesis file, as s3://BUCKET/KEY.
     std::string archive{};   ///< Location of the chain's archive. Empty disables archiving.
     /// Block number at which the chain's backup archive must end to be restored. If it is set and
-    /// matches, a node without a chain restores the archive before it starts. Empty disables
+    /// matches, a node without a Raft log restores the archive before it starts. Empty disables
     /// restoring.
     std::string restore{};
     std::string folder = "/var/lib/otento";

@@ -58,7 +58,7 @@ class NodeClient {
         const Address& contract, const std::vector<Bytes>& calls,
         std::optional<uint64_t> block = {});
     /// Simulates a call on the latest state and returns its revert data, which is empty if the call
-    /// succeeds.
+    /// succeeds or the node reports an error without revert data.
     [[nodiscard]] Result<Bytes, std::string> revert_data(const Address& from,
                                                          const Address& contract,
                                                          const Bytes& data);

@@ -17,8 +17,8 @@ struct PayrollSummary {
     /// The number of rows in the payroll file, each of which pays one recipient.
     uint64_t recipients = 0;
     uint256 total{};  ///< The total amount in the payroll file, in the coin's smallest unit.
-    /// True if this payroll request is a retry: an earlier request had already paid the file's
-    /// first row.
+    /// True if this payroll request is a retry: an earlier request created the payment for the
+    /// file's first row.
     bool repeated = false;
 };
 /// Mints coins for each row of a CSV file with the columns email and amount. Pays nothing if a row
