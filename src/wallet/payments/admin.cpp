@@ -89,7 +89,8 @@ Outcome<Submission> grant_allowances(const AdminContext& context,
         TRY(users, active_user_ids(context.database));
     }
     if (users.empty()) {
-        return Err(Error(INVALID_REQUEST, "at least one user is required to grant allowances"));
+        return Err(
+            Error(INVALID_REQUEST, "the list of users who receive a bonus allowance is empty"));
     }
     TRY_VOID(record_audit_event(context.database, context.admin,
                                 fmt::format("grant {} to {} people", amount_text, users.size())));
