@@ -58,8 +58,8 @@ std::vector<cli::Flag> wallet_flags(WalletOptions& options, cli::Arguments& argu
          "as any user"},
         {.names = {"init"},
          .value = {toggle, options.init},
-         .help = "Run 'init' first if the coin is not deployed yet, so that one command works for "
-                 "every start",
+         .help = "Run 'otento-wallet init' before serving if the coin is not deployed yet, so that "
+                 "the same command line works for the first start and for restarts",
          .commands = {"serve"}},
         {.names = {"listen"},
          .value = {text, options.listen},
@@ -84,8 +84,8 @@ std::vector<cli::Flag> wallet_flags(WalletOptions& options, cli::Arguments& argu
          .commands = {"serve"}},
         {.names = {"url"},
          .value = {text, options.url},
-         .help = "Public URL of the wallet; the identity provider redirects to URL/callback "
-                 "(default: http:// and --listen)",
+         .help = "Public URL of the wallet; after login, the identity provider redirects to "
+                 "URL/callback (default: http://HOST:PORT, taken from --listen)",
          .commands = {"serve"}},
         {.names = {"groups-claim"},
          .value = {text, options.groups_claim},
@@ -148,7 +148,7 @@ std::vector<cli::Flag> wallet_flags(WalletOptions& options, cli::Arguments& argu
          .commands = {"signer"}},
         {.names = {"decimals", "places"},
          .value = {number, options.decimals, [](uint32_t n) { return n <= 18; },
-                   "must be a number from 0 to 18"},
+                   "the number of decimal places must be a number from 0 to 18"},
          .help = "Number of decimal places in the coin's amounts",
          .commands = {"init", "serve", "signer"}},
     };

@@ -8,8 +8,9 @@ namespace {
 
 constexpr int64_t ADMIN_USERS_MAX = 1'000;
 constexpr std::string_view SUPPLY_RESPONSE =
-    "The payment or, if the amount is above the approval limit, a proposal with the state "
-    "proposed. Send an Idempotency-Key header so that a retry has no further effect.";
+    "The payment that mints or burns the coins. If the amount is above the approval limit, the "
+    "response is instead a proposal with the state 'proposed', which a second administrator must "
+    "approve. Send an Idempotency-Key header so that a retry has no further effect.";
 
 HandlerResult get_all_users(Request& request) {
     TRY(const auto users,
@@ -101,7 +102,8 @@ void add_admin_routes(std::vector<Route>& out) {
         {.method = "POST",
          .path = "/api/admin/allowances",
          .access = Access::admin,
-         .description = "Set how much users may give as bonuses in this period",
+         .description = "Set each user's bonus allowance: how much the user may give as bonuses "
+                        "until an administrator starts a new bonus period",
          .fields = {{"people",
                      "The IDs of the users whose allowance is set (default: all active users)",
                      false, true},

@@ -72,25 +72,27 @@ void add_audit_routes(std::vector<Route>& out) {
                    .access = Access::auditor,
                    .description = "Reconcile balances computed from events with the chain",
                    .response_description =
-                       "The total supply, each account's computed (counted) and on-chain "
-                       "(ledger) balance, and whether all of them match (agrees).",
+                       "The coin's total supply, each account's balance as computed from contract "
+                       "events (field 'counted') and as read from the chain (field 'ledger'), and "
+                       "whether all of them match (field 'agrees').",
                    .handler = get_reconciliation});
-    out.push_back({.method = "GET",
-                   .path = "/api/audit/events",
-                   .access = Access::auditor,
-                   .description = "List the audit log of administrator actions",
-                   .response_description =
-                       "The latest 500 events, newest first, each with the administrator "
-                       "(by), a description (deed) and the time (atMs).",
-                   .handler = get_audit_events});
+    out.push_back(
+        {.method = "GET",
+         .path = "/api/audit/events",
+         .access = Access::auditor,
+         .description = "List the audit log of administrator actions",
+         .response_description =
+             "The latest 500 audit events, newest first, each with the administrator (field 'by'), "
+             "a description of the action (field 'deed') and the time (field 'atMs').",
+         .handler = get_audit_events});
     out.push_back({.method = "GET",
                    .path = "/api/audit/rejections",
                    .access = Access::auditor,
                    .description = "List rejected requests, grouped by hour, reason and user",
                    .response_description =
                        "The latest 500 hourly counts of rejected requests, each with the reason "
-                       "(what), the user if known (by), a lower bound on the count and the latest "
-                       "time (atMs).",
+                       "(field 'what'), the user if known (field 'by'), the minimum number of such "
+                       "requests in that hour, and the time of the latest one (field 'atMs').",
                    .handler = get_rejections});
 }
 

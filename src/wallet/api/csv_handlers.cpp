@@ -42,7 +42,9 @@ void add_csv_routes(std::vector<Route>& out) {
          .access = Access::admin,
          .description = "Run a payroll: mint coins for each row of a CSV file",
          .fields = {{"table", "CSV text with the columns email and amount"},
-                    {"message", "A message that every recipient sees", false}},
+                    {"message",
+                     "A message that every recipient of the payroll sees with their payment",
+                     false}},
          .response_description =
              "The number of recipients (field 'people'), the total amount, and whether the payroll "
              "file had already been paid (field 'again'). The request needs an Idempotency-Key "

@@ -17,7 +17,10 @@ constexpr int64_t HISTORY_PAGE_SIZE = 50;
 constexpr int64_t EXPORTED_MAX = 100'000;
 
 const std::vector<Field> HISTORY_FIELDS{
-    {"before", "Return only entries older than the entry with this cursor", false},
+    {"before",
+     "For paging: the field 'cursor' of the last entry on the previous page. Only older entries "
+     "are returned",
+     false},
     {"from", "The start of the time range in Unix milliseconds, inclusive", false},
     {"to", "The end of the time range in Unix milliseconds, exclusive", false},
 };
@@ -97,19 +100,21 @@ void add_history_routes(std::vector<Route>& out) {
                    .fields = HISTORY_FIELDS,
                    .response_description = "Up to 50 bonuses, newest first.",
                    .handler = get_feed});
-    out.push_back({.method = "GET",
-                   .path = "/api/history",
-                   .access = Access::user,
-                   .description = "List the payments that you sent or received",
-                   .fields = HISTORY_FIELDS,
-                   .response_description = "Up to 50 payments, newest first.",
-                   .handler = get_history});
+    out.push_back(
+        {.method = "GET",
+         .path = "/api/history",
+         .access = Access::user,
+         .description = "List the payments that you sent or received",
+         .fields = HISTORY_FIELDS,
+         .response_description = "Up to 50 payments that you sent or received, newest first.",
+         .handler = get_history});
     out.push_back({.method = "GET",
                    .path = "/api/history.csv",
                    .access = Access::user,
                    .description = "Export your payment history as CSV",
                    .fields = HISTORY_FIELDS,
-                   .response_description = "A UTF-8 CSV file with up to 100,000 entries.",
+                   .response_description =
+                       "Your payment history as a UTF-8 CSV file with up to 100,000 entries.",
                    .handler = get_history_csv,
                    .content_type = "text/csv"});
 }

@@ -94,9 +94,12 @@ void write_error_schema(Writer& out) {
     out.key("required").begin_array().string("error").string("code").end_array();
     out.key("properties").begin_object();
     out.key("error");
-    write_schema(out, {"error", "A message for users. Its wording may change between releases."});
+    write_schema(
+        out,
+        {"error", "An error message to show to users. Its wording may change between releases."});
     out.key("code").begin_object().key("type").string("string");
-    std::string description = "A stable code for programs. Later releases may add codes.\n";
+    std::string description =
+        "A stable error code on which programs can branch. Later releases may add codes.\n";
     out.key("enum").begin_array();
     for (const auto& [code, status] : error_statuses()) {
         out.string(code.name);

@@ -167,7 +167,8 @@ HandlerResult respond_to_submission(Request& request, const payments::Submission
     out.key("id").string(submission.proposal_id);
     out.key("state").string("proposed");
     out.key("failure").string(
-        "the amount exceeds the approval limit; a second administrator must approve it");
+        "the amount exceeds the approval limit (the most that one administrator may mint or burn "
+        "alone); a second administrator must approve it");
     net::HttpResponse response = json(out.end_object().take());
     response.status = 202;
     return response;
@@ -200,7 +201,8 @@ void add_payment_routes(std::vector<Route>& out) {
                    .access = Access::user,
                    .description = "Get a payment that you sent or received",
                    .fields = {{"id", "The payment's ID"}},
-                   .response_description = "The payment, whose state is sending, done or failed.",
+                   .response_description = "The requested payment. Its field 'state' is 'sending' "
+                                           "(not confirmed yet), 'done' or 'failed'.",
                    .handler = get_payment});
     out.push_back(
         {.method = "GET",

@@ -22,15 +22,16 @@ HandlerResult get_status(Request& request) {
 }  // namespace
 
 void add_status_routes(std::vector<Route>& out) {
-    out.push_back({.method = "GET",
-                   .path = "/api/status",
-                   .access = Access::user,
-                   .description = "Get the node connection status and the payment backlog",
-                   .response_description =
-                       "Whether a node responds (ledger) or its error (problem), the "
-                       "latest block, the number of pending payments (waiting), the age "
-                       "of the oldest (waitingMs), and the wallet's version.",
-                   .handler = get_status});
+    out.push_back(
+        {.method = "GET",
+         .path = "/api/status",
+         .access = Access::user,
+         .description = "Get the node connection status and the payment backlog",
+         .response_description =
+             "Whether a blockchain node responds (field 'ledger'), the error if none does (field "
+             "'problem'), the latest block, the number of pending payments (field 'waiting'), the "
+             "age of the oldest pending payment (field 'waitingMs'), and the wallet's version.",
+         .handler = get_status});
 }
 
 }  // namespace otento::api

@@ -42,7 +42,8 @@ void add_token_routes(std::vector<Route>& out) {
     out.push_back({.method = "POST",
                    .path = "/api/tokens",
                    .access = Access::user,
-                   .description = "Create an API token for the header Authorization: Bearer",
+                   .description = "Create an API token, which a program sends in the header "
+                                  "'Authorization: Bearer TOKEN'",
                    .fields = {{"name", "A unique name for the token"},
                               {"scopes",
                                "One or more of read, pay, bonus and admin. The scope office is a "

@@ -121,8 +121,9 @@ void add_user_routes(std::vector<Route>& out) {
                    .path = "/api/start",
                    .access = Access::anonymous,
                    .description = "Get the coin's details and the login method",
-                   .response_description = "The coin, the login method (logIn) and, in demo mode, "
-                                           "the users to choose from (people).",
+                   .response_description =
+                       "The coin's details, the login method (field 'logIn') and, in demo mode, "
+                       "the users that a visitor can log in as (field 'people').",
                    .handler = get_start});
     out.push_back(
         {.method = "POST",
@@ -143,8 +144,8 @@ void add_user_routes(std::vector<Route>& out) {
                    .access = Access::user,
                    .description = "Get your account and balance",
                    .response_description =
-                       "Your profile (person), balance, remaining bonus allowance "
-                       "(toGiveAway), whether the coin is paused, and your CSRF token.",
+                       "Your profile (field 'person'), balance, remaining bonus allowance (field "
+                       "'toGiveAway'), whether the coin is paused, and your CSRF token.",
                    .handler = get_me});
     out.push_back(
         {.method = "GET",

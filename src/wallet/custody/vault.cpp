@@ -64,8 +64,10 @@ Result<Hash, std::string> Vault::open(std::string_view sealed, std::string_view 
                             bytes->data() + IV_BYTES + key.size()) == 1 &&
         EVP_CipherFinal_ex(context.get(), key.data() + key.size(), &size) == 1;
     return opened ? Result<Hash, std::string>(key)
-                  : Err(std::string("cannot decrypt an account key: master.key does not belong to "
-                                    "this database, or the key belongs to another account"));
+                  : Err(std::string(
+                        "cannot decrypt an account key: master.key does not belong to this "
+                        "database, or the encrypted key was copied from another account's row; "
+                        "restore master.key and the database from the same backup"));
 }
 
 }  // namespace otento::custody

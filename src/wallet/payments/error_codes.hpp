@@ -63,8 +63,11 @@ inline constexpr ErrorCode SELF_APPROVAL{"SELF_APPROVAL",
                                          "An administrator tried to approve their own proposal.",
                                          "Ask another administrator to approve the proposal."};
 inline constexpr ErrorCode APPROVAL_LIMIT_EXCEEDED{
-    "APPROVAL_LIMIT_EXCEEDED", "The total of a payroll file is above the approval limit.",
-    "Raise the approval limit, which a second administrator must approve."};
+    "APPROVAL_LIMIT_EXCEEDED",
+    "The total of a payroll file is above the approval limit, which is the most that one "
+    "administrator may mint or burn alone.",
+    "Raise the approval limit, have a second administrator approve the increase, and upload the "
+    "payroll file again."};
 inline constexpr ErrorCode SIGNING_POLICY_VIOLATION{
     "SIGNING_POLICY_VIOLATION",
     "The signer rejected the transaction, usually because a daily limit would be exceeded.",
@@ -96,14 +99,15 @@ inline constexpr ErrorCode LAST_ADMINISTRATOR{
 inline constexpr ErrorCode ACCOUNT_CONFLICT{
     "ACCOUNT_CONFLICT",
     "An account could not be created because its key or ID belongs to another account.",
-    "Retry. If 'otento-wallet init' reports this error, check that --treasury-key names a key that "
-    "no other account uses."};
+    "Retry creating the account. If 'otento-wallet init' reports this error, check that "
+    "--treasury-key names a key that no other account uses."};
 inline constexpr ErrorCode DATABASE_ERROR{
     "DATABASE_ERROR", "The wallet's database is unreachable or rejected a statement.",
     "Retry with the same Idempotency-Key. If the error persists, check the database."};
 inline constexpr ErrorCode CHAIN_UNAVAILABLE{
     "CHAIN_UNAVAILABLE",
-    "The wallet cannot read the coin from the blockchain nodes, or has not read its events yet.",
+    "The wallet cannot read the coin contract from the blockchain nodes, or has not read the "
+    "contract's events yet.",
     "Retry with the same Idempotency-Key. If the error persists, check --nodes and the nodes."};
 inline constexpr ErrorCode SIGNER_UNAVAILABLE{
     "SIGNER_UNAVAILABLE", "The signer process or its key device could not create a key or sign.",

@@ -41,7 +41,8 @@ Outcome<Cursor> read_cursor(const std::string& cursor) {
                       std::from_chars(middle + 1, end, out.position).ptr == end;
     return read ? Outcome<Cursor>(out)
                 : Err(Error(INVALID_REQUEST,
-                            "'before' is not a valid cursor; use the cursor of an entry"));
+                            "'before' is not a valid cursor; use the field 'cursor' of an entry "
+                            "from the previous page of results"));
 }
 
 Outcome<std::vector<Entry>> select_entries(sql::Database& database, std::string_view condition,

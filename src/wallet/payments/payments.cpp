@@ -98,8 +98,9 @@ Outcome<void> validate_request(const User& caller, const PaymentRequest& request
     const bool moves_coins = request.kind == Kind::transfer || request.kind == Kind::bonus ||
                              request.kind == Kind::mint || request.kind == Kind::burn;
     if (moves_coins && request.users.size() != 1) {
-        return Err(
-            Error(INVALID_REQUEST, "a transfer, bonus, mint or burn must name exactly one user"));
+        return Err(Error(INVALID_REQUEST,
+                         "a transfer, bonus, mint or burn must name exactly one user: the "
+                         "recipient, or the user whose coins are burned"));
     }
     if (moves_coins && request.amount.is_zero()) {
         return Err(Error(INVALID_AMOUNT, "the amount must be greater than zero"));
@@ -174,8 +175,9 @@ Outcome<SignedCall> sign_call(sql::Database& database, custody::Signer& signer,
                               const std::string& owner, Bytes data, uint64_t gas) {
     TRY(const auto rows, database.run(RESERVE_NONCE, {owner}));
     if (rows.empty()) {
-        return Err(
-            Error(INTERNAL_ERROR, "cannot sign: the signing account is missing from the database"));
+        return Err(Error(INTERNAL_ERROR,
+                         "cannot sign the payment's transaction: the account that sends it is "
+                         "missing from the database; check the database for lost rows"));
     }
     const int64_t nonce = rows[0].number(0);
     auto raw = signer.sign({.owner = owner,

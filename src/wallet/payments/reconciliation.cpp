@@ -20,9 +20,10 @@ Outcome<uint64_t> last_block(sql::Database& database) {
     TRY(const std::string next, read_metadata(database, NEXT_EVENT_BLOCK_KEY));
     uint64_t out = 0;
     std::from_chars(next.data(), next.data() + next.size(), out);
-    return out == 0 ? Outcome<uint64_t>(Err(
-                          Error(CHAIN_UNAVAILABLE,
-                                "the wallet has not read the coin's events yet; retry shortly")))
+    return out == 0 ? Outcome<uint64_t>(
+                          Err(Error(CHAIN_UNAVAILABLE,
+                                    "cannot reconcile balances: the wallet has not yet read the "
+                                    "coin contract's events from the chain; retry shortly")))
                     : out - 1;
 }
 

@@ -221,8 +221,10 @@ Status init_wallet(const InitOptions& options, const Environment& environment) {
     TRY_VOID(with_message(payments::prepare_tables(*database)));
     const auto coin = payments::read_coin(*database);
     if (coin && !options.allow_existing) {
-        return Err(fmt::format("the wallet in {} is already initialized: its coin {} is at {}",
-                               options.storage.directory, coin->name, to_hex0x(coin->contract)));
+        return Err(
+            fmt::format("the wallet in {} is already initialized: its coin {} is deployed at "
+                        "contract address {}; run 'otento-wallet serve' to start the wallet",
+                        options.storage.directory, coin->name, to_hex0x(coin->contract)));
     }
     TRY_VOID(prepare_master_key(options, *database));
     if (coin) {

@@ -125,9 +125,9 @@ Status serve_wallet(const ServeOptions& options, const Environment& environment)
 Status run_signer(const SignerOptions& options, const Environment& environment) {
     const auto contract = fixed_from_hex<20>(options.contract);
     if (!contract || options.chain_id == 0 || options.socket.empty()) {
-        return Err(
-            std::string("the signer requires --contract and --chain-id, which 'otento-wallet init' "
-                        "prints, and --signer with the path of its socket"));
+        return Err(std::string(
+            "the signer requires three flags: --contract and --chain-id ('otento-wallet init' "
+            "prints both values), and --signer (the path of the socket to listen on)"));
     }
     TRY(const auto policy, add_limits(options.limits, {.contract = *contract,
                                                        .chain_id = options.chain_id,
