@@ -20,8 +20,8 @@ constexpr cli::Command COMMANDS[] = {
      "Start a new node; once it serves clients, remove the old node and delete its data directory"},
     {"restart", "", "NODE", "Stop a node and start it again"},
     {"upgrade", "--binary FILE", "",
-     "Switch the nodes to another program one at a time, the leader last; roll back if a node "
-     "fails with the new program"},
+     "Restart the nodes with another otento executable, one at a time and the leader last; roll "
+     "back if a node fails with it"},
     {"token", "", "",
      "Print an operator token, valid for one minute, for calls that change the cluster"},
     {"events", "", "", "List the fleet's recent actions and their reasons"},
@@ -92,9 +92,9 @@ std::vector<cli::Flag> fleet_flags(FleetOptions& options) {
         {.names = {"timeout"},
          .value = {seconds, options.upgrade_timeout_s,
                    [](uint32_t s) { return s >= 1 && s <= 86'400; },
-                   "must be from 1 second to 24 hours"},
-         .help = "Time that a node may stay unready with the new program before the upgrade is "
-                 "rolled back",
+                   "must be a duration from 1 second to 24 hours"},
+         .help = "Time that each upgraded node has to become ready; if it takes longer, the "
+                 "upgrade is rolled back",
          .commands = {"upgrade"}},
         {.names = {"print"},
          .value = {toggle, options.print},
@@ -110,7 +110,7 @@ std::vector<cli::Flag> fleet_flags(FleetOptions& options) {
          .commands = {"status"}},
         {.names = {"drain-seconds"},
          .value = {number, options.drain_s, [](uint32_t s) { return s <= 3600; },
-                   "must be 3600 or less"},
+                   "must be 3600 seconds or less"},
          .help =
              "Seconds that clients may keep their open connections to a node that is being removed",
          .commands = {"up"}},
@@ -125,7 +125,7 @@ std::vector<cli::Flag> fleet_flags(FleetOptions& options) {
          .commands = {"up"}},
         {.names = {"raftblocktime"},
          .value = {milliseconds, options.block_time_ms},
-         .help = "Minimum average time between blocks",
+         .help = "Lower limit on the average interval between new blocks",
          .commands = {"up"}},
     };
 }

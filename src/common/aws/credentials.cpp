@@ -139,9 +139,11 @@ Result<Credentials, std::string> CredentialSource::find() {
                            .session_token = environment_("AWS_SESSION_TOKEN").value_or("")};
     }
     if (key_id || secret) {
-        return Err(fmt::format("{} is set, but {} is not",
-                               key_id ? "AWS_ACCESS_KEY_ID" : "AWS_SECRET_ACCESS_KEY",
-                               key_id ? "AWS_SECRET_ACCESS_KEY" : "AWS_ACCESS_KEY_ID"));
+        return Err(
+            fmt::format("the AWS credentials are incomplete: {} is set, but {} is not; set both "
+                        "environment variables",
+                        key_id ? "AWS_ACCESS_KEY_ID" : "AWS_SECRET_ACCESS_KEY",
+                        key_id ? "AWS_SECRET_ACCESS_KEY" : "AWS_ACCESS_KEY_ID"));
     }
 
     const std::string path =

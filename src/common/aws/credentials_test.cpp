@@ -60,7 +60,9 @@ TEST_F(CredentialsTest, follow_the_aws_lookup_order) {
     variables["AWS_PROFILE"] = "other";
     EXPECT_NE(found().find("AWS_PROFILE is other"), std::string::npos) << "not somebody else's";
     variables["AWS_ACCESS_KEY_ID"] = "E";
-    EXPECT_EQ(found(), "error: AWS_ACCESS_KEY_ID is set, but AWS_SECRET_ACCESS_KEY is not");
+    EXPECT_EQ(found(),
+              "error: the AWS credentials are incomplete: AWS_ACCESS_KEY_ID is set, but "
+              "AWS_SECRET_ACCESS_KEY is not; set both environment variables");
     variables["AWS_SECRET_ACCESS_KEY"] = "e";
     EXPECT_EQ(found(), "E e ");
 }

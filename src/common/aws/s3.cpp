@@ -140,7 +140,8 @@ std::string S3::explain(const Request& request, const Response& response,
     return fmt::format("{} responded to {} {} with status {}{}", host, request.method, request.path,
                        response.status,
                        s3_error.code.empty()
-                           ? ", which is not an S3 response: check the endpoint"
+                           ? ", but the response is not in the S3 format: check that the endpoint "
+                             "URL belongs to an S3 service"
                            : fmt::format(", {}: {}", s3_error.code, s3_error.message));
 }
 

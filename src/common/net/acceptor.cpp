@@ -98,7 +98,7 @@ std::string_view to_string(ListenError error) noexcept {
         case ListenError::address_in_use:
             return "address already in use";
         case ListenError::bad_address:
-            return "not an address of this machine";
+            return "the listen address is not an address of this machine";
         case ListenError::permission_denied:
             return "permission denied";
         case ListenError::other:

@@ -182,7 +182,9 @@ void HttpConnection::dispatch(ParsedRequest parsed) {
                             context_.make_respond(shared_from_this(), number));
     } catch (const std::exception& error) {
         // The unused answering function has already answered 500.
-        logger::error("net", "HTTP handler failed error={}", error.what());
+        logger::error("net",
+                      "cannot process an HTTP request: the handler threw an exception error={}",
+                      error.what());
     }
 }
 

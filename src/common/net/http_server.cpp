@@ -91,7 +91,9 @@ class Worker {
         try {
             io_.poll();
         } catch (const std::exception& error) {
-            logger::error("net", "HTTP worker caught error={}", error.what());
+            logger::error(
+                "net", "an HTTP operation was aborted by an unexpected exception: caught error={}",
+                error.what());
         }
         connection_count_ = 0;
     }
@@ -171,7 +173,10 @@ class Worker {
             } catch (const std::exception& error) {
                 // Out of memory, most likely; the connection at hand is lost and the server goes
                 // on.
-                logger::error("net", "HTTP worker caught error={}", error.what());
+                logger::error(
+                    "net",
+                    "an HTTP operation was aborted by an unexpected exception: caught error={}",
+                    error.what());
             }
         }
     }
@@ -352,7 +357,10 @@ class HttpServerImpl final : public HttpServer {
         }
         if (is_shortage(ec)) {
             // Out of file descriptors: wait for some to be closed instead of spinning.
-            logger::warn("net", "HTTP accept failed error={}", ec.message());
+            logger::warn("net",
+                         "HTTP accept failed for lack of file descriptors or memory; the server "
+                         "will retry error={}",
+                         ec.message());
             acceptor.pause.expires_after(ACCEPT_RETRY);
             acceptor.pause.async_wait([this, &acceptor](const error_code& stopped) {
                 if (!stopped) {

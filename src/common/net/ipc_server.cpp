@@ -81,7 +81,10 @@ struct Core : std::enable_shared_from_this<Core> {
             return;
         }
         if (is_shortage(ec)) {
-            logger::warn("net", "IPC accept failed error={}", ec.message());
+            logger::warn("net",
+                         "IPC accept failed for lack of file descriptors or memory; the server "
+                         "will retry error={}",
+                         ec.message());
             retry_timer.expires_after(ACCEPT_RETRY);
             retry_timer.async_wait([this](const error_code& stopped) {
                 if (!stopped) {
@@ -295,7 +298,9 @@ class IpcServerImpl final : public IpcServer {
         try {
             core_->io.poll();
         } catch (const std::exception& error) {
-            logger::error("net", "IPC server caught error={}", error.what());
+            logger::error(
+                "net", "an IPC operation was aborted by an unexpected exception: caught error={}",
+                error.what());
         }
     }
 
@@ -307,7 +312,10 @@ class IpcServerImpl final : public IpcServer {
                 core_->io.run();
             } catch (const std::exception& error) {
                 // Out of memory, most likely; the connection at hand is lost.
-                logger::error("net", "IPC server caught error={}", error.what());
+                logger::error(
+                    "net",
+                    "an IPC operation was aborted by an unexpected exception: caught error={}",
+                    error.what());
             }
         }
     }
@@ -324,7 +332,7 @@ std::string_view to_string(IpcError error) noexcept {
         case IpcError::path_too_long:
             return "the IPC socket's path is longer than 107 bytes";
         case IpcError::in_use:
-            return "another process is already listening on this socket";
+            return "another process is already listening on the IPC socket";
         case IpcError::not_a_socket:
             return "the IPC path exists and is not a socket";
         case IpcError::permission_denied:

@@ -29,7 +29,9 @@ void Loop::run() {
             impl_->io.run();
         } catch (const std::exception& error) {
             // Out of memory, most likely; what was at hand is lost and the loop goes on.
-            logger::error("net", "Event loop caught error={}", error.what());
+            logger::error("net",
+                          "the network event loop caught an exception and keeps running error={}",
+                          error.what());
         }
     }
 }

@@ -127,7 +127,10 @@ void MessageConnection::take(std::string message) {
         handler_(peer_, std::move(message),
                  [exchange](std::string text) { exchange->respond(std::move(text)); });
     } catch (const std::exception& error) {
-        logger::error("net", "message handler failed error={}", error.what());
+        logger::error("net",
+                      "cannot process a WebSocket or IPC client's message: the handler threw an "
+                      "exception error={}",
+                      error.what());
     }
 }
 

@@ -481,7 +481,8 @@ void SessionImpl::on_timer() {
         } else if (state_ == State::finishing) {
             close(finish_reason_);
         } else {
-            close(state_ == State::resolving ? "name look-up timed out" : "handshake timed out");
+            close(state_ == State::resolving ? "the DNS lookup of the peer's host name timed out"
+                                             : "handshake timed out");
         }
         return;
     }

@@ -172,7 +172,7 @@ struct TlsStream::Impl {
 std::string_view to_string(TlsError error) noexcept {
     switch (error) {
         case TlsError::library:
-            return "the TLS library failed";
+            return "the TLS library could not create this node's TLS key, certificate or context";
     }
     return "unknown";
 }

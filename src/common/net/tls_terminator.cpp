@@ -48,16 +48,17 @@ Result<SslContext, std::string> load(const TlsFiles& files) {
     SSL_CTX_set_options(out->native_handle(), SSL_OP_NO_TICKET);
     SSL_CTX_set_num_tickets(out->native_handle(), 0);
     if (out->use_certificate_chain_file(files.certificate, ec)) {
-        return failed(files.certificate, "cannot load a PEM certificate");
+        return failed(files.certificate, "cannot load a PEM certificate from this file");
     }
     if (out->use_private_key_file(files.key, asio::ssl::context::pem, ec)) {
-        return failed(files.key, "cannot load a PEM private key for " + files.certificate);
+        return failed(files.key, "cannot load a PEM private key that matches the certificate " +
+                                     files.certificate);
     }
     if (files.client_ca.empty()) {
         return out;
     }
     if (out->load_verify_file(files.client_ca, ec)) {
-        return failed(files.client_ca, "cannot load PEM CA certificates");
+        return failed(files.client_ca, "cannot load PEM CA certificates from this file");
     }
     SSL_CTX_set_client_CA_list(out->native_handle(),
                                SSL_load_client_CA_file(files.client_ca.c_str()));

@@ -9,13 +9,15 @@ inline constexpr ErrorCode FLEET_AWS_READ_FAILED{
     "FLEET_AWS_READ_FAILED",
     "The fleet's Lambda function could not read the ECS tasks, the Cloud Map instances or the load "
     "balancer's targets.",
-    "The workflow retries by itself. If the error persists, check the function's IAM role and its "
+    "The fleet's AWS Step Functions workflow retries automatically. If the error persists, check "
+    "the function's IAM role and its "
     "network access to AWS."};
 inline constexpr ErrorCode FLEET_STEP_FAILED{
     "FLEET_STEP_FAILED",
     "The fleet's Lambda function could not apply a change to Cloud Map, the load balancer or the "
     "cluster's membership.",
-    "The workflow retries by itself. If the error persists, read the cause in the response's field "
+    "The fleet's AWS Step Functions workflow retries automatically. If the error persists, read "
+    "the cause in the response's field "
     "'told'."};
 
 }  // namespace otento::cloud

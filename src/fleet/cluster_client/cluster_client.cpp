@@ -129,7 +129,7 @@ Result<ClusterView, std::string> ClusterClient::poll() {
         }
         if (out.members.empty()) {
             out = std::move(status->view);
-            why = url + " does not know the cluster's leader";
+            why = url + " cannot report the cluster's members, because that node knows no leader";
         }
     }
     if (out.members.empty()) {

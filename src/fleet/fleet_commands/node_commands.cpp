@@ -89,9 +89,11 @@ Done upgrade_stopped(const FleetOptions& options, machine::Fleet fleet, const st
                    "'otento-fleet up'\n");
     }
     TRY_VOID(machine::write_fleet(options.folder, fleet));
-    options.json
-        ? fmt::print("true\n")
-        : fmt::print("the fleet is stopped; its next start will use {}\n", printable(binary));
+    options.json ? fmt::print("true\n")
+                 : fmt::print(
+                       "the fleet is stopped; the next 'otento-fleet up' will upgrade its nodes to "
+                       "the program {}\n",
+                       printable(binary));
     return {};
 }
 
@@ -181,14 +183,15 @@ Done upgrade_nodes(const FleetOptions& options) {
     }
     TRY(const HostResponse before, call_host(options, "fleet_status"));
     if (all_run(before.result(), binary)) {
-        fmt::print(
-            stderr,
-            "notice: all nodes already run {}, so none restarts; give a new program another path\n",
-            printable(binary));
+        fmt::print(stderr,
+                   "notice: all nodes already run {}, so none restarts; to upgrade, copy the new "
+                   "executable to a different path and pass that path with --binary\n",
+                   printable(binary));
     } else if (!before.result().find("upgrade")) {
         fmt::print(stderr,
                    "notice: the fleet's host process is from an earlier release, so it ignores "
-                   "--timeout and cannot roll back; restart it to get both\n");
+                   "--timeout and cannot roll back; to enable --timeout and rollback, run "
+                   "'otento-fleet down', then 'otento-fleet up'\n");
     }
     TRY(const HostResponse response,
         call_host(options, "fleet_upgrade", binary, std::to_string(options.upgrade_timeout_s)));

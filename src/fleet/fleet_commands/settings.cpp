@@ -61,14 +61,18 @@ std::vector<std::string> ineffective_settings(const FleetOptions& options,
                                               const machine::Fleet& fleet) {
     std::vector<std::string> out = machine::unused_port_flags(options.arguments);
     if (fleet.balancer.empty() && options.given.contains("drain-seconds")) {
-        out.emplace_back("--drain-seconds has no effect without a balancer");
+        out.emplace_back("--drain-seconds has no effect, because this fleet has no load balancer");
     }
     if (fleet.balancer.empty() && options.operator_token == "all") {
-        out.emplace_back("--operator-token all acts as 'remote' without a balancer");
+        out.emplace_back(
+            "'--operator-token all' has the same effect as '--operator-token remote', because this "
+            "fleet has no load balancer");
     }
     if (options.given.contains("raftblocktime") &&
         machine::flag_value(fleet.flags, {"raftblocktime"})) {
-        out.emplace_back("--raftblocktime has no effect, because the node flags override it");
+        out.emplace_back(
+            "--raftblocktime has no effect, because the flags passed to the nodes (after '--') "
+            "also contain --raftblocktime");
     }
     return out;
 }

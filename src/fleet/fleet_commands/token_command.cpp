@@ -22,7 +22,8 @@ Result<void, std::string> print_operator_token(const FleetOptions& options) {
     if (path.empty()) {
         return Err(
             std::string("the fleet cannot sign a token, because its nodes use --authrpc.jwks or "
-                        "--authrpc.clientca: use those credentials"));
+                        "--authrpc.clientca: authenticate with a token from that key set's issuer "
+                        "or with a client certificate"));
     }
     std::string text;
     std::ifstream(path) >> text;

@@ -187,8 +187,8 @@ Done update_fleet(const FleetOptions& options, Fleet& fleet) {
         fleet = std::move(updated);
     } else if (!changed.empty()) {
         fmt::print(stderr,
-                   "notice: the fleet in {} is running, so it ignores {}; run 'otento-fleet down', "
-                   "then this command again\n",
+                   "notice: the fleet in {} is running, so it ignores {}; to apply these settings, "
+                   "run 'otento-fleet down', then this command again\n",
                    options.folder, fmt::join(changed, ", "));
     }
     if (hosted) {
@@ -248,8 +248,8 @@ Done fleet_up(const FleetOptions& options) {
     }
     if (options.wallet && fleet->wallet.empty()) {
         return Err(
-            std::string("cannot add a wallet to a running fleet: run 'otento-fleet down', then "
-                        "this command again"));
+            std::string("cannot add a wallet to a running fleet: to apply these settings, run "
+                        "'otento-fleet down', then this command again"));
     }
     if (options.nodes != 0 && options.nodes != fleet->nodes.size()) {
         fmt::print(stderr,

@@ -68,8 +68,8 @@ std::string repeated_exit(Value status, ExitCounts& before, bool first_status) {
         const uint32_t known = std::exchange(before[name], exits);
         if (!first_status && exits > known && exits >= EXITS_MAX) {
             return fmt::format(
-                "{} keeps exiting, and the fleet keeps restarting it until 'otento-fleet down': it "
-                "{}",
+                "{} keeps exiting, and the fleet will keep restarting it until you run "
+                "'otento-fleet down'; the last time, it {}",
                 name, text_of(failure, "cause"));
         }
     }

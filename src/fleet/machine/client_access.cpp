@@ -102,7 +102,8 @@ std::vector<std::string> access_warnings(const Fleet& fleet) {
     if (!unguarded.empty()) {
         out.push_back(fmt::format(
             "any client can change the cluster's members through {}, where --operator-token is not "
-            "enforced: upgrade or restart with a current program",
+            "enforced: restart the nodes named here, or upgrade them if their otento release lacks "
+            "operator tokens",
             unguarded));
     }
     return out;

@@ -24,11 +24,13 @@ inline constexpr ErrorCode FLEET_INVALID_NODE_NAME{
     "Choose a node name of at most 40 letters, digits, '-' and '_'."};
 inline constexpr ErrorCode FLEET_NODE_NAME_IN_USE{
     "FLEET_NODE_NAME_IN_USE",
-    "A current node, or the data directory of a removed node, has this name.",
+    "The name for the new node is already used by a current node or by the data directory of a "
+    "removed node.",
     "Choose another node name, or omit the name to get the next free one of the form nodeN."};
 inline constexpr ErrorCode FLEET_NODE_FLAGS_CONFLICT{
     "FLEET_NODE_FLAGS_CONFLICT",
-    "The fleet's node flags set a value that several nodes cannot share.",
+    "The fleet passes the same flags to every node, but one of these flags needs a different value "
+    "for each node.",
     "Stop the fleet, and start it without the flag that the message names."};
 inline constexpr ErrorCode FLEET_LAST_NODE{
     "FLEET_LAST_NODE", "The request would drain the only remaining node.",

@@ -261,7 +261,8 @@ Result<void, std::string> Host::execute(const HostAction& action) {
                 const std::string url = "http://" + address_of(*fleet_.find(member.name));
                 TRY_VOID(cluster_.leave(url, member.raft_id));
                 log_event(
-                    fmt::format("{} will leave the cluster once another member takes over its vote",
+                    fmt::format("{} will leave the cluster once another member is promoted to "
+                                "voter in its place",
                                 member.name));
                 return {};
             },

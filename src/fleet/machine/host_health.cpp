@@ -50,8 +50,8 @@ void Host::supervise_upgrade() {
                        unready_since_ms_.try_emplace(node.name, observed_.now_ms).first->second;
                    observed_.now_ms >= since_ms + uint64_t{fleet_.upgrade.timeout_s} * 1'000) {
             const std::string cause = fmt::format(
-                "was not ready within {} s (--timeout) and {}; {}", fleet_.upgrade.timeout_s,
-                readiness_of(node),
+                "was not ready within {} s (the upgrade's --timeout); current state: it {}; {}",
+                fleet_.upgrade.timeout_s, readiness_of(node),
                 describe_log({.path = log_of(folder_, node), .offset = node.log_offset}));
             if (handle_node_failure(fleet_, node, cause)) {
                 record_switch(node, cause);
@@ -62,7 +62,7 @@ void Host::supervise_upgrade() {
         }
     }
     if (finish_upgrade(fleet_, observed_)) {
-        log_event(fmt::format("the {} is complete: all nodes run {}",
+        log_event(fmt::format("the fleet's {} is complete: all nodes run the program {}",
                               fleet_.upgrade.state == Upgrade::State::done ? "upgrade" : "rollback",
                               fleet_.binary));
         save_or_log();
@@ -72,7 +72,8 @@ void Host::supervise_upgrade() {
 void Host::record_switch(const Node& node, const std::string& cause) {
     failures_.erase(node.name);
     log_event(
-        fmt::format("the upgrade to {} failed, so {} switches back to the program {}: the node {}",
+        fmt::format("the upgrade to the program {} failed, so the node {} switches back to the "
+                    "program {}; cause: the node {}",
                     node.binary, node.name, fleet_.binary, cause));
     save_or_log();
 }
@@ -113,7 +114,10 @@ std::string Host::readiness_of(const Node& node) const {
     if (!response->second->ready) {
         return "reports: " + response->second->reason;
     }
-    return fmt::format("is ready, but the cluster lists no member at 127.0.0.1:{}", node.p2p_port);
+    return fmt::format(
+        "reports that it is ready, but its peer address 127.0.0.1:{} is not in the cluster's "
+        "member list",
+        node.p2p_port);
 }
 
 std::string Host::reason_of(const Node& node) const {

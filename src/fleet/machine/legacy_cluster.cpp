@@ -47,7 +47,7 @@ Result<Fleet, std::string> from_legacy_json(std::string text) {
                              .process = legacy_process(number_of<int32_t>(node, "pid"),
                                                        std::string(text_of(node, "datadir")))});
         if (out.nodes.back().name.empty() || out.nodes.back().p2p_port == 0) {
-            return Err(std::string("has a node without a name or port"));
+            return Err(std::string("lists a node without a name or peer-to-peer port"));
         }
     }
     out.nodes_created = out.nodes.size();

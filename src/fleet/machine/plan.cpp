@@ -62,7 +62,8 @@ std::string takeover_obstacle(const Node& node, const Node& replacement,
     }
     return missing_blocks_of(replacement, observed) <= unavailable
                ? std::string()
-               : fmt::format("stays until {} has fetched all old blocks", replacement.name);
+               : fmt::format("stays in the fleet until {} has fetched all old blocks",
+                             replacement.name);
 }
 
 bool may_go(const Fleet& fleet, const Node& node, const HostObservation& observed) {
@@ -134,10 +135,10 @@ std::optional<HostAction> drain(const Fleet& fleet, const Node& node,
         return std::nullopt;
     }
     if (!up) {
-        return reconcile::Step{
-            reconcile::ReportFailed{member->raft_id},
-            fmt::format("{} has stopped and is leaving, so it is reported as permanently failed",
-                        node.name)};
+        return reconcile::Step{reconcile::ReportFailed{member->raft_id},
+                               fmt::format("{} is being removed but is not running, so the fleet "
+                                           "reports it to the cluster as permanently failed",
+                                           node.name)};
     }
     if (std::ranges::count(fleet.nodes, false, &Node::leaving) >= VOTERS_MIN) {
         return LeaveCluster{node.name, member->raft_id};

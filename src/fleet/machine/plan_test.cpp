@@ -156,8 +156,9 @@ TEST_F(Plan, keeps_a_node_until_its_successor_has_all_old_blocks) {
     fleet_.nodes[0].successor = "node4";
     add(4);
     observed_.missing_blocks = {{"node1", 0}, {"node2", 0}, {"node3", 0}, {"node4", 500}};
-    EXPECT_EQ(next(), HostAction(Step{reconcile::Wait{},
-                                      "node1 stays until node4 has fetched all old blocks"}));
+    EXPECT_EQ(next(),
+              HostAction(Step{reconcile::Wait{},
+                              "node1 stays in the fleet until node4 has fetched all old blocks"}));
     observed_.missing_blocks["node4"] = 0;
     EXPECT_EQ(step(), reconcile::Action(reconcile::RemoveTarget{"127.0.0.1:8001"}));
     observed_.missing_blocks = {{"node1", 7}, {"node2", 7}, {"node3", 9}, {"node4", 7}};

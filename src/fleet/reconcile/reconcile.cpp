@@ -35,8 +35,9 @@ class Planner {
         if (auto step = write_registry()) {
             return *std::move(step);
         }
-        return waits_.value_or(Step{
-            Done{}, "no change needed: tasks, members, registry and load balancer are consistent"});
+        return waits_.value_or(Step{Done{},
+                                    "no change needed: the running nodes match the cluster's "
+                                    "members, the node registry and the load balancer's targets"});
     }
 
   private:
@@ -159,7 +160,8 @@ class Planner {
     /// shows that its task has ended.
     [[nodiscard]] Found report_ended_members() {
         if (!observed_.members) {
-            wait(LATER_S, "no node can report the cluster's members");
+            wait(LATER_S,
+                 "waiting for the cluster's member list: no node can report it at the moment");
             return std::nullopt;
         }
         for (const Member& member : members()) {
@@ -172,8 +174,8 @@ class Planner {
             const std::string task = ended_task_of(member);
             if (!task.empty() && !claimed(member.raft_id)) {
                 return Step{ReportFailed{member.raft_id},
-                            fmt::format("{} has ended, so the cluster member {} that it ran is "
-                                        "reported as permanently failed",
+                            fmt::format("the task {} has ended, so the fleet reports its node "
+                                        "(Raft ID {}) to the cluster as permanently failed",
                                         task, member.raft_id)};
             }
         }
@@ -211,19 +213,20 @@ class Planner {
                                .key = member == nullptr ? "" : member->key,
                                .voter = member != nullptr && member->voter};
             if (!is_known || *known != wanted) {
-                return Step{PutEntry{wanted},
-                            is_known ? fmt::format("updating the registry entry of {}: its address "
-                                                   "or membership has changed",
-                                                   task.id)
-                                     : fmt::format("adding {} to the registry", task.id)};
+                return Step{
+                    PutEntry{wanted},
+                    is_known ? fmt::format("updating the task {} in the node registry: its address "
+                                           "or membership has changed",
+                                           task.id)
+                             : fmt::format("adding the task {} to the node registry", task.id)};
             }
         }
         for (const Entry& entry : *observed_.registry) {
             if (!is_live(entry.task) && !must_keep(entry)) {
-                return Step{
-                    RemoveEntry{entry.task},
-                    fmt::format("removing {} from the registry: it has ended and is not a member",
-                                entry.task)};
+                return Step{RemoveEntry{entry.task},
+                            fmt::format("removing {} from the node registry: this task has ended "
+                                        "and is not a cluster member",
+                                        entry.task)};
             }
         }
         return std::nullopt;
@@ -257,7 +260,8 @@ class Planner {
 
 Step next_step(const Observation& observed) {
     if (!observed.tasks) {
-        return {Wait{LATER_S}, "the list of the tasks that run the nodes is unavailable"};
+        return {Wait{LATER_S},
+                "waiting for the list of running nodes, which the fleet could not read"};
     }
     return Planner(observed).next();
 }
