@@ -65,7 +65,9 @@ class ArchiveReporter {
             logger::info("archive", "{}: block {} is archived", to_string(status.state),
                          *status.number);
         } else if (status.number) {
-            logger::info("archive", "{}: block {} is archived, {} blocks behind {}, delay {} ms",
+            logger::info("archive",
+                         "{}: block {} is archived; the archive is {} blocks behind the source {}, "
+                         "with a delay of {} ms",
                          to_string(status.state), *status.number, status.lag(), status.source,
                          status.delay_ms);
         }

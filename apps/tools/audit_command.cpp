@@ -151,7 +151,10 @@ int run_audit(const config::CommandLine& line) {
     const config::NodeOptions& options = line.options;
     const bool json = line.tool.json;
     if (line.positional.empty() && options.datadir.empty()) {
-        return misused("audit needs files of blocks or a data directory", line.command);
+        return misused(
+            "audit needs files of blocks or a data directory: pass exported chain files as "
+            "arguments, or pass --datadir",
+            line.command);
     }
     const auto members = load_members(line.tool.static_nodes, options.datadir);
     if (!members) {

@@ -90,8 +90,9 @@ std::string to_text(const BlockLoad& load, const std::string& fork, const BlockR
     const double count = static_cast<double>(std::max<size_t>(1, run.transactions));
     const StageTimes& stages = run.stages;
     return fmt::format(
-        "{} {}: {}; {} accounts, {} transactions, {:.0f}/s; CPU us each: {:.2f} = decode {:.2f} + "
-        "recover {:.2f} + execute {:.2f} + root {:.2f} + receipts {:.2f} + persist {:.2f}",
+        "{} {}: {}; {} accounts, {} transactions, {:.0f} transactions/s; CPU microseconds per "
+        "transaction: {:.2f} = decode {:.2f} + recover {:.2f} + execute {:.2f} + root {:.2f} + "
+        "receipts {:.2f} + persist {:.2f}",
         load.name, fork, run.mismatch.empty() ? "ok" : "MISMATCH " + run.mismatch, load.accounts(),
         run.transactions, count / run.wall_us * 1e6, run.cpu_us / count, stages.decode / count,
         stages.recover / count, stages.execute / count, stages.root / count,

@@ -104,9 +104,10 @@ int run_cutover(const config::CommandLine& line) {
         fmt::print(
             "{}\n",
             report.passed()
-                ? "passed: shut down the source cluster permanently, then start the Otento members"
-                : "not passed: the cutover was not recorded, and you can run 'otento follow' "
-                  "again");
+                ? "passed: the cutover is recorded; shut down the source cluster permanently, then "
+                  "start the Otento members"
+                : "not passed: a check failed, so the cutover was not recorded; fix the failure "
+                  "and run 'otento cutover' again, or resume copying with 'otento follow'");
     }
     return report.passed() ? 0 : 1;
 }

@@ -26,8 +26,8 @@ class Progress {
         told_ns_ = now;
         const double seconds = static_cast<double>(now - began_ns_) / 1e9;
         const double rate = static_cast<double>(number - range_.first + 1) / seconds;
-        logger::info("export", "block {} of {}, {:.0f} blocks/s, about {:.0f} s left", number,
-                     range_.last, rate, static_cast<double>(range_.last - number) / rate);
+        logger::info("export", "exported block {} of {}, {:.0f} blocks/s, about {:.0f} s left",
+                     number, range_.last, rate, static_cast<double>(range_.last - number) / rate);
     }
 
   private:

@@ -47,11 +47,12 @@ class FollowTeller {
             return;
         }
         const double seconds = static_cast<double>(now_ns - started_ns_) / 1e9;
-        logger::info("follow",
-                     "{}: at block {} of {}, {} behind, {:.0f} blocks/s, fetch method: {}",
-                     to_string(status.state), status.number, status.source_head, status.lag(),
-                     seconds > 0 ? static_cast<double>(status.copied) / seconds : 0.0,
-                     source_.way().empty() ? "not chosen yet" : source_.way());
+        logger::info(
+            "follow",
+            "{}: at block {} of {}, {} blocks behind the source, {:.0f} blocks/s, fetch method: {}",
+            to_string(status.state), status.number, status.source_head, status.lag(),
+            seconds > 0 ? static_cast<double>(status.copied) / seconds : 0.0,
+            source_.way().empty() ? "not chosen yet" : source_.way());
     }
 
     const FollowOptions& options_;
@@ -120,10 +121,10 @@ int run_follow(const config::CommandLine& line) {
     if (const auto ended = follow::read_cutover_record(options->datadir)) {
         return report_failure(
             {.code = follow::FOLLOW_ALREADY_CUT_OVER,
-             .text = fmt::format(
-                 "{} was cut over and can no longer follow its source; start it as a node. "
-                 "Cutover record: {}",
-                 options->datadir, *ended)},
+             .text =
+                 fmt::format("the data directory {} was cut over by 'otento cutover' and can no "
+                             "longer follow its source; start a node on it. Cutover record: {}",
+                             options->datadir, *ended)},
             options->json);
     }
     auto transport = client::open_transport(options->from, {.interrupted = stop_wanted});
@@ -137,8 +138,10 @@ int run_follow(const config::CommandLine& line) {
                               options->json);
     }
     chain::Chain& chain = *opened->chain;
-    logger::info("follow", "following {} into {}, whose head is block {}", options->from,
-                 options->datadir, chain.head_number());
+    logger::info(
+        "follow",
+        "copying blocks from the node {} into the data directory {}, whose head is block {}",
+        options->from, options->datadir, chain.head_number());
     follow::Source source(*std::move(transport));
     const int code = follow_source(*options, *opened, source);
     if (const auto flushed = chain.flush(); !flushed) {

@@ -107,7 +107,9 @@ ToolResult<void> check_and_recover(const config::CommandLine& line) {
     if (!begun) {
         return tool_failure(tool_error::TOOL_STORAGE_FAILED, begun.error().text);
     }
-    fmt::print("The cluster's generation is now {}.\n", generation);
+    fmt::print(
+        "The cluster's generation is now {} (each restore or recovery raises this counter).\n",
+        generation);
     fmt::print(
         "Done. Start this node with its usual flags. Then add nodes with empty data directories, "
         "or start the unreachable members, which will join as new members.\n");

@@ -29,7 +29,9 @@ constexpr int EXIT_HEAD_MISMATCH = 3;
 void log_next_steps(const chain::Chain& chain, const std::string& directory, uint64_t generation) {
     const auto head = chain.head();
     const types::Header& header = head->block->header;
-    logger::info("restore", "{} has block {} {}, created at {}, state root {}, generation {}",
+    logger::info("restore",
+                 "the restored chain in {} has block {} {} (number and hash) as its head, created "
+                 "at {}, state root {}, cluster generation {}",
                  directory, header.number, to_hex0x(head->hash),
                  utc_time_text(restore::block_time_ns(header) / NS_PER_SECOND),
                  to_hex0x(header.state_root), generation);
@@ -104,7 +106,8 @@ ToolResult<int> check_and_restore(const config::CommandLine& line) {
     // The generation is written before the blocks, so that an interrupted restore has one, too.
     TRY_VOID(restore::write_generation({.root = directory}, generation));
     logger::info("restore",
-                 "restoring from {}, which ends at block {}, into {}, which has block {}",
+                 "restoring from the archive {}, which ends at block {}, into the data directory "
+                 "{}, whose head is block {}",
                  tool.archive_location, archived, directory, opened.chain->head_number());
     return execute_archive(line, *store, *std::move(catalog), opened, generation);
 }

@@ -97,7 +97,7 @@ Result<void, std::string> check_blocks(BytesView run, uint64_t first,
             return Err(fmt::format("block {} {}", number, block.error()));
         }
         if (block->header.number != number) {
-            return Err(fmt::format("found block {} where block {} was expected",
+            return Err(fmt::format("the archive file has block {} where block {} was expected",
                                    block->header.number, number));
         }
         if (before && block->header.parent_hash != *before) {

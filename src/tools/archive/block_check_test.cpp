@@ -25,7 +25,7 @@ TEST(BlockCheck, accepts_consecutive_blocks) {
     }
     EXPECT_EQ(problem(run, 3, testing::hash_of(blocks[2])), "");
     EXPECT_EQ(problem(run, 3), "");
-    EXPECT_EQ(problem(run, 4), "found block 3 where block 4 was expected");
+    EXPECT_EQ(problem(run, 4), "the archive file has block 3 where block 4 was expected");
     EXPECT_NE(problem(run, 3, Hash{}).find("block 3 has the parent hash 0x"), std::string::npos);
     run.pop_back();
     EXPECT_NE(problem(run, 3).find("block 9 cannot be decoded"), std::string::npos);

@@ -8,16 +8,19 @@ namespace otento::archive {
 inline constexpr ErrorCode ARCHIVE_LOCATION_INVALID{
     "ARCHIVE_LOCATION_INVALID",
     "The archive location, S3 endpoint or S3 region is invalid or missing.",
-    "Pass a directory or s3://BUCKET/PREFIX, and check the endpoint and region."};
+    "Pass a directory or s3://BUCKET/PREFIX as the archive location, and check the S3 endpoint and "
+    "region."};
 
 inline constexpr ErrorCode ARCHIVE_UNAVAILABLE{
     "ARCHIVE_UNAVAILABLE",
     "The directory or S3 bucket that holds the archive cannot be read or written.",
-    "Check the disk, the network, the credentials and the permissions, then try again."};
+    "Check the archive's disk and permissions, or for S3 the network and the AWS credentials, then "
+    "run the command again."};
 
 inline constexpr ErrorCode ARCHIVE_NOT_FOUND{"ARCHIVE_NOT_FOUND",
                                              "There is no archive at the given location.",
-                                             "Check the location and that its disk is mounted."};
+                                             "Check the archive's directory path or S3 URL, and "
+                                             "that the disk holding the archive is mounted."};
 
 inline constexpr ErrorCode ARCHIVE_DAMAGED{
     "ARCHIVE_DAMAGED", "A file of the archive is missing or corrupt.",
@@ -31,7 +34,8 @@ inline constexpr ErrorCode ARCHIVE_FORMAT_UNSUPPORTED{
 inline constexpr ErrorCode ARCHIVE_WRONG_CHAIN{
     "ARCHIVE_WRONG_CHAIN",
     "The archive location holds data of another chain than that of the node or data directory.",
-    "Check the location and the nodes. Use a separate location for each chain."};
+    "Check that the archive location and the nodes belong to the same chain. Use a separate "
+    "archive location for each chain."};
 
 inline constexpr ErrorCode ARCHIVE_GENESIS_REQUIRED{
     "ARCHIVE_GENESIS_REQUIRED",

@@ -121,7 +121,8 @@ Result<Manifest, std::string> parse_manifest(std::string_view json) {
     if (document.root().find("generation")) {
         const auto generation = number_member(document.root(), "generation");
         if (!generation || *generation > GENERATION_MAX) {
-            return Err(std::string("has an invalid generation"));
+            return Err(std::string(
+                "has an invalid generation field (the counter of restores and recoveries)"));
         }
         out.generation = *generation;
     }

@@ -42,7 +42,8 @@ TEST(Manifest, is_rejected_if_damaged_or_of_another_format) {
               "has an invalid entry at position 1 of its file list");
     EXPECT_EQ(problem(text, "\"files\"", "\"Files\""), "has no valid genesis or files field");
     EXPECT_EQ(problem(text, "\"format\":1,", R"("format":1,"later":{"x":[1]},)"), "");
-    EXPECT_EQ(problem(text, "\"generation\":7", "\"generation\":-7"), "has an invalid generation");
+    EXPECT_EQ(problem(text, "\"generation\":7", "\"generation\":-7"),
+              "has an invalid generation field (the counter of restores and recoveries)");
     EXPECT_FALSE(parse_manifest("").has_value());
 }
 

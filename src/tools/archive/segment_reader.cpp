@@ -32,7 +32,8 @@ Result<SegmentBlocks, std::string> check_segment(const Segment& segment, Bytes f
     if (out.last != segment.last ||
         !equal(BytesView(out.hash).first(segment.hash_prefix.size()), segment.hash_prefix)) {
         return Err(fmt::format(
-            "the file ends with a block (number {}) that does not match the file name", out.last));
+            "the archive file ends with a block (number {}) that does not match the file name",
+            out.last));
     }
     return out;
 }
@@ -71,7 +72,8 @@ ToolResult<std::optional<Bytes>> SegmentReader::fetch(const Segment& segment) {
     if (!now || std::ranges::find(now->segments, segment) != now->segments.end() ||
         now->head().value_or(0) < segment.last) {
         return Err(
-            damage(store_, segment, "the file is missing, and no other file has its blocks"));
+            damage(store_, segment,
+                   "the file is missing from the archive, and no other file has its blocks"));
     }
     catalog_ = *std::move(now);
     return std::optional<Bytes>();

@@ -36,9 +36,10 @@ ToolResult<VerifyReport> verify(ObjectStore& store,
             return out;
         }
         if (genesis != catalog.identity.genesis) {
-            return Err(damage(
-                store, fmt::format("the genesis block is {}, but {} records {}", to_hex0x(genesis),
-                                   IDENTITY_FILE, to_hex0x(catalog.identity.genesis))));
+            return Err(damage(store, fmt::format("the archived genesis block has the hash {}, but "
+                                                 "the file {} records the hash {}",
+                                                 to_hex0x(genesis), IDENTITY_FILE,
+                                                 to_hex0x(catalog.identity.genesis))));
         }
         out.head = run->last;
         out.hash = run->hash;

@@ -98,7 +98,7 @@ TEST_F(VerifyTest, reads_the_head_hash_from_the_manifest_or_the_newest_file) {
 TEST_F(VerifyTest, detects_a_wrong_genesis_hash) {
     store.files[IDENTITY_FILE] =
         to_bytes(bytes_of(print_identity({.chain_id = 1337, .genesis = {}})));
-    EXPECT_NE(problem().find("the genesis block is 0x"), std::string::npos);
+    EXPECT_NE(problem().find("the archived genesis block has the hash 0x"), std::string::npos);
 }
 
 }  // namespace

@@ -312,12 +312,13 @@ std::optional<std::string> Archiver::compare_with_source() {
         return handle_source_failure(named.error()).text;
     }
     if (*named && (*named)->hash != tip.hash) {
-        return set_state(State::inconsistent, ARCHIVE_DIVERGED,
-                         fmt::format(
-                             "block {} is {} in the archive {}, but {} reports {}: the chains have "
-                             "diverged; if the source is correct, archive it to a new location",
-                             tip.number, to_hex0x(tip.hash), store_.name(), source.endpoint(),
-                             to_hex0x((*named)->hash)))
+        return set_state(
+                   State::inconsistent, ARCHIVE_DIVERGED,
+                   fmt::format(
+                       "block {} has the hash {} in the archive {}, but {} reports {}: the chains "
+                       "have diverged; if the source is correct, archive it to a new location",
+                       tip.number, to_hex0x(tip.hash), store_.name(), source.endpoint(),
+                       to_hex0x((*named)->hash)))
             .text;
     }
     return *named ? std::nullopt : compare_with_shorter_source();
@@ -364,9 +365,9 @@ std::optional<std::string> Archiver::compare_with_shorter_source() {
     }
     if (*named && *ours && (*named)->hash != **ours) {
         return set_state(State::inconsistent, ARCHIVE_DIVERGED,
-                         fmt::format("block {} is {} in the archive {}, but {} at {}, whose chain "
-                                     "ends at that block: a chain that was restored to an earlier "
-                                     "block needs a new archive location",
+                         fmt::format("block {} has the hash {} in the archive {}, but {} at the "
+                                     "node {}, whose chain ends at that block; a chain that was "
+                                     "restored to an earlier block needs a new archive location",
                                      *head, to_hex0x(**ours), store_.name(),
                                      to_hex0x((*named)->hash), source.endpoint()))
             .text;
@@ -425,14 +426,16 @@ std::optional<std::string> Archiver::add_block(const follow::SourceBlock& block,
                            to_hex0x(block.hash), to_hex0x(checked->hash));
     }
     if (checked->header.number != number) {
-        return fmt::format("has the number {} in its header", checked->header.number);
+        return fmt::format("has the wrong block number {} in its header", checked->header.number);
     }
     const Hash parent = writer_->tip() ? writer_->tip()->hash : Hash{};
     if (number == 0 ? checked->hash != genesis_ : checked->header.parent_hash != parent) {
-        return number == 0 ? fmt::format("is not the genesis block {}", to_hex0x(genesis_))
-                           : fmt::format("has the parent hash {}, but the hash of block {} is {}",
-                                         to_hex0x(checked->header.parent_hash), number - 1,
-                                         to_hex0x(parent));
+        return number == 0
+                   ? fmt::format("is not the genesis block of the archived chain, whose hash is {}",
+                                 to_hex0x(genesis_))
+                   : fmt::format("has the parent hash {}, but the hash of block {} is {}",
+                                 to_hex0x(checked->header.parent_hash), number - 1,
+                                 to_hex0x(parent));
     }
     writer_->add(*checked, *block.encoded);
     return std::nullopt;
@@ -457,10 +460,11 @@ const Status& Archiver::flush() {
     if (const auto conflict = sources_.find_conflict(tip.number, tip.hash)) {
         return set_state(
             State::inconsistent, follow::SOURCE_INCONSISTENT,
-            fmt::format("block {} is {} at {}, but {} at {}: the sources disagree, so the block is "
-                        "not archived; check that all nodes in --from belong to the same cluster",
-                        tip.number, to_hex0x(tip.hash), sources_.current().endpoint(),
-                        to_hex0x(conflict->hash), conflict->endpoint));
+            fmt::format(
+                "block {} has the hash {} at {}, but {} at {}: the sources disagree, so the block "
+                "is not archived; check that all nodes in --from belong to the same cluster",
+                tip.number, to_hex0x(tip.hash), sources_.current().endpoint(),
+                to_hex0x(conflict->hash), conflict->endpoint));
     }
     if (flushed_ns_ - members_refreshed_ns_ >= MEMBERS_EVERY_MS * NS_PER_MS) {
         refresh_members();

@@ -94,7 +94,9 @@ bool Archiver::record_generation() {
         fail(recorded.error());
         return false;
     }
-    logger::info("archive", "recorded cluster generation {}, as reported by {}",
+    logger::info("archive",
+                 "recorded cluster generation {} in the archive, as reported by {}; each restore "
+                 "or recovery of the chain raises the generation",
                  *source_generation_, source.endpoint());
     return true;
 }

@@ -45,10 +45,11 @@ bool Archiver::update_rules() {
     } else if (serves_none && !options_.genesis.empty()) {
         recorded = record_rules(options_.genesis, "the --genesis file");
     } else if (checked_rules_ != source_rules_) {
-        logger::warn("archive",
-                     "the chain rules are not recorded, because {} does not serve its genesis "
-                     "document; add otento to its --http.api, or pass the file with --genesis",
-                     source.endpoint());
+        logger::warn(
+            "archive",
+            "the chain rules are not recorded in the archive, because {} does not serve its "
+            "genesis document; add otento to its --http.api, or pass the file with --genesis",
+            source.endpoint());
     }
     if (!recorded) {
         return false;
@@ -61,7 +62,7 @@ bool Archiver::update_rules() {
 bool Archiver::record_rules(std::string_view text, const std::string& name) {
     const auto document = read_genesis_document(text, name);
     if (!document || document->identity != writer_->catalog().identity) {
-        logger::warn("archive", "the chain rules are not recorded: {}",
+        logger::warn("archive", "the chain rules are not recorded in the archive: {}",
                      document ? name + " belongs to another chain" : document.error());
         return true;
     }
@@ -79,7 +80,7 @@ bool Archiver::record_rules(std::string_view text, const std::string& name) {
         fail(written.error());
         return false;
     }
-    logger::info("archive", "recorded the chain rules from {}", name);
+    logger::info("archive", "recorded the chain rules from {} in the archive", name);
     return true;
 }
 

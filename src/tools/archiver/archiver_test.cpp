@@ -248,7 +248,7 @@ TEST_F(ArchiverTest, rejects_invalid_blocks_and_names_conflicting_sources) {
     const Status& status = run(archiver, 306);
     EXPECT_EQ(status.state, State::inconsistent);
     EXPECT_EQ(status.code, follow::SOURCE_INCONSISTENT);
-    EXPECT_NE(status.text.find("block 306 is 0x"), std::string::npos) << status.text;
+    EXPECT_NE(status.text.find("block 306 has the hash 0x"), std::string::npos) << status.text;
     EXPECT_NE(status.text.find("at two, but 0x"), std::string::npos) << status.text;
     EXPECT_EQ(status.number, 305) << "it is not archived";
     EXPECT_EQ(problem(), "");

@@ -9,7 +9,7 @@ inline constexpr ErrorCode ARCHIVE_SOURCE_OUTDATED{
     "ARCHIVE_SOURCE_OUTDATED",
     "The source node has a lower generation than the archive, so its cluster has been replaced by "
     "a restore or recovery.",
-    "Pass nodes of the current cluster to --from."};
+    "Set --from to nodes of the cluster that was created by the latest restore or recovery."};
 
 inline constexpr ErrorCode ARCHIVE_DIVERGED{
     "ARCHIVE_DIVERGED",

@@ -134,7 +134,9 @@ BlockLoad load_of(const object& document) {
         out.expect[std::string(field.key)] = expectation_of(field.value.get_object());
         if (out.expect[std::string(field.key)].blocks.size() != out.blocks.size()) {
             throw BadField{
-                fmt::format("expect.{} must list as many blocks as `blocks`", field.key)};
+                fmt::format("in the benchmark file, the field expect.{} must list as many blocks "
+                            "as the top-level field `blocks`",
+                            field.key)};
         }
     }
     return out;

@@ -255,7 +255,8 @@ class Runner {
   private:
     Result<void, std::string> set_up() {
         if (folder_.path().empty()) {
-            return Err(std::string("cannot create a temporary directory"));
+            return Err(std::string(
+                "cannot create a temporary directory for the benchmark's chain database"));
         }
         chain::ChainOptions options;
         options.path = folder_.path() + "/chain";
@@ -314,7 +315,8 @@ class Runner {
         }
         mismatch(source.refusal);
         if (log_ && !log_->append((*built)->encoded())) {
-            return Err(std::string("cannot write the block to the log file"));
+            return Err(
+                std::string("cannot write the block to the benchmark's write-ahead log file"));
         }
         if (const auto committed = chain_->commit(*built, i + 1); !committed) {
             return Err("commit: " + committed.error().detail);

@@ -120,17 +120,18 @@ struct CodecCheck {
         for (const auto& [key, value] : account.storage) {
             const Hash stored = have.storage(address, key);
             if (stored != value) {
-                return fmt::format("{} slot {} is {} instead of {}", to_hex0x(address),
-                                   uint256::from(key).to_quantity(),
-                                   uint256::from(stored).to_quantity(),
-                                   uint256::from(value).to_quantity());
+                return fmt::format(
+                    "in account {}, storage slot {} holds {}, but the test expects {}",
+                    to_hex0x(address), uint256::from(key).to_quantity(),
+                    uint256::from(stored).to_quantity(), uint256::from(value).to_quantity());
             }
         }
         for (const auto& [key, value] : storage) {
             if (!account.storage.contains(key)) {
-                return fmt::format("{} slot {} is {} instead of 0", to_hex0x(address),
-                                   uint256::from(key).to_quantity(),
-                                   uint256::from(value).to_quantity());
+                return fmt::format(
+                    "in account {}, storage slot {} holds {}, but the test expects 0",
+                    to_hex0x(address), uint256::from(key).to_quantity(),
+                    uint256::from(value).to_quantity());
             }
         }
     }
@@ -215,7 +216,9 @@ struct Outcome {
                                expect.exception);
         }
     } else if (!outcome.refusal.empty()) {
-        return fmt::format("the transaction was rejected: {}", outcome.refusal);
+        return fmt::format(
+            "the test expects a valid transaction, but the transaction was rejected: {}",
+            outcome.refusal);
     }
     state::MemoryState post;
     post.apply(fixture.pre);
@@ -225,8 +228,9 @@ struct Outcome {
         (outcome.refusal.empty() || !is_touched_root(fixture, rules, expect.root))) {
         const std::string where =
             expect.accounts ? first_difference(*expect.accounts, post) : std::string{};
-        return fmt::format("the state root is {}, but the test expects {} {}", to_hex0x(root),
-                           to_hex0x(expect.root), where);
+        return fmt::format(
+            "after the transaction, the state root is {}, but the test expects {} {}",
+            to_hex0x(root), to_hex0x(expect.root), where);
     }
     const Hash logs_hash = crypto::keccak256(types::encode_logs(outcome.logs));
     if (logs_hash != expect.logs_hash) {

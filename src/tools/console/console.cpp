@@ -161,7 +161,7 @@ bool Console::define_natives() {
     define("promptPassword", [this](const Arguments& arguments) -> NativeAnswer {
         const auto line = reader_->read_password(first(arguments));
         return line ? NativeAnswer{.text = *line}
-                    : NativeAnswer{.failed = true, .text = "no password was given"};
+                    : NativeAnswer{.failed = true, .text = "no password was entered at the prompt"};
     });
     define("clearHistory", [this](const Arguments&) -> NativeAnswer {
         reader_->clear_history();
@@ -187,8 +187,10 @@ NativeAnswer Console::read_file(const std::string& path) const {
     const uintmax_t size = fs::file_size(place, error);
     if (error || size > SCRIPT_BYTES_MAX) {
         return {.failed = true,
-                .text = fmt::format("cannot read {}: {}", printable(place.string()),
-                                    error ? error.message() : "the file is too large")};
+                .text = fmt::format(
+                    "cannot read {}: {}", printable(place.string()),
+                    error ? error.message()
+                          : "the file is too large for the console to load as a script")};
     }
     std::ifstream in(place, std::ios::binary);
     return {.text = std::string(std::istreambuf_iterator<char>(in), {})};

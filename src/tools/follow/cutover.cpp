@@ -50,7 +50,10 @@ class Cutover {
                                                     "which is after the requested cutover block {}",
                                                     chain_.head_number(), report_.number));
         }
-        return say(Verdict::ok, fmt::format("the cutover block is {}", report_.number));
+        return say(
+            Verdict::ok,
+            fmt::format("the cutover block is {}, the last block to be copied from the source",
+                        report_.number));
     }
 
     bool copy_rest() {
@@ -110,7 +113,9 @@ class Cutover {
         options_.pause(options_.quiet_ms);
         const auto head = source_.head_number();
         if (!head) {
-            say(Verdict::note, fmt::format("the source no longer responds: {}", head.error().text));
+            say(Verdict::note, fmt::format("the source no longer responds, so the cutover could "
+                                           "not check it for newer blocks: {}",
+                                           head.error().text));
         } else if (*head > report_.number) {
             say(options_.leave_behind ? Verdict::note : Verdict::failed,
                 fmt::format("the source has advanced to block {}, so the blocks after {} would be "
@@ -118,7 +123,8 @@ class Cutover {
                             *head, report_.number));
         } else {
             say(Verdict::ok,
-                fmt::format("the source has minted no block for {} ms", options_.quiet_ms));
+                fmt::format("the source has minted no block for {} ms, as the cutover requires",
+                            options_.quiet_ms));
         }
     }
 
@@ -194,8 +200,9 @@ void check_member_identity(const std::string& datadir, CutoverReport& report) {
         return;
     }
     report.items.push_back(
-        {Verdict::ok,
-         fmt::format("this node has Raft ID {} in a list of {} members", *id, nodes->size())});
+        {Verdict::ok, fmt::format("this node will start with Raft ID {}, taken from "
+                                  "static-nodes.json, which lists {} members",
+                                  *id, nodes->size())});
     if (report.members && *report.members != nodes->size()) {
         report.items.push_back(
             {Verdict::note,

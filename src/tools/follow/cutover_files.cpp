@@ -94,7 +94,10 @@ Result<void, std::string> take_over_chain(const std::string& datadir,
             return opened;
         }
         if (waited_ms == 0) {
-            logger::info("cutover", "asking the 'otento follow' process on {} to exit", datadir);
+            logger::info(
+                "cutover",
+                "asking the 'otento follow' process that uses the data directory {} to exit",
+                datadir);
             const auto& height = options.request.height;
             if (!write_file(request_path(datadir),
                             height ? std::to_string(*height) : REQUEST_AT_HEAD)) {

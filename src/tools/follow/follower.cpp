@@ -86,10 +86,10 @@ std::optional<std::string> Follower::check_same_chain() {
                     ? fmt::format("{} has another genesis block ({}) than the data directory ({}); "
                                   "check --from and --genesis",
                                   source_.endpoint(), to_hex0x((*named)->hash), to_hex0x(*ours))
-                    : fmt::format("block {} is {} in the data directory, but {} reports {}: the "
-                                  "source has a different chain than the one that was copied",
-                                  number, to_hex0x(*ours), source_.endpoint(),
-                                  to_hex0x((*named)->hash)),
+                    : fmt::format(
+                          "block {} has the hash {} in the data directory, but {} reports {}: the "
+                          "source has a different chain than the one that was copied",
+                          number, to_hex0x(*ours), source_.endpoint(), to_hex0x((*named)->hash)),
                 number == 0 ? SOURCE_WRONG_CHAIN : SOURCE_INCONSISTENT);
             return status_.text;
         }
@@ -220,7 +220,8 @@ std::optional<std::string> Follower::take(const SourceBlock& block) {
     }
     const auto& header = decoded->block->header;
     if (header.number != number) {
-        return fmt::format("block {} has the number {} in its header", number, header.number);
+        return fmt::format("block {} has the wrong block number {} in its header", number,
+                           header.number);
     }
     if (header.parent_hash != chain_.head()->hash) {
         return blame_parent(header.parent_hash, number);

@@ -265,7 +265,7 @@ TEST_F(FollowerTest, a_source_that_changed_its_history_is_caught) {
     const FollowStatus status = run(follower);
     EXPECT_EQ(status.state, FollowState::lie);
     EXPECT_EQ(status.code, SOURCE_INCONSISTENT);
-    EXPECT_TRUE(status.text.starts_with("block 5 is 0x")) << status.text;
+    EXPECT_TRUE(status.text.starts_with("block 5 has the hash 0x")) << status.text;
 }
 
 TEST_F(FollowerTest, rules_that_the_chain_does_not_tell_are_found_and_kept) {

@@ -224,9 +224,9 @@ Result<void, std::string> append_transactions(rlp::Writer& out, Value block) {
     out.begin_list();
     size_t index = 0;
     for (const Value tx : *transactions) {
-        auto encoded = tx.is_object()
-                           ? encode_transaction(tx)
-                           : Result<Bytes, std::string>(Err(std::string("is not an object")));
+        auto encoded = tx.is_object() ? encode_transaction(tx)
+                                      : Result<Bytes, std::string>(Err(std::string(
+                                            "is not a JSON object in the source node's response")));
         auto checked =
             encoded ? check_hash(tx, *encoded) : Result<void, std::string>(Err(encoded.error()));
         if (!checked) {
@@ -247,7 +247,7 @@ Result<void, std::string> append_transactions(rlp::Writer& out, Value block) {
 
 Result<Bytes, std::string> rebuild_block(Value block) {
     if (!block.is_object()) {
-        return Err(std::string("is not an object"));
+        return Err(std::string("is not a JSON object in the source node's response"));
     }
     rlp::Writer header;
     header.begin_list();

@@ -173,7 +173,8 @@ Result<std::optional<SourceHead>, SourceFailure> Source::header(uint64_t number)
     const auto hash = hash_member(block, "hash");
     const auto root = hash_member(block, "stateRoot");
     if (!hash || !root) {
-        return Err(wrong(number, "was returned without hash or stateRoot"));
+        return Err(
+            wrong(number, "was returned by the source node without its hash or stateRoot field"));
     }
     return std::optional(SourceHead{.number = number, .hash = *hash, .state_root = *root});
 }
@@ -234,7 +235,7 @@ Result<SourceBlock, SourceFailure> Source::read_block(
     SourceBlock out;
     const auto hash = hash_member(*named, "hash");
     if (!hash) {
-        return Err(wrong(number, "was returned without a hash"));
+        return Err(wrong(number, "was returned by the source node without a hash"));
     }
     out.hash = *hash;
     if (way_ == Way::rebuild) {

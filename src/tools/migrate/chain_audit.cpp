@@ -45,7 +45,8 @@ BlockFindings ChainAudit::check(const types::Block& block) {
         }
         return out;
     } else if (number != head + 1) {
-        out.errors.push_back(fmt::format("blocks {} to {} are missing", head + 1, number - 1));
+        out.errors.push_back(fmt::format("blocks {} to {} are missing from the audited input",
+                                         head + 1, number - 1));
         first_ = number;
         prefixes_.clear();
     } else if (block.header.parent_hash != head_hash_) {

@@ -42,7 +42,7 @@ TEST_F(ChainAuditTest, accepts_a_chain_a_range_and_overlapping_ranges) {
 }
 
 TEST_F(ChainAuditTest, reports_gaps_and_wrong_order) {
-    EXPECT_EQ(findings({0, 1, 4, 5}), "4: blocks 2 to 3 are missing\n");
+    EXPECT_EQ(findings({0, 1, 4, 5}), "4: blocks 2 to 3 are missing from the audited input\n");
     EXPECT_EQ(findings({3, 4, 1}), "1: the block is out of order: it follows block 4\n");
 }
 

@@ -17,7 +17,8 @@ inline constexpr ErrorCode IMPORT_WRONG_CHAIN{
 
 inline constexpr ErrorCode IMPORT_BLOCKS_MISSING{
     "IMPORT_BLOCKS_MISSING",
-    "A block in the file does not directly follow the data directory's head.",
+    "The imported file skips blocks: its next block does not directly follow the newest block in "
+    "the data directory.",
     "First import the blocks between the data directory's head and the start of this file."};
 
 inline constexpr ErrorCode IMPORT_BLOCK_REJECTED{

@@ -374,8 +374,10 @@ class Importer {
         const uint64_t next = chain_.head_number() + 1;
         if (header.number > next) {
             code_ = IMPORT_BLOCKS_MISSING;
-            return fmt::format("the chain ends at block {}: import the blocks from {} on first",
-                               next - 1, next);
+            return fmt::format(
+                "earlier blocks are missing, because the data directory's chain ends at block {}: "
+                "import the blocks from {} on first",
+                next - 1, next);
         }
         if (header.number < next && chain_.write_gathered() &&
             chain_.view()->hash_of(header.number).value_or(std::nullopt) == decoded.hash) {

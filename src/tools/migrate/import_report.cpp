@@ -33,9 +33,9 @@ std::optional<ToolError> import_error(const ImportResult& result, uint64_t head)
                 result.error().message, head)};
     }
     if (result->stopped) {
-        return ToolError{
-            .code = tool_error::TOOL_INTERRUPTED,
-            .text = fmt::format("stopped at block {}; import again to continue", head)};
+        return ToolError{.code = tool_error::TOOL_INTERRUPTED,
+                         .text = fmt::format(
+                             "the import was stopped at block {}; import again to continue", head)};
     }
     return std::nullopt;
 }

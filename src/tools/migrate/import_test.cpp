@@ -62,7 +62,8 @@ TEST_F(Import, files_follow_and_overlap_each_other) {
     EXPECT_EQ(world.chain->head()->hash, origin.chain->head()->hash);
     World other(testing::classic_genesis());
     EXPECT_TRUE(problem(other, file_of(back, "back"))
-                    .ends_with("block 5 (entry 1 in the file): the chain ends at block 0: import "
+                    .ends_with("block 5 (entry 1 in the file): earlier blocks are missing, because "
+                               "the data directory's chain ends at block 0: import "
                                "the blocks from 1 on first"));
 }
 
@@ -264,7 +265,8 @@ TEST_F(ImportRules, the_height_of_the_upgrade_is_found_and_told) {
     ASSERT_FALSE(refused);
     EXPECT_NE(refused.error().message.find(
                   "block 7 (entry 8 in the file): the block is invalid under the specified rules "
-                  "but valid under others: GoQuorum 2.6 or later made the blocks from 7 on"),
+                  "but valid under others: detected that GoQuorum 2.6 or later made the blocks "
+                  "from 7 on"),
               std::string::npos)
         << refused.error().message;
     EXPECT_EQ(refused.error().code, IMPORT_RULES_MISMATCH);

@@ -21,11 +21,13 @@ RuleCandidate other_side(const ChainConfig& config, uint64_t number) {
     if (!upgraded) {
         // Earlier than the fork schedule suggests, or than anything suggested.
         out.config.classic.upgrade_block = number;
-        out.what = fmt::format("GoQuorum 2.6 or later made the blocks from {} on", number);
+        out.what =
+            fmt::format("detected that GoQuorum 2.6 or later made the blocks from {} on", number);
         return out;
     }
     out.config.classic.upgrade_block.reset();
-    out.what = fmt::format("GoQuorum before 2.6 made the blocks up to {}", number);
+    out.what =
+        fmt::format("detected that a GoQuorum version before 2.6 made the blocks up to {}", number);
     return out;
 }
 
@@ -41,8 +43,9 @@ std::optional<RuleCandidate> old_code_size(const RuleCandidate& from, uint64_t n
     std::erase_if(steps, [&](const auto& step) { return step.block <= number + 1; });
     steps.insert(steps.begin(), {.block = number + 1, .bytes_max = size});
     out.config.code_size_max = OLD_CODE_SIZE;
-    out.what = fmt::format("{}{}contracts were limited to 24 KiB up to block {}", from.what,
-                           from.what.empty() ? "" : ", and ", number);
+    out.what =
+        fmt::format("{}{}the chain's contracts were limited to 24 KiB of code up to block {}",
+                    from.what, from.what.empty() ? "" : ", and ", number);
     return out;
 }
 

@@ -40,7 +40,8 @@ SealSighting look_at_classic(const types::Header& header) {
         }
     }
     if (out.keys.empty()) {
-        out.problem = "the seal's signature recovers no key";
+        out.problem =
+            "the block's seal is invalid: no public key can be recovered from its signature";
     }
     return out;
 }

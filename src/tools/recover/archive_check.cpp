@@ -61,15 +61,17 @@ RecoverCheck compare_blocks(archive::ObjectStore& store, const archive::Catalog&
     const auto first_lost = first_difference(store, catalog, survivor);
     if (first_lost && *first_lost <= std::min(catalog.head().value_or(0), survivor.head)) {
         return {.objection = RecoverObjection::blocks_lost,
-                .text = fmt::format("block {0} in the archive {1} differs from this node's block "
-                                    "{0}: the archived blocks {0} to {2} would be lost",
-                                    *first_lost, store.name(), last)};
+                .text = fmt::format(
+                    "block {0} in the archive {1} differs from this node's block {0}: the archived "
+                    "blocks {0} to {2} would be lost by recovering from this node",
+                    *first_lost, store.name(), last)};
     }
     if (last > survivor.head) {
-        return {.objection = RecoverObjection::blocks_lost,
-                .text = fmt::format("the archive {} ends at block {}, but this node ends at block "
-                                    "{}: blocks {} to {} would be lost",
-                                    store.name(), last, survivor.head, survivor.head + 1, last)};
+        return {
+            .objection = RecoverObjection::blocks_lost,
+            .text = fmt::format("the archive {} ends at block {}, but this node ends at block {}: "
+                                "blocks {} to {} would be lost by recovering from this node",
+                                store.name(), last, survivor.head, survivor.head + 1, last)};
     }
     if (!intact || !first_lost) {
         return cannot_compare(intact ? first_lost.error() : intact.error());
@@ -133,11 +135,12 @@ std::optional<ToolError> archive_rejection(const RecoverCheck& check, const std:
         case RecoverObjection::other_chain:
             break;
     }
-    return rejection(check.objection == RecoverObjection::other_chain ? archive::ARCHIVE_WRONG_CHAIN
-                                                                      : RECOVER_ARCHIVE_UNREADABLE,
-                     fmt::format("Check --archive and the access to it; if the archive has more "
-                                 "blocks than this node, run {} instead",
-                                 command));
+    return rejection(
+        check.objection == RecoverObjection::other_chain ? archive::ARCHIVE_WRONG_CHAIN
+                                                         : RECOVER_ARCHIVE_UNREADABLE,
+        fmt::format("Check that --archive names this chain's archive and that this machine can "
+                    "read it; if the archive has more blocks than this node, run {} instead",
+                    command));
 }
 
 }  // namespace otento::recover

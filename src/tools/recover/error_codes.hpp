@@ -9,11 +9,11 @@ inline constexpr ErrorCode RECOVER_NOT_A_MEMBER{
     "RECOVER_NOT_A_MEMBER",
     "The data directory has no Raft log, has the wrong node key, or belongs to a member that was "
     "removed.",
-    "Run the command on a current member's data directory, or restore from an archive."};
+    "Run 'otento recover' on a current member's data directory, or restore from an archive."};
 
 inline constexpr ErrorCode RECOVER_NOT_NEEDED{
     "RECOVER_NOT_NEEDED", "The cluster has a leader, or a majority of its voters is available.",
-    "Start the node normally."};
+    "No recovery is needed. Start the node with its usual flags."};
 
 inline constexpr ErrorCode RECOVER_LOG_BEHIND{
     "RECOVER_LOG_BEHIND", "Another reachable member has a more recent Raft log than this node.",
@@ -23,17 +23,20 @@ inline constexpr ErrorCode RECOVER_LOG_BEHIND{
 inline constexpr ErrorCode RECOVER_ARCHIVE_UNREADABLE{
     "RECOVER_ARCHIVE_UNREADABLE",
     "The archive is absent, damaged or inaccessible, so it cannot be compared with this node.",
-    "Check --archive and the access to it, or add --ignore-archive."};
+    "Check that --archive names this chain's archive and that this machine can read it, or add "
+    "--ignore-archive to recover without the comparison."};
 
 inline constexpr ErrorCode RECOVER_GENERATION_OUTDATED{
     "RECOVER_GENERATION_OUTDATED",
     "The chain has already been restored or recovered without this node.",
-    "Join the newer cluster with --join, or restore from the archive."};
+    "Start this node with --join and the address of a member of the restored or recovered cluster, "
+    "or run 'otento restore' with the archive."};
 
 inline constexpr ErrorCode RECOVER_WOULD_LOSE_BLOCKS{
     "RECOVER_WOULD_LOSE_BLOCKS",
     "The archive has blocks that this node lacks or that differ from its own.",
-    "Restore from the archive instead, or add --ignore-archive to discard those blocks."};
+    "Run 'otento restore' instead of 'otento recover', or add --ignore-archive to lose the blocks "
+    "that only the archive has."};
 
 inline constexpr ErrorCode RECOVER_NOT_CONFIRMED{
     "RECOVER_NOT_CONFIRMED",

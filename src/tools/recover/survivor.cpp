@@ -70,7 +70,7 @@ MemberStatus query_member(const Survivor& survivor, const raft::Member& member) 
     } else if (const auto status = sync::decode_log_status(*response)) {
         out.log = *status;
     } else {
-        out.error = "the member responded without a valid log status";
+        out.error = "the member responded without a valid status of its Raft log";
     }
     return out;
 }

@@ -152,14 +152,16 @@ std::optional<ToolError> restore_error(const migrate::ImportResult& result,
     const ErrorCode code = result ? tool_error::TOOL_INTERRUPTED : result.error().code;
     const std::string advice =
         code == migrate::IMPORT_BLOCK_REJECTED
-            ? fmt::format("The chain may have a fork that this genesis document lacks: {}",
-                          INIT_BEFORE_RESTORE)
+            ? fmt::format(
+                  "The chain may have a fork that is missing from the genesis document used for "
+                  "the restore. In that case, {}",
+                  INIT_BEFORE_RESTORE)
             : "Run the same command again to continue from the last restored block";
     return ToolError{
         .code = code,
         .text = fmt::format("{}; {} has block {}. {}",
-                            result ? "the restore was stopped" : result.error().message, directory,
-                            head, advice)};
+                            result ? "the restore was stopped by a signal" : result.error().message,
+                            directory, head, advice)};
 }
 
 }  // namespace otento::restore

@@ -26,7 +26,9 @@ bool path_exists(const std::string& path) {
 }
 
 Err<ToolError> datadir_conflict(const std::string& problem) {
-    return tool_failure(RESTORE_DATADIR_CONFLICT, problem + "; restore into a new directory");
+    return tool_failure(
+        RESTORE_DATADIR_CONFLICT,
+        problem + "; restore into a new directory by passing an empty one to --datadir");
 }
 
 }  // namespace
@@ -36,7 +38,9 @@ ToolResult<void> check_datadir(const config::NodeOptions& options,
     const config::Datadir directory{.root = options.datadir};
     if (path_exists(datadir::raft_log_directory(options))) {
         return datadir_conflict(
-            fmt::format("{} belongs to a node that has already run", directory.root));
+            fmt::format("{} belongs to a node that has already run, and a restore never overwrites "
+                        "a node's data",
+                        directory.root));
     }
     if (!path_exists(directory.genesis())) {
         if (path_exists(directory.chain())) {
@@ -71,10 +75,10 @@ ToolResult<datadir::OpenedChain> open_restored_chain(const config::NodeOptions& 
         if (!text && archive::is_damage(text.error())) {
             return tool_failure(
                 text.error().code,
-                fmt::format(
-                    "{}; or run 'otento init --datadir {} GENESIS.json' with a copy of the genesis "
-                    "document, and restore again",
-                    text.error().text, directory.root));
+                fmt::format("{}; to restore without the archive's genesis document, run 'otento "
+                            "init --datadir {} GENESIS.json' with a copy of the genesis document, "
+                            "and restore again",
+                            text.error().text, directory.root));
         }
         if (!text) {
             return Err(text.error());

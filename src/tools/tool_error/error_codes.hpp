@@ -9,7 +9,8 @@ inline constexpr ErrorCode TOOL_DATADIR_UNUSABLE{
     "TOOL_DATADIR_UNUSABLE",
     "The command cannot open the data directory: it is missing, uninitialized, damaged, in use by "
     "another process, or in a state that the command does not accept.",
-    "Follow the advice in the message. Stop any node that uses the directory."};
+    "Fix the cause that the command's error message names. If a node is using the data directory, "
+    "stop that node and run the command again."};
 
 inline constexpr ErrorCode TOOL_STORAGE_FAILED{
     "TOOL_STORAGE_FAILED", "The command could not read or write files in the data directory.",
