@@ -92,11 +92,13 @@ std::string Autopilot::removal_limit_reason(uint64_t now_ms) const {
     const size_t allowed = (voters() + recent - 1) / 2;
     if (recent >= allowed) {
         return fmt::format(
-            "{} unreachable members were already removed in the last hour, and the limit is {}",
+            "its removal must wait because {} unreachable members were already removed in the last "
+            "hour, and the limit is {}",
             recent, allowed);
     }
     if (recent != 0 && now_ms - timeout_removals_ms_.back() < REMOVAL_INTERVAL_MS) {
-        return "another unreachable member was removed less than 30 s ago";
+        return "its removal must wait because another unreachable member was removed less than 30 "
+               "s ago";
     }
     return {};
 }
@@ -156,11 +158,11 @@ Decision Autopilot::plan_promotion(const Settings& settings, uint64_t now_ms) co
             continue;
         }
         if (!is_ready(record, settings, now_ms)) {
-            waits =
-                fmt::format("member {} {}", id,
-                            !member.reachable ? "is unreachable"
-                            : !member.in_sync ? "is not in sync yet"
-                                              : "has not been in sync long enough to be promoted");
+            waits = fmt::format("member {} {}", id,
+                                !member.reachable ? "is unreachable"
+                                : !member.in_sync
+                                    ? "is not in sync with the leader yet"
+                                    : "has not been in sync long enough to be promoted to voter");
         } else if (!member.spare) {
             return {.action = Action::promote, .id = id, .reason = "is in sync"};
         } else {
@@ -177,13 +179,14 @@ Decision Autopilot::plan_promotion(const Settings& settings, uint64_t now_ms) co
             ready, count));
     }
     if (count % 2 == 1 && ready < 2) {
-        return no_action(fmt::format(
-            "member {} stays a spare without a vote: {} voters tolerate no more failures than {}",
-            first->member.id, count + 1, count));
+        return no_action(
+            fmt::format("member {} stays a spare without a vote: {} voters tolerate no more "
+                        "failures than {} voters do, so spares are promoted in pairs",
+                        first->member.id, count + 1, count));
     }
     return {.action = Action::promote,
             .id = first->member.id,
-            .reason = fmt::format("has been in sync for {} s",
+            .reason = fmt::format("has been in sync with the leader for {} s",
                                   (now_ms - first->in_sync_since_ms) / 1000)};
 }
 

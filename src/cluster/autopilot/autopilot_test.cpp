@@ -76,7 +76,8 @@ TEST_F(AutopilotTest, never_loses_the_quorum) {
 
 TEST_F(AutopilotTest, spares_keep_the_number_of_voters_odd) {
     EXPECT_EQ(after(20, {VOTER, VOTER, VOTER, SPARE}).reason,
-              "member 4 stays a spare without a vote: 4 voters tolerate no more failures than 3");
+              "member 4 stays a spare without a vote: 4 voters tolerate no more failures than 3 "
+              "voters do, so spares are promoted in pairs");
     EXPECT_EQ(after(20, {VOTER, VOTER, VOTER, SPARE, SPARE}).action, Action::promote);
     EXPECT_EQ(after(0, {VOTER, VOTER, VOTER, VOTER, SPARE}).id, 5u);
     EXPECT_EQ(after(20, {VOTER, VOTER, VOTER, VOTER, VOTER, SPARE, SPARE}).reason,
@@ -87,7 +88,8 @@ TEST_F(AutopilotTest, promotes_an_added_peer_as_soon_as_it_is_in_sync) {
     const Member peer = with(SPARE, [](Member& m) { m.spare = false; });
     EXPECT_EQ(after(0, {VOTER, VOTER, VOTER, peer}), (Decision{Action::promote, 4, "is in sync"}));
     const Member late = with(peer, [](Member& m) { m.in_sync = false; });
-    EXPECT_EQ(after(0, {VOTER, VOTER, VOTER, late}).reason, "member 4 is not in sync yet");
+    EXPECT_EQ(after(0, {VOTER, VOTER, VOTER, late}).reason,
+              "member 4 is not in sync with the leader yet");
 }
 
 TEST_F(AutopilotTest, keeps_a_failed_member_that_is_reachable_again) {
@@ -111,9 +113,9 @@ TEST_F(AutopilotTest, removes_unreachable_members_after_the_timeout_at_a_limited
         rest[i].id = i + 1;
     }
     autopilot_.observe(1, rest, now_ms_);
-    EXPECT_EQ(
-        autopilot_.decide(settings_, now_ms_).reason,
-        "member 5 is unreachable, but another unreachable member was removed less than 30 s ago");
+    EXPECT_EQ(autopilot_.decide(settings_, now_ms_).reason,
+              "member 5 is unreachable, but its removal must wait because another unreachable "
+              "member was removed less than 30 s ago");
 }
 
 TEST_F(AutopilotTest, does_nothing_when_it_is_switched_off) {

@@ -227,11 +227,12 @@ Ledger::Applied Ledger::apply_detached(const ordering::Committed& entry,
                                        const types::Header& header, const Hash& hash) {
     if (parts_.chain.view()->applied_index() == 0) {
         // The first block of a log builds on what its cluster was started on.
-        return halt(fmt::format(
-            "block {} of the cluster builds on {}, but this node was started on block {} {}: "
-            "import the blocks that the other members have into a new data directory",
-            header.number, to_hex0x(header.parent_hash), parts_.chain.head_number(),
-            to_hex0x(parts_.chain.head()->hash)));
+        return halt(
+            fmt::format("block {} of the cluster builds on parent hash {}, but this node was "
+                        "started on block {} {}: "
+                        "import the blocks that the other members have into a new data directory",
+                        header.number, to_hex0x(header.parent_hash), parts_.chain.head_number(),
+                        to_hex0x(parts_.chain.head()->hash)));
     }
     // What was built on a proposal that never got into the log is higher than that. It is the
     // same no-op everywhere.
@@ -290,12 +291,16 @@ std::optional<std::string> Ledger::seal_problem(const types::Header& header,
     }
     const Seal& seal = verified->seal;
     if (seal.term != term) {
-        return fmt::format("block {} was sealed in term {} but its log entry has term {}",
-                           header.number, seal.term, term);
+        return fmt::format(
+            "block {} was sealed in term {} but its log entry has term {}; the two raft terms must "
+            "be equal",
+            header.number, seal.term, term);
     }
     const auto key = member_keys_.find(seal.raft_id);
     if (key == member_keys_.end() || key->second != verified->signer) {
-        return fmt::format("block {} is not sealed by member {}", header.number, seal.raft_id);
+        return fmt::format(
+            "block {} is not sealed by member {}, which its seal names as the signer",
+            header.number, seal.raft_id);
     }
     if (seal.timestamp_ns <=
         sealed_at_ns(parts_.chain.config(), parts_.chain.head()->block->header)) {
@@ -342,8 +347,9 @@ Ledger::Applied Ledger::finish(const chain::PendingPtr& block, ordering::Index i
     if (options_.emit_checkpoints) {
         tell_checkpoints(*block->executed());
     }
-    logger::debug("ledger", "block {} {} applied, {} transactions, entry {}", block->number(),
-                  to_hex0x(block->hash()), block->executed()->tx_hashes.size(), index);
+    logger::debug("ledger", "applied block {} (hash {}) with {} transactions from log entry {}",
+                  block->number(), to_hex0x(block->hash()), block->executed()->tx_hashes.size(),
+                  index);
     return Applied::done;
 }
 

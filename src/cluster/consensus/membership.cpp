@@ -63,7 +63,8 @@ std::string quorum_problem(const Configuration& next, const ordering::Status& st
         return {};
     }
     return fmt::format(
-        "this would cost the quorum: of the {} voters after the change, {} are reachable and {} "
+        "cannot change the membership, because this would cost the quorum: of the {} voters after "
+        "the change, {} are reachable and {} "
         "are needed; first start or remove the voters that are down",
         voters, up, majority);
 }

@@ -53,11 +53,14 @@ Result<SealParts, rlp::Error> parse(BytesView extra_data) {
 std::string_view to_string(SealError error) noexcept {
     switch (error) {
         case SealError::malformed:
-            return "extraData is not an otento seal";
+            return "the block's extraData is not an otento seal (the proposer's signature with its "
+                   "raft ID and term)";
         case SealError::bad_signature:
-            return "the seal's signature recovers no key or has a high s value";
+            return "the block seal's signature is invalid: it recovers no public key or has a high "
+                   "s value";
         case SealError::wrong_second:
-            return "the header's timestamp differs from its seal";
+            return "the timestamp in the block header differs from the timestamp in the block's "
+                   "seal";
     }
     return "unknown seal error";
 }

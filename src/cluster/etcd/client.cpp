@@ -195,7 +195,7 @@ Failure Client::listen(const std::string& path, const std::string& body,
     current_ = (current_ + 1) % access_.endpoints.size();
     return {.text = fmt::format(
                 "{}: {}", server,
-                response ? "the server ended the response stream" : response.error().text)};
+                response ? "the etcd server ended the response stream" : response.error().text)};
 }
 
 }  // namespace otento::etcd

@@ -346,7 +346,9 @@ Result<void, Failure> LedgerLog::renew_lease(const std::string& lease) {
         client_.call("/v3/lease/keepalive", fmt::format(R"({{"ID":"{}"}})", lease)));
     const auto result = response.root().find("result");
     if (!result || jsonrpc::number_of<int64_t>(*result, "TTL") <= 0) {
-        return Err(Failure{.kind = Failure::lease_expired, .text = "the etcd lease has expired"});
+        return Err(Failure{
+            .kind = Failure::lease_expired,
+            .text = "this node's etcd lease has expired because it was not renewed in time"});
     }
     return {};
 }

@@ -105,7 +105,9 @@ Result<void, std::string> read_entries(
     constexpr uint64_t BATCH_BYTES_MAX = 16 << 20;
     auto files = open_files(disk, directory);
     if (!files || !*files) {
-        return Err(files ? directory + " holds no raft log" : files.error().text);
+        return Err(files ? directory +
+                               " holds no raft log to read; check the path of the data directory"
+                         : files.error().text);
     }
     storage::SegmentLog& log = (*files)->log;
     for (Index index = std::max(from, log.first_index()); index <= log.last_index();) {
@@ -133,7 +135,8 @@ Result<void, StartError> begin_epoch(storage::Disk& disk, const std::string& dir
     const raft::Member* own = files ? files->facts.configuration.find(self) : nullptr;
     if (own == nullptr || epoch <= files->facts.configuration.epoch) {
         return Err(
-            unreadable("cannot start a new generation: the raft log does not list this node as a "
+            unreadable("cannot start a new generation of the cluster (as otento recover and "
+                       "restore do): the raft log does not list this node as a "
                        "member, or its generation is not older than the new one"));
     }
     const raft::Configuration alone =

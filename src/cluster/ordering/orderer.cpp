@@ -12,7 +12,7 @@ std::string_view to_string(Doubt doubt) noexcept {
             return "the data directory is a copy, which may lack entries that this node has "
                    "acknowledged";
         case Doubt::log_empty:
-            return "the raft log is empty";
+            return "the raft log is empty, so it may lack entries that this node has acknowledged";
     }
     return "unknown";
 }

@@ -144,7 +144,7 @@ void Replica::receive(NodeId from, raft::Message message) {
                           from);
         }
     } else if (!failed_) {
-        logger::debug("ordering", "dropped a message from={} reason={}", from,
+        logger::debug("ordering", "dropped a raft message from={} reason={}", from,
                       to_string(taken.error()));
     }
 }
@@ -383,8 +383,9 @@ void Replica::check_trust() {
         return;
     }
     logger::info("ordering", "{}; voting again commit={}",
-                 copied ? "the copied data directory has caught up"
-                        : "the lost log records have been restored",
+                 copied ? "this node, which was started from a copied data directory, has caught "
+                          "up with the cluster"
+                        : "this node has recovered its lost raft log records from the cluster",
                  raft_.commit_index());
 }
 

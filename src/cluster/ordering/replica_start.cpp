@@ -38,7 +38,8 @@ Result<storage::LogBase, StartError> find_base(storage::HardStateStore& hard_sta
         base.configuration = raft::encode_configuration(options.bootstrap);
         if (base.configuration.size() > storage::HardStateStore::CONFIGURATION_BYTES_MAX) {
             return Err(StartError{StartError::bad_configuration, storage::DiskError::io,
-                                  "the bootstrap configuration is too large"});
+                                  "the initial member list is too large to store; bootstrap with "
+                                  "fewer members and add the others later"});
         }
     }
     if (options.fetched && options.fetched->index > base.index) {
@@ -180,10 +181,11 @@ Result<Replica::Parts, StartError> Replica::load(storage::Disk& disk, ReplicaOpt
                         loss->from, loss->until, options.log.directory)});
     }
     if (options.applied_index + 1 < log->first_index()) {
-        return Err(StartError{StartError::state_behind_log, storage::DiskError::io,
-                              fmt::format("the state is too old for the raft log: it includes "
-                                          "entries up to {}, but the log begins at {}",
-                                          options.applied_index, log->first_index())});
+        return Err(StartError{
+            StartError::state_behind_log, storage::DiskError::io,
+            fmt::format("the state is too old for the raft log: the chain database includes "
+                        "entries up to {}, but the log begins at {}",
+                        options.applied_index, log->first_index())});
     }
     durable.snapshot_index = base.index;
     durable.snapshot_term = base.term;
@@ -209,14 +211,15 @@ Result<Replica::Parts, StartError> Replica::load(storage::Disk& disk, ReplicaOpt
     durable.voted_for =
         durable.term == hard_state->hard_state().term ? hard_state->hard_state().voted_for : 0;
     if (!raft::validate(durable)) {
-        return Err(damaged(
-            "the raft log, the stored term and vote, and the member list contradict each other"));
+        return Err(
+            damaged("this node's raft data is damaged: the raft log, the stored term and vote, and "
+                    "the member list contradict each other"));
     }
-    logger::info(
-        "ordering",
-        "log opened directory={} first={} last={} base={} term={} applied={} distrusted_until={}",
-        options.log.directory, log->first_index(), log->last_index(), base.index, durable.term,
-        options.applied_index, durable.distrusted_until);
+    logger::info("ordering",
+                 "raft log opened directory={} first={} last={} base={} term={} applied={} "
+                 "distrusted_until={}",
+                 options.log.directory, log->first_index(), log->last_index(), base.index,
+                 durable.term, options.applied_index, durable.distrusted_until);
     raft::Raft raft(options.raft, std::move(durable), now_ms);
     return Parts{.options = std::move(options),
                  .hard_state = std::move(hard_state).value(),

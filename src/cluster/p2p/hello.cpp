@@ -49,19 +49,22 @@ std::string_view to_string(Refusal refusal) noexcept {
         case Refusal::genesis:
             return "genesis block mismatch";
         case Refusal::not_member:
-            return "node key is not a member of the cluster";
+            return "the connecting node's key is not a member of the cluster";
         case Refusal::raft_id:
-            return "raft id does not belong to the node key";
+            return "the connecting node's raft id does not belong to the node key that it "
+                   "presented";
         case Refusal::lane:
             return "wrong port: the p2p and raft ports are mixed up";
         case Refusal::unexpected_frame:
             return "unexpected frame";
         case Refusal::other_log:
-            return "this raft id connected earlier with a different raft log";
+            return "this raft id connected earlier with a different raft log; a node that lost its "
+                   "log must rejoin under a new raft id";
         case Refusal::permission:
             return "permission denied";
         case Refusal::used_twice:
-            return "another process with this node key is connected";
+            return "another process with this node key is connected; run only one process per node "
+                   "key";
     }
     return "unknown";
 }

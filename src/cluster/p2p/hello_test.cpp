@@ -56,7 +56,8 @@ TEST(Hello, each_difference_has_its_own_reason) {
     EXPECT_EQ(verdict([](Hello& h) { h.version = 2; }), "protocol version mismatch");
     EXPECT_EQ(verdict([](Hello& h) { h.network_id = 1; }), "network id mismatch");
     EXPECT_EQ(verdict([](Hello& h) { h.genesis_hash[0] ^= 1; }), "genesis block mismatch");
-    EXPECT_EQ(verdict([](Hello& h) { h.raft_id = 4; }), "raft id does not belong to the node key");
+    EXPECT_EQ(verdict([](Hello& h) { h.raft_id = 4; }),
+              "the connecting node's raft id does not belong to the node key that it presented");
     EXPECT_EQ(verdict([](Hello& h) { h.lane = Lane::p2p; }), "wrong port");
 }
 

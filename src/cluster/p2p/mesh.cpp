@@ -146,7 +146,8 @@ void Mesh::set_members(const std::vector<Endpoint>& members) {
                 });
             }
             if (line.outgoing != nullptr && moved && line.dialed != address) {
-                line.outgoing->close("address of the peer has changed");
+                line.outgoing->close(
+                    "the address of the peer has changed; reconnecting to the new address");
             } else if (line.outgoing == nullptr) {
                 line.dial_start_ms = 0;
                 line.attempts = 0;
@@ -218,7 +219,8 @@ void Mesh::dial_at_once(Peer& peer, Lane lane) {
         }
         line.dialing = nullptr;
         info.raft_id = 0;
-        info.session->close("superseded by a newer attempt");
+        info.session->close(
+            "this connection attempt was superseded by a newer attempt to the same peer");
     }
     line.redial->cancel();
     dial(peer, lane);
@@ -235,7 +237,9 @@ void Mesh::on_ready(net::Session& session, Port port) {
         if (peer == nullptr) {
             session.close("no longer a member");
         } else if (!events_.permits(peer->endpoint.node_key)) {
-            session.close("permission denied by this node's permission rules");
+            session.close(
+                "permission denied: this node's permission rules do not allow a connection to the "
+                "peer");
         } else if (session.peer_key() != peer->endpoint.node_key) {
             session.close(fmt::format("the peer has node key {}, expected {}",
                                       short_key(session.peer_key()),
@@ -288,7 +292,7 @@ void Mesh::on_frame(net::Session& session, uint8_t kind, Bytes body) {
         if (info.raft_id != 0) {
             events_.on_refused(info.raft_id, reason);
         }
-        session.close(fmt::format("refused by the peer: {}", to_string(reason)));
+        session.close(fmt::format("the connection was refused by the peer: {}", to_string(reason)));
     } else if (info.stage == Stage::member) {
         deliver(info, kind, std::move(body));
     } else if (kind == static_cast<uint8_t>(FrameKind::hello)) {
@@ -428,7 +432,7 @@ void Mesh::accept(SessionInfo& info, Peer& peer, uint64_t instance) {
         // The newest wins: the peer knows best which of its connections is alive.
         net::Session* const old = std::exchange(line.incoming, info.session);
         if (old != nullptr) {
-            old->close("replaced by a newer connection");
+            old->close("this connection was replaced by a newer connection from the same peer");
         }
         dial_at_once(peer, info.lane);
     }
@@ -441,7 +445,8 @@ void Mesh::accept(SessionInfo& info, Peer& peer, uint64_t instance) {
 void Mesh::refuse(SessionInfo& info, Refusal refusal) {
     if (const auto suppressed = stranger_log_.admit(net::monotonic_ms())) {
         logger::warn("p2p",
-                     "Refused a session remote={} key={} raft_id={} reason=\"{}\" suppressed={}",
+                     "Refused a session with a connecting peer remote={} key={} raft_id={} "
+                     "reason=\"{}\" suppressed={}",
                      info.session->remote(), short_key(info.session->peer_key()), info.raft_id,
                      to_string(refusal), *suppressed);
     }

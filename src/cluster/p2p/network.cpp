@@ -207,7 +207,7 @@ std::string_view to_string(NetworkError error) noexcept {
         case NetworkError::address_in_use:
             return "address already in use";
         case NetworkError::bad_address:
-            return "not an address of this machine";
+            return "the listen address is not an address of this machine";
         case NetworkError::bad_key:
             return "node key is not valid";
         case NetworkError::other:
@@ -226,8 +226,11 @@ Result<std::unique_ptr<Network>, NetworkError> Network::start(NetworkOptions opt
     }
     for (const Endpoint& member : members) {
         if ((member.raft_id == options.raft_id) != (member.node_key == *own_key)) {
-            logger::error("p2p", "The member list does not assign raft id {} to this node's key",
-                          options.raft_id);
+            logger::error(
+                "p2p",
+                "Cannot start peer networking: the member list does not assign raft id {} to this "
+                "node's key. Start the node with the node key that belongs to this raft id",
+                options.raft_id);
             return Err(NetworkError::bad_key);
         }
     }

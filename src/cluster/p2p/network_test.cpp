@@ -275,7 +275,8 @@ TEST_F(NetworkTest, stranger_is_refused_and_told_why) {
     start(2);
     node(1).network->set_members(members());
     EXPECT_EQ(node(1).wait_error(2, "not a member"),
-              "refused by the peer: node key is not a member of the cluster");
+              "the connection was refused by the peer: the connecting node's key is not a member "
+              "of the cluster");
     EXPECT_EQ(node(1).network->peers().at(0).last_rejection, Refusal::not_member);
     // It is let in as soon as it is a member.
     node(2).network->set_members(members());
@@ -380,8 +381,10 @@ TEST_F(NetworkTest, one_key_in_two_processes_serves_the_first_as_long_as_it_runs
     wait_mesh();
     Node twin(2);
     twin.start(members());
-    constexpr std::string_view WORDS = "another process with this node key is connected";
-    EXPECT_EQ(twin.wait_error(1, WORDS), "refused by the peer: " + std::string(WORDS));
+    constexpr std::string_view WORDS =
+        "another process with this node key is connected; run only one process per node key";
+    EXPECT_EQ(twin.wait_error(1, WORDS),
+              "the connection was refused by the peer: " + std::string(WORDS));
     check_traffic(node(1), node(2));
     check_traffic(node(2), node(1));
     node(2).network->stop();
@@ -644,7 +647,7 @@ TEST_F(HostilePeerTest, wrong_hellos_are_refused_in_words) {
     EXPECT_EQ(answer_to_hello([](Hello& h) { h.network_id = 1; }), "network id mismatch");
     EXPECT_EQ(answer_to_hello([](Hello& h) { h.genesis_hash = {}; }), "genesis block mismatch");
     EXPECT_EQ(answer_to_hello([](Hello& h) { h.raft_id = 1; }),
-              "raft id does not belong to the node key");
+              "the connecting node's raft id does not belong to the node key that it presented");
     EXPECT_EQ(answer_to_hello([](Hello& h) { h.lane = Lane::p2p; }), "wrong port");
     EXPECT_EQ(answer_to({{HELLO, {1, 2, 3}}}), "malformed hello");
 }

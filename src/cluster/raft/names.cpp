@@ -26,11 +26,12 @@ std::string_view to_string(StepError error) noexcept {
         case StepError::transferring:
             return "leadership is being transferred";
         case StepError::busy:
-            return "too many log entries are uncommitted";
+            return "the leader accepts no proposals for now because too many log entries are "
+                   "uncommitted";
         case StepError::change_in_progress:
-            return "a configuration change is in progress";
+            return "another membership change is in progress; try again when it is committed";
         case StepError::bad_change:
-            return "configuration change not allowed";
+            return "the membership change violates the Raft rules and is not allowed";
         case StepError::unknown_member:
             return "not a voter";
         case StepError::malformed_message:

@@ -113,7 +113,7 @@ Result<void, std::string> validate(const Options& options) {
     }
     if (options.message_entries_max == 0 || options.inflight_messages_max == 0) {
         return Err(std::string(
-            "the limits on entries per message and on messages in flight must be at least 1"));
+            "the Raft options message_entries_max and inflight_messages_max must be at least 1"));
     }
     return {};
 }

@@ -13,7 +13,7 @@ std::string_view to_string(DiskError::Code code) noexcept {
         case DiskError::access_denied:
             return "access denied";
         case DiskError::locked:
-            return "locked by another process";
+            return "the file or directory is locked by another process";
         case DiskError::io:
             return "input/output error";
     }

@@ -102,7 +102,8 @@ Result<HardStateStore, HardStateError> HardStateStore::open(Disk& disk,
         if (!found) {
             return Err(HardStateError{HardStateError::damaged, DiskError::io,
                                       directory + "/base, which identifies the raft log's owner, "
-                                                  "has an unsupported version or is malformed"});
+                                                  "has an unsupported version or is malformed; run "
+                                                  "the Otento release that wrote it"});
         }
         if (found->identity != self) {
             return Err(HardStateError{HardStateError::other_identity, DiskError::io,
@@ -131,7 +132,8 @@ Result<HardStateStore, HardStateError> HardStateStore::open(Disk& disk,
         if (!state) {
             return Err(HardStateError{HardStateError::damaged, DiskError::io,
                                       directory + "/vote, which stores the raft term and vote, has "
-                                                  "an unsupported version or is malformed"});
+                                                  "an unsupported version or is malformed; run the "
+                                                  "Otento release that wrote it"});
         }
         out.hard_state_ = *state;
     }

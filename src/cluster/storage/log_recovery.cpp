@@ -42,7 +42,9 @@ struct Evidence {
 DiskResult<Bytes> read_file(const File& file, const std::string& path) {
     TRY(const uint64_t size, file.size());
     if (size > SEGMENT_BYTES_LIMIT) {
-        return Err(DiskError{DiskError::io, path + " is too large for a log segment"});
+        return Err(
+            DiskError{DiskError::io, path + " is too large for a log segment, so this raft log "
+                                            "file is damaged or was not written by Otento"});
     }
     Bytes content(size);
     if (auto read = file.pread(0, content)) {
@@ -203,8 +205,9 @@ DiskResult<Scan> Recovery::scan(const SegmentName& name, const std::string& path
         case SegmentHeaderState::damaged:
             break;  // The name says the same; records have own checksums.
         case SegmentHeaderState::other_version:
-            return Err(
-                DiskError{DiskError::io, path + " was written by another version of this program"});
+            return Err(DiskError{
+                DiskError::io, path + " was written by another version of this program in an "
+                                      "unsupported format; run the Otento release that wrote it"});
     }
     scan_records(out, content, evidence_);
     return out;
@@ -273,7 +276,7 @@ void Recovery::judge() {
     if (known_durable || damaged_) {
         out_.loss =
             LogLoss{.from = next, .until = std::max({next, seen_until, evidence_.durable_index})};
-        find(fmt::format("record {} in {} is {}; records up to {} are lost", next,
+        find(fmt::format("raft log record {} in {} is {}; records up to {} are lost", next,
                          last.segment.path, damaged_ ? "damaged" : "missing", out_.loss->until));
     } else if (last.end == End::torn || seen_until >= next) {
         find(

@@ -159,8 +159,8 @@ DiskResult<void> SegmentLog::usable() const {
     if (broken_) {
         return Err(DiskError{
             DiskError::io,
-            options_.directory +
-                ": an earlier operation failed on the disk; the raft log must be reopened"});
+            options_.directory + ": an earlier operation failed on the disk, so the raft log must "
+                                 "be reopened; check the disk and restart the node"});
     }
     return {};
 }

@@ -63,7 +63,8 @@ DiskResult<void> SegmentLog::finish_interrupted_cut() {
     if (cut.index == 0) {
         return {};
     }
-    logger::info("storage", "finishing an interrupted truncation directory={} from={}",
+    logger::info("storage",
+                 "finishing an interrupted truncation of the raft log directory={} from={}",
                  options_.directory, cut.index);
     return cut_files(cut, true);
 }
@@ -71,12 +72,14 @@ DiskResult<void> SegmentLog::finish_interrupted_cut() {
 DiskResult<void> SegmentLog::recover(const LogStart& start) {
     TRY(RecoveredLog recovered, recover_log(*disk_, options_.directory, start));
     if (recovered.loss) {
-        logger::error(
-            "storage", "log records are lost directory={} from={} until={} findings=\"{}\"",
-            options_.directory, recovered.loss->from, recovered.loss->until, recovered.findings);
+        logger::error("storage",
+                      "this node's raft log records are lost and must be replicated from another "
+                      "member directory={} from={} until={} findings=\"{}\"",
+                      options_.directory, recovered.loss->from, recovered.loss->until,
+                      recovered.findings);
         TRY_VOID(mark_loss(*recovered.loss));
     } else if (!recovered.findings.empty()) {
-        logger::warn("storage", "log repaired directory={} next={} findings=\"{}\"",
+        logger::warn("storage", "raft log repaired at startup directory={} next={} findings=\"{}\"",
                      options_.directory, recovered.next_index, recovered.findings);
     }
     TRY_VOID(remove_surplus(recovered));
@@ -93,10 +96,10 @@ DiskResult<void> SegmentLog::recover(const LogStart& start) {
     index_pending_ = segments_.size() > 1;
     TRY_VOID(make_durable(recovered.durable_index));
     if (loss_file_.damaged()) {
-        logger::error(
-            "storage",
-            "the file that records lost log entries is damaged directory={} assumed_until={}",
-            options_.directory, next_index_);
+        logger::error("storage",
+                      "the file that records lost log entries is damaged; assuming that raft log "
+                      "entries were lost directory={} assumed_until={}",
+                      options_.directory, next_index_);
         return mark_loss({.from = next_index_, .until = next_index_});
     }
     return {};

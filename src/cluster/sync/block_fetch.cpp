@@ -44,7 +44,8 @@ Result<void, BlockFetchError> fetch_blocks(
         }
         if (blocks->empty()) {
             return Err(BlockFetchError{
-                .text = fmt::format("the member or database being read does not have block {}",
+                .text = fmt::format("cannot fetch old blocks: the source (another member or the "
+                                    "replaced chain database) does not have block {}",
                                     *wanted)});
         }
         if (auto added = missing.add(*blocks); !added) {

@@ -118,7 +118,9 @@ TEST_F(BlockFetchTest, distinguishes_invalid_blocks_from_missing_ones) {
         fetch_blocks(missing, [](uint64_t) { return std::vector<chain::StoredBlock>(); }, always);
     ASSERT_FALSE(none);
     EXPECT_FALSE(none.error().invalid);
-    EXPECT_EQ(none.error().text, "the member or database being read does not have block 599");
+    EXPECT_EQ(none.error().text,
+              "cannot fetch old blocks: the source (another member or the replaced chain database) "
+              "does not have block 599");
 }
 
 TEST_F(BlockFetchTest, completes_a_live_chain_and_deletes_the_replaced_one) {

@@ -123,7 +123,8 @@ Verdict BootstrapProtocol::decide(const std::vector<std::string>& addresses,
             continue;
         }
         if (!ours && !broken(Fault::stale_response_is_accepted)) {
-            return KeepWaiting{"another node is bootstrapping the cluster"};
+            return KeepWaiting{
+                "another node is bootstrapping the cluster, and this node waits for it to finish"};
         }
         if (!contains(response.initial_members, self_.node_id)) {
             return ClusterExists{};
@@ -144,7 +145,8 @@ Verdict BootstrapProtocol::decide(const std::vector<std::string>& addresses,
         broken(Fault::majority_is_enough) && responses_.size() + 1 > (addresses.size() + 1) / 2;
     if (!missing.empty() && !enough) {
         return KeepWaiting{
-            fmt::format("{} responded, but there was no response from {}. Bootstrapping needs all "
+            fmt::format("of the nodes in --join, {} responded, but there was no response from {}. "
+                        "Bootstrapping needs all "
                         "listed nodes: start them, or remove them from --join",
                         responses_.empty() ? "no node" : fmt::format("{}", responses_.size()),
                         fmt::join(missing, ", "))};
@@ -168,10 +170,14 @@ Verdict BootstrapProtocol::decide(const std::vector<std::string>& addresses,
                             head_.number, short_text(head_.hash))};
         }
         if (!response.promised) {
-            return KeepWaiting{"another node is bootstrapping the cluster"};
+            return KeepWaiting{
+                "another node is bootstrapping the cluster, and this node waits for it to finish"};
         }
     }
-    return ours ? choose_members() : KeepWaiting{"another node is bootstrapping the cluster"};
+    return ours ? choose_members()
+                : KeepWaiting{
+                      "another node is bootstrapping the cluster, and this node waits for it to "
+                      "finish"};
 }
 
 Verdict BootstrapProtocol::choose_members() {
@@ -183,7 +189,9 @@ Verdict BootstrapProtocol::choose_members() {
     }
     if (others.size() + 1 < expect_) {
         return KeepWaiting{
-            fmt::format("{} of {} expected nodes have been found", others.size() + 1, expect_)};
+            fmt::format("{} of {} expected nodes have been found; start the other nodes that "
+                        "--bootstrap-expect requires",
+                        others.size() + 1, expect_)};
     }
     if (expect_ > 1 && self_.host.empty()) {
         return KeepWaiting{"this node does not know its own address yet; set it with --advertise"};

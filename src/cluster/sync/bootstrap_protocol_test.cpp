@@ -39,7 +39,9 @@ TEST(BootstrapProtocol, needs_the_expected_number_of_nodes) {
     BootstrapProtocol a(node(1), 3);
     BootstrapProtocol b(node(2), 3);
     BootstrapProtocol c(node(3), 3);
-    EXPECT_EQ(reason(round(a, {&b})), "2 of 3 expected nodes have been found");
+    EXPECT_EQ(reason(round(a, {&b})),
+              "2 of 3 expected nodes have been found; start the other nodes that "
+              "--bootstrap-expect requires");
     const Verdict verdict = round(c, {&a, &b});
     ASSERT_TRUE(std::holds_alternative<Bootstrapped>(verdict));
     EXPECT_EQ(std::get<Bootstrapped>(verdict).initial_members,
@@ -69,7 +71,8 @@ TEST(BootstrapProtocol, counts_a_node_with_two_addresses_once) {
         alone.record_response(name, BootstrapProtocol(node(2), 3).handle_request(again, "node3"));
     }
     EXPECT_EQ(reason(alone.decide({"node2:1", "10.0.0.2:1"})),
-              "2 of 3 expected nodes have been found");
+              "2 of 3 expected nodes have been found; start the other nodes that "
+              "--bootstrap-expect requires");
 }
 
 TEST(BootstrapProtocol, reports_disagreeing_and_missing_nodes) {

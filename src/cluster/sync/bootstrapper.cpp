@@ -136,8 +136,9 @@ BootstrapResponse Bootstrapper::send_request(const JoinTarget& address,
     auto response = body ? decode_bootstrap_response(*body)
                          : Result<BootstrapResponse, rlp::Error>(Err(rlp::Error{}));
     if (!response) {
-        problem = fmt::format("{} ({})", to_string(address),
-                              body ? "it does not support --bootstrap-expect" : body.error());
+        problem =
+            fmt::format("{} ({})", to_string(address),
+                        body ? "that node does not support --bootstrap-expect" : body.error());
         return {};
     }
     response->self.node_id = (*other)->peer_key();

@@ -20,7 +20,9 @@ Result<std::optional<uint64_t>, std::string> read_number_file(const std::string&
     uint64_t number = 0;
     const auto [end, error] = std::from_chars(text.begin(), text.end(), number);
     if (!text.empty() && (error != std::errc() || end != text.end())) {
-        return Err(path + " is damaged: it must contain one number. Restore the data directory");
+        return Err(
+            path +
+            " is damaged: it must contain one number. Restore the data directory from a backup");
     }
     return std::optional(number);
 }

@@ -31,7 +31,8 @@ JoinResponse join_response_to(const crypto::PublicKey& node_key, const ordering:
         for (const auto& [raft_id, key] : member_keys) {
             if (key == node_key) {
                 out.removed = true;
-                out.text = fmt::format("raft ID {} was removed", raft_id);
+                out.text = fmt::format(
+                    "the joining node's former raft ID {} was removed from the cluster", raft_id);
             }
         }
         return out;

@@ -72,7 +72,8 @@ void Joiner::run() {
             named.targets.insert(named.targets.end(), others.begin(), others.end());
         }
         if (named.targets.empty() && options_.advice_if_unreachable.empty()) {
-            report("joining: --join resolves to no address: " + named.problem);
+            report("joining: cannot contact the cluster because --join resolves to no address: " +
+                   named.problem);
         }
         responded_ = false;
         failures_.clear();
@@ -185,8 +186,10 @@ Joiner::Step Joiner::handle_join_response(p2p::Conversation& member, const JoinR
     }
     std::error_code ignored;
     std::filesystem::remove(options_.files.fetch_wanted, ignored);
-    report(fmt::format("joining: raft ID {} of {} members, with the state up to log entry {}",
-                       joined.raft_id, joined.configuration.members.size(), joined.base.index));
+    report(
+        fmt::format("joining: this node now has raft ID {} in a cluster of {} members, and has the "
+                    "state up to log entry {}",
+                    joined.raft_id, joined.configuration.members.size(), joined.base.index));
     finished_({});
     return Step::done;
 }
@@ -357,7 +360,7 @@ Result<void, std::string> Joiner::fetch_from(p2p::Conversation& source, Joined& 
     if (anchor.block_hash != verified_state->block_hash) {
         return discard_state(
             fmt::format("block {} of the fetched state differs from that block in the chain of the "
-                        "member that sent the state",
+                        "member that sent the state; discarding the fetched state",
                         verified_state->number));
     }
     TRY_VOID(confirm_head(hold.members(), source.peer_key(), *verified_state));
@@ -383,7 +386,8 @@ Result<void, std::string> Joiner::confirm_head(const Dialer::Members& voters,
             if (anchor && !anchor->block_hash.is_zero() &&
                 anchor->block_hash != verified_state.block_hash) {
                 return discard_state(fmt::format(
-                    "two members disagree about block {}, the head of the fetched state",
+                    "two members disagree about block {}, the head of the fetched state: they "
+                    "report different hashes, so this node discards the state",
                     verified_state.number));
             }
             reachable += anchor ? 1 : 0;
@@ -396,10 +400,11 @@ Result<void, std::string> Joiner::confirm_head(const Dialer::Members& voters,
             return Err(std::string("stopped"));
         }
         if (std::chrono::steady_clock::now() >= deadline) {
-            return discard_state(fmt::format(
-                "only {} of {} reachable voters have block {} of the fetched state; stop or repair "
-                "the members that apply no blocks",
-                agreeing, reachable, verified_state.number));
+            return discard_state(
+                fmt::format("cannot confirm the fetched state: only {} of {} reachable voters have "
+                            "block {} of the fetched state; stop or repair "
+                            "the members that apply no blocks",
+                            agreeing, reachable, verified_state.number));
         }
         (void)wake_.wait_for(CONFIRM_PAUSE);
     }

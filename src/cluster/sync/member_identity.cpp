@@ -85,7 +85,8 @@ Result<void, std::string> retire_log(const std::string& log_directory, uint64_t 
         return Err(
             fmt::format("cannot rename the old raft log {}: {}", log_directory, error.message()));
     }
-    logger::info("start", "the log of the former raft ID {} was moved to {}", raft_id, moved_to);
+    logger::info("start", "the raft log of this node's former raft ID {} was moved to {}", raft_id,
+                 moved_to);
     return {};
 }
 

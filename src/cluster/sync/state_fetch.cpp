@@ -106,7 +106,8 @@ class Fetch {
         auto chunk = decode_state_chunk(response);
         if (!chunk || !chunk->ok) {
             return Err(
-                std::string("the member has discarded the checkpoint that was being downloaded"));
+                std::string("the sending member has discarded the state checkpoint that this node "
+                            "was downloading"));
         }
         if (storage::crc32c(chunk->data) != chunk->crc32c || chunk->data.size() > length) {
             return Err(std::string("a chunk of the state was corrupted in transit"));
@@ -137,7 +138,8 @@ class Fetch {
                 TRY(chunk, read_chunk(file, have, wanted));
                 if (chunk.empty()) {
                     return Err(
-                        std::string("a file of the member's checkpoint is shorter than announced"));
+                        std::string("a downloaded file of the state checkpoint is shorter than the "
+                                    "sending member announced"));
                 }
             }
             have += chunk.size();
@@ -185,7 +187,9 @@ std::string seal_problem(const chain::Chain& chain, const consensus::MemberKeys&
     const auto key = members.find(verified->seal.raft_id);
     return key != members.end() && key->second == verified->signer
                ? std::string()
-               : fmt::format("the block is not sealed by member {}", verified->seal.raft_id);
+               : fmt::format(
+                     "the block is not sealed by member {}, which its seal names as the signer",
+                     verified->seal.raft_id);
 }
 
 }  // namespace
@@ -235,7 +239,10 @@ Result<void, std::string> adopt_state(const std::string& directory, const std::s
     if (fs::exists(directory + VERIFIED_FILE, error)) {
         if (read_damage_reason(chain)) {
             TRY(const std::string moved_to, quarantine_chain(chain));
-            logger::info("start", "the damaged database is kept in {}", moved_to);
+            logger::info("start",
+                         "replacing the damaged chain database with the state fetched from a "
+                         "member; the damaged database is kept in {}",
+                         moved_to);
         }
         // If `former` exists, keep it: it is still being read from and has the older blocks.
         if (fs::exists(chain, error) && !fs::exists(former, error)) {

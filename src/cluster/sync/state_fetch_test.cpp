@@ -66,14 +66,16 @@ class FetchedSealTest : public ::testing::Test {
 TEST_F(FetchedSealTest, requires_the_seal_of_a_member) {
     EXPECT_EQ(rejection_with_head(MEMBER, 1), "");
     EXPECT_EQ(rejection_with_head(NON_MEMBER, 2),
-              "block 2 of the fetched state: the block is not sealed by member 1");
+              "block 2 of the fetched state: the block is not sealed by member 1, which its seal "
+              "names as the signer");
 }
 
 TEST_F(FetchedSealTest, checks_the_seal_of_an_imported_chain_from_its_switch_block) {
     use_imported_chain(2);
     EXPECT_EQ(rejection_with_head(UNSEALED, 1), "");
     EXPECT_EQ(rejection_with_head(NON_MEMBER, 2),
-              "block 2 of the fetched state: the block is not sealed by member 1");
+              "block 2 of the fetched state: the block is not sealed by member 1, which its seal "
+              "names as the signer");
     EXPECT_TRUE(rejection_with_head(UNSEALED, 3).starts_with("block 3 of the fetched state"));
     EXPECT_EQ(rejection_with_head(MEMBER, 4), "");
 }

@@ -214,7 +214,7 @@ TEST_F(StateTransferTest, fails_when_a_file_is_shorter_than_announced) {
     };
     const auto fetched = fetch(member);
     ASSERT_FALSE(fetched);
-    EXPECT_NE(fetched.error().find("shorter than announced"), std::string::npos);
+    EXPECT_NE(fetched.error().find("shorter than the sending member announced"), std::string::npos);
 }
 
 TEST_F(StateTransferTest, stops_between_two_chunks) {
