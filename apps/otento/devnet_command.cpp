@@ -11,7 +11,7 @@ int run_devnet(const config::CommandLine& line) {
     options.nodes = line.tool.members;
     options.organisation = line.tool.organisation;
     if (options.directory.empty() || options.nodes.empty()) {
-        return misused("--dir and at least one --node are needed", line.command);
+        return misused("this command needs --dir and at least one --node", line.command);
     }
     const auto written = datadir::write_devnet(options);
     return written ? 0 : fail(written.error());

@@ -23,9 +23,10 @@ int run_enode(const config::CommandLine& line) {
                         options.datadir));
     }
     if (options.advertise_host.empty()) {
-        fmt::print(stderr,
-                   "notice: the URL uses 127.0.0.1; give --advertise HOST with the address at "
-                   "which other machines reach this node\n");
+        fmt::print(
+            stderr,
+            "notice: the enode URL uses 127.0.0.1; give --advertise HOST with the address at "
+            "which other machines reach this node\n");
     }
     fmt::print("{}\n",
                config::to_string(

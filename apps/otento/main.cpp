@@ -48,7 +48,8 @@ void serve_on(node::Node& node, uint32_t seconds, const sigset_t& signals) {
     }
     node.announce_stop();
     logger::info("stop",
-                 "asked to stop: reporting not ready and serving for {} more s; a second signal "
+                 "asked to stop: the node reports not ready but serves requests for another {} s; "
+                 "a second signal "
                  "stops the node now",
                  seconds);
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(seconds);

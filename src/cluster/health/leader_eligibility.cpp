@@ -25,7 +25,9 @@ Finding find(const HealthSignals& signals) {
         return {"state", "applying committed entries has stalled"};
     }
     if (signals.rules_differ) {
-        return {"rules", "a majority of the voters has another fork schedule or other chain rules"};
+        return {"rules",
+                "a majority of the voters has another fork schedule or other chain rules than this "
+                "node"};
     }
     if (signals.clock_ms != 0) {
         return {"clock", fmt::format("this node's clock is {} s {} the other members' clocks",

@@ -40,11 +40,11 @@ std::string describe_situation(ordering::Doubt doubt) {
             return "the cluster's first leader election needs all members to be online";
         case ordering::Doubt::log_copied:
             return "this data directory is a copy and may lack Raft entries that the node has "
-                   "acknowledged, so the other members must elect a leader or all members must be "
-                   "online";
+                   "acknowledged, so this node waits until the other members elect a leader "
+                   "without it or all members are online";
         case ordering::Doubt::log_damaged:
-            return "part of the raft log was lost, so the other members must elect a leader or all "
-                   "members must be online";
+            return "part of the raft log was lost, so this node waits until the other members "
+                   "elect a leader without it or all members are online";
         case ordering::Doubt::none:
             break;
     }
@@ -60,7 +60,7 @@ std::string describe_log_trust(const ordering::Status& status) {
             case ordering::Doubt::none:
                 return {};
             case ordering::Doubt::log_damaged:
-                return "repairing its raft log from the other members";
+                return "this node is repairing its raft log from the other members";
             case ordering::Doubt::log_copied:
             case ordering::Doubt::log_empty:
                 return "catching up with the other members";
@@ -70,7 +70,8 @@ std::string describe_log_trust(const ordering::Status& status) {
         return status.doubt == ordering::Doubt::none ? "" : describe_situation(status.doubt);
     }
     return fmt::format(
-        "{}; waiting for {}. To leave out members that will never return, restart every node with "
+        "{}; waiting for {}. To stop waiting for members that will never return, restart every "
+        "node with "
         "{}",
         describe_situation(status.doubt), name_awaited(status), name_flag(status));
 }

@@ -24,11 +24,12 @@ ordering::Status status(Doubt doubt, std::vector<raft::NodeId> awaited) {
 
 TEST(LogTrust, an_initial_member_names_the_missing_members_and_the_remedy) {
     const std::string text = describe_log_trust(status(Doubt::log_empty, {2, 3}));
-    EXPECT_EQ(text,
-              "the cluster's first leader election needs all members to be online; waiting for "
-              "member 2 (10.0.0.2:30303) and "
-              "member 3 (10.0.0.3:30303). To leave out members that will never return, restart "
-              "every node with --members.failed 2,3");
+    EXPECT_EQ(
+        text,
+        "the cluster's first leader election needs all members to be online; waiting for "
+        "member 2 (10.0.0.2:30303) and "
+        "member 3 (10.0.0.3:30303). To stop waiting for members that will never return, restart "
+        "every node with --members.failed 2,3");
 }
 
 TEST(LogTrust, a_copied_log_and_a_damaged_log_have_different_messages) {

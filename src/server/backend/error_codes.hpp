@@ -25,7 +25,8 @@ inline constexpr ErrorCode LEADER_INELIGIBLE{
 // The node is not ready, unless the meaning says otherwise.
 
 inline constexpr ErrorCode STARTING{
-    "STARTING", "The node is checking that its cluster has not been restored elsewhere.",
+    "STARTING",
+    "The node is checking that its cluster has not been restored from a backup without it.",
     "Wait up to five seconds for the node to finish its startup check."};
 inline constexpr ErrorCode SHUTTING_DOWN{"SHUTTING_DOWN", "The node is stopping.",
                                          "Send requests to another node."};

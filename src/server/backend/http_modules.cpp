@@ -71,7 +71,7 @@ ModuleChoice choose_modules(std::span<const std::string> named,
                                  fmt::join(unknown, ", "), fmt::join(existing, ", "));
     } else if (out.served.empty()) {
         out.notice = fmt::format(
-            "the list names no RPC module, so none is served; the available modules are {}",
+            "the flag's value names no RPC module, so none is served; the available modules are {}",
             fmt::join(existing, ", "));
     }
     return out;

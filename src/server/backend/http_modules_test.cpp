@@ -31,7 +31,8 @@ TEST(HttpModules, warns_of_unknown_modules) {
     EXPECT_EQ(choose_modules(Names{"e\x1b[2J"}, EXISTING).notice.find('\x1b'), std::string::npos);
     for (const Names& none : {Names{}, Names{""}, Names{" , "}}) {
         EXPECT_EQ(choose_modules(none, EXISTING).notice,
-                  "the list names no RPC module, so none is served; the available modules are eth, "
+                  "the flag's value names no RPC module, so none is served; the available modules "
+                  "are eth, "
                   "net, raft, web3");
     }
 }

@@ -157,7 +157,8 @@ void add_raft(Families& out, const Readings& readings) {
 
 void add_ledger(Families& out, const Readings& readings) {
     const consensus::LedgerStatus& status = readings.ledger;
-    out.gauge("otento_head_block", "Number of the newest applied block", status.head);
+    out.gauge("otento_head_block", "Block number (height) of the newest applied block",
+              status.head);
     out.gauge("otento_applied_index", "Index of the last log entry applied to the state",
               status.applied_index);
     out.gauge("otento_apply_backlog_entries",
@@ -171,9 +172,8 @@ void add_ledger(Families& out, const Readings& readings) {
                 "Number of transactions applied since the node started",
                 status.transactions_applied);
     out.counter("otento_senders_hinted_total",
-                "Number of transaction senders verified with helper data from the leader, which is "
-                "faster than a "
-                "full signature recovery",
+                "Number of transactions whose sender this node verified with a signature recovery "
+                "hint from the leader, which is faster than a full ecrecover",
                 status.senders_hinted);
     out.counter(
         "otento_noop_blocks_total",

@@ -45,7 +45,7 @@ Result<jwt::Keys, std::string> read_secret(const std::string& path) {
             ? std::nullopt
             : fixed_from_hex<32>(std::string_view(text).substr(from, to + 1 - from));
     if (!secret) {
-        return Err(path + ": the secret must be 64 hexadecimal digits");
+        return Err(path + ": the JWT secret must be 64 hexadecimal digits");
     }
     return jwt::Keys::shared_secret(Bytes(secret->begin(), secret->end()));
 }
@@ -88,7 +88,8 @@ Result<std::unique_ptr<jwt::Authorizer>, std::string> open_provider(
             return Err("--authrpc.jwks: " + problem);
         }
         logger::warn("start",
-                     "  --authrpc.jwks: {}; the node retries when a client presents a token",
+                     "  --authrpc.jwks: {}; the node tries to load the JWKS keys again when a "
+                     "client presents a token",
                      problem);
     }
     return out;

@@ -34,7 +34,7 @@ TEST_F(OperatorAccessTest, makes_a_secret_once_and_only_for_its_owner) {
     EXPECT_EQ(text::read_text_file(secret).value(), made);
     ASSERT_TRUE(text::write_text_file(secret, "short", true));
     EXPECT_EQ(error({}),
-              "--authrpc.jwtsecret: " + secret + ": the secret must be 64 hexadecimal digits");
+              "--authrpc.jwtsecret: " + secret + ": the JWT secret must be 64 hexadecimal digits");
 }
 
 TEST_F(OperatorAccessTest, a_provider_needs_an_audience_and_https) {

@@ -65,7 +65,8 @@ std::optional<rpc::Readiness> find_ordering_problem(const ReadinessInputs& input
         return not_ready(RAFT_LOG_UNVERIFIED, std::move(reason));
     }
     if (status.configuration.find(inputs.raft_id) == nullptr) {
-        return not_ready(JOINING, "joining: waiting for the leader");
+        return not_ready(JOINING,
+                         "joining: waiting for the leader to add this node to the cluster");
     }
     if (status.leadership.leader == 0 && !status.trouble.empty()) {
         return not_ready(ETCD_UNAVAILABLE, status.trouble);

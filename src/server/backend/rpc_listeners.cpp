@@ -137,11 +137,13 @@ Result<void, std::string> RpcListeners::open_port(Port& port, const Port& messag
     }
     port.server = *std::move(started);
     if (&port == &auth_) {
-        logger::info("start", "  for operators: {}://{}:{}, all modules; requires {}",
-                     access_.tls ? "https" : "http", wanted.host, port.server->port(),
-                     access_.summary);
+        logger::info(
+            "start",
+            "  JSON-RPC for operators: {}://{}:{} serves all modules; clients must present {}",
+            access_.tls ? "https" : "http", wanted.host, port.server->port(), access_.summary);
     } else {
-        logger::info("start", "8 rpc: {}://{}:{}, ready when in sync",
+        logger::info("start",
+                     "8 rpc: listening on {}://{}:{}; the node reports ready when it is in sync",
                      &port == &ws_ ? "ws" : "http", wanted.host, port.server->port());
     }
     return {};
@@ -193,7 +195,7 @@ Result<void, std::string> RpcListeners::open_ipc() {
                                to_string(started.error())));
     }
     ipc_ = *std::move(started);
-    logger::info("start", "  ipc: {}, all modules; open a console with otento attach",
+    logger::info("start", "  ipc: {} serves all RPC modules; open a console with otento attach",
                  ipc_options.path);
     return {};
 }

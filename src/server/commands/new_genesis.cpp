@@ -43,9 +43,9 @@ Result<NewGenesis, GenesisFlagError> new_genesis(const config::ToolOptions& flag
     }
     if (!flags.organisation.empty() && administrators.empty()) {
         if (funded.empty()) {
-            return Err(GenesisFlagError{
-                .text = "--organisation needs --admin with the administrators' addresses",
-                .show_usage = true});
+            return Err(GenesisFlagError{.text = "--organisation needs --admin: give the addresses "
+                                                "of the network administrators",
+                                        .show_usage = true});
         }
         administrators.push_back(funded.front());
     }

@@ -55,7 +55,8 @@ std::string format_pending(Value pending, const std::string& endpoint) {
     const std::string call = fmt::format("quorumPermission.{}({}{{from: \"YOUR ADDRESS\"}})",
                                          printable_field(pending, "method"), printable(arguments));
     return fmt::format(
-        "\nwaits for approval: {}, {}: {} of {} administrators have approved, a majority decides. "
+        "\na permission change waits for approval: {}, organisation {}: {} of {} administrators "
+        "have approved, and it needs a majority. "
         "To approve:\n"
         "  otento attach '{}' --exec '{}'\n",
         printable_field(pending, "what"), printable_field(pending, "orgId"),
@@ -83,8 +84,9 @@ Result<std::string, std::string> fetch_permissions(const std::string& endpoint) 
     TRY(const BatchResponse response, call_node(endpoint, PERMISSIONS_REQUEST, 30'000));
     const auto permissions = jsonrpc::result_of(response.document.root(), "1");
     if (!permissions) {
-        return Err(fmt::format("{}: {}; over HTTP the module otento must be enabled (--http.api)",
-                               response.endpoint, permissions.error()));
+        return Err(fmt::format(
+            "{}: {}; if the endpoint is an HTTP URL, the node's --http.api must include otento",
+            response.endpoint, permissions.error()));
     }
     return format_permissions(*permissions, endpoint);
 }

@@ -88,9 +88,10 @@ Result<StatusReport, std::string> fetch_status(const std::string& endpoint) {
     TRY(const BatchResponse response, call_node(endpoint, STATUS_REQUESTS, 5'000));
     const auto status = jsonrpc::result_of(response.document.root(), "1");
     if (!status) {
-        return Err(fmt::format(
-            "{}: {}; over HTTP the modules otento and raft must be enabled (--http.api)",
-            response.endpoint, status.error()));
+        return Err(
+            fmt::format("{}: {}; if the endpoint is an HTTP URL, the node's --http.api must "
+                        "include otento and raft",
+                        response.endpoint, status.error()));
     }
     const auto members = jsonrpc::result_of(response.document.root(), "2");
     if (!members) {

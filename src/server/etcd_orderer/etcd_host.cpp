@@ -666,7 +666,9 @@ void EtcdHost::check_health() {
             logger::warn("order", "{}", NOT_APPROVED);
             resign();
         } else {
-            logger::info("order", "the permission contracts no longer exclude this node");
+            logger::info("order",
+                         "the permission contracts no longer exclude this node, so it may lead and "
+                         "accept transactions again");
         }
     }
     if (!eligibility_.update(hooks_.health_signals(live_members_), now)) {

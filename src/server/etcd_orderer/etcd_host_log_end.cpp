@@ -12,9 +12,10 @@ namespace otento::etcd_orderer {
 std::string describe_lost_entries(ordering::Index last, ordering::Index applied) {
     return fmt::format(
         "the log in etcd ends at entry {}, but a node has already applied entry {}. etcd was "
-        "emptied or restored from a backup, or this key holds the log of an earlier period. Stop "
+        "emptied or restored from a backup, or the etcd key in --order holds an outdated log from "
+        "an earlier use of etcd. Stop "
         "all nodes, start them once without --order until they are ready, and then start them with "
-        "--order and an unused key",
+        "--order and an unused etcd key",
         last, applied);
 }
 

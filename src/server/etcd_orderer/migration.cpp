@@ -103,7 +103,8 @@ Result<void, std::string> make_raft_base(const config::Datadir& datadir, chain::
         base->index = (chain.applied_index() / ENTRIES + 1) * ENTRIES + chain.head_number();
         base->term = (base->term / TERMS + 1) * TERMS;
         logger::info("start",
-                     "etcd has ordered this chain up to entry {}; Raft takes over as soon as all "
+                     "etcd has ordered this chain up to entry {}; ordering switches back to Raft "
+                     "as soon as all "
                      "members are started without --order",
                      chain.applied_index());
         TRY_VOID(storage::write_durably(datadir.raft_base(), encode_base(*base)));
@@ -129,10 +130,10 @@ Result<void, std::string> migrate_to_etcd(const config::NodeOptions& options, st
                                           etcd::LedgerLog& log) {
     const std::string log_directory = datadir::raft_log_directory(options);
     if (own.loss) {
-        return Err(
-            fmt::format("part of {} is damaged: start once without --order, so that the other "
-                        "members repair it",
-                        log_directory));
+        return Err(fmt::format(
+            "part of {} is damaged, so this node's Raft log cannot be migrated to etcd: start the "
+            "node once without --order, so that the other members repair the log",
+            log_directory));
     }
     const etcd::MigratingMember offer{.id = own.identity.raft_id,
                                       .last_term = own.last_term,
@@ -163,7 +164,8 @@ Result<void, std::string> migrate_to_etcd(const config::NodeOptions& options, st
             logger::info(
                 "start",
                 "this cluster moves from Raft to etcd when all its members are started with "
-                "--order; missing: {}. List permanently failed members in --members.failed",
+                "--order; still waiting for: {}. List permanently failed members in "
+                "--members.failed",
                 missing);
         }
         std::this_thread::sleep_for(STARTUP_POLL_INTERVAL);

@@ -115,8 +115,8 @@ Result<bool, std::string> log_continues_chain(const RegisteringNode& node, etcd:
     }
     return Err(fmt::format(
         "--order: the chain in etcd began at block {} and does not have this node's block {}. If "
-        "this node's chain is the right one, import or restore it on all nodes and use an unused "
-        "key. Otherwise start this node with an empty data directory",
+        "this node's chain is the right one, import or restore it on all nodes and give --order an "
+        "unused etcd key. Otherwise start this node with an empty data directory",
         start->number, head));
 }
 
@@ -133,10 +133,10 @@ Result<void, std::string> create_log(const RegisteringNode& node, etcd::LedgerLo
         return migrate_to_etcd(node.options, node.disk, chain, **facts, log);
     }
     if (chain.applied_index() != 0) {
-        return Err(
-            std::string("--order: etcd has no log under this key, but this node has already "
-                        "applied log entries. If etcd has lost the log, start all nodes once "
-                        "without --order and then with it. Otherwise correct the key in --order"));
+        return Err(std::string(
+            "--order: etcd has no log under the key in this flag, but this node has already "
+            "applied log entries. If etcd has lost the log, start all nodes once "
+            "without --order and then with it. Otherwise correct the key in --order"));
     }
     const std::string objection =
         chain.head_number() == 0 ? node.bootstrap_objection() : std::string();
@@ -157,7 +157,9 @@ Result<Hash, std::string> open_log(const RegisteringNode& node, etcd::LedgerLog&
         TRY(genesis, retry_until_reachable([&] { return log.genesis(); }));
     }
     if (!genesis) {
-        return Err(std::string("--order: the log was deleted from etcd just after it was created"));
+        return Err(
+            std::string("--order: the log was deleted from etcd just after it was created: check "
+                        "that no other program deletes its keys, then start the node again"));
     }
     return *genesis;
 }

@@ -23,7 +23,7 @@ ArchiveWatch::ArchiveWatch(ReadArchivedGeneration read, Callback on_read) {
                 } else if (callback && !failing) {
                     logger::warn("node",
                                  "cannot read the archive to check whether the cluster has been "
-                                 "restored elsewhere; the node continues: {}",
+                                 "restored without this node; the node keeps running: {}",
                                  archived.error());
                 }
             });

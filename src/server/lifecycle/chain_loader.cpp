@@ -122,8 +122,10 @@ Result<void, std::string> ChainLoader::update_stored_genesis() {
         const std::string problem = datadir::rule_change_problem(
             stored->config, genesis.config, loaded.chain->head()->block->header);
         if (!problem.empty()) {
-            logger::warn("start", "--genesis changes rules that were already in force: {}",
-                         problem);
+            logger::warn(
+                "start",
+                "--genesis changes rules that were already in force for existing blocks: {}",
+                problem);
         }
     }
     TRY(const auto complete, genesis.load());

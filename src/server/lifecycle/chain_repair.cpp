@@ -65,7 +65,8 @@ void ChainRepair::replace_database(const std::string& damage) {
     const auto before = sync::quarantined_chains(parts_.datadir.chain());
     if (!before.empty() && sync::read_damage_reason(before.front()) == damage) {
         give_up(
-            "the previous database had the same damage, so replacing it again would not help: "
+            "the chain database was already replaced once because of the same damage, so replacing "
+            "it again would not help: "
             "report this as a bug");
         return;
     }
@@ -125,7 +126,7 @@ std::optional<rpc::Readiness> ChainRepair::damage_notice() const {
     const auto running = renewal_.with([](const auto& current) { return current; });
     const std::string remedy = advice    ? *advice
                                : running ? running->progress()
-                                         : "the node is replacing the database";
+                                         : "the node is replacing the database with a rebuilt copy";
     return rpc::Readiness{
         .ready = advice != nullptr,
         .reason = fmt::format("the chain's database is damaged ({}): {}", damage, remedy),

@@ -63,8 +63,8 @@ Result<void, datadir::StartError> ClusterJoin::start(
         return datadir::start_error(
             datadir::JOIN_FAILED,
             config::raft_id_by_position({}, wanted.own.node_key).error().message +
-                " Or (3) start with --join HOST:PORT of any member; the node discovers the "
-                "others.");
+                " Or (3) start this node with --join HOST:PORT of any cluster member; it then "
+                "discovers the other members.");
     }
     wanted.expected_id = options.join_existing;
     wanted.have.applied_index = parts_.chain.applied_index();

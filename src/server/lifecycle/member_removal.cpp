@@ -105,11 +105,12 @@ void MemberRemoval::leave() {
     const auto began = std::chrono::steady_clock::now();
     const auto responses = inbox->wait_until(began + LEAVE_TIMEOUT);
     if (responses.empty() || responses[0].kind != consensus::MemberAnswer::done) {
-        logger::warn(
-            "stop",
-            "could not leave, so this node is still a member of the cluster, raft ID {}: {}", self,
-            responses.empty() ? "the leader did not respond to the removal request in time"
-                              : responses[0].text);
+        logger::warn("stop",
+                     "could not leave the cluster at shutdown, so this node is still a member of "
+                     "the cluster, raft ID {}: {}",
+                     self,
+                     responses.empty() ? "the leader did not respond to the removal request in time"
+                                       : responses[0].text);
         return;
     }
     // The autopilot will remove this node if enough voters remain or a learner can replace it.
@@ -126,7 +127,8 @@ void MemberRemoval::leave() {
         if (waited > (expected ? REPLACEMENT_TIMEOUT : LEAVE_TIMEOUT)) {
             const auto pilot = orderer.autopilot();
             logger::warn("stop",
-                         "could not leave, so this node is still a member of the cluster, raft ID "
+                         "could not leave the cluster at shutdown, so this node is still a member "
+                         "of the cluster, raft ID "
                          "{}: {}. The cluster removes it as soon as another node can replace it",
                          self, pilot ? pilot->next.reason : std::string());
             return;
@@ -163,7 +165,10 @@ bool accept_from_removed_node(const runtime::OrdererHost& orderer,
             done(std::vector<std::string>(transactions.size(), "not a member either"));
             return;
         }
-        logger::info("p2p", "taking over {} transactions of a removed node", transactions.size());
+        logger::info("p2p",
+                     "received {} pending transactions from a removed node; submitting them to "
+                     "this node's pool",
+                     transactions.size());
         sync::accept_handoff(
             std::move(transactions),
             [&admission](Bytes encoded, txpool::SubmitDone one) {

@@ -58,10 +58,11 @@ std::optional<rpc::Readiness> identity_notice(const GenerationWatch& generation,
                               .code = backend::CHAIN_DIVERGED.name};
     }
     if (generation.is_checking()) {
-        return rpc::Readiness{
-            .ready = false,
-            .reason = "starting: checking that the cluster has not been restored elsewhere",
-            .code = backend::STARTING.name};
+        return rpc::Readiness{.ready = false,
+                              .reason =
+                                  "starting: checking that the cluster has not been restored from "
+                                  "a backup without this node",
+                              .code = backend::STARTING.name};
     }
     if (!difference.rules.empty()) {
         return rpc::Readiness{.ready = true,

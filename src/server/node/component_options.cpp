@@ -70,8 +70,9 @@ Result<ordering::ReplicaOptions, std::string> replica_options(const config::Node
     out.raft.heartbeat_ms = options.heartbeat_ms;
     out.raft.gone = options.members_failed;
     if (const auto valid = raft::validate(out.raft); !valid) {
-        return Err(fmt::format("{}; see --raftelectionmin, --raftelectionmax, --raftheartbeat",
-                               valid.error()));
+        return Err(fmt::format(
+            "{}; check the values of --raftelectionmin, --raftelectionmax and --raftheartbeat",
+            valid.error()));
     }
     out.identity = {
         .raft_id = identity.raft_id, .node_key = public_key, .cluster = chain.genesis_hash()};

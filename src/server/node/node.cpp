@@ -292,13 +292,15 @@ StartResult Node::Components::open_raft() {
         *std::move(replica), sync::MemberDirectory(identity.contacts, identity.listed),
         raft_host_options(options, identity.raft_id, keys.public_key), raft_hooks(), clock);
     const auto status = orderer->status();
-    logger::info("start", "5 raft: id {} of {} members, term {}, log up to entry {}{}",
-                 identity.raft_id, status->configuration.members.size(), status->leadership.term,
-                 status->last_index,
-                 status->doubt == ordering::Doubt::log_damaged
-                     ? ", part of the Raft log was corrupt: the log is not trusted until other "
-                       "members have repaired it"
-                     : "");
+    logger::info(
+        "start",
+        "5 raft: this node has ID {} in a cluster of {} members, term {}, log up to entry {}{}",
+        identity.raft_id, status->configuration.members.size(), status->leadership.term,
+        status->last_index,
+        status->doubt == ordering::Doubt::log_damaged
+            ? ", part of the Raft log was corrupt: the log is not trusted until other "
+              "members have repaired it"
+            : "");
     return {};
 }
 
@@ -342,7 +344,9 @@ StartResult Node::Components::open_etcd() {
             }
         };
     }
-    logger::info("start", "5 order: etcd at {}, id {}, state up to entry {}",
+    logger::info("start",
+                 "5 order: etcd at {} orders the blocks; this node has member ID {} and has "
+                 "applied the log up to entry {}",
                  wanted.order.access.endpoints[0], identity.raft_id, wanted.applied);
     orderer = std::make_unique<etcd_orderer::EtcdHost>(std::move(wanted), std::move(hooks), clock);
     return {};

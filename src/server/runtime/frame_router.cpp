@@ -97,10 +97,12 @@ void FrameRouter::on_refused(uint64_t raft_id, p2p::Refusal reason) {
         return;
     }
     parts_.raft.expel(
-        fmt::format("member {} knows this raft ID with another raft log: either this node lost its "
+        fmt::format("member {} knows this raft ID with another raft log than the one that this "
+                    "node has now: either this node lost its "
                     "log, or another node uses its key. This node does not vote. With a join token "
                     "it rejoins by itself. Otherwise, on a member run raft_removePeer({}), move "
-                    "the raft log away, start with --join, and add the node again",
+                    "the raft log away from this node's data directory, start this node with "
+                    "--join, and add it to the cluster again",
                     raft_id, parts_.raft.status()->self));
     parts_.log_lost();
 }
@@ -173,7 +175,8 @@ void FrameRouter::answer_who(const p2p::Question& question, const sync::JoinRequ
     }
     const bool evicted = known.removed && is_evicted(question.node_key);
     if (evicted) {
-        known.text += " by an operator, so it cannot rejoin by itself";
+        known.text +=
+            " by an operator, so it cannot rejoin by itself: an operator must add the node again";
     } else if (known.raft_id == 0 && !who.token.empty() && !has_token && !approved) {
         known.text = wanted.empty()
                          ? "the member accepts no join token (it has no --accept-join-token)"
@@ -252,8 +255,8 @@ void FrameRouter::answer_hand_on(sync::HandoffRequest given, const Answer& answe
             answer(sync::encode_handoff_response(texts));
         });
     if (!taken) {
-        answer(
-            sync::encode_handoff_response(std::vector<std::string>(count, "the member is busy")));
+        answer(sync::encode_handoff_response(std::vector<std::string>(
+            count, "the member is busy and did not accept the handed-off transaction")));
     }
 }
 

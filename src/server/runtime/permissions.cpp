@@ -74,8 +74,8 @@ void Permissions::take(List& list, std::string text) {
     if (!read->problems.empty() && list.keys) {
         keys.merge(*list.keys);
         logger::warn("p2p",
-                     "{}: until the invalid entries are fixed, all nodes of the previous version "
-                     "of this list stay in it",
+                     "{}: until the invalid entries are fixed, the nodes in the previous version "
+                     "of this file still count as listed",
                      list.path);
     }
     logger::info("p2p", "{}: {} nodes{}", list.path, keys.size(),
@@ -92,10 +92,11 @@ void Permissions::hold(List& list, const std::string& problem) {
     }
     list.problem = problem;
     if (list.keys) {
-        logger::warn("p2p",
-                     "{}; the last valid version of the list stays in force ({} nodes). To empty "
-                     "the list, write [] into the file",
-                     problem, list.keys->size());
+        logger::warn(
+            "p2p",
+            "{}; the last valid version of this node list stays in force ({} nodes). To empty "
+            "the list, write [] into the file",
+            problem, list.keys->size());
     } else {
         logger::error("p2p",
                       "{}; no node may connect until the file contains a JSON list of enode URLs. "

@@ -417,7 +417,8 @@ void RaftHost::handle(Message& message) {
             },
             [this](const HandOver&) {
                 if (!replica_->transfer_leadership(0)) {
-                    logger::debug("raft", "no member to transfer leadership to");
+                    logger::debug("raft",
+                                  "cannot transfer leadership: no other member can take over");
                 }
             },
             [this](Ask& ask) {
