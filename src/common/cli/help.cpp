@@ -136,11 +136,11 @@ std::string help_text(const Program& program, std::span<const Flag> flags, const
         out += row(entry_of(*flag));
     }
     if (!command.name.empty() && command.takes_program_flags && command.rejection.empty()) {
-        out +=
-            '\n' + row({},
-                       fmt::format("The flags of '{0}' are also accepted; '{0} --help' lists them.",
-                                   program.name),
-                       0);
+        out += '\n' + row({},
+                          fmt::format(
+                              "The flags of '{0}' are also accepted here; '{0} --help' lists them.",
+                              program.name),
+                          0);
     }
     return out;
 }

@@ -65,7 +65,7 @@ Copy files
 Flags
   --fast                        Copies fast
 
-The flags of 'tool' are also accepted; 'tool --help' lists them.
+The flags of 'tool' are also accepted here; 'tool --help' lists them.
 )");
     EXPECT_EQ(help(SHOWN_COMMANDS[2]), "usage: tool key new\n\nMake a key\n");
 }

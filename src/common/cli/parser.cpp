@@ -131,8 +131,8 @@ class Parser {
         std::string message = fmt::format("unknown flag {}", written.source);
         if (flag != nullptr) {
             const auto owner = flag->commands.empty() ? std::string_view() : flag->commands.front();
-            return Err(fmt::format("{} for '{}'; it belongs to '{}'", message,
-                                   full_name(command.name), full_name(owner)));
+            return Err(fmt::format("{} for '{}'; that flag is an option of the command '{}'",
+                                   message, full_name(command.name), full_name(owner)));
         }
         const auto near = nearest_flag(flags_, written.name, command);
         return Err(near.empty() ? message : fmt::format("{}; did you mean --{}?", message, near));

@@ -122,9 +122,10 @@ TEST(Parser, errors_name_the_flag_the_value_and_the_remedy) {
               "flag needs an argument: --port PORT; --fast is a flag");
     EXPECT_EQ(parse({"--prot", "1"}).error, "unknown flag --prot; did you mean --port?");
     EXPECT_EQ(parse({"--to", "d"}).error,
-              "unknown flag --to for 'tool'; it belongs to 'tool copy'");
-    EXPECT_EQ(parse({"key", "new", "--fast"}).error,
-              "unknown flag --fast for 'tool key new'; it belongs to 'tool'");
+              "unknown flag --to for 'tool'; that flag is an option of the command 'tool copy'");
+    EXPECT_EQ(
+        parse({"key", "new", "--fast"}).error,
+        "unknown flag --fast for 'tool key new'; that flag is an option of the command 'tool'");
     EXPECT_EQ(parse({"--fast", "true"}).error,
               "unexpected argument \"true\": give a boolean flag its value with an equals sign, as "
               "in --flag=true");

@@ -33,11 +33,11 @@ constexpr KindDescription description_of(ValueKind kind) noexcept {
         case ValueKind::word:
             return {"WORD", "a name"};
         case ValueKind::words:
-            return {"A,B,…", "names, separated by commas"};
+            return {"A,B,…", "a list of names, separated by commas"};
         case ValueKind::path:
             return {"PATH", "a path"};
         case ValueKind::paths:
-            return {"PATH,…", "paths, separated by commas"};
+            return {"PATH,…", "a list of paths, separated by commas"};
         case ValueKind::host:
             return {"HOST", "a host"};
         case ValueKind::port:
@@ -56,7 +56,7 @@ constexpr KindDescription description_of(ValueKind kind) noexcept {
         case ValueKind::ether:
             return {"ETHER", "an amount of ether"};
         case ValueKind::accounts:
-            return {"ACCOUNT,…", "accounts, separated by commas"};
+            return {"ACCOUNT,…", "a list of accounts, separated by commas"};
     }
     return {};
 }
@@ -203,13 +203,14 @@ Result<CleanValue, std::string> clean_path(std::string_view typed) {
         // Keep the odd path, because an existing installation may already store its data there.
         return CleanValue{
             .text = as_typed,
-            .notice =
-                changed
-                    ? fmt::format("the path {} exists under exactly this name, including "
-                                  "characters that look accidental, so it is used unchanged; "
-                                  "rename it and correct the script or file that supplies the name",
-                                  in_quotes(typed))
-                    : std::string()};
+            .notice = changed
+                          ? fmt::format(
+                                "the path {} seems to contain stray characters, such as quotes or "
+                                "spaces, but a file or directory exists under exactly this name, "
+                                "so the path is used unchanged; "
+                                "rename it and correct the script or file that supplies the name",
+                                in_quotes(typed))
+                          : std::string()};
     }
     if (!meant) {
         return Err(std::move(meant).error());
@@ -243,7 +244,9 @@ Result<CleanValue, std::string> clean_host(std::string_view typed) {
             "must be a host without a port, such as {}; set the port with its own flag", host));
     }
     if (host == "*") {
-        return Err(std::string("must be 0.0.0.0 to listen on all addresses"));
+        return Err(
+            std::string("must be a host name or IP address; to listen on all addresses, use "
+                        "0.0.0.0 instead of *"));
     }
     constexpr size_t HOST_BYTES_MAX = 253;  // The maximum length of a domain name (RFC 1035).
     const auto fits = [](char c) {
@@ -307,7 +310,7 @@ Result<CleanValue, std::string> clean_number(std::string_view typed, ValueKind k
     const bool has_decimals =
         kind == ValueKind::decimal || kind == ValueKind::ether || kind == ValueKind::seconds;
     if (const std::string digits = without_separators(text); !has_decimals && !digits.empty()) {
-        return Err(fmt::format("must be a number without separators: {}", digits));
+        return Err(fmt::format("must be a number without separators, written as {}", digits));
     }
     return CleanValue{std::move(text)};
 }

@@ -79,7 +79,9 @@ TEST(ValueKind, a_host_is_a_name_or_an_address) {
         "error: must be a host without a port, such as 127.0.0.1; set the port with its own flag");
     EXPECT_EQ(clean(ValueKind::host, "https://[::1]:8545/x"),
               "error: must be a host without a port, such as ::1; set the port with its own flag");
-    EXPECT_EQ(clean(ValueKind::host, "*"), "error: must be 0.0.0.0 to listen on all addresses");
+    EXPECT_EQ(clean(ValueKind::host, "*"),
+              "error: must be a host name or IP address; to listen on all addresses, use 0.0.0.0 "
+              "instead of *");
     for (const std::string_view none :
          {"a b", "a/b", "user@host", "256.1.1.1", "1.2.3.4.5", "1:2:3", "a,b", "a\x1b[2J", "://"}) {
         EXPECT_TRUE(clean(ValueKind::host, none).starts_with("error: ")) << none;
@@ -88,15 +90,16 @@ TEST(ValueKind, a_host_is_a_name_or_an_address) {
 
 TEST(ValueKind, thousands_separators_are_rejected_with_the_plain_number) {
     EXPECT_EQ(clean(ValueKind::port, "21,000"),
-              "error: must be a number without separators: 21000");
+              "error: must be a number without separators, written as 21000");
     for (const std::string_view typed :
          {"1,000,000", "1.000.000", "1 000 000", "1'000'000", "1_000_000", "１，０００，０００",
           "1\u00a0000\u00a0000"}) {
         EXPECT_EQ(clean(ValueKind::number, typed),
-                  "error: must be a number without separators: 1000000")
+                  "error: must be a number without separators, written as 1000000")
             << typed;
     }
-    EXPECT_TRUE(clean(ValueKind::megabytes, "1,024").ends_with("without separators: 1024"));
+    EXPECT_TRUE(
+        clean(ValueKind::megabytes, "1,024").ends_with("without separators, written as 1024"));
     EXPECT_EQ(clean(ValueKind::ether, "1.000"), "1.000");
     EXPECT_EQ(clean(ValueKind::seconds, "0.125"), "0.125");
     EXPECT_EQ(clean(ValueKind::port, ":8545"), "8545");
@@ -142,7 +145,7 @@ TEST(ValueKind, a_path_that_exists_as_typed_is_kept_unchanged) {
     std::filesystem::remove_all(folder);
     ASSERT_TRUE(taken);
     EXPECT_EQ(taken->text, odd);
-    EXPECT_NE(taken->notice.find("data\\r\" exists under exactly this name"), std::string::npos);
+    EXPECT_NE(taken->notice.find("data\\r\" seems to contain stray characters"), std::string::npos);
     EXPECT_EQ(taken->notice.find('\r'), std::string::npos);
 }
 

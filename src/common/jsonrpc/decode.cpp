@@ -104,7 +104,7 @@ Result<BlockParam, Cause> block_object(Value value) {
         return decode_block_number(*number);
     }
     if (!hash) {
-        return cause("need either blockHash or blockNumber");
+        return cause("the block selector must contain either blockHash or blockNumber");
     }
     BlockParam out{.tag = BlockParam::Tag::hash};
     TRY(out.hash, decode_hash(*hash));

@@ -101,7 +101,7 @@ TEST(Decode, block_parameter_has_all_its_forms) {
               tag(Tag::hash, " 0 canonical"));
     EXPECT_EQ(block("{\"blockHash\":" + hash + ",\"blockNumber\":\"0x1\"}"),
               "!cannot specify both BlockHash and BlockNumber, choose one or the other");
-    EXPECT_EQ(block("{}"), "!need either blockHash or blockNumber");
+    EXPECT_EQ(block("{}"), "!the block selector must contain either blockHash or blockNumber");
     EXPECT_EQ(block(R"("lastest")"), "!hex string without 0x prefix");
     EXPECT_EQ(block(R"("0x01")"), "!hex number with leading zero digits");
     EXPECT_EQ(block(R"("0x8000000000000000")"), "!block number larger than int64");

@@ -318,11 +318,11 @@ std::string_view to_string(ParseError error) noexcept {
         case ParseError::malformed:
             return "invalid JSON";
         case ParseError::too_deep:
-            return "JSON is nested too deep";
+            return "the JSON document is nested more deeply than the parser allows";
         case ParseError::too_many_values:
-            return "JSON has too many values";
+            return "the JSON document has more values than the parser allows";
         case ParseError::too_large:
-            return "JSON is too large";
+            return "the JSON document exceeds the size limit of the parser";
     }
     return "unknown";
 }

@@ -110,7 +110,8 @@ std::string Authorizer::rejection(std::string_view authorization) {
         case Keys::Verdict::unknown_key:
             break;
     }
-    return "the token is signed with an unknown key";
+    return "the token is signed with an unknown key: it matches none of the keys that this server "
+           "trusts";
 }
 
 }  // namespace otento::jwt

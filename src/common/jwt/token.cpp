@@ -41,7 +41,8 @@ Result<std::optional<int64_t>, std::string> time_of(Value object, std::string_vi
     const auto [end, error] = std::from_chars(text.begin(), text.end(), out);
     if (value->kind() != jsonrpc::Kind::number || error != std::errc{} ||
         (end != text.end() && *end != '.')) {
-        return Err("malformed token: '" + std::string(key) + "' is not a Unix timestamp");
+        return Err("malformed token: the claim '" + std::string(key) +
+                   "' is not a Unix timestamp in seconds");
     }
     return std::optional(out);
 }
@@ -77,7 +78,7 @@ Result<Claims, std::string> read_claims(Value claims) {
 
 Result<Token, std::string> read_token(std::string_view text) {
     if (text.size() > TOKEN_BYTES_MAX) {
-        return Err("the token is too long");
+        return Err("the token is too long: the limit is 16 KiB");
     }
     const size_t first = text.find('.');
     const size_t second = first == std::string_view::npos ? first : text.find('.', first + 1);

@@ -20,7 +20,8 @@ void eth_send_raw_transaction(Context& context, const Params& params, Reply repl
 }
 
 Result<uint64_t, jsonrpc::Cause> decode_milliseconds(jsonrpc::Value value) {
-    return jsonrpc::decode_number64(value, "expected a number of milliseconds");
+    return jsonrpc::decode_number64(value,
+                                    "expected a number of milliseconds to wait for the receipt");
 }
 
 Error not_in_time(const Hash& hash) {

@@ -15,10 +15,10 @@ Error failure_of(const SimulatedCall& call) {
     }
     return {
         .code = VM_ERROR,
-        .message = fmt::format(
-            "{}{}", failure_text(call.status),
-            call.gas_capped ? " (this node's RPC gas cap gave the call less gas than it requested)"
-                            : "")};
+        .message = fmt::format("{}{}", failure_text(call.status),
+                               call.gas_capped ? " (the call ran with less gas than it requested, "
+                                                 "because this node limits the gas of RPC calls)"
+                                               : "")};
 }
 
 /// Writes the eth_simulateV1 result of the call at `index` in the simulated `block`. `timestamp` is

@@ -14,11 +14,11 @@ Result<void, std::string> take(Freshness& out, std::string_view name, std::strin
         const char* const end = value.data() + value.size();
         const auto [rest, problem] = std::from_chars(value.data(), end, out.min_block);
         if (problem != std::errc() || rest != end) {
-            return Err(fmt::format("{}: must be a block number\n", name));
+            return Err(fmt::format("the request option {} must be a block number\n", name));
         }
     } else if (name == "fresh") {
         if (value != "true" && value != "false" && value != "1" && value != "0") {
-            return Err(std::string("fresh: must be true or false\n"));
+            return Err(std::string("the request option 'fresh' must be true or false\n"));
         }
         out.linearizable = value == "true" || value == "1";
     }

@@ -16,7 +16,8 @@ constexpr size_t CHUNK_BYTES = size_t{4} << 20;
 constexpr size_t DOCUMENT_BYTES_MAX = size_t{1} << 30;
 
 Result<uint64_t, jsonrpc::Cause> decode_offset(jsonrpc::Value value) {
-    return jsonrpc::decode_number64(value, "expected an offset in bytes");
+    return jsonrpc::decode_number64(value,
+                                    "the offset into the genesis file must be a number of bytes");
 }
 
 Result<void, Error> otento_genesis(Context& context, const Params& params, Writer& out) {

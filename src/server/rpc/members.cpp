@@ -14,15 +14,16 @@ struct MembersRequest {
 
 Result<MembersRequest, jsonrpc::Cause> decode_members_request(jsonrpc::Value value) {
     if (!value.is_object()) {
-        return Err(
-            jsonrpc::Cause{"expected an object such as {\"after\": REVISION, \"waitMs\": 20000}"});
+        return Err(jsonrpc::Cause{
+            "the parameter must be an object such as {\"after\": REVISION, \"waitMs\": 20000}"});
     }
     MembersRequest out;
     if (const auto after = value.find("after"); after && !after->is_null()) {
         TRY(out.after, jsonrpc::decode_text(*after));
     }
     if (const auto wait = value.find("waitMs"); wait && !wait->is_null()) {
-        TRY(out.wait_ms, jsonrpc::decode_number64(*wait, "expected a number of milliseconds"));
+        TRY(out.wait_ms,
+            jsonrpc::decode_number64(*wait, "waitMs must be a number of milliseconds"));
     }
     return out;
 }
@@ -54,9 +55,10 @@ void otento_members(Context& context, const Params& params, Reply reply) {
 void add_member_methods(std::vector<Method>& out) {
     out.push_back({.name = "otento_members",
                    .signature = "[change] -> revision and members",
-                   .summary =
-                       "Returns the cluster's members and a revision; given {after: revision, "
-                       "waitMs}, it first waits up to 25 seconds for them to change.",
+                   .summary = "Returns the cluster's members and a revision that identifies this "
+                              "member list; given {after: revision, "
+                              "waitMs}, it first waits up to waitMs (at most 25 seconds) for the "
+                              "list to differ from that revision.",
                    .async = otento_members});
 }
 

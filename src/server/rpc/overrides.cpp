@@ -36,19 +36,21 @@ Result<evm::MovedPrecompiles, Error> moved_precompiles(const jsonrpc::StateOverr
                 server_error(fmt::format("account {} is not a precompile", to_hex0x(address))));
         }
         if (target == address) {
-            return Err(Error{
-                .code = MOVED_TO_ITSELF,
-                .message = fmt::format("precompile {} is moved to itself", to_hex0x(address))});
+            return Err(
+                Error{.code = MOVED_TO_ITSELF,
+                      .message = fmt::format("invalid state override: movePrecompileToAddress of "
+                                             "precompile {} is its own address",
+                                             to_hex0x(address))});
         }
         if (overrides.contains(target)) {
             return Err(
                 server_error(fmt::format("account {} is already overridden", to_hex0x(target))));
         }
         if (!out.emplace(target, address).second) {
-            return Err(
-                Error{.code = MOVED_TO_SAME_ADDRESS,
-                      .message = fmt::format("two precompiles are moved to the same address {}",
-                                             to_hex0x(target))});
+            return Err(Error{.code = MOVED_TO_SAME_ADDRESS,
+                             .message = fmt::format("invalid state override: two precompiles have "
+                                                    "the same movePrecompileToAddress {}",
+                                                    to_hex0x(target))});
         }
     }
     return out;

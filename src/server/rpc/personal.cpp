@@ -15,7 +15,7 @@ constexpr uint64_t UNLOCK_SECONDS_DEFAULT = 300;
 constexpr size_t SIGNATURE_SIZE = 65;
 
 Result<uint64_t, Cause> decode_seconds(Value value) {
-    return jsonrpc::decode_number64(value, "expected a number of seconds");
+    return jsonrpc::decode_number64(value, "the unlock duration must be a number of seconds");
 }
 
 keystore::Accounts& keys(const Context& context) {

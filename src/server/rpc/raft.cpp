@@ -170,7 +170,8 @@ Answer otento_status(Context& context, const Params&, Writer& out) {
 }
 
 Result<uint64_t, jsonrpc::Cause> decode_wait(jsonrpc::Value value) {
-    return jsonrpc::decode_number64(value, "expected a number of milliseconds");
+    return jsonrpc::decode_number64(value,
+                                    "expected a number of milliseconds to wait for the block");
 }
 
 /// Implements otento_awaitBlock, which gives WebSocket and IPC clients the same up-to-date reads as

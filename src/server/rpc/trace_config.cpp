@@ -75,7 +75,8 @@ Result<TraceConfig, Error> read(const std::optional<Value>& config, size_t index
         options = config->find("tracerConfig");
         if (options && !options->is_object()) {
             if (!options->is_null()) {
-                return Err(Params::invalid(index, Cause{"tracerConfig: expected an object"}));
+                return Err(Params::invalid(
+                    index, Cause{"the trace option tracerConfig must be a JSON object"}));
             }
             options.reset();
         }

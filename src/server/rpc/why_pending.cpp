@@ -58,15 +58,15 @@ Result<NextBlockTerms, Error> terms_for(const chain::ChainView& view, const Addr
 std::optional<Writer> find_obstacle(const types::Transaction& tx, const NextBlockTerms& terms,
                                     const std::string& what) {
     if (!permission::may_submit(tx, terms.acts)) {
-        return begin(
-            "permission",
-            fmt::format("{} is no longer allowed: its sender lacks the permission on this chain.",
-                        what));
+        return begin("permission",
+                     fmt::format("{} cannot be included in a block: the chain's permission "
+                                 "contracts no longer allow its sender to send it.",
+                                 what));
     }
     if (tx.gas_limit > terms.gas_limit) {
-        Writer out =
-            begin("gasLimit", fmt::format("{} requests {} gas, but the block gas limit is {}.",
-                                          what, tx.gas_limit, terms.gas_limit));
+        Writer out = begin("gasLimit", fmt::format("{} requests {} gas, more than the block gas "
+                                                   "limit of {}, so no block can include it.",
+                                                   what, tx.gas_limit, terms.gas_limit));
         out.member("gas", tx.gas_limit);
         out.member("blockGasLimit", terms.gas_limit);
         return out;
@@ -74,16 +74,18 @@ std::optional<Writer> find_obstacle(const types::Transaction& tx, const NextBloc
     const uint256 cost = execution::cost_max(tx, terms.rules).value_or(~uint256{});
     if (cost > terms.balance) {
         Writer out =
-            begin("funds", fmt::format("{} may cost up to {} wei, but its sender has only {}.",
-                                       what, cost.to_decimal(), terms.balance.to_decimal()));
+            begin("funds",
+                  fmt::format("{} may cost up to {} wei, but its sender's balance is only {} wei.",
+                              what, cost.to_decimal(), terms.balance.to_decimal()));
         out.member("cost", cost);
         out.member("balance", terms.balance);
         return out;
     }
     if (tx.max_fee_per_gas < terms.base_fee) {
-        Writer out = begin(
-            "price", fmt::format("{} offers {} wei per unit of gas, but the base fee is {}.", what,
-                                 tx.max_fee_per_gas.to_decimal(), terms.base_fee.to_decimal()));
+        Writer out = begin("price", fmt::format("{} offers {} wei per unit of gas, which is less "
+                                                "than the next block's base fee of {} wei.",
+                                                what, tx.max_fee_per_gas.to_decimal(),
+                                                terms.base_fee.to_decimal()));
         out.member("maxFeePerGas", tx.max_fee_per_gas);
         out.member("baseFee", terms.base_fee);
         return out;
@@ -115,10 +117,11 @@ std::optional<Writer> find_own_cause(const RecoveredTransaction& tx, const Entri
         return out;
     }
     if (first != nullptr && first->hash != tx.hash) {
-        auto obstacle = find_obstacle(first->tx, terms,
-                                      fmt::format("The transaction is waiting for an earlier one "
-                                                  "from its sender, with nonce {}, which",
-                                                  first->tx.nonce));
+        auto obstacle = find_obstacle(
+            first->tx, terms,
+            fmt::format("The transaction is waiting for its sender's earlier transaction "
+                        "with nonce {}. That earlier transaction",
+                        first->tx.nonce));
         if (obstacle) {
             obstacle->member("waitsFor", first->hash);
             return obstacle;
