@@ -55,8 +55,9 @@ namespace {
             return Err(fmt::format("block {}: {}", number, decoded[i].error().detail));
         }
         if (decoded[i]->hash != expected) {
-            return Err(
-                fmt::format("block {} does not match the parent hash in the next block", number));
+            return Err(fmt::format(
+                "the hash of received block {} does not match the parent hash in the next block",
+                number));
         }
         expected = decoded[i]->block->header.parent_hash;
         auto proven = prove(*std::move(decoded[i]), newest_first[i].receipts);

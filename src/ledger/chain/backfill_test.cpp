@@ -278,8 +278,10 @@ TEST_F(BackfillTest, what_is_not_proven_is_not_taken) {
         EXPECT_NE(taken.error().find(why), std::string::npos) << taken.error();
         EXPECT_EQ(missing.wanted(), HEIGHT - 1) << "all or none";
     };
-    refused({whole[1]}, "block 299 does not match the parent hash in the next block");
-    refused({whole[0], whole[2]}, "block 298 does not match the parent hash in the next block");
+    refused({whole[1]},
+            "the hash of received block 299 does not match the parent hash in the next block");
+    refused({whole[0], whole[2]},
+            "the hash of received block 298 does not match the parent hash in the next block");
     auto changed = whole;
     changed[2].receipts = {0xc0};
     refused(changed, "block 297: the block's receipts do not match the header's receipts root");

@@ -36,7 +36,7 @@ std::string_view to_string(ChainError error) noexcept {
         case ChainError::corrupt:
             return "corrupt chain data";
         case ChainError::wrong_parent:
-            return "the block is not a child of the head block";
+            return "cannot add the block to the chain: its parent is not the chain's head block";
         case ChainError::in_use:
             return "the chain database is in use by another process";
     }

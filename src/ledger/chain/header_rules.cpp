@@ -66,15 +66,18 @@ constexpr uint64_t QUORUM_GAS_LIMIT_DIVISOR = 4096;
         header.gas_limit > before ? header.gas_limit - before : before - header.gas_limit;
     if (change != 0 && change >= before / GAS_LIMIT_BOUND_DIVISOR) {
         return wrong(
-            fmt::format("block gas limit {} is too far from the parent block's limit of {}",
+            fmt::format("block gas limit {} is too far from the parent block's limit of {}: it "
+                        "must change by less than 1/1024 per block",
                         header.gas_limit, before));
     }
     if (header.gas_limit < GAS_LIMIT_MIN || header.gas_limit > GAS_LIMIT_MAX) {
-        return wrong(fmt::format("block gas limit {} is out of range", header.gas_limit));
+        return wrong(
+            fmt::format("block gas limit {} is out of range: it must be from 5000 to 2^63-1",
+                        header.gas_limit));
     }
     if (header.gas_used > header.gas_limit) {
-        return wrong(
-            fmt::format("gas used {} above gas limit {}", header.gas_used, header.gas_limit));
+        return wrong(fmt::format("the block header's gas used {} is above its gas limit {}",
+                                 header.gas_used, header.gas_limit));
     }
     if (rules.at_least(Fork::london)) {
         const uint256 expected = rules.fee_market ? execution::next_base_fee(parent) : uint256{};
@@ -89,7 +92,9 @@ constexpr uint64_t QUORUM_GAS_LIMIT_DIVISOR = 4096;
 [[nodiscard]] Result<void, BlockFault> check_no_work(const Header& header) {
     if (!header.difficulty.is_zero() || !header.nonce.is_zero() ||
         header.ommers_hash != types::EMPTY_OMMERS_HASH) {
-        return wrong("difficulty, nonce and ommers must be empty");
+        return wrong(
+            "the block header's difficulty and nonce must be zero, and the block must have no "
+            "ommers (uncles)");
     }
     return {};
 }
@@ -108,10 +113,10 @@ constexpr uint64_t QUORUM_GAS_LIMIT_DIVISOR = 4096;
             fmt::format("block timestamp {} is before the parent's {}", header.timestamp, before));
     }
     if (header.extra_data.size() > EXTRA_DATA_MAX) {
-        return wrong("extra data too long");
+        return wrong("the block header has invalid extraData: extra data too long");
     }
     if (!header.coinbase.is_zero() || !header.prev_randao.is_zero()) {
-        return wrong("coinbase and mixHash must be zero");
+        return wrong("the block header's coinbase and mixHash must be zero on this chain");
     }
     TRY_VOID(check_no_work(header));
     TRY_VOID(check_presence(header, rules));
@@ -121,7 +126,9 @@ constexpr uint64_t QUORUM_GAS_LIMIT_DIVISOR = 4096;
     if (!blobs_empty || !header.parent_beacon_block_root.value_or(Hash{}).is_zero() ||
         header.withdrawals_root.value_or(types::EMPTY_TRIE_ROOT) != types::EMPTY_TRIE_ROOT ||
         header.requests_hash.value_or(empty_requests_hash()) != empty_requests_hash()) {
-        return wrong("blobs, beacon root, withdrawals and requests must be empty");
+        return wrong(
+            "the block header's blob gas, beacon root, withdrawals and requests fields must be "
+            "empty on this chain");
     }
     return {};
 }
@@ -134,7 +141,8 @@ constexpr uint64_t QUORUM_GAS_LIMIT_DIVISOR = 4096;
     if (*header.blob_gas_used % execution::GAS_PER_BLOB != 0 ||
         *header.blob_gas_used > rules.blob.max * execution::GAS_PER_BLOB) {
         return wrong(
-            fmt::format("blob gas used {} is above the limit or not a whole number of blobs",
+            fmt::format("the block header's blob gas used {} is above the per-block limit or is "
+                        "not a multiple of the gas per blob",
                         *header.blob_gas_used));
     }
     const uint64_t expected = execution::next_excess_blob_gas(parent, rules);
@@ -153,7 +161,7 @@ constexpr uint64_t QUORUM_GAS_LIMIT_DIVISOR = 4096;
                                  header.timestamp, parent.timestamp));
     }
     if (header.extra_data.size() > ETHEREUM_EXTRA_DATA_MAX) {
-        return wrong("extra data too long");
+        return wrong("the block header has invalid extraData: extra data too long");
     }
     if (rules.at_least(Fork::paris)) {
         TRY_VOID(check_no_work(header));
@@ -281,8 +289,9 @@ Header prepare_header(const ChainConfig& config, const Header& parent, const Has
 Result<void, BlockFault> check_header(const ChainConfig& config, const Header& header,
                                       const Header& parent) {
     if (header.number != parent.number + 1) {
-        return wrong(fmt::format("block number {} does not follow the parent's {}", header.number,
-                                 parent.number));
+        return wrong(
+            fmt::format("block number {} is not one more than the parent block's number {}",
+                        header.number, parent.number));
     }
     const Rules rules = execution::rules_at(config, header.number, header.timestamp);
     switch (config.rule_set_at(header.number)) {
@@ -298,7 +307,8 @@ Result<void, BlockFault> check_header(const ChainConfig& config, const Header& h
 
 Result<void, BlockFault> check_size(size_t encoded_size, const Rules& rules) {
     if (rules.at_least(Fork::osaka) && encoded_size > BLOCK_SIZE_MAX) {
-        return wrong(fmt::format("block of {} bytes exceeds the size limit", encoded_size));
+        return wrong(fmt::format("block of {} bytes exceeds the size limit of 8 MiB (EIP-7934)",
+                                 encoded_size));
     }
     return {};
 }

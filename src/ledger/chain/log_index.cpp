@@ -230,7 +230,8 @@ bool LogIndex::collect(BytesView key, BytesView record, uint64_t term,
                         out)) {
         return true;
     }
-    kv_.report_damage(column_, key, "corrupt record in the log index");
+    kv_.report_damage(column_, key,
+                      "a record of the event log index in the chain database is corrupt");
     return false;
 }
 

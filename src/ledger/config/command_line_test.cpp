@@ -144,9 +144,9 @@ TEST(CommandLine, wrong_values_name_the_flag) {
               "invalid value \"maybe\" for --rpc: must be true or false");
     EXPECT_EQ(line_error("--networkid 1"),
               "invalid value \"1\" for --networkid: Cannot have chain id or network id as 1.");
-    EXPECT_EQ(
-        line_error("--raft=false"),
-        "invalid value \"false\" for --raft: must be true: Raft cannot be disabled with this flag");
+    EXPECT_EQ(line_error("--raft=false"),
+              "invalid value \"false\" for --raft: Raft cannot be disabled with this flag; omit "
+              "the flag or set it to true");
     EXPECT_EQ(line_error("--testnet"),
               "--testnet is not supported: Otento runs private networks only; initialise it with "
               "your own genesis file");

@@ -193,7 +193,8 @@ void add_interfaces(std::vector<Flag>& out) {
                 "ignored: transactions without replay protection are accepted if the chain's rules "
                 "allow them",
                 {"rpc.allow-unprotected-txs"});
-    add_ignored(out, ValueKind::toggle, "ignored: revert data is always returned",
+    add_ignored(out, ValueKind::toggle,
+                "ignored: Otento always returns the revert reason of a failed call",
                 {"revertreason"});
     constexpr std::string_view OF_CONSOLE =
         "ignored: this is a console flag; start the node, then pass it to 'otento attach'";
@@ -219,11 +220,10 @@ void add_dangerous(std::vector<Flag>& out) {
         out, ValueKind::toggle,
         "every chain needs a genesis file; 'otento devnet' creates one with keys and accounts",
         {"dev"});
-    add_rejected(
-        out, ValueKind::text,
-        "all nodes must take the fork schedule from the genesis file; set the fork's block "
-        "there and run 'otento init'",
-        {"override.istanbul", "override.berlin", "override.london"});
+    add_rejected(out, ValueKind::text,
+                 "all nodes must take the fork schedule from the genesis file; instead of this "
+                 "flag, set the fork's block there and run 'otento init'",
+                 {"override.istanbul", "override.berlin", "override.london"});
     add_rejected(out, ValueKind::toggle,
                  "Otento does not isolate tenants, so each tenant would see the data of the others",
                  {"multitenancy"});

@@ -115,13 +115,14 @@ class Reader {
     Result<types::ChainConfig, Error> chain_config(const JsonInput& root) {
         const auto config = root.find("config");
         if (!have_config_ || !config) {
-            return Err(root.error(
-                fmt::format("genesis has no chain configuration: \"config\" is missing{}",
-                            unknown_objects_.size() == 1
-                                ? fmt::format("; found the unknown key \"{}\" instead. If that is "
-                                              "the chain configuration, rename it to \"config\"",
-                                              unknown_objects_.front())
-                                : "")));
+            return Err(root.error(fmt::format(
+                "genesis has no chain configuration: \"config\" is missing{}",
+                unknown_objects_.size() == 1
+                    ? fmt::format(
+                          "; the genesis file has the unknown key \"{}\" instead. If that is "
+                          "the chain configuration, rename it to \"config\"",
+                          unknown_objects_.front())
+                    : "")));
         }
         return config_.finish(*config);
     }

@@ -39,7 +39,7 @@ Result<void, Error> GenesisAllocReader::read(const JsonInput& accounts) {
     for (const JsonInput entry : accounts) {
         const auto address = fixed_from_hex<20>(entry.key());
         if (!address) {
-            return Err(entry.error("the key is not an address of 20 bytes in hex" +
+            return Err(entry.error("each key in alloc must be an address of 20 bytes in hex" +
                                    spelling_hint(entry.key())));
         }
         TRY(auto account, read_account(entry));

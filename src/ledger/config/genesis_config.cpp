@@ -174,7 +174,7 @@ Result<bool, Error> GenesisConfigReader::read_quorum_field(const JsonInput& fiel
         have_is_quorum_ = true;
         if (!is_quorum) {
             return Err(
-                field.error("false is not supported: use true for a GoQuorum Raft chain, or use "
+                field.error("isQuorum cannot be false: use true for a GoQuorum Raft chain, or use "
                             "config.otento for a new chain"));
         }
     } else if (is(field, "txnSizeLimit")) {
@@ -214,7 +214,8 @@ Result<void, Error> GenesisConfigReader::read_code_sizes(const JsonInput& list) 
             }
         }
         if (!code_sizes_.empty() && step.block <= code_sizes_.back().block) {
-            return Err(entry.error("block numbers must be in ascending order"));
+            return Err(entry.error(
+                "the contract size limits must be listed in ascending order of block number"));
         }
         code_sizes_.push_back(step);
     }
@@ -286,7 +287,9 @@ Result<void, Error> GenesisConfigReader::read_otento(const JsonInput& otento) {
         } else if (is(field, "transactionGasLimit")) {
             TRY(config_.tx_gas_max, activation_of(field));
             if (config_.tx_gas_max < types::TX_GAS_MIN) {
-                return Err(field.error("must be at least 21000, the gas of a plain transfer"));
+                return Err(
+                    field.error("the transaction gas limit must be at least 21000, the gas of a "
+                                "plain transfer"));
             }
         } else if (is(field, "permissions")) {
             TRY(auto rules, read_permissions(field));
@@ -295,7 +298,9 @@ Result<void, Error> GenesisConfigReader::read_otento(const JsonInput& otento) {
             TRY(classic.switch_block, activation_of(field));
             have_classic_ = true;
             if (classic.switch_block == 0) {
-                return Err(field.error("must be above 0; omit it for a new chain"));
+                return Err(
+                    field.error("the block at which a migrated GoQuorum chain switches to Otento's "
+                                "rules must be above 0; omit this key for a new chain"));
             }
         } else if (is(field, "quorumUpgradeBlock")) {
             have_classic_ = true;
@@ -318,13 +323,15 @@ Result<void, Error> GenesisConfigReader::read_otento(const JsonInput& otento) {
         return Err(otento.error("freeGas and feeMarket cannot both be true: remove one of them"));
     }
     if (config_.permissions && have_classic_) {
-        return Err(
-            otento.error("permissions can be set here only for a new chain; a chain migrated from "
-                         "GoQuorum lists its contracts in permission-config.json"));
+        return Err(otento.error(
+            "config.otento.permissions is allowed only for a new chain; a chain migrated from "
+            "GoQuorum lists its contracts in permission-config.json"));
     }
     const bool has_own_blocks = !have_classic_ || classic.switch_block.has_value();
     if (has_own_blocks && !sets_gas_policy) {
-        notices_.add(otento, "accounts must pay for gas; set \"freeGas\": true to make gas free");
+        notices_.add(otento,
+                     "no gas policy is set, so accounts on this chain pay for gas; set "
+                     "\"freeGas\": true to make gas free");
     }
     return {};
 }
@@ -419,7 +426,8 @@ Result<void, Error> GenesisConfigReader::settle_classic(const JsonInput& config)
     if (dao_fork_supported_ && dao_fork_.value_or(0) != 0) {
         return Err(config.find("daoForkBlock")
                        .value_or(config)
-                       .error("the DAO fork's transfer of balances is not supported"));
+                       .error("the DAO fork's transfer of balances is not supported: remove "
+                              "daoForkBlock or set daoForkSupport to false"));
     }
     drop_later_forks(config);
     settle_upgrade();
@@ -452,10 +460,12 @@ Result<types::ChainConfig, Error> GenesisConfigReader::finish(const JsonInput& c
     const bool classic = config_.rule_set == RuleSet::classic;
     if (!newest_fork_.empty() && !none && !classic) {
         const auto otento = config.find("otento");
-        return Err((otento ? otento->find("fork") : std::nullopt)
-                       .value_or(config)
-                       .error("cannot be combined with keys such as osakaTime. Remove it and list "
-                              "every fork; DATADIR/geth/genesis.json has that form"));
+        return Err(
+            (otento ? otento->find("fork") : std::nullopt)
+                .value_or(config)
+                .error(
+                    "this key cannot be combined with per-fork keys such as osakaTime. Remove it "
+                    "and give each fork its own key in config, as DATADIR/geth/genesis.json does"));
     }
     if (have_otento_ && none && !classic) {
         const bool known =

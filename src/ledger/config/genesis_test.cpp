@@ -149,10 +149,11 @@ TEST(Genesis, new_chain_may_name_its_newest_fork) {
     EXPECT_FALSE(berlin->config.forks.london_block);
     EXPECT_EQ(genesis_error(with_config(R"({"chainId": 7, "otento": {"fork": "moon"}})")),
               "config.otento.fork: unknown fork \"moon\"");
-    EXPECT_EQ(genesis_error(
-                  with_config(R"({"chainId": 7, "berlinBlock": 0, "otento": {"fork": "berlin"}})")),
-              "config.otento.fork: cannot be combined with keys such as osakaTime. Remove it and "
-              "list every fork; DATADIR/geth/genesis.json has that form");
+    EXPECT_EQ(
+        genesis_error(
+            with_config(R"({"chainId": 7, "berlinBlock": 0, "otento": {"fork": "berlin"}})")),
+        "config.otento.fork: this key cannot be combined with per-fork keys such as osakaTime. "
+        "Remove it and give each fork its own key in config, as DATADIR/geth/genesis.json does");
     EXPECT_EQ(genesis_error(with_config(R"({"chainId": 7, "otento": {"feemarkt": true}})")),
               "config.otento.feemarkt: unknown key");
 }
@@ -166,9 +167,9 @@ TEST(Genesis, gas_may_be_free_and_a_transaction_may_be_large) {
     EXPECT_EQ(genesis_error(
                   with_config(R"({"chainId": 7, "otento": {"freeGas": true, "feeMarket": true}})")),
               "config.otento: freeGas and feeMarket cannot both be true: remove one of them");
-    EXPECT_EQ(
-        genesis_error(with_config(R"({"chainId": 7, "otento": {"transactionGasLimit": 5}})")),
-        "config.otento.transactionGasLimit: must be at least 21000, the gas of a plain transfer");
+    EXPECT_EQ(genesis_error(with_config(R"({"chainId": 7, "otento": {"transactionGasLimit": 5}})")),
+              "config.otento.transactionGasLimit: the transaction gas limit must be at least "
+              "21000, the gas of a plain transfer");
 }
 
 TEST(Genesis, whoever_does_not_say_who_pays_for_gas_is_told) {
@@ -240,7 +241,7 @@ TEST(Genesis, errors_say_which_field) {
               "gasLimit: \"1.5\" is not a decimal or 0x-prefixed number below 2^256: write the "
               "integer in quotes, with all its digits");
     EXPECT_EQ(genesis_error(R"({"alloc": {"0x12": {"balance": "1"}}})"),
-              "alloc.0x12: the key is not an address of 20 bytes in hex");
+              "alloc.0x12: each key in alloc must be an address of 20 bytes in hex");
     EXPECT_EQ(genesis_error(R"({"alloc": {"0x0000000000000000000000000000000000000001": {}}})"),
               "alloc.0x0000000000000000000000000000000000000001: missing required field 'balance'");
     EXPECT_EQ(genesis_error(
@@ -295,8 +296,9 @@ TEST(Genesis, a_chain_has_a_configuration_and_an_id) {
     EXPECT_EQ(genesis_error(R"({"gasLimit": "0x1", "difficulty": "0x0", "alloc": {}})"),
               "genesis has no chain configuration: \"config\" is missing");
     EXPECT_EQ(genesis_error(R"({"confg": {"chainId": 5}, "gasLimit": "0x1", "alloc": {}})"),
-              "genesis has no chain configuration: \"config\" is missing; found the unknown key "
-              "\"confg\" instead. If that is the chain configuration, rename it to \"config\"");
+              "genesis has no chain configuration: \"config\" is missing; the genesis file has the "
+              "unknown key \"confg\" instead. If that is the chain configuration, rename it to "
+              "\"config\"");
     EXPECT_EQ(genesis_error(R"({"config": null, "gasLimit": "0x1", "alloc": {}})"),
               "genesis has no chain configuration: \"config\" is missing");
     EXPECT_TRUE(genesis_error(R"({"config": {"isQuorum": true}, "gasLimit": "0x1", "alloc": {}})")
@@ -405,7 +407,8 @@ TEST(Genesis, code_sizes_of_all_versions_become_one_schedule) {
     EXPECT_EQ(
         genesis_error(with_config(
             R"({"maxCodeSizeConfig": [{"block": 9, "size": 24}, {"block": 9, "size": 32}]})")),
-        "config.maxCodeSizeConfig[1]: block numbers must be in ascending order");
+        "config.maxCodeSizeConfig[1]: the contract size limits must be listed in ascending order "
+        "of block number");
 }
 
 TEST(Genesis, what_the_chain_does_not_say_stands_in_config_otento) {
@@ -441,7 +444,8 @@ TEST(Genesis, what_the_chain_does_not_say_stands_in_config_otento) {
         expect_same(*genesis, *again);
     }
     EXPECT_EQ(genesis_error(with_config(R"({"otento": {"switchBlock": 0}})")),
-              "config.otento.switchBlock: must be above 0; omit it for a new chain");
+              "config.otento.switchBlock: the block at which a migrated GoQuorum chain switches to "
+              "Otento's rules must be above 0; omit this key for a new chain");
 }
 
 TEST(Genesis, the_fork_order_of_old_quorum_files_is_taken) {

@@ -100,7 +100,9 @@ class JsonScanner {
             return false;
         }
         if (depth > JSON_DEPTH_MAX) {
-            return wrong(at_, fmt::format("nested deeper than {} levels", JSON_DEPTH_MAX));
+            return wrong(
+                at_, fmt::format("JSON objects and lists must not be nested deeper than {} levels",
+                                 JSON_DEPTH_MAX));
         }
         switch (peek()) {
             case '{':

@@ -42,7 +42,7 @@ Wrong set_secret(std::string& out, std::string_view value) {
 Wrong set_listen_address(NodeOptions& options, std::string_view value) {
     const size_t colon = value.rfind(':');
     if (colon == std::string_view::npos) {
-        return "must be HOST:PORT or :PORT";
+        return "the listen address must be HOST:PORT or :PORT";
     }
     if (colon > 0) {
         options.listen_host = value.substr(0, colon);
@@ -69,7 +69,7 @@ Wrong set_lifetime_ns(uint64_t& seconds, std::string_view value) {
 Wrong set_fee_cap(uint256& out, std::string_view value) {
     const auto wei = cli::parse_ether(value);
     out = wei.value_or(out);
-    return wei ? std::nullopt : Wrong("must be an amount of ether, such as 1 or 0.5");
+    return wei ? std::nullopt : Wrong("the value must be an amount of ether, such as 1 or 0.5");
 }
 
 // --- Groups
@@ -223,7 +223,7 @@ void add_raft(std::vector<Flag>& out, CommandLine& line) {
         {
             {{"raft", "Eth.RaftMode"},
              {toggle, o.raft, std::identity{},
-              "must be true: Raft cannot be disabled with this flag"},
+              "Raft cannot be disabled with this flag; omit the flag or set it to true"},
              "Use Raft consensus; accepted for compatibility with GoQuorum and cannot be false"},
             {{"raftport"}, {port, o.raft_port}, "TCP port for Raft traffic"},
             {{"raftblocktime"},
@@ -252,13 +252,15 @@ void add_raft(std::vector<Flag>& out, CommandLine& line) {
              {path, o.raft_log_dir},
              "Directory for the Raft log (default: <datadir>)"},
             {{"raftlogkeep"},
-             {number, o.log_entries_kept, std::identity{}, "must be 1 or more"},
+             {number, o.log_entries_kept, std::identity{},
+              "the number of Raft log entries to keep must be 1 or more"},
              "Number of applied Raft log entries to keep so that lagging members can catch up from "
              "the log"},
             {{"members.failed", "members.gone"},
              each(words, o.members_failed),
-             "Raft IDs of members that have failed permanently, so that a start that needs every "
-             "member does not wait for them; give every node the same list"},
+             "Raft IDs of members that have failed permanently, so that the cluster does not wait "
+             "for them when it needs every member in order to start; give every node the same "
+             "list"},
             {{"skipblock"},
              each(words, o.skipped_blocks),
              "Hashes of committed blocks to skip because no member can execute them; may be "
@@ -405,7 +407,9 @@ void add_operator_port(std::vector<Flag>& out, OperatorPortOptions& o) {
              "CA certificates (PEM) used to verify the clients of the operator port. Clients then "
              "need no token unless --authrpc.jwtsecret or --authrpc.jwks is also set"},
             {{"rpc.operator-token"},
-             {word, o.token_required_from, known_clients, "must be none, browsers or remote"},
+             {word, o.token_required_from, known_clients,
+              "the clients that need the operator token must be given as 'none', 'browsers' or "
+              "'remote'"},
              "Which clients of the HTTP and WebSocket ports need the operator token to change the "
              "cluster: none, browsers, or remote (browsers and clients on other machines)"},
         });

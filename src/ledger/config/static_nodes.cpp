@@ -42,17 +42,18 @@ Result<std::vector<Enode>, Error> parse_static_nodes(std::string json, const std
     const JsonInput root = document.root();
     TRY_VOID(root.want(JsonKind::array));
     if (root.size() > STATIC_NODES_MAX) {
-        return Err(root.error(fmt::format("the file has {} entries, but the limit is {}",
-                                          root.size(), STATIC_NODES_MAX)));
+        return Err(
+            root.error(fmt::format("the file lists {} nodes, but a node list may have at most {}",
+                                   root.size(), STATIC_NODES_MAX)));
     }
     std::vector<Enode> nodes;
     for (const JsonInput entry : root) {
         TRY(Enode enode, member(entry));
         const auto same = std::ranges::find(nodes, enode.node_id, &Enode::node_id);
         if (same != nodes.end()) {
-            return Err(
-                entry.error(fmt::format("this is the same node as entry {}: remove one of them",
-                                        same - nodes.begin() + 1)));
+            return Err(entry.error(fmt::format(
+                "this entry of the node list names the same node as entry {}: remove one of them",
+                same - nodes.begin() + 1)));
         }
         nodes.push_back(std::move(enode));
     }

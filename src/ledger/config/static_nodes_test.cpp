@@ -43,7 +43,7 @@ TEST(StaticNodes, errors_name_the_entry) {
     const auto twice = parse_static_nodes("[\"" + url('1', 1) + "\", \"" + url('1', 2) + "\"]");
     ASSERT_FALSE(twice);
     EXPECT_TRUE(twice.error().message.ends_with(
-        "entry 2: this is the same node as entry 1: remove one of them"));
+        "entry 2: this entry of the node list names the same node as entry 1: remove one of them"));
     const auto no_raft =
         parse_static_nodes("[\"enode://" + std::string(128, '1') + "@127.0.0.1:1?discport=0\"]");
     ASSERT_FALSE(no_raft);
@@ -61,9 +61,9 @@ TEST(StaticNodes, too_many_are_told_with_the_file_and_the_limit) {
     }
     const auto nodes = parse_static_nodes(text + "]", "d/static-nodes.json");
     ASSERT_FALSE(nodes);
-    EXPECT_EQ(
-        nodes.error().message,
-        "d/static-nodes.json: line 1, column 1: the file has 1025 entries, but the limit is 1024");
+    EXPECT_EQ(nodes.error().message,
+              "d/static-nodes.json: line 1, column 1: the file lists 1025 nodes, but a node list "
+              "may have at most 1024");
 }
 
 TEST(StaticNodes, of_a_list_of_keys_all_that_can_be_read_counts) {

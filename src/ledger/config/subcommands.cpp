@@ -94,7 +94,8 @@ constexpr cli::Command COMMANDS[] = {
     {.name = "copydb", .rejection = "not supported; copy the data directory of the stopped node"},
     {.name = "monitor",
      .rejection = "not supported; a running node serves /metrics for Prometheus"},
-    {.name = "license", .rejection = "not supported; the licence is Apache-2.0"},
+    {.name = "license",
+     .rejection = "this subcommand is not supported; Otento's licence is Apache-2.0"},
 };
 
 constexpr cli::Program PROGRAM{

@@ -28,14 +28,16 @@ Result<std::string, Error> value_of(const toml::node& node, const std::string& p
         std::string out;
         for (const auto& item : *list) {
             if (item.is_array() || item.is_table()) {
-                return Err(Error{fmt::format("{}: must be a list of plain values", path)});
+                return Err(Error{
+                    fmt::format("{}: this setting's list must not contain lists or tables", path)});
             }
             TRY(const auto text, value_of(item, path));
             out += (out.empty() ? "" : ",") + text;
         }
         return out;
     }
-    return Err(Error{fmt::format("{}: must be a string, a number, true, false or a list", path)});
+    return Err(Error{
+        fmt::format("{}: this setting must be a string, a number, true, false or a list", path)});
 }
 
 /// In a file that geth dumped stands everything it can be told; most of it is nothing to us.
@@ -62,7 +64,8 @@ class Keys {
             const std::string path = prefix.empty() ? name : prefix + "." + name;
             const auto* inner = node.as_table();
             if (inner != nullptr && depth == DEPTH_MAX) {
-                return Err(Error{fmt::format("{}: tables are nested too deeply", path)});
+                return Err(Error{fmt::format(
+                    "{}: the TOML tables in the settings file are nested too deeply", path)});
             }
             if (inner != nullptr) {
                 TRY_VOID(apply(*inner, path, depth + 1));

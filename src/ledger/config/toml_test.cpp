@@ -100,13 +100,15 @@ TEST(Toml, errors_name_line_or_key) {
     EXPECT_EQ(toml_error("rules = \"auto\""), "unknown key rules") << "a flag of 'otento import'";
     EXPECT_EQ(toml_error("port = \"x\""),
               "invalid value \"x\" for port: must be a number from 0 to 65535");
-    EXPECT_EQ(toml_error("unlock = [[1]]"), "unlock: must be a list of plain values");
+    EXPECT_EQ(toml_error("unlock = [[1]]"),
+              "unlock: this setting's list must not contain lists or tables");
     EXPECT_EQ(toml_error("port = 1979-05-27"),
-              "port: must be a string, a number, true, false or a list");
+              "port: this setting must be a string, a number, true, false or a list");
     EXPECT_EQ(toml_error("config = \"other.toml\""),
               "config: a settings file cannot include another settings file");
     EXPECT_EQ(toml_error("[Node.P2P]\nListenAddr = \"x\""),
-              "invalid value \"x\" for Node.P2P.ListenAddr: must be HOST:PORT or :PORT");
+              "invalid value \"x\" for Node.P2P.ListenAddr: the listen address must be HOST:PORT "
+              "or :PORT");
 }
 
 }  // namespace

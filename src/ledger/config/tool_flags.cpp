@@ -34,7 +34,9 @@ Wrong add_member(std::vector<MemberEndpoint>& members, std::string_view value) {
     wrong = wrong ? wrong : set(port, member.p2p_port, value.substr(p2p + 1, raft - p2p - 1));
     wrong = wrong ? wrong : set(port, member.raft_port, value.substr(raft + 1));
     if (!wrong && (member.p2p_port == 0 || member.raft_port == 0)) {
-        wrong = "must have ports that other members can connect to, not 0";
+        wrong =
+            "a member's peer port and Raft port must not be 0, because other members connect to "
+            "them";
     }
     if (!wrong) {
         members.push_back(std::move(member));
@@ -50,7 +52,9 @@ Wrong set_time(std::optional<uint64_t>& out, std::string_view value) {
     } else {
         out = parse_utc_time(value);
     }
-    return out ? Wrong() : Wrong("must be a time such as 2026-12-23T16:05:00Z, or Unix seconds");
+    return out ? Wrong()
+               : Wrong(
+                     "the time must be a timestamp such as 2026-12-23T16:05:00Z, or Unix seconds");
 }
 
 }  // namespace
@@ -72,13 +76,14 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
         "Also accept the genesis file of a public Ethereum client, so that you can import and "
         "query its chain. The node does not add blocks to such a chain");
     add({"genesis"}, {"chainid"},
-        {number, tool.chain_id, [](uint64_t id) { return id > 1; }, "must be 2 or more"},
+        {number, tool.chain_id, [](uint64_t id) { return id > 1; },
+         "the chain ID must be 2 or more"},
         "Chain ID that transactions must be signed for");
     add({"genesis"}, {"fund"}, each(words, tool.funded),
         "Addresses of accounts that start with one billion ether");
     add({"genesis", "devnet"}, {"organisation"},
         {text, tool.organisation, is_organisation_name,
-         "must contain only letters, digits, - and _"},
+         "the organisation name must contain only letters, digits, - and _"},
         "Enable on-chain permissions, with this organisation as the network's administrator");
     add({"genesis"}, {"admin"}, each(words, tool.administrators),
         "Addresses of the network administrators for --organisation. Name at least three to "
@@ -90,7 +95,8 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
         "Contract size limits as BLOCK:KIB,…, each applying from that block on (default: the "
         "limits in the genesis file)");
     add({"import"}, {"any-seal"}, {toggle, tool.any_seal},
-        "Accept the last block even if its seal is not signed by the minter that it names");
+        "Accept the last imported block even if its seal (GoQuorum's signature in extraData) was "
+        "not signed by the Raft member that the seal names");
 
     add({"export"}, {"FIRST"}, {number, tool.first_block}, "Number of the first block to export");
     add({"export"}, {"LAST"}, {number, tool.last_block}, "Number of the last block to export");
@@ -164,10 +170,11 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
         "Address of a member as HOST:P2PPORT:RAFTPORT. Repeat the flag for each member");
 
     add({"statetest", "bench evm", "bench block"}, {"fork"}, {text, tool.fork},
-        "Run only this fork (default: the forks that the input files specify)");
+        "Run the tests or benchmarks only under the rules of this Ethereum fork (default: the "
+        "forks that the input files specify)");
     add({"statetest"}, {"jobs"},
         {number, tool.jobs, [](uint32_t jobs) { return jobs >= 1 && jobs <= 64; },
-         "must be a number from 1 to 64"},
+         "the number of parallel jobs must be from 1 to 64"},
         "Number of test files to run in parallel");
     add({"statetest"}, {"only"}, {words, tool.only},
         "Run only files whose names contain one of these comma-separated strings");
@@ -185,10 +192,11 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
         "Run only programs whose names contain this string");
     add({"bench evm"}, {"samples", "runs"},
         {number, bench.samples, [](uint32_t count) { return count >= 1 && count <= 1'000'000; },
-         "must be a number from 1 to 1000000"},
+         "the number of samples must be from 1 to 1000000"},
         "Number of timing samples per program");
     add({"bench evm"}, {"min-time"},
-        {decimal, bench.min_time_s, [](double s) { return s <= 3600; }, "must be 3600 or less"},
+        {decimal, bench.min_time_s, [](double s) { return s <= 3600; },
+         "the measuring time must be 3600 seconds or less"},
         "Minimum time in seconds for which each program is measured");
 
     add({"bench block"}, {"blocks"}, {path, bench.blocks},
@@ -203,7 +211,8 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
         "Number of transactions per generated block");
     add({"bench block"}, {"seed"}, {number, bench.seed},
         "Random seed. The same seed generates the same blocks");
-    add({"bench block"}, {"repeat"}, {number, bench.repeat, std::identity{}, "must be 1 or more"},
+    add({"bench block"}, {"repeat"},
+        {number, bench.repeat, std::identity{}, "the number of runs must be 1 or more"},
         "Number of runs. The run with the median CPU time is reported");
     add({"bench block"}, {"sync"}, {toggle, bench.sync},
         "Write and sync each block to a log before committing it, as a Raft node does");

@@ -232,7 +232,7 @@ rocksdb::DBOptions database_options(const StoreOptions& options) {
 std::string_view to_string(StoreError::Code code) noexcept {
     switch (code) {
         case StoreError::locked:
-            return "locked by another process";
+            return "the database is locked by another process";
         case StoreError::corrupt:
             return "corrupt";
         case StoreError::no_space:

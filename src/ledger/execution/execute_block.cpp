@@ -106,7 +106,8 @@ Result<void, BlockFault> check_body(const types::Block& block,
     TRY_VOID(expect_equal(BlockError::ommers_hash, ommers_hash(block.ommers), header.ommers_hash));
     if (header.withdrawals_root.has_value() != block.withdrawals.has_value()) {
         return Err(BlockFault{.error = BlockError::withdrawals_root,
-                              .detail = "header and body disagree about withdrawals"});
+                              .detail = "the block's header has a withdrawals root but its body "
+                                        "has no withdrawals list, or the reverse"});
     }
     if (block.withdrawals) {
         TRY_VOID(expect_equal(BlockError::withdrawals_root, withdrawals_root(*block.withdrawals),

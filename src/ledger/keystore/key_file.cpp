@@ -66,14 +66,17 @@ Result<uint64_t, Error> number(const JsonInput& object, std::string_view name, u
         return Err(value.error("expected a whole number" + config::spelling_hint(text)));
     }
     if (least == most && (error != std::errc{} || out != least)) {
-        return Err(value.error(fmt::format("must be {}: others are not supported", least)));
+        return Err(value.error(
+            fmt::format("this key file field must be {}: other values are not supported", least)));
     }
     if (error != std::errc{} || out > most) {
-        return Err(value.error(fmt::format(
-            "above {}: decrypting this key file would need too much memory or time", most)));
+        return Err(
+            value.error(fmt::format("this key derivation parameter is above {}: decrypting this "
+                                    "key file would need too much memory or time",
+                                    most)));
     }
     if (out < least) {
-        return Err(value.error(fmt::format("must be at least {}", least)));
+        return Err(value.error(fmt::format("this key file parameter must be at least {}", least)));
     }
     return out;
 }
@@ -111,7 +114,7 @@ Result<Bytes, Error> derive(const JsonInput& crypto, std::string_view password) 
     TRY(const uint64_t p,
         number(params, "p", 1, std::min(SCRYPT_PASSES_MAX, SCRYPT_MEMORY_MAX / 128 / r)));
     if (!std::has_single_bit(n)) {
-        return Err(params.error("n must be a power of two"));
+        return Err(params.error("the key file's scrypt parameter n must be a power of two"));
     }
     scrypt(password, salt, n, static_cast<uint32_t>(r), static_cast<uint32_t>(p), out);
     return out;

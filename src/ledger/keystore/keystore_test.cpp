@@ -91,7 +91,8 @@ TEST(KeyFile, names_the_field_at_fault) {
     EXPECT_EQ(error_of("[1"),
               "k: line 1, column 3: entry 1: the text ends here: expected a comma or ']'");
     EXPECT_EQ(changed("\"version\": 3", "\"version\": 1"),
-              "k: line 9, column 60: version: must be 3: others are not supported");
+              "k: line 9, column 60: version: this key file field must be 3: other values are not "
+              "supported");
     EXPECT_EQ(changed("\"pbkdf2\"", "\"argon2\""),
               "k: line 5, column 12: crypto.kdf: \"argon2\" is not supported, only scrypt");
     EXPECT_EQ(changed("aes-128-ctr", "AES-128-CTR"), "none");

@@ -28,13 +28,14 @@ std::vector<std::string> lines_of(std::string_view text) {
 std::string password_hint(std::string_view password) {
     constexpr std::string_view SPACE = " \t";
     if (password.empty()) {
-        return " (it is empty)";
+        return " (the password is empty)";
     }
     if (SPACE.find(password.back()) != std::string_view::npos) {
-        return " (it ends with a space)";
+        return " (the password ends with a space)";
     }
-    return SPACE.find(password.front()) != std::string_view::npos ? " (it begins with a space)"
-                                                                  : "";
+    return SPACE.find(password.front()) != std::string_view::npos
+               ? " (the password begins with a space)"
+               : "";
 }
 
 Result<std::vector<Password>, std::string> read_passwords(const std::string& path) {

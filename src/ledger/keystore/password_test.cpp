@@ -70,8 +70,8 @@ TEST_F(PasswordTest, invisible_mistakes_in_a_password_get_a_hint) {
         return open_with(read(bytes).at(0), refuse).error();
     };
     EXPECT_EQ(told("secret\n"), WRONG_PASSWORD);
-    EXPECT_EQ(told("secret \n"), std::string(WRONG_PASSWORD) + " (it ends with a space)");
-    EXPECT_EQ(told("\n"), std::string(WRONG_PASSWORD) + " (it is empty)");
+    EXPECT_EQ(told("secret \n"), std::string(WRONG_PASSWORD) + " (the password ends with a space)");
+    EXPECT_EQ(told("\n"), std::string(WRONG_PASSWORD) + " (the password is empty)");
 }
 
 TEST_F(PasswordTest, a_new_key_needs_a_password_that_can_be_typed_again) {

@@ -34,13 +34,14 @@ inline constexpr std::array<std::string_view, 9> ACCOUNT_STATES = {
 inline constexpr std::array<std::string_view, ALL_ACTS + 1> ACTS = {
     "reads", "transfers",        "deploys",        "transfers, deploys",
     "calls", "transfers, calls", "calls, deploys", "everything"};
-inline constexpr std::array<std::string_view, 7> PROPOSALS = {"nothing",
-                                                              "a new organisation",
-                                                              "suspending an organisation",
-                                                              "letting an organisation go on",
-                                                              "a new administrator",
-                                                              "recovering a node",
-                                                              "recovering an account"};
+inline constexpr std::array<std::string_view, 7> PROPOSALS = {
+    "nothing",
+    "a new organisation",
+    "suspending an organisation",
+    "reactivating a suspended organisation",
+    "a new administrator",
+    "recovering a node",
+    "recovering an account"};
 
 [[nodiscard]] inline std::string_view access_name(PermissionRules::Model model,
                                                   uint64_t access) noexcept {

@@ -14,12 +14,14 @@ std::optional<std::string> administrators_warning(std::span<const Address> admin
         return std::nullopt;
     }
     return fmt::format(
-        "the genesis file names only {}. Name at least three, with 'otento genesis --admin A,B,C' "
-        "or in config.otento.permissions.accounts. If the network already runs, keep the file and "
+        "the genesis file names too few administrators: {}. Name at least three, with 'otento "
+        "genesis --admin A,B,C' or in config.otento.permissions.accounts. If the network already "
+        "runs, keep the file and "
         "add administrators with quorumPermission.assignAdminRole",
-        count == 1 ? "one network administrator. If that key is lost, no account can administer "
-                     "the network again"
-                   : "two network administrators. If one key is lost, every vote takes 30 days");
+        count == 1 ? "the chain has only one network administrator, and if that administrator's "
+                     "key is lost, no account can administer the network again"
+                   : "the chain has only two network administrators, and if one loses their key, "
+                     "the other must wait 30 days for each permission change that needs a vote");
 }
 
 void warn_of_few_administrators(const types::ChainConfig& config) {

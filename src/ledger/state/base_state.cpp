@@ -128,7 +128,8 @@ std::shared_ptr<const Bytes> BaseState::code(const Hash& code_hash) {
         out = std::make_shared<const Bytes>(to_bytes(value));
     });
     if (found && !*found) {
-        kv_.report_damage(columns_(Column::code), code_hash, "the code of a contract is missing");
+        kv_.report_damage(columns_(Column::code), code_hash,
+                          "the code of a contract is missing from the chain database");
     }
     if (!found || !*found) {
         failed_ = true;

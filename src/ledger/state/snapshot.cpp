@@ -74,7 +74,9 @@ ReadFault read_fault(StoreError error, uint64_t number) {
     const std::string state = "the state of block " + std::to_string(number);
     if (error == StoreError::too_old) {
         return {.kind = ReadFault::too_old,
-                .text = state + " is too far back for proofs and roots: request a newer block"};
+                .text = state +
+                        " is too far back for this node to compute Merkle proofs or storage roots: "
+                        "request a newer block"};
     }
     return {.text =
                 state + " cannot be read from this node's disk: retry shortly or use another node"};

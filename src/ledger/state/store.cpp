@@ -19,12 +19,14 @@ std::string_view to_string(StoreError error) noexcept {
         case StoreError::corrupt:
             return "the state in the chain database is corrupt";
         case StoreError::wrong_parent:
-            return "the block is not a child of the last block whose state was committed";
+            return "cannot commit the block's state: its parent is not the last block whose state "
+                   "was committed";
         case StoreError::too_deep:
-            return "too many executed blocks are waiting to be committed";
+            return "cannot execute another block yet: too many executed blocks are waiting for "
+                   "their state to be committed";
         case StoreError::too_old:
-            return "the requested state is too old: rebuilding it would undo too many later "
-                   "changes";
+            return "the requested state is too old: rebuilding its trie would require undoing too "
+                   "many later blocks or state changes; request a newer block";
         case StoreError::pruned:
             break;
     }

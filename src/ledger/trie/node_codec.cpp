@@ -214,7 +214,7 @@ std::string_view to_string(TrieError error) noexcept {
         case TrieError::io:
             break;
     }
-    return "trie node cannot be read";
+    return "a Merkle Patricia trie node cannot be read from the chain database";
 }
 
 void encode_node(const Node& node, size_t depth, Bytes& out) {

@@ -99,8 +99,9 @@ Result<void, DiskError> Journal::load() {
     }
     if (lost != 0) {
         logger::warn("txpool",
-                     "{}: skipped {} damaged bytes and loaded {} transactions; another member has "
-                     "a copy of those that were acknowledged",
+                     "transaction journal {} is damaged: skipped {} bytes and loaded {} "
+                     "transactions; another member has a copy of each lost transaction whose hash "
+                     "was returned to a client",
                      path_, lost, loaded_.size());
     }
     tail_ = end_ < size;

@@ -218,17 +218,18 @@ void write_typed(rlp::Writer& out, const Transaction& tx, Purpose purpose) {
 std::string_view to_string(TxDecodeError error) noexcept {
     switch (error) {
         case TxDecodeError::rlp:
-            return "transaction: malformed RLP";
+            return "cannot decode the transaction: malformed RLP";
         case TxDecodeError::unknown_type:
-            return "transaction: type not supported";
+            return "cannot decode the transaction: type not supported";
         case TxDecodeError::bad_v:
-            return "transaction: invalid v, y parity or chain id";
+            return "cannot decode the transaction: invalid v, y parity or chain id in its "
+                   "signature";
         case TxDecodeError::trailing_bytes:
-            return "transaction: trailing bytes";
+            return "cannot decode the transaction: trailing bytes";
         case TxDecodeError::empty:
-            return "transaction: empty";
+            return "cannot decode the transaction: empty";
     }
-    return "transaction: unknown error";
+    return "cannot decode the transaction: unknown error";
 }
 
 uint256 Transaction::legacy_v() const noexcept {
