@@ -222,7 +222,7 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
         const mark = JSON.parse(readFileSync(join(folder, 'ledger.json')));
         writeFileSync(join(work('other'), 'ledger.json'), JSON.stringify({ ...mark, genesis: '0x' + '12'.repeat(32) }));
         await refuse(/holds the archive of another chain/, 'archive', '--from', rpcs[0], '--to', work('other'), '--once');
-        await refuse(/the genesis block is 0x/, 'archive', 'verify', work('other'));
+        await refuse(/the archived genesis block has the hash 0x/, 'archive', 'verify', work('other'));
         cpSync(join(folder, 'ledger.json'), join(work('other'), 'ledger.json'));
         const victimFile = join(work('other'), manifest.files[0].name);
         const bytes = readFileSync(victimFile);

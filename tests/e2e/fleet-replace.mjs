@@ -21,7 +21,7 @@ it('waits until the new node has all old blocks', async (t) => {
     await fleet.succeed('replace', 'node1');
     const { nodes: [, successor] } = await until('the fleet waits for the old blocks', async () => {
         const status = await fleet.status();
-        return status.nodes[0].reason === 'stays until node2 has fetched all old blocks' && status;
+        return status.nodes[0].reason === 'stays in the fleet until node2 has fetched all old blocks' && status;
     });
     const health = () => run(fleetProgram, ['health', successor.datadir]);
     // The count only falls, so blocks that are missing after the check were missing during it.

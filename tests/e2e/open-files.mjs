@@ -47,12 +47,12 @@ async function startWithFreeDescriptors(t, node, free) {
     let served = false;
     if (running && !/restarting the node/.test(log)) {
         fetch(`${node.url}/livez`).then(() => { served = true; }, () => {});
-        await until('the node responds or reports an error', () => served || !running || /accept failed|caught error/.test(log));
+        await until('the node responds or reports an error', () => served || !running || /accept failed|unexpected exception|caught an exception/.test(log));
     }
     child.kill();
     await closed;
     assert.ok([0, 1].includes(child.exitCode), `${free} free descriptors: ${child.signalCode}\n${log}`);
-    assert.doesNotMatch(log, /crashed|damaged|GoQuorum|HTTP worker caught/);
+    assert.doesNotMatch(log, /crashed|damaged|GoQuorum|HTTP operation was aborted/);
     return served;
 }
 

@@ -91,9 +91,9 @@ class Worker {
         try {
             io_.poll();
         } catch (const std::exception& error) {
-            logger::error(
-                "net", "an HTTP operation was aborted by an unexpected exception: caught error={}",
-                error.what());
+            logger::error("net",
+                          "an HTTP operation was aborted by an unexpected exception error={}",
+                          error.what());
         }
         connection_count_ = 0;
     }
@@ -173,10 +173,9 @@ class Worker {
             } catch (const std::exception& error) {
                 // Out of memory, most likely; the connection at hand is lost and the server goes
                 // on.
-                logger::error(
-                    "net",
-                    "an HTTP operation was aborted by an unexpected exception: caught error={}",
-                    error.what());
+                logger::error("net",
+                              "an HTTP operation was aborted by an unexpected exception error={}",
+                              error.what());
             }
         }
     }

@@ -298,9 +298,8 @@ class IpcServerImpl final : public IpcServer {
         try {
             core_->io.poll();
         } catch (const std::exception& error) {
-            logger::error(
-                "net", "an IPC operation was aborted by an unexpected exception: caught error={}",
-                error.what());
+            logger::error("net", "an IPC operation was aborted by an unexpected exception error={}",
+                          error.what());
         }
     }
 
@@ -312,10 +311,9 @@ class IpcServerImpl final : public IpcServer {
                 core_->io.run();
             } catch (const std::exception& error) {
                 // Out of memory, most likely; the connection at hand is lost.
-                logger::error(
-                    "net",
-                    "an IPC operation was aborted by an unexpected exception: caught error={}",
-                    error.what());
+                logger::error("net",
+                              "an IPC operation was aborted by an unexpected exception error={}",
+                              error.what());
             }
         }
     }

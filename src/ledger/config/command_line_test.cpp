@@ -235,10 +235,12 @@ TEST(CommandLine, a_subcommand_may_come_before_between_or_after_flags) {
 }
 
 TEST(CommandLine, a_flag_of_another_subcommand_names_that_subcommand) {
-    EXPECT_EQ(line_error("--rules auto"),
-              "unknown flag --rules for 'otento'; it belongs to 'otento import'");
-    EXPECT_EQ(line_error("devnet --http"),
-              "unknown flag --http for 'otento devnet'; it belongs to 'otento'");
+    EXPECT_EQ(
+        line_error("--rules auto"),
+        "unknown flag --rules for 'otento'; that flag is an option of the command 'otento import'");
+    EXPECT_EQ(
+        line_error("devnet --http"),
+        "unknown flag --http for 'otento devnet'; that flag is an option of the command 'otento'");
     EXPECT_EQ(line_error("import --polll 5"), "unknown flag --polll");
     EXPECT_EQ(line_error("follow --polll 5"), "unknown flag --polll; did you mean --poll?");
 }
@@ -253,7 +255,7 @@ TEST(CommandLine, devnet_members_need_valid_ports) {
     EXPECT_EQ(
         line_error("devnet --node 127.0.0.1:21,000:50400"),
         "invalid value \"127.0.0.1:21,000:50400\" for --node: 21,000 must be a number without "
-        "separators: 21000");
+        "separators, written as 21000");
     EXPECT_EQ(
         line_error("devnet --node 127.0.0.1:21000:50400x"),
         "invalid value \"127.0.0.1:21000:50400x\" for --node: 50400x must be a number from 0 to "

@@ -28,8 +28,8 @@ struct Password {
 /// an empty password. As in geth, a caller that needs more passwords reuses the last one.
 [[nodiscard]] Result<std::vector<Password>, std::string> read_passwords(const std::string& path);
 
-/// Returns a hint about a likely mistake in a password, such as " (it ends with a space)" or " (it
-/// is empty)", to append to a message. Returns an empty string if the password looks normal.
+/// Returns a hint about a likely mistake in a password, such as " (the password is empty)", to
+/// append to a message. Returns an empty string if the password looks normal.
 [[nodiscard]] std::string password_hint(std::string_view password);
 
 /// Calls `open` with the decoded password and, if that fails, with the raw bytes. `open` takes a

@@ -11,10 +11,9 @@ namespace otento::runtime {
 namespace {
 
 using permission_genesis::testing::account;
-using permission_genesis::testing::key;
 
 p2p::NodeKey node_key(char digit) {
-    return *fixed_from_hex<64>(key(digit));
+    return *fixed_from_hex<64>(permission_genesis::testing::key(digit));
 }
 
 raft::Configuration cluster_of(std::string_view digits) {
@@ -41,7 +40,8 @@ class ContractAllowlistTest : public ::testing::Test {
     }
     void add(char digit) {
         ASSERT_EQ(test_chain_.send(account(1), "addNode(string,string,string,uint16,uint16)",
-                                   {"ACME", key(digit), "h", uint256{1}, uint256{2}}),
+                                   {"ACME", permission_genesis::testing::key(digit), "h",
+                                    uint256{1}, uint256{2}}),
                   "");
     }
 
@@ -69,7 +69,8 @@ TEST_F(ContractAllowlistTest, an_unapproved_member_stays_connected_until_it_is_r
     add('2');
     ASSERT_EQ(
         test_chain_.send(account(1), "updateNodeStatus(string,string,string,uint16,uint16,uint256)",
-                         {"ACME", key('2'), "h", uint256{1}, uint256{2}, uint256{1}}),
+                         {"ACME", permission_genesis::testing::key('2'), "h", uint256{1},
+                          uint256{2}, uint256{1}}),
         "");
     update();
     EXPECT_EQ(nodes_.unapproved_members(cluster_of("12")), std::vector<uint64_t>{2});

@@ -62,10 +62,10 @@ const remedies = [
     },
     {
         name: '--members.failed',
-        message: /--members\.gone \d/,
+        message: /--members\.(?:failed|gone) \d/,
         async apply(operator, node, message) {
             const { cluster } = operator;
-            const gone = /--members\.gone ([\d,]+)/.exec(message)?.[1] ?? '';
+            const gone = /--members\.(?:failed|gone) ([\d,]+)/.exec(message)?.[1] ?? '';
             const statuses = await Promise.all(cluster.members.map((member) => member.rpc.call('otento_status').catch(() => null)));
             if (statuses.some((status) => !status || gone.split(',').includes(`${status.raftId}`))) return updateContacts(operator, node);
             for (const member of cluster.members) {
