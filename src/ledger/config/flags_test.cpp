@@ -1,7 +1,10 @@
+#include <common/cli/help.hpp>
 #include <ledger/config/flags.hpp>
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>
+
+#include <set>
 
 #include <algorithm>
 #include <map>
@@ -104,6 +107,15 @@ TEST(Flags, help_has_every_subcommand_and_fits_a_terminal) {
             EXPECT_LE(columns, 80) << line;
             at = end + 1;
         }
+    }
+}
+
+TEST(FlagHelp, no_two_flags_of_the_node_have_the_same_description) {
+    CommandLine line;
+    const auto flags = flags_into(line);
+    std::set<std::string_view> descriptions;
+    for (const cli::Flag* flag : cli::listed_flags(flags, program().commands.front())) {
+        EXPECT_TRUE(descriptions.insert(flag->help).second) << flag->names.front();
     }
 }
 
