@@ -76,7 +76,7 @@ describe('node lists', CONCURRENT, () => {
         });
         node.writeList('static-nodes.json', [node.enode, ...others]);
         node.start();
-        assertRejected(await node.waitForExit(), /error.*static-nodes\.json has 700 members.* \d+ at most/);
+        assertRejected(await node.waitForExit(), /error.*static-nodes\.json has 700 members.* at most \d+/);
     });
 
     test('audit ignores a byte order mark in static-nodes.json', async (t) => {

@@ -79,7 +79,7 @@ describe('returning members', { concurrency: 3 }, () => {
         const scenario = new Scenario(t);
         const [a, b, c] = await scenario.bootstrap({ flags: TOKEN_FLAGS });
         await a.call('raft_removePeer', await raftId(c));
-        await c.waitForLog(/removed by an operator/);
+        await c.waitForLog(/removed from the cluster by an operator/);
         assert.equal((await a.call('raft_cluster')).length, 2);
         await a.call('raft_addPeer', c.enode);
         await c.waitUntilReady();

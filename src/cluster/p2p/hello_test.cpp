@@ -58,7 +58,8 @@ TEST(Hello, each_difference_has_its_own_reason) {
     EXPECT_EQ(verdict([](Hello& h) { h.genesis_hash[0] ^= 1; }), "genesis block mismatch");
     EXPECT_EQ(verdict([](Hello& h) { h.raft_id = 4; }),
               "the connecting node's raft id does not belong to the node key that it presented");
-    EXPECT_EQ(verdict([](Hello& h) { h.lane = Lane::p2p; }), "wrong port");
+    EXPECT_EQ(verdict([](Hello& h) { h.lane = Lane::p2p; }),
+              "wrong port: the p2p and raft ports are mixed up");
 }
 
 TEST(Refusal, comes_back_and_unknown_reasons_are_malformed) {

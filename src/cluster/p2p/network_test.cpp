@@ -648,7 +648,8 @@ TEST_F(HostilePeerTest, wrong_hellos_are_refused_in_words) {
     EXPECT_EQ(answer_to_hello([](Hello& h) { h.genesis_hash = {}; }), "genesis block mismatch");
     EXPECT_EQ(answer_to_hello([](Hello& h) { h.raft_id = 1; }),
               "the connecting node's raft id does not belong to the node key that it presented");
-    EXPECT_EQ(answer_to_hello([](Hello& h) { h.lane = Lane::p2p; }), "wrong port");
+    EXPECT_EQ(answer_to_hello([](Hello& h) { h.lane = Lane::p2p; }),
+              "wrong port: the p2p and raft ports are mixed up");
     EXPECT_EQ(answer_to({{HELLO, {1, 2, 3}}}), "malformed hello");
 }
 

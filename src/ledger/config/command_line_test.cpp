@@ -260,10 +260,9 @@ TEST(CommandLine, devnet_members_need_valid_ports) {
         line_error("devnet --node 127.0.0.1:21000:50400x"),
         "invalid value \"127.0.0.1:21000:50400x\" for --node: 50400x must be a number from 0 to "
         "65535");
-    EXPECT_EQ(
-        line_error("devnet --node 127.0.0.1:0:5"),
-        "invalid value \"127.0.0.1:0:5\" for --node: must have ports that others can dial, not "
-        "0");
+    EXPECT_EQ(line_error("devnet --node 127.0.0.1:0:5"),
+              "invalid value \"127.0.0.1:0:5\" for --node: a member's peer port and Raft port must "
+              "not be 0, because other members connect to them");
     EXPECT_EQ(line_error("devnet --node 127.0.0.1:5"),
               "invalid value \"127.0.0.1:5\" for --node: must be HOST:P2PPORT:RAFTPORT");
 }

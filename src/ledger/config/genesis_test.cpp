@@ -376,8 +376,8 @@ TEST(Genesis, quorum_limits_keep_their_bounds_and_words) {
         parse_genesis(with_config(R"({"maxCodeSizeConfig": [{"block": 0, "size": 35}]})"));
     ASSERT_TRUE(one);
     EXPECT_EQ(one->config.code_size_max, 35u * 1024);
-    EXPECT_TRUE(
-        genesis_error(with_config(R"({"isQuorum": false})")).starts_with("config.isQuorum: false"));
+    EXPECT_TRUE(genesis_error(with_config(R"({"isQuorum": false})"))
+                    .starts_with("config.isQuorum: isQuorum cannot be false"));
     // 0 stands for "not given", as some tools write it.
     const auto zero = parse_genesis(with_config(R"({"maxCodeSize": 0, "txnSizeLimit": 0})"));
     ASSERT_TRUE(zero);

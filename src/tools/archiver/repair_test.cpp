@@ -117,8 +117,9 @@ TEST_F(RepairTest, accepts_no_block_from_another_chain) {
         }
         const auto damaged = store.files;
         EXPECT_THAT(repair_from({&other}), ::testing::HasSubstr("has a different block 29"));
-        EXPECT_THAT(repair_from({&inconsistent}),
-                    ::testing::HasSubstr("block 19 is not the block"));
+        EXPECT_THAT(
+            repair_from({&inconsistent}),
+            ::testing::HasSubstr("block 19 does not have the hash that the archive records"));
         EXPECT_TRUE(store.files == damaged);
         EXPECT_EQ(repair_from({&other, &inconsistent, &node}), "");
         EXPECT_TRUE(store.files == intact);
