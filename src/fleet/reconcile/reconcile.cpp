@@ -132,7 +132,7 @@ class Planner {
     [[nodiscard]] Found add_targets() {
         for (const Task& task : live_tasks_) {
             if (!serving(task)) {
-                wait(LATER_S, fmt::format("{} is not in sync yet", task.id));
+                wait(LATER_S, fmt::format("{} is not serving clients", task.id));
                 continue;
             }
             if (!observed_.balancer) {

@@ -49,7 +49,7 @@ TEST(Reconcile, sends_clients_to_a_node_once_it_is_in_sync) {
     observed.members->back().serving = false;
     const Step waits = next_step(observed);
     EXPECT_TRUE(std::holds_alternative<Wait>(waits.action));
-    EXPECT_EQ(waits.why, "t3 is not in sync yet");
+    EXPECT_EQ(waits.why, "t3 is not serving clients");
     observed.members->back().serving = true;
     EXPECT_EQ(next_step(observed).action, Action(AddTarget{task(3).address}));
     observed.balancer->push_back({.address = task(3).address});

@@ -268,7 +268,8 @@ Result<std::string, std::string> Archiver::find_genesis(const Hash& wanted,
         if (!served || !*served) {
             return Err(
                 fmt::format("cannot create the archive because {} does not serve its genesis "
-                            "document, which a restore needs; pass the file with --genesis{}",
+                            "document, which a restore needs; add otento to its --http.api, or "
+                            "pass the file with --genesis{}",
                             source.endpoint(), served ? "" : " (" + served.error().text + ")"));
         }
         text = **std::move(served);

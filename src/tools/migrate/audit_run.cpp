@@ -73,7 +73,10 @@ std::optional<std::string> AuditReport::failure() const {
                         chain_errors.front().number, chain_errors.front().text));
     }
     if (sum.forged != 0) {
-        add(fmt::format("found {} forged seals", sum.forged));
+        add(
+            fmt::format("found {} forged seals; if a Raft ID has passed to another node key, as it "
+                        "can after a restore, give --static-nodes one list for each period",
+                        sum.forged));
     }
     if (sum.unlisted != 0) {
         add(fmt::format(

@@ -44,7 +44,7 @@ TEST(AuditFailure, names_forged_seals_but_tolerates_unverifiable_ones) {
     report.minters[1].unverifiable = 3;
     EXPECT_EQ(report.failure(), std::nullopt);
     report.minters[2].forged = 2;
-    EXPECT_EQ(report.failure(), "found 2 forged seals");
+    EXPECT_TRUE(report.failure().value_or("").starts_with("found 2 forged seals; "));
 }
 
 }  // namespace

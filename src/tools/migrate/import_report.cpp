@@ -18,7 +18,7 @@ std::string describe_progress(const ImportProgress& at) {
                           left / static_cast<double>(at.bytes_read) * seconds);
     }
     return fmt::format(
-        "head {}: {} blocks imported, {} skipped, {} transactions, {:.0f} blocks/s, "
+        "head {}: {} blocks imported, {} already present, {} transactions, {:.0f} blocks/s, "
         "{:.1f} Mgas/s{}",
         at.head, at.imported, at.skipped, at.transactions, rate(at.imported), rate(at.gas) / 1e6,
         eta);

@@ -16,7 +16,8 @@ TEST(ImportProgressText, shows_the_speed_and_estimates_the_remaining_time) {
                             .bytes_read = 10,
                             .bytes_total = 40};
     EXPECT_EQ(describe_progress(at),
-              "head 100: 100 blocks imported, 1 skipped, 7 transactions, 50 blocks/s, 1.5 Mgas/s, "
+              "head 100: 100 blocks imported, 1 already present, 7 transactions, 50 blocks/s, 1.5 "
+              "Mgas/s, "
               "about 6 s left");
     EXPECT_TRUE(describe_progress({}).ends_with("0 blocks/s, 0.0 Mgas/s"));
 }
