@@ -22,10 +22,10 @@ const figures = {};
 const say = (text) => console.error(text);
 
 /// Deploys the example's token from the funder, who then holds all of it.
-async function deployToken({ rpcs: [rpc], funder, chainId }) {
+async function deployToken({ rpcs, funder, chainId }) {
     const { compileToken } = await import('../../../examples/first-light/compile.mjs');
     const { abi, bytecode } = compileToken();
-    const provider = new JsonRpcProvider(rpc, Network.from(chainId), { staticNetwork: true, pollingInterval: 50, cacheTimeout: -1 });
+    const provider = new JsonRpcProvider(rpcs[0], Network.from(chainId), { staticNetwork: true, pollingInterval: 50, cacheTimeout: -1 });
     const wallet = new Wallet(funder.privateKey, provider);
     const overrides = { gasPrice: 0, type: 0 };
     const token = await new ContractFactory(abi, bytecode, wallet).deploy(10n ** 24n, overrides);
