@@ -106,7 +106,7 @@ export class Fleet {
      */
     async waitForBootstrap(emptied) {
         const s = this.#context;
-        const advice = new RegExp(`waiting for member (\\d+) \\(${address(emptied)}:.*--members\\.gone`);
+        const advice = new RegExp(`waiting for member (\\d+) \\(${address(emptied)}:.*--members\\.failed`);
         const begun = await until(async () => {
             const says = await Promise.all(s.members.map((id) => s.readiness(id)));
             if (says.some(({ status }) => status === 200)) return true;
