@@ -75,7 +75,7 @@ await suite('logging in to the wallet with OpenID Connect', async () => {
     step('auditors see the rejected logins', async () => {
         const refusals = await (await office.request.get(`${wallet.url}/api/audit/refusals`)).json();
         const told = refusals.map((one) => one.what).join();
-        check(/without a matching login attempt/.test(told) && /identity provider did not confirm/.test(told),
+        check(/matches no login that was started/.test(told) && /identity provider did not confirm/.test(told),
             `the audit lists the rejected logins: ${told}`);
     });
 });

@@ -44,7 +44,10 @@ std::string row(std::string head, std::string_view text, size_t indent) {
 }
 
 std::string row(const HelpEntry& entry) {
-    return row("  " + entry.head, entry.text, TEXT_COLUMN);
+    const std::string head = "  " + entry.head;
+    // A single space would not set the description apart from the flag.
+    return columns(head) + 1 == TEXT_COLUMN ? head + '\n' + row({}, entry.text, TEXT_COLUMN)
+                                            : row(head, entry.text, TEXT_COLUMN);
 }
 
 }  // namespace

@@ -237,8 +237,8 @@ std::optional<std::string> Follower::take(const SourceBlock& block) {
     // Others are vouched for by the next one, which names their hash.
     if (number == status_.source_head && is_damaged(*decoded->block)) {
         return fmt::format(
-            "the seal of block {} names the Raft ID of a known minter but is not signed with that "
-            "minter's key",
+            "block {} has a seal that names the Raft ID of a known minter but is not signed with "
+            "that minter's key",
             number);
     }
     // The log of a cluster that starts from this chain begins at entry 1.
