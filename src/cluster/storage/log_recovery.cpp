@@ -42,9 +42,9 @@ struct Evidence {
 DiskResult<Bytes> read_file(const File& file, const std::string& path) {
     TRY(const uint64_t size, file.size());
     if (size > SEGMENT_BYTES_LIMIT) {
-        return Err(
-            DiskError{DiskError::io, path + " is too large for a log segment, so this raft log "
-                                            "file is damaged or was not written by Otento"});
+        return Err(DiskError{DiskError::io, path +
+                                                " is too large for a log segment, so this raft log "
+                                                "file is damaged or was not written by Otento"});
     }
     Bytes content(size);
     if (auto read = file.pread(0, content)) {

@@ -157,9 +157,9 @@ uint64_t SegmentLog::disk_bytes() const noexcept {
 
 DiskResult<void> SegmentLog::usable() const {
     if (broken_) {
-        return Err(DiskError{
-            DiskError::io,
-            options_.directory + ": an earlier operation failed on the disk, so the raft log must "
+        return Err(DiskError{DiskError::io,
+                             options_.directory +
+                                 ": an earlier operation failed on the disk, so the raft log must "
                                  "be reopened; check the disk and restart the node"});
     }
     return {};

@@ -63,16 +63,16 @@ void add_approval_routes(std::vector<Route>& out) {
                    .description = "List the proposals that await a second administrator",
                    .response_description = "The proposals that await approval, oldest first.",
                    .handler = get_proposals});
-    out.push_back(
-        {.method = "POST",
-         .path = "/api/admin/approve",
-         .access = Access::admin,
-         .description = "Approve and carry out another administrator's proposal",
-         .fields = {{"id", "The proposal's ID"}},
-         .response_description = "If the approved proposal is a mint or burn, the response is the "
-                                 "payment that carries it out. If it is a change of the approval "
-                                 "limit, the response contains only the state 'done'.",
-         .handler = post_approval});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/approve",
+                   .access = Access::admin,
+                   .description = "Approve and carry out another administrator's proposal",
+                   .fields = {{"id", "The proposal's ID"}},
+                   .response_description =
+                       "If the approved proposal is a mint or burn, the response is the "
+                       "payment that carries it out. If it is a change of the approval "
+                       "limit, the response contains only the state 'done'.",
+                   .handler = post_approval});
     out.push_back({.method = "POST",
                    .path = "/api/admin/withdraw",
                    .access = Access::admin,

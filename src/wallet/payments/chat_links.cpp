@@ -38,7 +38,7 @@ Outcome<std::optional<User>> link_chat_account(sql::Database& database, std::str
     TRY(const auto rows, database.run("SELECT id FROM people WHERE substr(id, 1, 8) = $1",
                                       {request.code.substr(0, CODE_ID_DIGITS)}));
     for (const sql::Row& row : rows) {
-        TRY(const auto user, find_user(database, row.text(0)));
+        TRY(auto user, find_user(database, row.text(0)));
         if (user && (request.code == code_for_interval(secret, *user, interval) ||
                      request.code == code_for_interval(secret, *user, interval - 1))) {
             TRY_VOID(database.run(UPSERT_CHAT_LINK, {request.chat_account, user->id}));
