@@ -3,8 +3,8 @@ pragma solidity 0.8.30;
 
 import {Managed, same} from "./Managed.sol";
 
-/// Accounts with their organisation and role. 0: none, 1: pending approval, 2: active, 4: suspended, 5: blacklisted, 6: was the
-/// organisation's administrator, 7: to be recovered.
+/// Stores each account's organisation, role and status. Statuses: 0 none, 1 pending approval, 2 active, 4 suspended,
+/// 5 blacklisted, 6 former organisation administrator, 7 recovery pending.
 contract AccountManager is Managed {
     struct Account {
         address account;
@@ -42,7 +42,8 @@ contract AccountManager is Managed {
         emit AccountAccessModified(account, org, role, admin, status);
     }
 
-    /// An organisation has one administrator by that role: the one before becomes a former one.
+    /// Records the organisation's administrator. Only one account may hold that role, so the previous one gets status 6 if it is
+    /// still active in it.
     function setOrgAdmin(string calldata org, address account) external onlyImplementation {
         bytes32 name = keccak256(abi.encode(org));
         address before = _orgAdmins[name];
@@ -55,7 +56,7 @@ contract AccountManager is Managed {
         }
     }
 
-    /// 1: suspend, 2: activate, 3: blacklist.
+    /// Changes an account's status. Actions: 1 suspend, 2 activate, 3 blacklist.
     function updateAccountStatus(string calldata org, address account, uint256 action) external onlyImplementation {
         Account storage found = _find(org, account);
         uint256 status = found.status;
@@ -65,7 +66,7 @@ contract AccountManager is Managed {
         _move(found, action == 1 ? 4 : action == 2 ? 2 : 5);
     }
 
-    /// What votes and recoveries do.
+    /// Changes an account's status for a vote or a recovery. Reverts unless the current status is `from`.
     function move(string calldata org, address account, uint256 from, uint256 to) external onlyImplementation {
         Account storage found = _find(org, account);
         require(found.status == from, "Operation not allowed");

@@ -10,9 +10,9 @@ function same(string memory a, string memory b) pure returns (bool) {
     return keccak256(bytes(a)) == keccak256(bytes(b));
 }
 
-/// What the contracts that keep records have in common: only the implementation changes them.
+/// Base of the contracts that store permission records. Only the implementation contract may change the records.
 ///
-/// Their storage lies as that of GoQuorum's contracts does, so that a node reads both alike. No variable may be moved.
+/// Their storage layout matches GoQuorum's contracts, so that a node reads both in the same way. Do not move any state variable.
 abstract contract Managed {
     Switchboard private _switchboard;
 

@@ -3,8 +3,8 @@ pragma solidity 0.8.30;
 
 import {Managed, same} from "./Managed.sol";
 
-/// Nodes with their organisation, known by their keys. 0: none, 1: pending approval, 2: approved, 3: deactivated, 4: blacklisted,
-/// 5: to be recovered.
+/// Stores each node's organisation and status by its public key (enode ID). Statuses: 0 none, 1 pending approval, 2 approved,
+/// 3 deactivated, 4 blacklisted, 5 recovery pending.
 contract NodeManager is Managed {
     struct Node {
         string enodeId;
@@ -42,7 +42,7 @@ contract NodeManager is Managed {
         _move(made, status);
     }
 
-    /// 1: deactivate, 2: activate, 3: blacklist.
+    /// Changes a node's status. Actions: 1 deactivate, 2 activate, 3 blacklist.
     function updateNodeStatus(string calldata enodeId, string calldata org, uint256 action) external onlyImplementation {
         Node storage found = _find(enodeId, org);
         uint256 status = found.status;
@@ -51,7 +51,7 @@ contract NodeManager is Managed {
         _move(found, action == 1 ? 3 : action == 2 ? 2 : 4);
     }
 
-    /// What votes and recoveries do.
+    /// Changes a node's status for a vote or a recovery. Reverts unless the current status is `from`.
     function move(string calldata enodeId, string calldata org, uint256 from, uint256 to) external onlyImplementation {
         Node storage found = _find(enodeId, org);
         require(found.status == from, "Operation not allowed");
@@ -79,7 +79,7 @@ contract NodeManager is Managed {
         return place != 0 && _nodes[place - 1].status == 2;
     }
 
-    /// Also at the place of one that was proposed and withdrawn.
+    /// Returns the record for a hashed enode ID, and creates it if needed. The record of a withdrawn proposal is reused.
     function _placed(bytes32 name) private returns (Node storage) {
         if (_places[name] == 0) {
             _nodes.push();

@@ -3,7 +3,8 @@ pragma solidity 0.8.30;
 
 import {Managed} from "./Managed.sol";
 
-/// Organisations and what is below them. 0: none, 1: proposed, 2: approved, 3: to be suspended, 4: suspended, 5: to be let go on.
+/// Stores organisations and their sub-organisations. Statuses: 0 none, 1 proposed, 2 approved, 3 suspension pending,
+/// 4 suspended, 5 reactivation pending.
 contract OrgManager is Managed {
     struct Org {
         string orgId;
@@ -38,7 +39,7 @@ contract OrgManager is Managed {
         _tell(_add(org, org, "", 1));
     }
 
-    /// Its whole name.
+    /// Adds an approved sub-organisation and returns its full ID, `parent.org`.
     function addSubOrg(string calldata parent, string calldata org) external onlyImplementation returns (string memory full) {
         full = string(abi.encodePacked(parent, ".", org));
         require(!checkOrgExists(full), "Org already exists");
@@ -53,7 +54,7 @@ contract OrgManager is Managed {
         _tell(made);
     }
 
-    /// Of an organisation that is nobody's part.
+    /// Changes the status of a top-level organisation. Reverts unless the current status is `from`.
     function move(string calldata org, uint256 from, uint256 to) external onlyImplementation {
         require(checkOrgExists(org), "Org does not exists");
         Org storage moved = _orgs[_place(org)];
@@ -84,7 +85,7 @@ contract OrgManager is Managed {
         return _orgs.length;
     }
 
-    /// Empty where there is no such organisation.
+    /// Returns the ID of the top-level organisation of `org`, or an empty string if `org` does not exist.
     function getUltimateParent(string calldata org) external view returns (string memory) {
         return checkOrgExists(org) ? _orgs[_place(org)].ultParent : "";
     }
@@ -93,7 +94,7 @@ contract OrgManager is Managed {
         return checkOrgExists(org) && _orgs[_place(org)].status == status;
     }
 
-    /// It and the one that it is part of may go on.
+    /// Returns whether `org` and its top-level organisation are both active. A pending suspension still counts as active.
     function checkOrgActive(string calldata org) external view returns (bool) {
         if (!checkOrgExists(org)) return false;
         Org storage found = _orgs[_place(org)];
@@ -110,7 +111,7 @@ contract OrgManager is Managed {
         return _places[keccak256(bytes(org))] - 1;
     }
 
-    /// At the place of one that was proposed and withdrawn, if there was one of that name.
+    /// Creates an organisation's record. Reuses the record of a withdrawn proposal with the same full ID.
     function _add(string memory full, string memory org, string memory parent, uint256 status) private returns (Org storage made) {
         require(!checkOrgExists(full), "Org already exists");
         bytes32 name = keccak256(bytes(full));

@@ -8,10 +8,10 @@ import {OrgManager} from "./OrgManager.sol";
 import {RoleManager} from "./RoleManager.sol";
 import {VoterManager} from "./VoterManager.sol";
 
-/// Who may change what. Called through the interface, which puts its caller's address behind the arguments. Reasons are told in the
-/// words that GoQuorum's users know.
+/// Enforces who may change which permissions. Changes arrive through PermissionsInterface, which appends its caller's address to
+/// the calldata. Revert reasons use GoQuorum's wording.
 contract PermissionsImplementation {
-    /// What an account is.
+    /// An account's record in AccountManager.
     struct Holder {
         string org;
         string role;
@@ -38,7 +38,7 @@ contract PermissionsImplementation {
         (_voters, _nodes) = (VoterManager(voters), NodeManager(nodes));
     }
 
-    // --- The beginning
+    // --- Network setup
 
     function setPolicy(string memory org, string memory role, string memory orgRole) external {
         _enter(false);
@@ -70,7 +70,7 @@ contract PermissionsImplementation {
         return true;
     }
 
-    /// From the contract that had the rules before.
+    /// Takes over the policy of the previous implementation contract during an upgrade.
     function setMigrationPolicy(string memory org, string memory role, string memory orgRole, bool booted) external {
         require(msg.sender == address(_switchboard) && !_booted, "invalid caller");
         (_adminOrg, _adminRole, _orgAdminRole, _booted) = (org, role, orgRole, booted);
@@ -162,7 +162,7 @@ contract PermissionsImplementation {
 
     // --- Accounts
 
-    /// Changes nothing of an account that has a role already, until it is agreed on.
+    /// Proposes an administrator role for an account. An account that already has a role stays unchanged until the vote passes.
     function assignAdminRole(string memory org, address account, string memory role) external {
         _need(account != address(0));
         address caller = _networkAdmin();
@@ -202,7 +202,7 @@ contract PermissionsImplementation {
         Holder memory former = _holder(account);
         if (former.status != 0) _checkAccount(org, former);
         if (former.status == 2 && _isAdminRole(former.role)) {
-            _allow(caller == account);  // Nobody else takes an administrator's role away.
+            _allow(caller == account);  // Only the administrator itself may give up its role here.
             if (same(former.role, _adminRole)) _voters.deleteVoter(account);
         }
         bool admin = _roles.hold(account, role, org, _orgs.getUltimateParent(org));
@@ -227,7 +227,7 @@ contract PermissionsImplementation {
 
     // --- Votes
 
-    /// Takes back what waits for approval, as if it had never been proposed.
+    /// Withdraws the pending proposal and undoes the status changes that it made.
     function withdrawPendingOp() external {
         (string memory org, string memory enodeId, address account, uint256 kind) = _voters.withdraw(_networkAdmin());
         if (kind == 1) {
@@ -249,7 +249,7 @@ contract PermissionsImplementation {
         return _voters.getPendingOpDetails(org);
     }
 
-    // --- Questions
+    // --- Queries
 
     function getNetworkBootStatus() external view returns (bool) {
         return _booted;
@@ -264,13 +264,13 @@ contract PermissionsImplementation {
         return found.status == 2 && same(found.role, _adminRole) && same(found.org, _adminOrg);
     }
 
-    /// Of the organisation itself, or of the one that it is part of.
+    /// Returns whether the account is an active administrator of `org` or of its top-level organisation.
     function isOrgAdmin(address account, string memory org) public view returns (bool) {
         Holder memory found = _holder(account);
         return found.status == 2 && found.admin && (same(found.org, org) || same(found.org, _orgs.getUltimateParent(org)));
     }
 
-    /// Whether the account can be given a role there.
+    /// Returns whether the account can be given a role in `org`: it must be unassigned or already belong to `org`.
     function validateAccount(address account, string memory org) external view returns (bool) {
         Holder memory found = _holder(account);
         return found.status == 0 || same(found.org, org);
@@ -287,9 +287,9 @@ contract PermissionsImplementation {
         return _isAdminRole(found.role) || _roles.transactionAllowed(found.role, found.org, _orgs.getUltimateParent(found.org), kind);
     }
 
-    // --- Rules that many share
+    // --- Shared checks
 
-    /// The one who has called the interface.
+    /// Returns the address that called the interface contract. Reverts if the call bypassed it or the boot status is not `booted`.
     function _enter(bool booted) private view returns (address sender) {
         require(msg.sender == _switchboard.getPermInterface(), "can be called by interface contract only");
         require(_booted == booted, "Incorrect network boot status");
@@ -301,7 +301,7 @@ contract PermissionsImplementation {
         require(isNetworkAdmin(caller), "Operation can be performed by network admin only. Account not a network admin.");
     }
 
-    /// Of an organisation that exists and may go on.
+    /// Returns the caller. Reverts unless `org` exists and is active, and the caller administers it.
     function _orgAdmin(string memory org) private view returns (address caller) {
         caller = _enter(true);
         _exists(org);

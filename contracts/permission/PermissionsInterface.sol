@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.30;
 
-/// The address that everybody calls, whichever contract has the rules: hands on every call, with the caller's address behind it.
+/// The fixed address that clients call. Forwards calls to the current implementation contract, and appends the caller's address
+/// to the calldata.
 contract PermissionsInterface {
     address private _implementation;
     address private _upgradable;

@@ -10,7 +10,7 @@ interface Policy {
     function setMigrationPolicy(string calldata org, string calldata role, string calldata orgRole, bool booted) external;
 }
 
-/// Which contract has the rules. A guardian, where there is one, can put another in its place.
+/// Stores the address of the current implementation contract. The guardian, if one is set, can replace the implementation.
 contract PermissionsUpgradable {
     address private _guardian;
     address private _implementation;
@@ -20,7 +20,7 @@ contract PermissionsUpgradable {
         _guardian = guardian;
     }
 
-    /// Once, by whoever has made the contracts.
+    /// Links the interface and the implementation. Runs only once and does not check the caller, so the deployer must call it first.
     function init(address facade, address implementation) external {
         require(_interface == address(0), "can be executed only once");
         _interface = facade;

@@ -3,8 +3,8 @@ pragma solidity 0.8.30;
 
 import {Managed} from "./Managed.sol";
 
-/// Roles of organisations, and which accounts hold them. Access: 0 reads, 1 transfers, 2 deploys, 3 all, 4 calls, 5 transfers and
-/// calls, 6 transfers and deploys, 7 calls and deploys.
+/// Stores each organisation's roles and the accounts that hold them. Access levels: 0 read only, 1 transfer, 2 deploy, 3 full,
+/// 4 call, 5 transfer and call, 6 transfer and deploy, 7 call and deploy.
 contract RoleManager is Managed {
     struct Role {
         string roleId;
@@ -43,7 +43,7 @@ contract RoleManager is Managed {
         emit RoleRevoked(role, org);
     }
 
-    /// The account has this role from here on, and no other; whether that administers its organisation. No role: an empty name.
+    /// Replaces the account's role, and returns whether the new role is an administrator role. An empty `role` clears it.
     function hold(address account, string calldata role, string calldata org, string calldata above)
         external onlyImplementation returns (bool) {
         uint256 place = bytes(role).length == 0 ? 0 : _find(role, org, above);
@@ -74,6 +74,7 @@ contract RoleManager is Managed {
         return _find(role, org, above) != 0;
     }
 
+    /// Returns whether the role permits a kind of transaction.
     /// @param kind  1: transfer, 2: deployment, 3: call.
     function transactionAllowed(string calldata role, string calldata org, string calldata above, uint256 kind)
         external view returns (bool) {
@@ -87,7 +88,7 @@ contract RoleManager is Managed {
             || (kind == 3 && (access == 4 || access == 5 || access == 7));
     }
 
-    /// The active role of that name in the organisation, else in the one that it is part of, from 1 on; 0: none.
+    /// Returns the 1-based index of the active role in `org`, or else in its top-level organisation `above`. Returns 0 if neither has it.
     function _find(string calldata role, string calldata org, string calldata above) private view returns (uint256 place) {
         place = _places[keccak256(abi.encode(role, org))];
         if (place == 0 || !_roles[place - 1].active) place = _places[keccak256(abi.encode(role, above))];

@@ -3,8 +3,8 @@ pragma solidity 0.8.30;
 
 import {Managed, same} from "./Managed.sol";
 
-/// The network administrators' votes on the one thing that waits for them. 1: add an organisation, 2: suspend one, 3: let it go on,
-/// 4: make an administrator, 5: recover a node, 6: recover an account.
+/// Counts the network administrators' votes on the single pending proposal. Proposal kinds: 1 add an organisation, 2 suspend one,
+/// 3 reactivate one, 4 assign an administrator role, 5 recover a node, 6 recover an account.
 contract VoterManager is Managed {
     struct Item {
         string orgId;
@@ -27,12 +27,12 @@ contract VoterManager is Managed {
         mapping(uint256 round => mapping(address => bool)) votingStatus;
     }
 
-    /// From then on others than who has proposed it may withdraw it.
+    /// Age of a proposal at which any network administrator may withdraw it. Until then, only the proposer may.
     uint256 private constant WITHDRAWN_AFTER = 1 days;
-    /// Who has said nothing for so long agrees, or keys that are lost would hold up everything for ever.
+    /// Age of a proposal at which a single vote approves it. Otherwise, lost keys could block all proposals forever.
     uint256 private constant SILENCE_AGREES_AFTER = 30 days;
 
-    Voters[] private _lists;  // The network administrators' only.
+    Voters[] private _lists;  // Has at most one entry: the network administrators.
     mapping(bytes32 => uint256) private _unused;
     uint256 private _round;
     string private _role;
@@ -76,7 +76,8 @@ contract VoterManager is Managed {
         emit VoterDeleted(all.orgId, account);
     }
 
-    /// @param role  What kind 4 is about.
+    /// Opens a proposal. Reverts if another one is pending.
+    /// @param role  The role to assign, for proposals of kind 4.
     function propose(address proposer, string calldata org, string calldata enodeId, address account, uint256 kind, string calldata role)
         external onlyImplementation {
         Voters storage all = _lists[0];
@@ -88,7 +89,7 @@ contract VoterManager is Managed {
         emit VotingItemAdded(all.orgId);
     }
 
-    /// True once it is agreed on; `role` as it was proposed.
+    /// Records a vote for the pending proposal. Returns whether the proposal is now approved, and the proposed role.
     function vote(address voter, string calldata org, string calldata enodeId, address account, uint256 kind)
         external onlyImplementation returns (bool agreed, string memory role) {
         Voters storage all = _lists[0];
