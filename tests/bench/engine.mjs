@@ -1,4 +1,5 @@
-// `otento bench block` for both kinds of transfers and two sizes of the state, as a table of medians; scripts/bench engine.
+// Runs `otento bench block` for native and ERC-20 transfers at two state sizes, and prints a table of medians.
+// Run it with `scripts/bench engine`.
 import { parseOptions } from '../e2e/lib.mjs';
 import { percentile, run } from './load/measure.mjs';
 
@@ -21,4 +22,4 @@ for (const accounts of [100_000, 1_000_000]) {
         rows.push(`| ${kind} | ${accounts} | ${medians.join(' | ')} |`);
     }
 }
-console.log(`\n| CPU µs a transfer | accounts | ${STAGES.join(' | ')} | all | calibration |\n|${'---|'.repeat(STAGES.length + 4)}\n${rows.join('\n')}`);
+console.log(`\n| CPU µs per transfer | accounts | ${STAGES.join(' | ')} | total | calibration |\n|${'---|'.repeat(STAGES.length + 4)}\n${rows.join('\n')}`);

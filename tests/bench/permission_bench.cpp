@@ -1,6 +1,5 @@
-// What it costs to ask whether a transaction's sender may send it, on a ledger of 1,000
-// organisations with 10,000 accounts: the first time after a block that changed the contracts, and
-// from then on.
+// Measures the cost of checking a sender's permission on a chain with 1,000 organisations and
+// 10,000 accounts: on first use, after a block that changed the contracts, and when cached.
 #include <ledger/chain/testing/fixture.hpp>
 #include <ledger/permission_genesis/testing/test_chain.hpp>
 
@@ -55,7 +54,7 @@ double ask_all(permission::Rights& rights, const state::StateView& state) {
     }
     const std::chrono::duration<double, std::micro> took = std::chrono::steady_clock::now() - began;
     if (allowed != ACCOUNTS) {
-        fmt::print(stderr, "only {} may\n", allowed);
+        fmt::print(stderr, "error: only {} accounts are allowed to send\n", allowed);
         std::exit(1);
     }
     return took.count() / ACCOUNTS;
@@ -77,7 +76,7 @@ int main() {
     const double later = ask_all(rights, *state);
     permission::Rights others(office.rules);
     const double warm = ask_all(others, *state);
-    fmt::print("µs a transaction: {:.2f} first, {:.2f} after a change, {:.2f} from then on\n",
+    fmt::print("µs per transaction: {:.2f} first use, {:.2f} after a change, {:.2f} cached\n",
                first, warm, later);
     return 0;
 }

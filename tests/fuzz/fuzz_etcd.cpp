@@ -1,4 +1,4 @@
-// Any JSON as an answer of etcd's, and what the ledger's keys hold there.
+// Fuzzes the decoders of etcd's JSON responses and of the values that a cluster stores in etcd.
 #include <cluster/etcd/client.hpp>
 #include <cluster/etcd/records.hpp>
 

@@ -1,5 +1,5 @@
-// Bytes turned into plausible programs: every way of running them must do the same, to the last
-// unit of gas.
+// Turns the input into plausible EVM programs. Every execution mode must give the same result and
+// use exactly the same gas.
 #include <ledger/evm/testing/ways.hpp>
 
 #include <cstdio>

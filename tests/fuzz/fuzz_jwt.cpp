@@ -1,4 +1,4 @@
-// Any bytes as an Authorization header, as a token, and as the keys that a provider publishes.
+// Fuzzes the parsers of Authorization headers, tokens and an identity provider's published keys.
 #include <common/base/base64.hpp>
 #include <common/jwt/authorizer.hpp>
 
@@ -9,14 +9,14 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     const std::string_view text(reinterpret_cast<const char*>(data), size);
 
     if (const auto bytes = from_base64url(text)) {
-        ASSERT(to_base64url(*bytes) == text);  // Only one spelling passes.
+        ASSERT(to_base64url(*bytes) == text);  // Only the canonical encoding is accepted.
     }
     if (const auto token = jwt::read_token(text)) {
         ASSERT(SECRET.check(*token) != jwt::Keys::Verdict::good);
         ASSERT(token->signed_part.size() < text.size());
     }
     if (const auto keys = jwt::Keys::published(text)) {
-        // Signed by nobody.
+        // A token with a made-up signature must not verify.
         jwt::Token token;
         token.algorithm = "ES256";
         token.signed_part = "a.b";

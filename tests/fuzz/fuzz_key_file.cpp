@@ -1,12 +1,13 @@
-// A key file of another wallet. What it asks of the machine is bounded, but by minutes: files with
-// larger numbers than a fuzzer has time for are only read.
+// Fuzzes the parser of key files from other wallets. Key derivation is bounded but can take
+// minutes, so files with large numbers are parsed without being decrypted.
 #include <ledger/keystore/key_file.hpp>
 
 namespace {
 
 using namespace otento;
 
-/// No number between 100 and what 64 bits hold stands in it, in quotes or not.
+/// Returns whether the file is cheap to decrypt: it has no number of 3 to 20 digits (100 up to the
+/// 64-bit limit), quoted or not, and no escape sequence that could hide one.
 bool is_cheap(std::string_view json) {
     constexpr size_t CHEAP_DIGITS = 2;
     constexpr size_t DIGITS_MAX = 20;

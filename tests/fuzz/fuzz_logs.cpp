@@ -1,5 +1,5 @@
-// Any bytes as the records that a search for logs reads: where receipts decode, the short way
-// through them must meet the same logs.
+// Fuzzes the decoders of the records that a log query reads. If the receipts decode, the fast path
+// visit_stored_logs() must yield the same logs.
 #include <ledger/chain/block_store.hpp>
 #include <ledger/chain/log_index.hpp>
 #include <ledger/types/encoded_block.hpp>

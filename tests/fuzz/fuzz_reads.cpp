@@ -1,6 +1,6 @@
-// Frames of other members about fresh reads, in any order and with any content, at a leader and at
-// a follower: whoever waits is answered once, and nothing aborts. The first byte of each step says
-// what happens, the next how long its frame is.
+// Fuzzes the read service of a leader and a follower with arbitrary peer frames in any order. Each
+// waiting read must complete exactly once, and nothing may abort. In each step, the first byte
+// selects the action and the second gives the frame's length.
 #include <cluster/consensus/read_service.hpp>
 
 #include <algorithm>
@@ -21,7 +21,7 @@ class Port final : public consensus::ReadPort {
 
     ordering::Leadership lead;
     std::vector<uint64_t> asked;
-    Bytes sent;  ///< Also comes back, as if another member had said it.
+    Bytes sent;  ///< The last frame sent. It is also replayed as a peer's response.
 };
 
 }  // namespace

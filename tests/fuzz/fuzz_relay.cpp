@@ -1,5 +1,5 @@
-// Any bytes as what members send each other about accepted transactions, and as a journal of them:
-// nothing may abort, and what is read comes back as it was.
+// Fuzzes the frames that relay accepted transactions between members, and the transaction journal.
+// Nothing may abort, and decoded data must survive a round trip.
 #include <cluster/consensus/relay_frames.hpp>
 #include <cluster/storage/testing/sim_disk.hpp>
 #include <ledger/txpool/journal.hpp>

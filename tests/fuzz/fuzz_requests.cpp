@@ -1,5 +1,5 @@
-// What a client may write beside the standard's parameters: how fresh the state has to be, in
-// headers and query, and the options of a trace.
+// Fuzzes the parsers of non-standard request options: state freshness in headers and in the URL
+// query, and trace options.
 #include <common/jsonrpc/params.hpp>
 #include <server/rpc/freshness.hpp>
 #include <server/rpc/trace_config.hpp>

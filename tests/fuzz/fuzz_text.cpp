@@ -1,5 +1,5 @@
-// A text file as somebody may have saved it: decoded alike in one piece and in two, and what JSON's
-// parser refuses has a fault that can be named.
+// Fuzzes text file decoding. Decoding in one chunk and in two must give the same result, and
+// json_fault() must report an error exactly when the JSON parser rejects the text.
 #include <common/text/text_decoder.hpp>
 #include <common/text/text_file.hpp>
 #include <ledger/config/json_input.hpp>
@@ -8,7 +8,7 @@ namespace {
 
 using namespace otento;
 
-/// Empty if the bytes are no text.
+/// Decodes the bytes in two chunks, split at `cut`. Returns nullopt if they are not valid text.
 std::optional<std::string> in_two(std::string_view bytes, size_t cut) {
     text::TextDecoder decoder;
     std::string out;

@@ -1,5 +1,5 @@
-// Any bytes behind the handshake of a WebSocket: what the handler is given is within the limit, and
-// the connection ends with its client.
+// Fuzzes a WebSocket connection after its handshake. Messages passed to the handler must be within
+// the size limit, and the connection must close when the client disconnects.
 #include <common/net/websocket_connection.hpp>
 
 #include <common/base/assert.hpp>
@@ -34,7 +34,7 @@ const MessageHandler ECHO = [](const std::shared_ptr<MessagePeer>& peer, std::st
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     std::array<int, 2> pair{};
     ASSERT(::socketpair(AF_UNIX, SOCK_STREAM, 0, pair.data()) == 0);
-    // Within the kernel's buffer, so that nobody waits for the other.
+    // Keep the input within the kernel's socket buffer, so that send() does not block.
     size = std::min<size_t>(size, 16 << 10);
     ASSERT(::send(pair[1], data, size, MSG_NOSIGNAL) == static_cast<ssize_t>(size));
     ::shutdown(pair[1], SHUT_WR);
@@ -50,7 +50,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     auto connection = accept_websocket(
         std::move(socket), handshake,
         {.io = io, .options = &OPTIONS, .handler = &ECHO, .on_closed = [&] { closed = true; }});
-    connection.reset();  // It lives as long as it waits for something.
+    connection.reset();  // Pending I/O operations keep the connection alive.
     io->run();
     ASSERT(closed);
     ::close(pair[1]);

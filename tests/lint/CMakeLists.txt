@@ -1,4 +1,4 @@
-# What can be seen without running anything: the tree, the scripts, and the C++ that was written since clang-tidy came.
+# Static checks of the source tree, the scripts and the C++ code.
 set(tools ${CMAKE_CURRENT_SOURCE_DIR}/node_modules)
 otento_timeout(timeout 600)
 

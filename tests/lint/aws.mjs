@@ -1,4 +1,5 @@
-// deploy/aws as AWS's own schemas have it, and its workflow as the States Language has it: aws.mjs FOLDER CFN-LINT
+// Validates the templates in deploy/aws against AWS's schemas, and the workflow against the Amazon States Language.
+// usage: aws.mjs FOLDER CFN-LINT
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 
 const [folder, cfnLint] = process.argv.slice(2);
 const template = join(folder, 'template.yaml');
-// The only text of several lines that is JSON.
+// Extract the workflow definition, which is the template's only multi-line JSON string.
 const definition = /DefinitionString: \|\n((?: {8}.*\n)+)/.exec(readFileSync(template, 'utf8'))?.[1];
 if (!definition) throw new Error(`${template} has no workflow`);
 const dir = mkdtempSync(join(tmpdir(), 'otento-aws-'));

@@ -1,6 +1,6 @@
-// Fails for what clang-format or clang-tidy finds.
+// Runs clang-format or clang-tidy, and fails on any finding.
 // usage: cpp.mjs format|tidy BUILD-FOLDER [all]
-// clang-tidy looks at the folders that the last 20 commits touched, more than one landing has; with `all` at every one.
+// clang-tidy checks the folders changed in the last 20 commits, which is more than one merge contains. `all` checks every folder.
 import { execFile, execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -14,7 +14,7 @@ const [what, build, all] = process.argv.slice(2);
 const root = resolve(import.meta.dirname, '../..');
 
 /**
- * Folders of what is new; none where there is no history to tell.
+ * Returns the recently changed folders. An empty set selects every folder: `all` was given, or the git history is missing or short.
  * @returns {Set<string>}
  */
 function changed() {
@@ -25,8 +25,8 @@ function changed() {
 }
 
 /**
- * clang-tidy spends most of its time on the headers of others, so it gets what the build compiles: a module as one unit. Tests
- * have the compiler's warnings and the sanitizers.
+ * Returns the translation units for clang-tidy. It spends most of its time on third-party headers, so it gets the build's units,
+ * one per module. Tests are left out, because compiler warnings and sanitizers cover them.
  * @returns {string[]}
  */
 function units() {

@@ -23,7 +23,7 @@ export default [
         },
     },
     {
-        // Truffle brings these.
+        // Truffle defines these globals.
         files: ['tests/e2e/truffle/**/*.js'],
         languageOptions: {
             sourceType: 'commonjs',

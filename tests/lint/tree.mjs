@@ -1,5 +1,5 @@
-// Reads the tree and reports what the build cannot: line length, purpose comments, banned calls, dead files,
-// file sizes, and whether the arrow tables in docs equal CMake's.
+// Checks what the build cannot: line length, purpose comments, banned calls, unused files, file sizes,
+// and whether the documented module dependencies match CMake's.
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
@@ -19,7 +19,7 @@ const read = (file) => readFileSync(join(ROOT, file), 'utf8');
 /** @param {string} file */
 const isCpp = (file) => /\.(cpp|hpp)$/.test(file);
 
-// What may not be called, and where it may all the same.
+// Each entry holds a banned pattern, the paths that are exempt, and the message to report.
 /** @type {[RegExp, RegExp, string][]} */
 const BANNED = [
     [/\b(s?rand)\(/, /^$/, 'the C library random generator'],
@@ -48,7 +48,7 @@ for (const file of files.filter(isCpp)) {
     });
 }
 
-// Every source is named by a CMakeLists.txt or a .cmake file above it.
+// Every source file must be listed in a CMakeLists.txt or a .cmake file.
 const cmake = files.filter((f) => /CMakeLists\.txt$|\.cmake$/.test(f)).map(read).join('\n');
 for (const file of files.filter((f) => f.endsWith('.cpp'))) {
     if (!cmake.includes(basename(file, '.cpp'))) {
@@ -57,7 +57,7 @@ for (const file of files.filter((f) => f.endsWith('.cpp'))) {
 }
 const allCode = files.filter(isCpp).map(read).join('\n');
 /**
- * The module's name, and the path within.
+ * Matches a path in a module. Group 1 is the module's name, and group 2 is the path within the module.
  * @param {string} file
  */
 const module = (file) => file.match(/^src\/\w+\/(\w+)\/(.*)$/);
@@ -65,7 +65,7 @@ for (const file of files.filter((f) => f.endsWith('.hpp'))) {
     if (module(file) && !allCode.includes(`<${file.slice('src/'.length)}>`)) report(file, 1, 'is included by nobody');
 }
 
-// The arrow tables: their `| module | may use |` rows against otento_module(... DEPS ...).
+// Compare the documented `| module | may use |` rows with otento_module(... DEPS ...).
 const MODULES_PAGE = 'docs/internals/modules.md';
 const wanted = new Map();
 for (const [, name, uses] of read(MODULES_PAGE).matchAll(/^\| `([a-z0-9_]+)` \|([^|]*)\|/gm)) {

@@ -1,4 +1,4 @@
-// tsc --checkJs on the scripts. Benchmarks import helpers of the tests, which need no types: what is found in those is left out.
+// Type-checks the scripts with tsc --checkJs. Ignores findings in the untyped test helpers that the benchmarks import.
 import { spawnSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
 

@@ -1,3 +1,4 @@
-// Packages that are not found from where they are used: AppSync brings the one, benchmarks load the other from the example's folder.
+// Declares packages that tsc cannot resolve. AppSync provides @aws-appsync/utils at run time, and the benchmarks load ethers
+// from the example's folder.
 declare module '@aws-appsync/utils';
 declare module 'ethers';

@@ -1,6 +1,6 @@
-// A ledger as it is after years, beside one of a tenth, and one with the long history and the small state:
-// how long a start and a join take, what memory and receipts cost, and what a search through all logs does.
-// Prints a table; scripts/bench large.
+// Measures restart time, join time, memory, receipt latency and log queries on three chains: a small one, one with ten times
+// the transactions, and one that also has ten times the accounts, which models years of use.
+// Prints a table. Run it with `scripts/bench large`.
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -23,10 +23,10 @@ async function load(cluster, transactions, accounts) {
     const [first] = cluster.nodes;
     await run(options.load, ['--rpc', first.rpc, '--accounts', join(cluster.dir, 'accounts.json'), '--senders', String(cluster.accounts.length - 2),
         '--count', String(transactions), '--recipients', String(accounts), '--retry', '--connections', '4', '--batch', '50']);
-    await until('all are committed', async () => (await call(first.rpc, 'txpool_status')).pending === '0x0', 600);
+    await until('all transactions are committed', async () => (await call(first.rpc, 'txpool_status')).pending === '0x0', 600);
 }
 
-/// From an account that the load leaves alone.
+/// Returns send-to-receipt latencies in milliseconds, measured with an account that the load does not use.
 async function latency(cluster) {
     const file = join(cluster.dir, 'last.json');
     writeFileSync(file, JSON.stringify([cluster.accounts.at(-1)]));
@@ -34,7 +34,8 @@ async function latency(cluster) {
         '--count', String(options.samples)])).receipt_ms;
 }
 
-/// Token transfers into as few blocks as they fit, then a search for one account's among all blocks, and for all.
+/// Packs token transfers into as few blocks as possible. Then times eth_getLogs over the whole chain, for one recipient's
+/// transfers and for all transfers.
 async function searches(cluster) {
     const { compileToken } = await import('../../../examples/first-light/compile.mjs');
     const { abi, bytecode } = compileToken();
@@ -58,7 +59,7 @@ async function searches(cluster) {
         const refused = /** @type {any[]} */ (answers).find((answer) => answer.error);
         if (refused) throw new Error(refused.error.message);
     }
-    await until('all logs are there', async () => Number(await call(rpc, 'eth_getTransactionCount', [wallet.address, 'latest'])) === options.logs + 1, 120);
+    await until('all token transfers are committed', async () => Number(await call(rpc, 'eth_getTransactionCount', [wallet.address, 'latest'])) === options.logs + 1, 120);
     provider.destroy();
     const search = async (topics) => {
         let found = 0;
@@ -111,7 +112,7 @@ async function measure(transactions, accounts) {
         out.p99 = percentile(times, 99);
         say(`  receipts measured`);
         out.logs = await searches(cluster);
-        say('  logs searched');
+        say('  log queries measured');
         out.restart = await restart(cluster);
         say('  restarted');
         out.join = await joins(cluster);
@@ -129,13 +130,13 @@ const row = (name, unit, pick, digits = 0) => {
     return `| ${name} | ${[small, long, large].map(cell).join(' | ')} |`;
 };
 console.log(`
-| | ${options.transactions / 10} transactions, ${options.accounts / 10} accounts | ten times the transactions | and ten times the accounts |
+| | ${options.transactions / 10} transactions, ${options.accounts / 10} accounts | ten times the transactions | ten times the transactions and accounts |
 |---|---|---|---|
-${row('a killed node, start to ready', 'ms', (of) => of.restart)}
-${row('a new node, start to ready', 'ms', (of) => of.join)}
-${row('memory of a node', 'MB', (of) => of.memory)}
+${row('restart after a kill, time to ready', 'ms', (of) => of.restart)}
+${row('join of a new node, time to ready', 'ms', (of) => of.join)}
+${row('resident memory per node', 'MB', (of) => of.memory)}
 ${row('send to receipt, p50', 'ms', (of) => of.p50, 1)}
 ${row('send to receipt, p99', 'ms', (of) => of.p99, 1)}
 ${row(`eth_getLogs over the whole chain, ${large.logs.few.found} logs found`, 'ms', (of) => of.logs.few.ms, 1)}
-${row(`the same, ${large.logs.all.found} found`, 'ms', (of) => of.logs.all.ms, 1)}`);
+${row(`eth_getLogs over the whole chain, ${large.logs.all.found} logs found`, 'ms', (of) => of.logs.all.ms, 1)}`);
 process.exit(0);

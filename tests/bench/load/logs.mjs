@@ -1,5 +1,5 @@
-// eth_getLogs over a whole chain of large blocks that are full of logs, and over ten times that chain. Prints a table;
-// scripts/bench logs.
+// Times eth_getLogs over a whole chain of large blocks full of logs, and again with ten times the transactions.
+// Prints a table. Run it with `scripts/bench logs`.
 import { join } from 'node:path';
 import { deployEmitter, topicsOf } from '../../e2e/emitter.mjs';
 import { Cluster, ROOT, call, check, parseOptions, sleep, until } from '../../e2e/lib.mjs';
@@ -19,12 +19,12 @@ async function grow(address, sent, total) {
     console.error(`${total} transactions with ${LOGS_PER_TRANSACTION} logs each`);
     await run(options.load, ['--rpc', rpc, '--accounts', join(cluster.dir, 'accounts.json'), '--senders', String(SENDERS), '--token', address,
         '--first-nonce', String(sent / SENDERS), '--count', String(total - sent), '--rate', '10000', '--retry', '--connections', '2', '--batch', '100']);
-    await until('all are committed', async () => (await call(rpc, 'txpool_status')).pending === '0x0', 600);
-    await sleep(3000);  // The index follows once a second.
+    await until('all transactions are committed', async () => (await call(rpc, 'txpool_status')).pending === '0x0', 600);
+    await sleep(3000);  // The log index is updated once per second.
 }
 
 /**
- * The median in milliseconds, each time for other logs.
+ * Returns the median query time in milliseconds. Each sample queries different logs.
  * @type {(address: string, logs: number, matches: number) => Promise<number>}
  */
 async function search(address, logs, matches) {
@@ -34,7 +34,7 @@ async function search(address, logs, matches) {
         const began = performance.now();
         const found = await call(rpc, 'eth_getLogs', [{ fromBlock: '0x0', toBlock: 'latest', address, topics }], 120_000);
         times.push(performance.now() - began);
-        check(found.length === matches, `${matches} logs are found, not ${found.length}`);
+        check(found.length === matches, `the query returns ${matches} logs (got ${found.length})`);
     }
     return percentile(times, 50);
 }

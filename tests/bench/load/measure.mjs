@@ -1,4 +1,4 @@
-// What the benchmarks of running nodes share.
+// Helpers shared by the benchmarks of running nodes.
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
@@ -7,7 +7,7 @@ export function percentile(values, p) {
     return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * p / 100))];
 }
 
-/// What a program prints.
+/// Runs a program and resolves to its standard output. Rejects if the program fails.
 export const run = (program, words) => new Promise((done, fail) => execFile(program, words, { maxBuffer: 1 << 24 },
     (error, stdout, stderr) => error ? fail(new Error(stderr || error.message)) : done(stdout)));
 

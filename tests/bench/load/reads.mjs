@@ -1,4 +1,5 @@
-// How many reads a second a node answers while blocks are made, and what they do to whoever sends. Prints a table.
+// Measures how many reads per second a node serves while blocks are produced, and their effect on transaction latency.
+// Prints a table.
 import { spawn } from 'node:child_process';
 import { connect } from 'node:net';
 import { createRequire } from 'node:module';
@@ -10,9 +11,9 @@ import { percentile } from './measure.mjs';
 const require = createRequire(join(ROOT, 'examples/first-light/package.json'));
 const { ContractFactory, Interface, JsonRpcProvider, Network, Wallet } = require('ethers');
 const CONNECTIONS = 8;
-const IN_FLIGHT = 16;  // On each of them.
+const IN_FLIGHT = 16;  // Requests per connection.
 
-/// Asks the same again and again, as fast as it is answered; prints how often that was.
+/// Repeats one request as fast as the node responds, and prints the number of responses per second.
 async function ask(url, body, seconds) {
     const { hostname, port } = new URL(url);
     const request = Buffer.from(`POST / HTTP/1.1\r\nhost: localhost\r\ncontent-type: application/json\r\ncontent-length: ${body.length}\r\n\r\n${body}`);
@@ -58,7 +59,7 @@ try {
 
     const sender = new Wallet(cluster.accounts[1].privateKey);
     let nonce = 0;
-    /// Milliseconds from sending to the receipt, through another node, for as long as `busy` lasts.
+    /// Sends transfers through another node until `busy` resolves. Returns their send-to-receipt latencies in milliseconds.
     const latencies = async (busy) => {
         const out = [];
         let goes = true;
@@ -77,13 +78,13 @@ try {
         const busy = params ? new Promise((done, fail) => {
             const child = spawn(process.execPath, [fileURLToPath(import.meta.url), 'ask', rpc, JSON.stringify({ jsonrpc: '2.0', id: 1, ...params }), String(options.seconds)]);
             child.stdout.on('data', (data) => { asked += data; });
-            child.on('exit', (code) => code === 0 ? done(null) : fail(new Error('the reader ended')));
+            child.on('exit', (code) => code === 0 ? done(null) : fail(new Error('the read load process failed')));
         }) : sleep(options.seconds * 1000);
         const times = await latencies(busy);
         return { asked: Number(asked), p50: percentile(times, 50), p99: percentile(times, 99) };
     };
     const data = new Interface(abi).encodeFunctionData('balanceOf', [owner.address]);
-    console.log('reads               a second   send to receipt p50, p99');
+    console.log('reads             per second   send to receipt p50, p99');
     for (const [name, params] of [['none', null], ['eth_blockNumber', { method: 'eth_blockNumber', params: [] }],
         ['eth_call (ERC-20)', { method: 'eth_call', params: [{ to: await token.getAddress(), data }, 'latest'] }]]) {
         const { asked, p50, p99 } = await measure(params);

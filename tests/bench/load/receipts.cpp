@@ -15,7 +15,7 @@
 namespace otento::load {
 namespace {
 
-constexpr std::chrono::microseconds PAUSE{100};  // Between two looks for a receipt.
+constexpr std::chrono::microseconds PAUSE{100};  // Interval between polls for a receipt.
 constexpr double PATIENCE_MS = 30'000;
 
 class Client {
@@ -27,7 +27,7 @@ class Client {
 
     [[nodiscard]] bool connected() const noexcept { return fd_ >= 0; }
 
-    /// The body of the answer; empty when the connection is over.
+    /// Sends a JSON-RPC request and returns the response body, or nullopt if the connection failed.
     std::optional<std::string> ask(std::string_view method, std::string_view parameter) {
         const std::string request = http_request(
             target_, fmt::format(R"({{"jsonrpc":"2.0","id":1,"method":"{}","params":["{}"]}})",
@@ -80,14 +80,16 @@ int measure_receipts(const Options& options, const std::vector<std::string>& raw
         const auto hash = client.ask("eth_sendRawTransaction", raw[i]);
         const size_t at = hash ? hash->find("\"0x") : std::string::npos;
         if (at == std::string::npos) {
-            fmt::print(stderr, "error: not taken: {}\n", hash.value_or("the connection ended"));
+            fmt::print(stderr, "error: transaction not accepted: {}\n",
+                       hash.value_or("connection closed"));
             return 1;
         }
         const std::string wanted = hash->substr(at + 1, 66);
         while (true) {
             const auto receipt = client.ask("eth_getTransactionReceipt", wanted);
             if (!receipt || ms_since(sent_ns) > PATIENCE_MS) {
-                fmt::print(stderr, "error: no receipt of {}\n", wanted);
+                fmt::print(stderr, "error: no receipt for {}: timed out or connection closed\n",
+                           wanted);
                 return 1;
             }
             if (receipt->find("\"blockHash\"") != std::string::npos) {

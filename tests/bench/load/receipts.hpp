@@ -1,13 +1,13 @@
-// How long a transfer takes from its request to its receipt, one after the other over one
-// connection that costs no time worth speaking of.
+// Measures the latency from sending a transfer to receiving its receipt. Transfers are sent one at
+// a time over a single connection with negligible overhead.
 #pragma once
 
 #include "transfers.hpp"
 
 namespace otento::load {
 
-/// At the rate of the options, from the first node's side. Prints one JSON line; returns the exit
-/// code.
+/// Sends the `raw` transactions to the first node at `options.rate` per second, and prints their
+/// latencies in milliseconds as one JSON line. Returns the exit code.
 [[nodiscard]] int measure_receipts(const Options& options, const std::vector<std::string>& raw);
 
 }  // namespace otento::load

@@ -68,7 +68,7 @@ std::vector<Hash> read_keys(const std::string& path, size_t count) {
 
 namespace {
 
-/// ERC-20 transfer(address,uint256).
+/// Returns the calldata of an ERC-20 transfer(address,uint256).
 Bytes transfer_call(const Address& to, uint64_t amount) {
     Bytes out = *from_hex("a9059cbb");
     append(out, Hash::right_aligned(to));

@@ -1,4 +1,4 @@
-// Transfers that are signed before anything is measured, and the requests that carry them.
+// Signs transfers before a measurement starts, and builds the HTTP requests that carry them.
 #pragma once
 
 #include <common/base/bytes.hpp>

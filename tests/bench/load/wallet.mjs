@@ -1,5 +1,6 @@
-// What a company of some size does with its coin: employees imported, paid and given allowances, then payments at a steady rate from
-// many people, each from its click to "done". Three nodes, a balancer and the wallet run beside. Prints a table.
+// Measures a company's use of the wallet: importing employees, granting allowances and paying wages, then payments from many
+// users at a steady rate, each timed from request to "done". Three nodes, a load balancer and the wallet run on the same machine.
+// Prints a table.
 import { parseOptions, sleep } from '../../e2e/lib.mjs';
 import { Wallet } from '../../e2e/wallet/wallet.mjs';
 import { percentile } from './measure.mjs';
@@ -31,7 +32,7 @@ try {
     const under = [];
     const began = performance.now();
     for (let i = 0; i < options.perSecond * options.seconds; i++) {
-        // By the clock, whatever the answers do: whoever clicks does not wait for others.
+        // Send on a fixed schedule, regardless of responses, because real users do not wait for each other.
         const due = began + i * 1000 / options.perSecond;
         await sleep(Math.max(0, due - performance.now()));
         const payer = payers[i % payers.length];
@@ -42,9 +43,9 @@ try {
     }
     await Promise.all(under);
     const seconds = (performance.now() - began) / 1000;
-    tell(`${times.length} payments of ${payers.length} people, at ${options.perSecond} a second`, `${(times.length / seconds).toFixed(1)} a second, p50 ${percentile(times, 50).toFixed(0)} ms, p99 ${percentile(times, 99).toFixed(0)} ms`);
-    if (!(await admin.get('/api/audit')).agrees) throw new Error('balances do not agree with the ledger');
-    tell('every balance counted from events', 'agrees');
+    tell(`${times.length} payments by ${payers.length} users, at ${options.perSecond} per second`, `${(times.length / seconds).toFixed(1)} per second, p50 ${percentile(times, 50).toFixed(0)} ms, p99 ${percentile(times, 99).toFixed(0)} ms`);
+    if (!(await admin.get('/api/audit')).agrees) throw new Error('wallet balances do not match the chain');
+    tell('balances recomputed from events', 'match');
     failed = false;
 } finally {
     await wallet.end(failed);
