@@ -1,4 +1,5 @@
-# Writes the name of the source's commit as C++, if it has changed: cmake -DSOURCE=folder -DOUT=x.cpp -P commit.cmake
+# Writes the source's commit hash to a C++ file, only if it has changed.
+# Usage: cmake -DSOURCE=folder -DOUT=x.cpp -P commit.cmake
 cmake_minimum_required(VERSION 3.25)
 execute_process(COMMAND git --no-optional-locks --git-dir=${SOURCE}/.git describe --always --dirty --exclude=* --abbrev=12
   WORKING_DIRECTORY ${SOURCE} OUTPUT_VARIABLE commit OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)

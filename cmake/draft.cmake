@@ -1,10 +1,11 @@
-# The preset `draft`: otento and otento-fleet as soon as a compiler can have them, for the first ledger of scripts/up.
+# The `draft` preset builds otento and otento-fleet as quickly as possible, for the first cluster that scripts/up starts.
 #
-# Without optimization most of the time goes into headers and templates that every module has again, so the modules are compiled
-# as two units, one for each core of a small machine. The arrows between modules are not checked here; every other preset does.
+# An unoptimized build spends most of its time on headers and templates that every module repeats. The modules are therefore
+# compiled as two translation units, one per core of a small machine. Unlike the other presets, this one does not check the
+# dependencies between modules.
 otento_closure(modules node commands fleet_commands)
 list(REMOVE_ITEM modules sync)
-list(APPEND modules sync)  # Last: <resolv.h> has macros with the names of opcodes.
+list(APPEND modules sync)  # Must be last: <resolv.h> defines macros that clash with opcode names.
 otento_include_root(root draft ${modules})
 add_library(otento_draft OBJECT)
 target_include_directories(otento_draft PRIVATE ${root})
@@ -24,7 +25,7 @@ foreach(module ${modules})
     foreach(property GENERATED COMPILE_OPTIONS COMPILE_DEFINITIONS)
       get_source_file_property(apart ${source} TARGET_DIRECTORY ${target} ${property})
       if(apart)
-        break()  # It stays with its module.
+        break()  # Generated sources and sources with their own flags are compiled in their module.
       endif()
     endforeach()
     if(NOT apart)
@@ -34,7 +35,7 @@ foreach(module ${modules})
     endif()
   endforeach()
   set_target_properties(${target} PROPERTIES LINKER_LANGUAGE CXX)
-  # Not by linking it: the units would wait for the files that it generates.
+  # Copy the module's compile settings. Linking it would make both units wait for its generated files.
   target_compile_definitions(otento_draft PRIVATE $<TARGET_PROPERTY:${target},INTERFACE_COMPILE_DEFINITIONS>)
   target_include_directories(otento_draft PRIVATE $<TARGET_PROPERTY:${target},INTERFACE_INCLUDE_DIRECTORIES>)
   target_link_libraries(otento_draft INTERFACE ${target})

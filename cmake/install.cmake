@@ -1,7 +1,7 @@
-# cmake --install: programs, manual, completion, unit and licence, for any prefix and below DESTDIR.
+# Installs the programs, man pages, shell completion, systemd units and licence. Supports any prefix, and DESTDIR.
 include(GNUInstallDirs)
 install(TARGETS otento otento-console otento-tools)
-install(TARGETS otento-fleet otento-wallet OPTIONAL)  # A build of the node alone has none.
+install(TARGETS otento-fleet otento-wallet OPTIONAL)  # A node-only build does not produce them.
 install(FILES ${CMAKE_BINARY_DIR}/manual/otento-console.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 foreach(program otento otento-fleet otento-wallet)
   install(FILES ${CMAKE_BINARY_DIR}/manual/${program}.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
@@ -11,7 +11,7 @@ foreach(program otento otento-fleet otento-wallet)
 endforeach()
 install(FILES ${CMAKE_SOURCE_DIR}/LICENSE ${CMAKE_SOURCE_DIR}/deploy/otento.toml ${CMAKE_SOURCE_DIR}/deploy/wallet.toml
   DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/otento)
-# They name the programs, and the prefix is known only now.
+# Generate the systemd units at install time: they contain the programs' paths, which depend on the prefix.
 install(CODE "
   foreach(unit otento otento-wallet)
     set(OTENTO_PROGRAM \${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_BINDIR}/\${unit})

@@ -1,4 +1,5 @@
-# otento_page(OUT PAGE NAMESPACE): web/PAGE, bundled by Node.js into one C++ file for that module; OUT is its path.
+# otento_page(OUT PAGE NAMESPACE) bundles web/PAGE with Node.js into one C++ file, whose code is in NAMESPACE.
+# Sets OUT to the file's path.
 function(otento_page out page namespace)
   set(web ${CMAKE_SOURCE_DIR}/web)
   if(NOT EXISTS ${web}/node_modules)

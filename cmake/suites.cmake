@@ -1,6 +1,6 @@
-# Read by ctest for each test program (unit_tests.cmake): what suites it has.
+# Registers each suite of a test program as a test. ctest includes this file once per program; see unit_tests.cmake.
 if(NOT EXISTS ${program})
-  add_test(${name}_NOT_BUILT ${name}_NOT_BUILT)  # Or a run without unit tests would count it as failed.
+  add_test(${name}_NOT_BUILT ${name}_NOT_BUILT)  # Labelled below, so that it does not fail runs that exclude unit tests.
   set_tests_properties(${name}_NOT_BUILT PROPERTIES LABELS "unit;quick")
   return()
 endif()

@@ -1,4 +1,4 @@
-# Test programs, and what ctest knows of them.
+# Sets up the unit test programs and registers them with ctest.
 
 if(OTENTO_TESTS)
   add_custom_target(unit_tests COMMENT "All test programs of modules")
@@ -8,7 +8,7 @@ if(OTENTO_TESTS)
   target_link_libraries(otento_test_main PRIVATE GTest::gtest otento_options)
 endif()
 
-# otento_unit_tests(program prefix): a test for each suite of the program. One for each case would start a process 1,800 times.
+# otento_unit_tests(program prefix) registers one test per suite of the program. One test per case would start 1,800 processes.
 function(otento_unit_tests program prefix)
   target_link_libraries(${program} PRIVATE otento_test_main GTest::gtest GTest::gmock)
   otento_test_options(${program})

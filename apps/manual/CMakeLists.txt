@@ -7,4 +7,4 @@ foreach(program otento otento-fleet otento-wallet)
 endforeach()
 add_custom_command(OUTPUT ${manual_files} COMMAND otento-manual ${manual} DEPENDS otento-manual VERBATIM)
 add_custom_target(manual DEPENDS ${manual_files})
-add_dependencies(otento-tools manual)  # Not 'otento' itself: a first ledger need not wait for them.
+add_dependencies(otento-tools manual)  # Not a dependency of 'otento', so that a first build of the node does not wait for it.

@@ -1,4 +1,4 @@
-# What is derived from the log: the key-value store.
+# The key-value store, which holds the data derived from the log.
 otento_module(database DEPS base
   LIBS RocksDB::rocksdb-shared
   SOURCES key_value_store.cpp memtable.cpp

@@ -1,4 +1,4 @@
-# The contracts, compiled by solc into one C++ file.
+# Compiles the permission contracts with solc and embeds the result in a generated C++ file.
 set(contracts ${CMAKE_SOURCE_DIR}/contracts)
 set(artifact ${CMAKE_CURRENT_BINARY_DIR}/artifact.cpp)
 file(GLOB sources CONFIGURE_DEPENDS ${contracts}/permission/*.sol)
