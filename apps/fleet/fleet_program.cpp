@@ -42,6 +42,14 @@ constexpr cli::Command COMMANDS[] = {
 };
 constexpr cli::Program PROGRAM{.name = "otento-fleet", .commands = COMMANDS, .remarks = {}};
 
+/// Returns the value of --nodes. Help shows the effective default, because 0 means "not given".
+cli::Value node_count(uint32_t& nodes) {
+    cli::Value out{cli::ValueKind::number, nodes, [](uint32_t n) { return n >= 1 && n <= 9; },
+                   "must be a number from 1 to 9"};
+    out.initial = "3";
+    return out;
+}
+
 }  // namespace
 
 const cli::Program& fleet_program() {
@@ -53,9 +61,8 @@ std::vector<cli::Flag> fleet_flags(FleetOptions& options) {
         {{"dir"}, {path, options.folder}, "Directory for the fleet's data, logs and keys"},
         {{"json"}, {toggle, options.json}, "Print the result as JSON on standard output"},
         {.names = {"nodes"},
-         .value = {number, options.nodes, [](uint32_t n) { return n >= 1 && n <= 9; },
-                   "must be a number from 1 to 9"},
-         .help = "Number of nodes in a new fleet; three if the flag is omitted",
+         .value = node_count(options.nodes),
+         .help = "Number of nodes in a new fleet",
          .commands = {"up"}},
         {.names = {"binary"},
          .value = {path, options.binary},

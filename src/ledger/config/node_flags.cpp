@@ -183,7 +183,8 @@ void add_network(std::vector<Flag>& out, NodeOptions& o) {
             {{"permissioned", "Node.EnableNodePermission", "Eth.EnableNodePermission",
               "Node.P2P.EnableNodePermission"},
              {toggle, o.permissioned},
-             "Accept connections only from the nodes listed in permissioned-nodes.json"},
+             "Accept connections only from the nodes listed in permissioned-nodes.json and not in "
+             "disallowed-nodes.json, and apply the contracts named in permission-config.json"},
             {{"removed.reject", "removed.refuse"},
              {toggle, o.removed_rejects},
              "Reject all JSON-RPC requests, including reads, after this node is removed from the "

@@ -30,6 +30,7 @@ const SECTIONS = {
         ['Blocks that `eth_getLogs` searches', OPTIONS, 'rpc_log_blocks_max', undefined, '--rpc.logblocksmax'],
         ['Logs that `eth_getLogs` returns', OPTIONS, 'rpc_log_results_max', undefined, '--rpc.logresultsmax'],
         ['Addresses in a log filter, and topics in each position', RPC, 'log_terms_max'],
+        ['Time for tracing one transaction, unless the call sets `timeout`', 'server/rpc/trace_config.hpp', 'timeout_ns', 'ns'],
         ['Size of a trace', RPC, 'trace_bytes_max', 'bytes'],
         ['Blocks of `eth_simulateV1`', RPC, 'simulated_blocks_max'],
         ['Calls of `eth_simulateV1`', RPC, 'simulated_calls_max'],
