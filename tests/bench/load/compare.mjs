@@ -1,9 +1,11 @@
 // Measures two builds in interleaved pairs on one machine, and prints each pair's ratio: this build divided by the other.
+// With --together, both builds of a pair run at once. They then share the cores, so the rates are halved, but other load on the host
+// affects both equally and the ratios vary less.
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { ROOT, parseOptions } from '../../e2e/lib.mjs';
 
-const options = parseOptions({ other: '', rev: '', pairs: 3, count: 10_000, senders: 5000, kills: 5, latencySeconds: 20 });
+const options = parseOptions({ other: '', rev: '', pairs: 3, count: 10_000, senders: 5000, kills: 5, latencySeconds: 20, together: false });
 /** @type {[string, string, number][]} Name, field, and 1 where more is better. */
 const FIGURES = [
     ['native transfers/s', 'native', 1], ['ERC-20 transfers/s', 'erc20', 1], ['send to receipt p50, ms', 'latencyP50', -1],
@@ -30,7 +32,11 @@ for (let i = 0; i < options.pairs; i++) {
     console.error(`pair ${i + 1} of ${options.pairs}`);
     const order = i % 2 === 0 ? [options.other, options.otento] : [options.otento, options.other];  // The order alternates.
     const measured = new Map();
-    for (const otento of order) measured.set(otento, await measure(otento));
+    if (options.together) {
+        await Promise.all(order.map(async (otento) => measured.set(otento, await measure(otento))));
+    } else {
+        for (const otento of order) measured.set(otento, await measure(otento));
+    }
     pairs.push([measured.get(options.other), measured.get(options.otento)]);
 }
 console.log(`\n| figure | ${options.rev} | this | ratio, pair by pair | median |\n|---|---|---|---|---|`);
