@@ -57,6 +57,7 @@ export const backups = {
             await s.expectWaitingFor(survivor, []);
             s.members = [];
             s.readOnlyNodes = [survivor];
+        await s.call(survivor, 'eth_blockNumber');  // It rejects its peers before it has opened its RPC port.
         },
     },
 
@@ -201,6 +202,7 @@ async function expectNoNewChain(s, survivor) {
     } else {
         s.members = [];
         s.readOnlyNodes = [survivor];
+        await s.call(survivor, 'eth_blockNumber');  // It rejects its peers before it has opened its RPC port.
     }
 }
 
