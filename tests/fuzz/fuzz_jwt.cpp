@@ -24,6 +24,6 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
         ASSERT(keys->check(token) != jwt::Keys::Verdict::good);
     }
     jwt::Authorizer door([]() -> Result<jwt::Keys, std::string> { return SECRET; }, {}, CLOCK);
-    ASSERT(!door.refusal(text).empty());
+    ASSERT(!door.rejection(text).empty());
     return 0;
 }
