@@ -1,7 +1,8 @@
 // Takes the manual's screenshots of the explorer: a company coin on three real nodes, at desktop and phone size.
 import { mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { check, parseOptions, ROOT, withCluster } from '../e2e/lib.mjs';
+import { check, parseOptions, ROOT } from '../e2e/lib.mjs';
+import { clusterSuite, step } from '../e2e/suite.mjs';
 import { drop, launch, open, pageOf, mockMembers } from './browser.mjs';
 import { deployCoin } from './coin.mjs';
 
@@ -25,7 +26,7 @@ async function work({ contract, wallets, settled, gas }) {
     return last;
 }
 
-await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
+async function takeScreenshots(cluster) {
     const [node] = cluster.nodes;
     const served = await pageOf(node, options['served-by']);
     const browser = await launch();
@@ -73,4 +74,8 @@ await withCluster({ otento: options.otento, nodes: 3 }, async (cluster) => {
         await browser.close();
         served.close();
     }
+}
+
+await clusterSuite("the manual's screenshots", { otento: options.otento, nodes: 3 }, (cluster) => {
+    step('each page is saved at desktop and phone size', () => takeScreenshots(cluster));
 });

@@ -4,7 +4,6 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { inspect } from 'node:util';
 import { alive, prepare, readCluster, ready, start, stop, within, writeCluster } from './cluster/nodes.mjs';
 
 export { random } from '../../scripts/lib/random.mjs';
@@ -295,22 +294,4 @@ export function hardhat(rpc, key = '') {
     return new Promise((done, fail) => execFile(process.execPath, [join(folder, 'session.cjs')], { cwd: folder, timeout: 120_000,
         env: { ...process.env, OTENTO_RPC: rpc, OTENTO_KEY: key, HARDHAT_CONFIG: join(folder, 'hardhat.config.cjs') } },
     (error, stdout, stderr) => error ? fail(new Error(`hardhat: ${error.message} ${stderr}`)) : done(JSON.parse(stdout))));
-}
-
-/// Runs `body` with a cluster, stops it in any case and ends the process with what came out.
-export async function withCluster(options, body) {
-    let cluster;
-    let failure = null;
-    try {
-        cluster = await Cluster.start(options);
-        // A promise that fails while another one is awaited must not end the process over running nodes.
-        const stray = new Promise((_, fail) => process.on('unhandledRejection', fail));
-        await Promise.race([body(cluster), stray]);
-    } catch (error) {
-        failure = error;
-        console.error(`\nfailed: ${inspect(error)}`);
-        cluster?.describe();
-    }
-    if (cluster) await cluster.stop({ keep: failure !== null });
-    process.exit(failure ? 1 : 0);
 }
