@@ -49,8 +49,18 @@ std::vector<PoolIndex::Entry> PoolIndex::content() const {
 }
 
 std::vector<PoolIndex::Entry> PoolIndex::content_of(const Address& sender) const {
-    std::vector<Entry> out = content();
-    std::erase_if(out, [&](const Entry& entry) { return entry.tx->sender != sender; });
+    std::vector<Entry> out;
+    by_sender_[shard_of(sender)].with([&](const BySender& map) {
+        if (const auto found = map.find(sender); found != map.end()) {
+            for (const auto& [nonce, tx] : found->second) {
+                out.push_back({.tx = tx});
+            }
+        }
+    });
+    const std::optional<uint64_t> next = next_nonce(sender);
+    for (Entry& entry : out) {
+        entry.executable = next && entry.tx->tx.nonce < *next;
+    }
     return out;
 }
 
@@ -67,6 +77,8 @@ Arrivals PoolIndex::arrivals(uint64_t from) const {
 
 void PoolIndex::insert(RecoveredPtr tx) {
     const Hash hash = tx->hash;
+    by_sender_[shard_of(tx->sender)].with(
+        [&](BySender& map) { map[tx->sender][tx->tx.nonce] = tx; });
     by_hash_[shard_of(hash)].with([&](ByHash& map) { map.insert_or_assign(hash, std::move(tx)); });
 }
 
@@ -82,10 +94,23 @@ void PoolIndex::announce(const Hash& hash) {
 }
 
 RecoveredPtr PoolIndex::erase(const Hash& hash) {
-    return by_hash_[shard_of(hash)].with([&](ByHash& map) -> RecoveredPtr {
+    RecoveredPtr tx = by_hash_[shard_of(hash)].with([&](ByHash& map) -> RecoveredPtr {
         auto node = map.extract(hash);
         return node ? std::move(node.mapped()) : nullptr;
     });
+    if (tx) {
+        by_sender_[shard_of(tx->sender)].with([&](BySender& map) {
+            const auto account = map.find(tx->sender);
+            const auto entry = account->second.find(tx->tx.nonce);
+            if (entry->second == tx) {  // Otherwise a replacement has taken its nonce.
+                account->second.erase(entry);
+            }
+            if (account->second.empty()) {
+                map.erase(account);
+            }
+        });
+    }
+    return tx;
 }
 
 void PoolIndex::set_next_nonce(const Address& address, std::optional<uint64_t> nonce) {

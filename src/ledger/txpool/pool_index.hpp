@@ -6,6 +6,7 @@
 
 #include <array>
 #include <atomic>
+#include <map>
 #include <unordered_map>
 #include <vector>
 
@@ -32,6 +33,7 @@ class PoolIndex {
     [[nodiscard]] PoolCounts counts() const noexcept;
     /// All transactions, ordered by sender and nonce. Costs a walk over the pool.
     [[nodiscard]] std::vector<Entry> content() const;
+    /// Returns one sender's transactions in nonce order.
     [[nodiscard]] std::vector<Entry> content_of(const Address& sender) const;
 
     /// What came from number `from` on, as far as it is among the last ARRIVALS_KEPT.
@@ -55,10 +57,12 @@ class PoolIndex {
 
     static constexpr size_t SHARDS = 16;
     using ByHash = std::unordered_map<Hash, RecoveredPtr>;
+    using BySender = std::unordered_map<Address, std::map<uint64_t, RecoveredPtr>>;
     using Nonces = std::unordered_map<Address, uint64_t>;
     [[nodiscard]] static size_t shard_of(BytesView key) noexcept { return key[0] % SHARDS; }
 
     std::array<Guarded<ByHash>, SHARDS> by_hash_;
+    std::array<Guarded<BySender>, SHARDS> by_sender_;
     std::array<Guarded<Nonces>, SHARDS> next_nonces_;
     Guarded<Ring> arrivals_;
     std::atomic<size_t> executable_{0};

@@ -223,9 +223,10 @@ void TxPool::swap_in(Entry& entry, Account& account, RecoveredPtr tx, Origin ori
     account.cost -= entry.cost;
     entry.cost = *execution::cost_max(tx->tx, head_.rules);
     account.cost += entry.cost;
-    index_->erase(entry.tx->hash);
+    const Hash replaced = entry.tx->hash;
     entry.tx = tx;
-    index_->insert(std::move(tx));
+    index_->insert(std::move(tx));  // This comes first, so that readers never see the nonce unused.
+    index_->erase(replaced);
 }
 
 void TxPool::set_origin(Entry& entry, Origin origin) {
