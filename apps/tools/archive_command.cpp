@@ -108,7 +108,8 @@ Result<std::vector<std::unique_ptr<follow::Source>>, std::string> open_sources(
     std::vector<std::unique_ptr<follow::Source>> out;
     for (const std::string& endpoint : endpoints) {
         auto transport = client::open_transport(
-            endpoint, {.timeout_ms = SOURCE_TIMEOUT_MS, .interrupted = stop_wanted});
+            endpoint,
+            {.timeout_ms = SOURCE_TIMEOUT_MS, .interrupted = stop_wanted, .accepts_stale = true});
         if (!transport) {
             return Err(transport.error().detail);
         }

@@ -127,7 +127,8 @@ int run_follow(const config::CommandLine& line) {
                              options->datadir, *ended)},
             options->json);
     }
-    auto transport = client::open_transport(options->from, {.interrupted = stop_wanted});
+    auto transport =
+        client::open_transport(options->from, {.interrupted = stop_wanted, .accepts_stale = true});
     if (!transport) {
         return report_failure(
             {.code = follow::SOURCE_UNAVAILABLE, .text = transport.error().detail}, options->json);

@@ -141,6 +141,17 @@ std::optional<ordering::NodeId> Relay::held_for(const Hash& hash) const {
     return found->second.origin == options_.raft_id ? 0 : found->second.origin;
 }
 
+std::vector<EncodedTransaction> Relay::copies_of(std::span<const ordering::NodeId> origins) const {
+    std::vector<EncodedTransaction> out;
+    for (const auto& [hash, held] : held_) {
+        if (held.origin == options_.raft_id ||
+            std::ranges::find(origins, held.origin) != origins.end()) {
+            out.push_back(held.tx);
+        }
+    }
+    return out;
+}
+
 std::vector<EncodedTransaction> Relay::unsettled() {
     std::vector<EncodedTransaction> out;
     for (const Held* held : by_arrival([](const Held&) { return true; })) {

@@ -152,6 +152,10 @@ class Relay {
     /// transaction; 0 if a restart has lost that ID. Returns nothing if this node does not store
     /// the transaction for another member.
     [[nodiscard]] std::optional<ordering::NodeId> held_for(const Hash& hash) const;
+    /// Returns the backup copies that this node stores for these members, and those whose member a
+    /// restart has lost.
+    [[nodiscard]] std::vector<EncodedTransaction> copies_of(
+        std::span<const ordering::NodeId> origins) const;
     /// Stops tracking these transactions, because other members have become responsible for them.
     void settle(std::span<const Hash> hashes);
     /// Returns true if so many client responses are overdue that the node should stop accepting

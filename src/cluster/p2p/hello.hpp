@@ -75,6 +75,9 @@ enum class Refusal : uint8_t {
 constexpr uint64_t KEEPS_TRANSACTIONS = 1;  ///< Channel::keep and Channel::kept.
 constexpr uint64_t ANSWERS_READS = 2;       ///< Channel::read and Channel::read_answer.
 constexpr uint64_t TAKES_HINTS = 4;         ///< Channel::hints, and hints in Channel::keep.
+constexpr uint64_t SHARES_SESSIONS = 8;     ///< Channel::consistency.
+/// The process gives its clients session guarantees, so it announces each block before it shows it.
+constexpr uint64_t ANNOUNCES_HEADS = 16;
 
 struct News {
     uint64_t unix_ms = 0;         ///< What the sender's wall clock says.

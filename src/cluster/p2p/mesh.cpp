@@ -601,10 +601,11 @@ bool Mesh::knows(const Peer& peer, uint8_t kind) {
     constexpr auto kind_of = [](Channel channel) {
         return static_cast<uint8_t>(FrameKind::channel_base) + static_cast<uint8_t>(channel);
     };
-    const uint64_t wanted = kind < kind_of(Channel::keep)    ? 0
-                            : kind < kind_of(Channel::read)  ? KEEPS_TRANSACTIONS
-                            : kind < kind_of(Channel::hints) ? ANSWERS_READS
-                                                             : TAKES_HINTS;
+    const uint64_t wanted = kind < kind_of(Channel::keep)          ? 0
+                            : kind < kind_of(Channel::read)        ? KEEPS_TRANSACTIONS
+                            : kind < kind_of(Channel::hints)       ? ANSWERS_READS
+                            : kind < kind_of(Channel::consistency) ? TAKES_HINTS
+                                                                   : SHARES_SESSIONS;
     return (peer.counters->understands.load() & wanted) == wanted;
 }
 

@@ -52,8 +52,9 @@ enum class Channel : uint8_t {
     read = 6,          ///< Up to where a fresh read has to go, member to leader.
     read_answer = 7,   ///< Its answer.
     hints = 8,         ///< For the senders of a block, leader to member.
+    consistency = 9,   ///< Messages for the session guarantees, between any two members.
 };
-constexpr Channel LAST_CHANNEL = Channel::hints;
+constexpr Channel LAST_CHANNEL = Channel::consistency;
 
 struct NetworkOptions {
     Hash secret_key;  ///< Node key.

@@ -445,7 +445,7 @@ TEST_F(NetworkTest, a_peer_of_the_first_release_is_sent_nothing_that_it_does_not
         nodes.push_back(std::make_unique<Node>(id));
     }
     node(2).options.understands = 0;
-    node(3).options.understands |= TAKES_HINTS;
+    node(3).options.understands |= TAKES_HINTS | SHARES_SESSIONS;
     for (const auto& each : nodes) {
         each->start();
     }

@@ -20,6 +20,9 @@ class HttpTransport final : public Transport {
                    .timeout_ms = options.timeout_ms,
                    .response_bytes_max = options.response_bytes_max,
                    .interrupted = options.interrupted} {
+        if (options.accepts_stale) {
+            request_.headers.emplace_back("Otento-Fresh: false");
+        }
         if (!options.bearer.empty()) {
             request_.headers.push_back("Authorization: Bearer " + options.bearer);
         }

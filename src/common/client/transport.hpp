@@ -38,6 +38,9 @@ struct TransportOptions {
     std::function<bool()> interrupted = {};
     /// Bearer token that authenticates HTTP requests. Empty sends none.
     std::string bearer = {};
+    /// If true, a node with session guarantees responds from its own chain without asking the
+    /// cluster, so that it can be read even after the cluster has lost its majority.
+    bool accepts_stale = false;
 };
 
 /// A JSON-RPC connection to one node. After a failure, the next call reconnects. Not thread-safe.

@@ -232,6 +232,10 @@ Result<Process, std::string> start_node(const std::string& folder, const Fleet& 
                                        "eth,net,web3,raft,otento,txpool,quorumPermission",
                                        "--http.corsdomain",
                                        "*"};
+    // During an upgrade or a rollback, a node may run a release that lacks this flag.
+    if (output_of({node.binary, "--help"}).value_or("").contains("--rpc.consistent")) {
+        arguments.emplace_back("--rpc.consistent");
+    }
     TRY(const NodeFlags access, access_flags(folder, fleet, node));
     for (const NodeFlags& flags : {access, fleet.flags, listener_flags(node)}) {
         arguments.insert(arguments.end(), flags.begin(), flags.end());

@@ -352,6 +352,10 @@ void add_rpc(std::vector<Flag>& out, NodeOptions& o) {
             {{"rpc.batch-response-max-size"},
              {bytes, o.rpc_batch_bytes_max},
              "Maximum size of the response to a JSON-RPC batch, in bytes"},
+            {{"rpc.consistent"},
+             {toggle, o.rpc_consistent},
+             "Give clients session guarantees, so that the nodes behind a load balancer behave "
+             "like a single node; set it on all nodes"},
             {{"rpc.logblocksmax"},
              {number, o.rpc_log_blocks_max},
              "Maximum number of blocks that one eth_getLogs call may search; 0 for no limit"},

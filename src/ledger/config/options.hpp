@@ -119,6 +119,7 @@ struct NodeOptions {
     uint64_t rpc_batch_bytes_max = 25'000'000;
     uint64_t rpc_log_blocks_max = 0;   ///< 0: no limit.
     uint64_t rpc_log_results_max = 0;  ///< 0: no limit.
+    bool rpc_consistent = false;       ///< If true, the node gives its clients session guarantees.
 
     // Ledger.
     std::optional<uint64_t> gas_limit_ceiling;  ///< --miner.gaslimit

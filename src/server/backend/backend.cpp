@@ -34,6 +34,13 @@ bool is_here(const txpool::Rejection& refusal) {
            refusal == txpool::Rejection(txpool::PoolError::already_mined);
 }
 
+/// Returns true if a later block could make the rejected transaction valid.
+bool may_pass_later(const txpool::Rejection& rejection) {
+    return rejection == txpool::Rejection(txpool::PoolError::account_limit) ||
+           (std::holds_alternative<txpool::TxError>(rejection) &&
+            rejection != txpool::Rejection(txpool::TxError::nonce_too_low));
+}
+
 }  // namespace
 
 rpc::ClusterMember to_cluster_member(const consensus::MemberAddress& address) {
@@ -93,16 +100,36 @@ std::string NodeBackend::rejection_reason() const {
     return outside_reason();
 }
 
+/// With session guarantees, a transaction that this node's state rejects is tried once more after a
+/// catch-up, because the client may have seen the block that funds or permits it on another node.
+/// Transactions that are accepted do not wait.
 void NodeBackend::submit_transaction(Bytes encoded, std::function<void(rpc::SubmitAnswer)> done) {
-    parts_.admission.submit(
-        std::move(encoded), rejection_reason(),
-        [done = std::move(done)](const Hash& hash, const txpool::Outcome& outcome) {
-            done({.accepted = outcome.has_value(),
-                  .hash = hash,
-                  .error = outcome ? std::string() : to_string(outcome.error()),
-                  .known = !outcome && is_here(outcome.error()),
-                  .code = outcome ? nullptr : rpc::rejection_code(outcome.error())});
+    auto respond = [done = std::move(done)](const Hash& hash, const txpool::Outcome& outcome) {
+        done({.accepted = outcome.has_value(),
+              .hash = hash,
+              .error = outcome ? std::string() : to_string(outcome.error()),
+              .known = !outcome && is_here(outcome.error()),
+              .code = outcome ? nullptr : rpc::rejection_code(outcome.error())});
+    };
+    if (parts_.sessions == nullptr) {
+        parts_.admission.submit(std::move(encoded), rejection_reason(), std::move(respond));
+        return;
+    }
+    auto retry = [this, encoded, head = parts_.chain.head_number(), respond = std::move(respond)](
+                     const Hash& hash, const txpool::Outcome& outcome) {
+        if (outcome || !may_pass_later(outcome.error())) {
+            respond(hash, outcome);
+            return;
+        }
+        parts_.sessions->prepare({}, [=, this](const auto& snapshot) {
+            if (snapshot && snapshot->head.number > head) {
+                parts_.admission.submit(encoded, rejection_reason(), respond);
+            } else {
+                respond(hash, outcome);
+            }
         });
+    };
+    parts_.admission.submit(std::move(encoded), rejection_reason(), std::move(retry));
 }
 
 void NodeBackend::await_block(const Hash& tx_hash, uint64_t deadline_ns,
@@ -135,8 +162,10 @@ std::vector<txpool::PoolIndex::Entry> NodeBackend::pool_content(
 }
 
 Result<uint64_t, chain::ReadFault> NodeBackend::pending_nonce(const Address& address) const {
+    // The pool is read first. A transaction that leaves it afterwards is then in the chain.
+    const uint64_t pooled = parts_.pool->next_nonce(address).value_or(0);
     TRY(const uint64_t committed, chain::next_nonce(*view(), address));
-    return std::max(committed, parts_.pool->next_nonce(address).value_or(0));
+    return std::max(committed, pooled);
 }
 
 std::string NodeBackend::client_version() const {

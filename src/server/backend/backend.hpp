@@ -41,6 +41,7 @@ class NodeBackend final : public rpc::Backend {
         runtime::LedgerHost& ledger;
         const p2p::Network& network;
         rpc::LocalAccounts& accounts;
+        consistency::Service* sessions = nullptr;  ///< Null if the session guarantees are off.
     };
 
     NodeBackend(BackendOptions options, Parts parts);
@@ -62,6 +63,7 @@ class NodeBackend final : public rpc::Backend {
     [[nodiscard]] Result<uint64_t, chain::ReadFault> pending_nonce(
         const Address& address) const override;
 
+    [[nodiscard]] consistency::Service* sessions() const override { return parts_.sessions; }
     [[nodiscard]] rpc::LocalAccounts& local_accounts() override { return parts_.accounts; }
 
     [[nodiscard]] std::string client_version() const override;

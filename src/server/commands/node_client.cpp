@@ -20,7 +20,8 @@ Result<std::string, std::string> endpoint_of(const config::CommandLine& line) {
 
 Result<BatchResponse, std::string> call_node(const std::string& endpoint, std::string_view batch,
                                              uint32_t timeout_ms) {
-    auto transport = client::open_transport(endpoint, {.timeout_ms = timeout_ms});
+    auto transport =
+        client::open_transport(endpoint, {.timeout_ms = timeout_ms, .accepts_stale = true});
     if (!transport) {
         return Err(transport.error().detail);
     }

@@ -12,6 +12,7 @@ sync::Dialer PeerSettings::dialer() const {
 p2p::NetworkOptions PeerSettings::network_options() const {
     p2p::NetworkOptions out;
     out.understands |= crypto::uses_hints() ? p2p::TAKES_HINTS : 0;
+    out.understands |= p2p::SHARES_SESSIONS | (options_.rpc_consistent ? p2p::ANNOUNCES_HEADS : 0);
     out.secret_key = keys_.secret_key;
     out.network_id = network_id();
     out.genesis_hash = chain_.genesis_hash();

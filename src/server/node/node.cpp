@@ -91,6 +91,7 @@ struct Node::Components {
     std::unique_ptr<runtime::RelayHost> relay;
     std::unique_ptr<runtime::LedgerHost> ledger;
     std::unique_ptr<runtime::TransactionAdmission> admission;
+    std::unique_ptr<runtime::ConsistencyHost> consistency;
     std::unique_ptr<sync::StateServer> state_server;
     std::unique_ptr<runtime::Permissions> permissions;
     runtime::ContractAllowlist contract_allowlist;
@@ -375,6 +376,11 @@ StartResult Node::Components::open_ledger() {
     admission =
         std::make_unique<runtime::TransactionAdmission>(runtime::TransactionAdmission::Parts{
             chain(), *orderer, pool_index, pool->limits(), *ledger, clock});
+    const auto is_cut_off = [this] {
+        return !chain_repair->replay_notice().empty() || member_backend->raft_role().empty();
+    };
+    consistency = std::make_unique<runtime::ConsistencyHost>(runtime::ConsistencyHost::Parts{
+        identity.raft_id, chain(), pool_index, *relay, *orderer, clock, is_cut_off});
     return {};
 }
 
@@ -454,7 +460,7 @@ Result<p2p::NetworkOptions, std::string> Node::Components::create_router() {
         return config::load_static_nodes(root).value_or(sync::InitialMembers{});
     };
     router = std::make_unique<runtime::FrameRouter>(
-        runtime::FrameRouter::Parts{*orderer, *ledger, *relay, *state_server, chain(),
+        runtime::FrameRouter::Parts{*orderer, *ledger, *relay, *consistency, *state_server, chain(),
                                     maybe_removed, accept_handoff, initial_members,
                                     options.accept_join_token, *permissions, contract_allowlist,
                                     on_log_lost, joined_later},
@@ -481,6 +487,7 @@ StartResult Node::Components::start_network() {
     }
     network = *std::move(started);
     relay->start(*ledger, *network);
+    consistency->start(*network);
     router->connect(*network);
     logger::info("start", "6 p2p: listening on {} port {}, raft port {}, TLS 1.3",
                  options.listen_host, network->p2p_port(), network->raft_port());
@@ -534,7 +541,8 @@ void Node::Components::create_member_backend() {
                     return lifecycle::identity_notice(*generation, *status_exchange, *cluster_join);
                 }},
         backend::NodeBackend::Parts{chain(), pool_index, *admission, *relay, *orderer, *ledger,
-                                    *network, *accounts});
+                                    *network, *accounts,
+                                    options.rpc_consistent ? consistency.get() : nullptr});
 }
 
 /// Starts the announcer thread and the JSON-RPC servers.
@@ -601,6 +609,9 @@ void Node::Components::stop() {
     if (listeners) {
         listeners->stop();
     }
+    if (consistency) {
+        consistency->stop();
+    }
     slow_rpc.stop();
     announcer.stop();
     if (orderer) {
@@ -642,6 +653,7 @@ void Node::Components::close_chain() {
     generation.reset();
     health_monitor.reset();
     status_exchange.reset();
+    consistency.reset();
     admission.reset();
     ledger.reset();
     relay.reset();

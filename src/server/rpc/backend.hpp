@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cluster/autopilot/autopilot.hpp>
+#include <cluster/consistency/service.hpp>
 #include <common/base/bytes.hpp>
 #include <common/base/error_code.hpp>
 #include <common/base/result.hpp>
@@ -135,12 +136,15 @@ class Backend {
     [[nodiscard]] virtual txpool::PoolCounts pool_counts() const = 0;
     /// What has come into this node's pool since; UINT64_MAX: only where that list ends.
     [[nodiscard]] virtual txpool::Arrivals pool_arrivals(uint64_t from) const = 0;
-    /// By sender and nonce; of one sender, or of all. Costs a walk over the pool.
+    /// By sender and nonce; of one sender, or of all. All cost a walk over the pool.
     [[nodiscard]] virtual std::vector<txpool::PoolIndex::Entry> pool_content(
         const std::optional<Address>& sender) const = 0;
     /// Next nonce counting the local pool.
     [[nodiscard]] virtual Result<uint64_t, chain::ReadFault> pending_nonce(
         const Address& address) const = 0;
+
+    /// Returns the provider of the session guarantees, or null if this node gives none.
+    [[nodiscard]] virtual consistency::Service* sessions() const { return nullptr; }
 
     /// The accounts this node signs for.
     [[nodiscard]] virtual LocalAccounts& local_accounts() = 0;

@@ -1,6 +1,7 @@
 // debug_getRaw*: encodings as they are hashed. debug_verbosity: what the log says.
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
+#include <server/rpc/cluster_pool.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/lookup.hpp>
 
@@ -56,11 +57,11 @@ Answer debug_get_raw_receipts(Context& context, const Params& params, Writer& ou
 
 Answer debug_get_raw_transaction(Context& context, const Params& params, Writer& out) {
     TRY(const auto hash, params.required(0, jsonrpc::decode_hash));
-    TRY(const auto mined, find_mined(*context.view, hash));
-    if (mined) {
+    TRY(const Found found, find_anywhere(context, hash));
+    if (const auto& mined = found.mined) {
         out.data(types::encode_transaction(mined->block->block->transactions[mined->index]));
-    } else if (const auto pooled = context.backend.pool_transaction(hash)) {
-        out.data(*pooled->encoded);
+    } else if (found.pooled) {
+        out.data(*found.pooled->encoded);
     } else {
         out.data({});
     }

@@ -4,6 +4,7 @@
 #include <common/jsonrpc/envelope.hpp>
 #include <server/rpc/discover.hpp>
 #include <server/rpc/errors.hpp>
+#include <server/rpc/session_query.hpp>
 
 #include <algorithm>
 #include <atomic>
@@ -75,12 +76,33 @@ class Run : public std::enable_shared_from_this<Run> {
           document_(std::move(document)),
           message_(jsonrpc::read_message(document_.root(), dispatcher.options_.batch_items_max)),
           respond_(std::move(respond)),
-          view_(dispatcher.backend_.view()),
           answers_(message_.requests.size()) {
         const uint64_t timeout_ms = dispatcher.options_.request_timeout_ms;
         if (timeout_ms != 0) {
             deadline_ns_ = dispatcher.clock_.monotonic_ns() + timeout_ms * 1'000'000;
         }
+    }
+
+    /// Obtains the chain view that all calls share, and then runs them.
+    void begin() {
+        sessions_ = caller_.accepts_stale ? nullptr : dispatcher_.backend_.sessions();
+        std::optional<consistency::Query> query;
+        for (size_t i = 0; sessions_ != nullptr && i < message_.requests.size(); ++i) {
+            const Request& request = message_.requests[i];
+            if (!request.error && dispatcher_.find(request.method) != nullptr) {
+                extend_session_query(query, request, dispatcher_.backend_);
+            }
+        }
+        view_ = !query           ? dispatcher_.backend_.view()
+                : query->empty() ? sessions_->current_view()
+                                 : nullptr;
+        if (view_) {
+            drive();
+            return;
+        }
+        sessions_->prepare(*std::move(query), [self = shared_from_this()](auto snapshot) {
+            self->resume(std::move(snapshot));
+        });
     }
 
     /// Runs calls in order until one has to wait for others, or for the executor.
@@ -106,6 +128,19 @@ class Run : public std::enable_shared_from_this<Run> {
     }
 
   private:
+    void resume(std::optional<consistency::Snapshot> snapshot) {
+        if (snapshot) {
+            view_ = std::move(snapshot->head.view);
+            pending_ = std::move(snapshot->pending);
+        } else {
+            unavailable_ = session_unavailable(dispatcher_.backend_);
+            if (caller_.unavailable) {
+                *caller_.unavailable = true;
+            }
+        }
+        drive();
+    }
+
     /// True when no reply is awaited. Otherwise the driver's token is gone and the last reply
     /// drives on.
     bool release_and_reacquire() {
@@ -160,6 +195,9 @@ class Run : public std::enable_shared_from_this<Run> {
                 return coded_error(error_codes::NODE_NOT_SERVING, std::move(reason));
             }
         }
+        if (unavailable_) {
+            return unavailable_;
+        }
         if (bytes_.load(std::memory_order_relaxed) > dispatcher_.options_.batch_bytes_max) {
             return Error{.code = jsonrpc::RESPONSE_TOO_LARGE, .message = "response too large"};
         }
@@ -180,7 +218,8 @@ class Run : public std::enable_shared_from_this<Run> {
                 .view = view_,
                 .clock = dispatcher_.clock_,
                 .deadline_ns = deadline_ns_,
-                .caller = caller_};
+                .caller = caller_,
+                .pending = pending_ ? &*pending_ : nullptr};
     }
 
     std::string run_sync(const Request& request, const Method& method) {
@@ -225,7 +264,9 @@ class Run : public std::enable_shared_from_this<Run> {
                 return;
             }
             Context seen = context();
-            method.async(seen, params, reply);
+            const bool announces = sessions_ != nullptr && shows_newest_block(method.name);
+            method.async(seen, params,
+                         announces ? after_announcement(dispatcher_.backend_, reply) : reply);
         } catch (const std::exception& exception) {
             reply(Err(crashed(method.name, exception.what())));
         }
@@ -269,7 +310,10 @@ class Run : public std::enable_shared_from_this<Run> {
     /// One for all calls of a batch. Clients rely on it: ethers asks for a receipt and for the
     /// height in one batch, and waits for the next block if there is no receipt. Were the height
     /// newer, and no other block came, it would wait for ever.
-    const std::shared_ptr<const chain::ChainView> view_;
+    std::shared_ptr<const chain::ChainView> view_;
+    consistency::Service* sessions_ = nullptr;  ///< Null if the request has no session guarantees.
+    std::optional<consistency::Pending> pending_;
+    std::optional<Error> unavailable_;  ///< Set if the session guarantees cannot be given.
     std::vector<std::string> answers_;  ///< Each slot is written by one thread, once.
     uint64_t deadline_ns_ = UINT64_MAX;
     std::atomic<size_t> bytes_ = 0;
@@ -324,7 +368,7 @@ void Dispatcher::handle(std::string body, Respond respond, Caller caller) {
         return;
     }
     std::make_shared<Run>(*this, *std::move(document), std::move(respond), std::move(caller))
-        ->drive();
+        ->begin();
 }
 
 std::vector<std::string> all_modules() {

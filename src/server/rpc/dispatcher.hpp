@@ -21,7 +21,7 @@ struct Interests {
     Interests(const Backend& backend, const Clock& clock, Confirmations& waiting,
               const std::function<void()>& wake)
         : confirmations(waiting),
-          filters(clock),
+          filters(clock, backend.sessions()),
           subscriptions(backend, waiting, wake),
           member_waits(backend, clock, wake),
           block_waits(backend, clock, wake) {}

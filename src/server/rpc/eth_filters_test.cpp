@@ -44,6 +44,50 @@ TEST_F(EthFiltersTest, a_log_filter_shows_later_logs_and_all_on_request) {
     EXPECT_NE(all.find(R"("blockNumber":"0x2")"), std::string::npos) << all;
 }
 
+TEST_F(EthFiltersTest, a_log_filter_keeps_to_its_block_range) {
+    const std::string closed = call("eth_newFilter", R"([{"fromBlock":"0x2","toBlock":"0x3"}])");
+    const std::string open = call("eth_newFilter", R"([{"fromBlock":"0x4"}])");
+    const auto blocks_in = [this](const std::string& id) {
+        const std::string logs = changes(id);
+        std::string out;
+        for (const char digit : std::string("12345")) {
+            if (logs.find(std::string(R"("blockNumber":"0x)") + digit) != std::string::npos) {
+                out += digit;
+            }
+        }
+        return out;
+    };
+    mine_log();
+    EXPECT_EQ(changes(closed), "[]");
+    for (int i = 0; i < 4; ++i) {
+        mine_log();
+    }
+    EXPECT_EQ(blocks_in(closed), "23");
+    EXPECT_EQ(changes(closed), "[]");
+    EXPECT_EQ(blocks_in(open), "45");
+    EXPECT_EQ(call("eth_newFilter", R"([{"fromBlock":"0x3","toBlock":"0x2"}])"),
+              "error -32602 invalid block range params");
+}
+
+TEST_F(EthFiltersTest, a_backlog_beyond_the_block_limit_takes_several_polls) {
+    restart({.log_blocks_max = 2});
+    const std::string id = call("eth_newFilter", "[{}]");
+    for (int i = 0; i < 3; ++i) {
+        mine_log();
+    }
+    EXPECT_NE(changes(id).find(R"("blockNumber":"0x2")"), std::string::npos);
+    EXPECT_NE(changes(id).find(R"("blockNumber":"0x3")"), std::string::npos);
+    EXPECT_EQ(changes(id), "[]");
+}
+
+TEST_F(EthFiltersTest, an_id_has_no_leading_zero) {
+    for (int i = 0; i < 200; ++i) {
+        const std::string id = call("eth_newBlockFilter");
+        ASSERT_EQ(id.size(), Filters::ID_LENGTH + 2);
+        ASSERT_NE(id[3], '0') << id;
+    }
+}
+
 TEST_F(EthFiltersTest, what_could_not_be_read_is_shown_later) {
     const std::string id = call("eth_newBlockFilter");
     chain().mine({});
@@ -86,7 +130,7 @@ TEST_F(EthFiltersTest, filters_end_on_request_or_when_idle) {
 
 TEST_F(EthFiltersTest, too_many_filters_are_rejected_until_some_expire) {
     for (size_t i = 0; i < Filters::COUNT_MAX; ++i) {
-        ASSERT_TRUE(interests.filters.add({}));
+        interests.filters.add({}, [](const auto& id) { ASSERT_TRUE(id); });
     }
     EXPECT_TRUE(call("eth_newBlockFilter").starts_with("error -32005"))
         << call("eth_newBlockFilter");

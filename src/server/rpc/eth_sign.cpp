@@ -3,6 +3,7 @@
 // eth_fillTransaction, for keys that are elsewhere.
 #include <common/base/rlp.hpp>
 #include <common/jsonrpc/forms.hpp>
+#include <server/rpc/cluster_pool.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/fill.hpp>
 #include <server/rpc/lookup.hpp>
@@ -51,7 +52,7 @@ Answer eth_fill_transaction(Context& context, const Params& params, Writer& out)
     const auto nonce = call.nonce;
     TRY(auto tx, fill(context, std::move(call)));
     if (!nonce) {
-        TRY(tx.nonce, available(context.backend.pending_nonce(from)));
+        TRY(tx.nonce, available(pending_nonce(context.backend, context.pending, from)));
     }
     write_prepared(tx, encode_unsigned(tx), from, out);
     return {};
@@ -60,7 +61,7 @@ Answer eth_fill_transaction(Context& context, const Params& params, Writer& out)
 Answer eth_pending_transactions(Context& context, const Params&, Writer& out) {
     const auto keys = context.backend.local_accounts().keys.list();
     out.begin_array();
-    for (const auto& entry : context.backend.pool_content(std::nullopt)) {
+    for (const auto& entry : pool_content(context, std::nullopt)) {
         const types::RecoveredTransaction& tx = *entry.tx;
         if (std::ranges::find(keys, tx.sender, &keystore::StoredKey::address) != keys.end()) {
             write_pooled(tx, out);
@@ -77,7 +78,7 @@ Result<types::Transaction, Error> find_described(const Context& context,
         return Err(server_error("missing transaction nonce in transaction spec"));
     }
     const Bytes data = call.input ? *call.input : call.data.value_or(Bytes{});
-    for (const auto& entry : context.backend.pool_content(call.from.value_or(Address{}))) {
+    for (const auto& entry : pool_content(context, call.from.value_or(Address{}))) {
         const types::Transaction& tx = entry.tx->tx;
         if (tx.nonce == *call.nonce && tx.to == call.to && tx.data == data &&
             tx.value == call.value.value_or(uint256{})) {

@@ -1,5 +1,6 @@
 // eth_* methods that read accounts.
 #include <common/base/hex.hpp>
+#include <server/rpc/cluster_pool.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/lookup.hpp>
 
@@ -46,7 +47,8 @@ Answer eth_get_transaction_count(Context& context, const Params& params, Writer&
     TRY(const auto address, params.required(0, jsonrpc::decode_address));
     TRY(const auto param, block_param(params, 1));
     if (param.tag == jsonrpc::BlockParam::Tag::pending) {
-        TRY(const uint64_t nonce, available(context.backend.pending_nonce(address)));
+        TRY(const uint64_t nonce,
+            available(pending_nonce(context.backend, context.pending, address)));
         out.quantity(nonce);
         return {};
     }

@@ -3,6 +3,7 @@
 #include <server/rpc/errors.hpp>
 #include <server/rpc/log_filter.hpp>
 #include <server/rpc/subscriptions.hpp>
+#include <server/rpc/watched_range.hpp>
 
 #include <fmt/core.h>
 
@@ -25,11 +26,14 @@ Result<Interest, Error> interest_of(const Context& context, const Params& params
         Interest out{.topic = Topic::logs,
                      .filter = std::move(filter).value_or(jsonrpc::LogFilter{})};
         TRY_VOID(check_terms(out.filter, context.options.log_terms_max));
+        TRY_VOID(check_watched_range(out.filter));
         return out;
     }
     if (name == "newPendingTransactions") {
         TRY(const auto full, params.optional(1, jsonrpc::decode_bool));
-        return Interest{.topic = Topic::pending_transactions, .full = full.value_or(false)};
+        const bool shared = context.backend.sessions() != nullptr;
+        return Interest{.topic = shared ? Topic::mined_transactions : Topic::pending_transactions,
+                        .full = full.value_or(false)};
     }
     if (name == "syncing") {
         return Interest{.topic = Topic::syncing};

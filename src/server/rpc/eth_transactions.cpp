@@ -1,4 +1,5 @@
 // eth_* methods that return transactions and receipts.
+#include <server/rpc/cluster_pool.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/lookup.hpp>
 
@@ -6,25 +7,6 @@ namespace otento::rpc {
 namespace {
 
 using Answer = Result<void, Error>;
-
-/// Mined or in the pool. A transaction that is committed between the two questions is found by
-/// asking a newer view again.
-struct Found {
-    std::optional<Mined> mined;
-    types::RecoveredPtr pooled;
-};
-Result<Found, Error> find_anywhere(Context& context, const Hash& hash) {
-    Found out;
-    TRY(out.mined, find_mined(*context.view, hash));
-    if (!out.mined) {
-        out.pooled = context.backend.pool_transaction(hash);
-    }
-    if (!out.mined && !out.pooled) {
-        context.view = context.backend.view();
-        TRY(out.mined, find_mined(*context.view, hash));
-    }
-    return out;
-}
 
 void write_mined(const Context& context, const chain::ExecutedBlock& block, size_t index,
                  Writer& out) {
@@ -167,7 +149,7 @@ void add_transaction_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "eth_getTransactionByHash",
          .signature = "transactionHash -> transaction, mined or in the pool",
-         .summary = "Returns a transaction from a block or from this node's pool, or null if it is "
+         .summary = "Returns a transaction from a block or from the pool, or null if it is "
                     "unknown.",
          .sync = eth_get_transaction_by_hash},
         {.name = "eth_getRawTransactionByHash",

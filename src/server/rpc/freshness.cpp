@@ -21,6 +21,7 @@ Result<void, std::string> take(Freshness& out, std::string_view name, std::strin
             return Err(std::string("the request option 'fresh' must be true or false\n"));
         }
         out.linearizable = value == "true" || value == "1";
+        out.accepts_stale = !out.linearizable;
     }
     return {};
 }

@@ -15,6 +15,9 @@ struct Freshness {
     /// If true, the read is linearizable: before responding, this node must apply everything that
     /// the cluster had committed when the request arrived.
     bool linearizable = false;
+    /// If true, the client has sent `fresh=false`. It accepts this node's own state even if the
+    /// node gives session guarantees by default.
+    bool accepts_stale = false;
     [[nodiscard]] bool asked() const noexcept { return min_block != 0 || linearizable; }
 };
 

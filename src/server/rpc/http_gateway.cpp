@@ -64,23 +64,30 @@ void HttpGateway::handle(HttpRequest request, net::HttpRespond respond) {
         respond(labelled(text(415, "invalid content type, only application/json is supported\n")));
         return;
     }
-    const auto wanted = freshness_of(request);
+    auto wanted = freshness_of(request);
+    if (wanted && backend_.sessions() != nullptr) {
+        wanted->linearizable = false;  // The session guarantees include it, at a lower cost.
+    }
     if (!wanted) {
         respond(labelled(text(400, wanted.error())));
     } else if (wanted->asked()) {
         dispatch_fresh(*wanted, std::move(request), std::move(respond));
     } else {
-        dispatch(std::move(request), std::move(respond));
+        dispatch(*wanted, std::move(request), std::move(respond));
     }
 }
 
-void HttpGateway::dispatch(HttpRequest request, net::HttpRespond respond) {
-    dispatcher_.handle(
-        std::move(request.body),
-        [this, respond = std::move(respond)](std::string answer) {
-            respond(labelled({.body = std::move(answer)}));
-        },
-        Caller(request.client, net::credentials_of(request)));
+void HttpGateway::dispatch(const Freshness& wanted, HttpRequest request, net::HttpRespond respond) {
+    Caller caller(request.client, net::credentials_of(request));
+    caller.accepts_stale = wanted.accepts_stale;
+    caller.unavailable = backend_.sessions() != nullptr ? std::make_shared<bool>(false) : nullptr;
+    auto send = [this, unavailable = caller.unavailable,
+                 respond = std::move(respond)](std::string answer) {
+        // After status 503, a load balancer can try another node.
+        const unsigned status = unavailable && *unavailable ? 503 : 200;
+        respond(labelled({.status = status, .body = std::move(answer)}));
+    };
+    dispatcher_.handle(std::move(request.body), std::move(send), std::move(caller));
 }
 
 void HttpGateway::dispatch_fresh(const Freshness& wanted, HttpRequest request,
@@ -90,9 +97,9 @@ void HttpGateway::dispatch_fresh(const Freshness& wanted, HttpRequest request,
         net::HttpRespond respond;
     };
     auto waiting = std::make_shared<Waiting>(std::move(request), std::move(respond));
-    await_freshness(backend_, wanted, [this, waiting](const std::string& problem) {
+    await_freshness(backend_, wanted, [this, wanted, waiting](const std::string& problem) {
         if (problem.empty()) {
-            dispatch(std::move(waiting->request), std::move(waiting->respond));
+            dispatch(wanted, std::move(waiting->request), std::move(waiting->respond));
             return;
         }
         // A balancer asks the next node.

@@ -43,7 +43,7 @@ class HttpGateway {
     }
 
   private:
-    void dispatch(net::HttpRequest request, net::HttpRespond respond);
+    void dispatch(const Freshness& wanted, net::HttpRequest request, net::HttpRespond respond);
     void dispatch_fresh(const Freshness& wanted, net::HttpRequest request,
                         net::HttpRespond respond);
     [[nodiscard]] net::HttpResponse answer_get(const net::HttpRequest& request) const;

@@ -2,6 +2,7 @@
 
 #include <common/base/clock.hpp>
 #include <ledger/execution/fees.hpp>
+#include <server/rpc/cluster_pool.hpp>
 #include <server/rpc/errors.hpp>
 
 #include <algorithm>
@@ -167,6 +168,15 @@ void write_pooled(const types::RecoveredTransaction& tx, Writer& out) {
     jsonrpc::write_transaction(out, tx.tx, tx.hash, tx.sender, nullptr);
 }
 
+void write_as_pending(const chain::ExecutedBlock& block, size_t index, bool full, Writer& out) {
+    if (full) {
+        jsonrpc::write_transaction(out, block.block->transactions[index], block.tx_hashes[index],
+                                   block.senders[index], nullptr);
+    } else {
+        out.data(block.tx_hashes[index]);
+    }
+}
+
 std::string arrived_transaction(const Backend& backend, const Hash& hash) {
     Writer out;
     if (const auto pooled = backend.pool_transaction(hash)) {
@@ -223,7 +233,7 @@ types::Block pending_block(const Context& context) {
 std::vector<types::RecoveredPtr> pending_transactions(const Context& context) {
     std::vector<types::RecoveredPtr> out;
     uint64_t room = context.view->head()->block->header.gas_limit;
-    for (txpool::PoolIndex::Entry& entry : context.backend.pool_content(std::nullopt)) {
+    for (txpool::PoolIndex::Entry& entry : pool_content(context, std::nullopt)) {
         if (!entry.executable) {
             continue;
         }

@@ -22,6 +22,10 @@ using BlockPtr = std::shared_ptr<const chain::ExecutedBlock>;
 
 [[nodiscard]] Result<Hash, Error> genesis_hash(const chain::ChainView& view);
 
+/// Writes a block's transaction as an event of a pending transaction filter or subscription: its
+/// hash, or if `full` is true, its object without the block's fields.
+void write_as_pending(const chain::ExecutedBlock& block, size_t index, bool full, Writer& out);
+
 /// A mined transaction: its block and place in it.
 struct Mined {
     BlockPtr block;

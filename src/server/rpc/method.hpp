@@ -36,6 +36,11 @@ struct Caller {
     std::shared_ptr<const net::Client> client;  ///< Null: somebody who waits for ever.
     std::shared_ptr<net::MessagePeer> peer;     ///< Can be told of something later; null over HTTP.
     net::Credentials credentials;
+    /// If true, the client wants this node's own state, without session guarantees.
+    bool accepts_stale = false;
+    /// If not null, it is set when no call ran because this node could not give its session
+    /// guarantees. Another node can then serve the request.
+    std::shared_ptr<bool> unavailable;
 };
 
 /// What a method sees of the node. Lives as long as the call.
@@ -51,6 +56,9 @@ struct Context {
     const Clock& clock;
     uint64_t deadline_ns = UINT64_MAX;  ///< Monotonic.
     Caller caller = {};
+    /// The transactions in all members' pools that the request refers to. Null if the request has
+    /// no session guarantees or refers to none. Use the functions in cluster_pool.hpp.
+    const consistency::Pending* pending = nullptr;
     /// Done when the answer is on its way.
     std::vector<std::function<void()>> after_answer = {};
 

@@ -2,6 +2,7 @@
 
 #include <common/crypto/keccak.hpp>
 #include <common/jsonrpc/forms.hpp>
+#include <server/rpc/cluster_pool.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/fill.hpp>
 #include <server/rpc/submit.hpp>
@@ -110,22 +111,25 @@ void send_transaction(const Context& context, const Params& params, KeyOf key_of
     const Address account = send->account;
     const bool taken = context.backend.local_accounts().sends.run(
         account, [backend = &context.backend, cap = context.options.tx_fee_cap_wei,
-                  send = *std::move(send), reply](SendQueue::Done done) mutable {
-            const auto nonce = send.nonce ? Result<uint64_t, chain::ReadFault>(*send.nonce)
-                                          : backend->pending_nonce(send.account);
-            if (nonce) {
-                send.tx.nonce = *nonce;
-            }
-            if (!nonce || !types::sign(send.tx, send.key)) {
-                reply(Err(nonce ? no_signature() : not_available(nonce.error())));
+                  send = *std::move(send), reply](const SendQueue::Done& done) {
+            const Reply finish = [reply, done](Outcome outcome) {
+                reply(std::move(outcome));
                 done();
-                return;
+            };
+            const auto submit_with = [=](const Result<uint64_t, Error>& nonce) {
+                types::Transaction tx = send.tx;
+                tx.nonce = nonce.value_or(0);
+                if (!nonce || !types::sign(tx, send.key)) {
+                    finish(Err(nonce ? no_signature() : nonce.error()));
+                } else {
+                    submit(*backend, cap, types::encode_transaction(tx), finish);
+                }
+            };
+            if (send.nonce) {
+                submit_with(*send.nonce);
+            } else {
+                fetch_pending_nonce(*backend, send.account, submit_with);
             }
-            submit(*backend, cap, types::encode_transaction(send.tx),
-                   [reply, done = std::move(done)](Outcome outcome) {
-                       reply(std::move(outcome));
-                       done();
-                   });
         });
     if (!taken) {
         reply(Err(coded_error(

@@ -6,6 +6,7 @@
 #include <server/rpc/log_filter.hpp>
 #include <server/rpc/lookup.hpp>
 #include <server/rpc/random_id.hpp>
+#include <server/rpc/watched_range.hpp>
 
 #include <fmt/core.h>
 
@@ -76,6 +77,7 @@ class Subscriptions::Subscription {
                  Interest interest, uint64_t next)
         : interest_(std::move(interest)),
           query_(interest_.filter.addresses, interest_.filter.topics),
+          range_(watched_range(interest_.filter)),
           prefix_(fmt::format(R"({{"jsonrpc":"2.0","method":"eth_subscription",)"
                               R"("params":{{"subscription":"{}","result":)",
                               id)),
@@ -99,7 +101,8 @@ class Subscriptions::Subscription {
     }
 
     [[nodiscard]] bool follows_blocks() const {
-        return interest_.topic == Topic::new_heads || interest_.topic == Topic::logs;
+        return interest_.topic == Topic::new_heads || interest_.topic == Topic::logs ||
+               interest_.topic == Topic::mined_transactions;
     }
     /// Returns this subscription's cursor: the number of the first block that its client has not
     /// been sent. For pending transactions, it is a sequence number in the order of arrival in the
@@ -112,7 +115,14 @@ class Subscriptions::Subscription {
         ++next_;
         if (interest_.topic == Topic::new_heads) {
             push(notification.header());
-        } else if (query_.may_match(notification.bloom())) {
+        } else if (interest_.topic == Topic::mined_transactions) {
+            for (size_t i = 0; i < notification.block().tx_hashes.size(); ++i) {
+                Writer out;
+                write_as_pending(notification.block(), i, interest_.full, out);
+                push(out.view());
+            }
+        } else if (notification.number() >= range_.from && notification.number() <= range_.to &&
+                   query_.may_match(notification.bloom())) {
             chain::for_each_match(notification.block(), query_,
                                   [&](const chain::LogAt& at) { push(notification.log(at)); });
         }
@@ -144,6 +154,7 @@ class Subscriptions::Subscription {
 
     const Interest interest_;
     const chain::LogQuery query_;
+    const BlockRange range_;
     const std::string prefix_;
     const std::weak_ptr<net::MessagePeer> peer_;
     Guarded<Phase> phase_;
@@ -267,7 +278,14 @@ void Subscriptions::announce_blocks(Snapshot all) const {
     }
     const auto view = backend_.view();
     uint64_t next = (*std::ranges::min_element(all, {}, next_of))->next();
-    for (; next <= view->head_number(); ++next) {
+    uint64_t last = view->head_number();
+    if (consistency::Service* const sessions = backend_.sessions()) {
+        if (last > sessions->announced_head()) {
+            sessions->announce(last, wake_);
+        }
+        last = std::min(last, sessions->announced_head());
+    }
+    for (; next <= last; ++next) {
         const auto block = view->block(next);
         if (!block || !*block) {
             return;  // A later call sends this block once it can be read.

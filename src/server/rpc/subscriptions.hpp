@@ -17,7 +17,14 @@
 
 namespace otento::rpc {
 
-enum class Topic : uint8_t { new_heads, logs, pending_transactions, syncing, members };
+enum class Topic : uint8_t {
+    new_heads,
+    logs,
+    pending_transactions,  ///< Follows this node's pool.
+    mined_transactions,    ///< Follows the blocks, so it includes the other members' transactions.
+    syncing,
+    members,
+};
 
 struct Interest {
     Topic topic = Topic::new_heads;

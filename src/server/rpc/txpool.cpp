@@ -2,6 +2,7 @@
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
 #include <common/jsonrpc/forms.hpp>
+#include <server/rpc/cluster_pool.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/lookup.hpp>
 
@@ -69,7 +70,7 @@ void write_by_sender(std::span<const Entry> entries, bool executable, WriteTrans
 }
 
 Answer write_pool(const Context& context, WriteTransaction write, Writer& out) {
-    const auto content = context.backend.pool_content(std::nullopt);
+    const auto content = pool_content(context, std::nullopt);
     out.begin_object();
     out.key("pending");
     write_by_sender(content, true, write, out);
@@ -89,7 +90,7 @@ Answer txpool_inspect(Context& context, const Params&, Writer& out) {
 
 Answer txpool_content_from(Context& context, const Params& params, Writer& out) {
     TRY(const auto sender, params.required(0, jsonrpc::decode_address));
-    const auto content = context.backend.pool_content(sender);
+    const auto content = pool_content(context, sender);
     out.begin_object();
     out.key("pending");
     write_by_nonce(content, true, write_pooled, out);
@@ -100,7 +101,7 @@ Answer txpool_content_from(Context& context, const Params& params, Writer& out) 
 }
 
 Answer txpool_status(Context& context, const Params&, Writer& out) {
-    const txpool::PoolCounts counts = context.backend.pool_counts();
+    const txpool::PoolCounts counts = pool_counts(context);
     out.begin_object();
     out.member("pending", counts.executable);
     out.member("queued", counts.queued);

@@ -2,6 +2,7 @@
 // `reason` field is for people; `cause` and the fields that go with it are for programs.
 #include <ledger/execution/validate.hpp>
 #include <ledger/permission/admission.hpp>
+#include <server/rpc/cluster_pool.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/permissions.hpp>
 
@@ -188,8 +189,8 @@ std::string explain_absent(std::optional<uint64_t> keeps_for) {
 /// Returns the otento_whyPending response for a transaction that is in a block or in this node's
 /// pool, or nothing if it is in neither.
 Result<std::optional<std::string>, Error> explain_present(Context& context, const Hash& hash) {
-    const auto pooled = context.backend.pool_transaction(hash);
-    const Entries own = pooled ? context.backend.pool_content(pooled->sender) : Entries{};
+    const auto pooled = pooled_transaction(context, hash);
+    const Entries own = pooled ? pool_content(context, pooled->sender) : Entries{};
     // Read the chain after the pool. Otherwise a transaction that has just moved from the pool into
     // a block would look like a nonce gap.
     context.view = context.backend.view();

@@ -42,6 +42,9 @@ void FrameRouter::on_frame(uint64_t from, p2p::Channel channel, Bytes frame) {
         case p2p::Channel::hints:
             parts_.ledger.hinted(std::move(frame));
             return;
+        case p2p::Channel::consistency:
+            parts_.consistency.receive(from, std::move(frame));
+            return;
         case p2p::Channel::request:
             parts_.raft.receive_request(from, std::move(frame));
             return;
@@ -57,6 +60,7 @@ void FrameRouter::on_frame(uint64_t from, p2p::Channel channel, Bytes frame) {
 
 void FrameRouter::on_peer(uint64_t raft_id, bool connected) {
     told_twice_ = told_twice_ && !connected;
+    parts_.consistency.on_peer(raft_id, connected);
     logger::info("p2p", "member {} is {}", raft_id, connected ? "connected" : "disconnected");
 }
 

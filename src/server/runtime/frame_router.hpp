@@ -6,6 +6,7 @@
 #include <cluster/sync/known_logs.hpp>
 #include <cluster/sync/requests.hpp>
 #include <cluster/sync/state_server.hpp>
+#include <server/runtime/consistency_host.hpp>
 #include <server/runtime/contract_allowlist.hpp>
 #include <server/runtime/ledger_host.hpp>
 #include <server/runtime/orderer_host.hpp>
@@ -23,6 +24,7 @@ class FrameRouter final : public p2p::NetworkEvents {
         OrdererHost& raft;
         LedgerHost& ledger;
         RelayHost& relay;
+        ConsistencyHost& consistency;
         sync::StateServer& state;
         const chain::Chain& chain;
         std::function<void()> maybe_removed;  ///< Somebody says that we are no member.

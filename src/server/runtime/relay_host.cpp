@@ -135,6 +135,11 @@ void RelayHost::find_copy(const Hash& hash,
     inbox_.push_always(FindCopy{.hash = hash, .done = std::move(done)});
 }
 
+void RelayHost::list_copies(std::vector<ordering::NodeId> origins,
+                            std::function<void(std::vector<types::EncodedTransaction>)> done) {
+    inbox_.push_always(ListCopies{.origins = std::move(origins), .done = std::move(done)});
+}
+
 // --- The relay thread
 
 void RelayHost::run() {
@@ -194,6 +199,7 @@ void RelayHost::handle(Message& message) {
             [this](Await& wanted) { await(wanted); },
             [this](const EndWaits& end) { waits_.end_by(end.deadline_ns); },
             [this](const FindCopy& wanted) { wanted.done(relay_.held_for(wanted.hash)); },
+            [this](const ListCopies& wanted) { wanted.done(relay_.copies_of(wanted.origins)); },
         },
         message);
 }

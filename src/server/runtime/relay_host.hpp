@@ -72,6 +72,10 @@ class RelayHost final : private consensus::RelayPort {
     /// Looks up whether this node stores a backup of a pending transaction that another member
     /// accepted. Calls `done` on the relay thread with that member's ID, or with nothing.
     void find_copy(const Hash& hash, std::function<void(std::optional<ordering::NodeId>)> done);
+    /// Calls `done` on the relay thread with the backup copies that this node stores for these
+    /// members.
+    void list_copies(std::vector<ordering::NodeId> origins,
+                     std::function<void(std::vector<types::EncodedTransaction>)> done);
 
   private:
     struct Rejected {
@@ -105,9 +109,13 @@ class RelayHost final : private consensus::RelayPort {
         Hash hash;
         std::function<void(std::optional<ordering::NodeId>)> done;
     };
+    struct ListCopies {
+        std::vector<ordering::NodeId> origins;
+        std::function<void(std::vector<types::EncodedTransaction>)> done;
+    };
     struct Wake {};
     using Message = std::variant<Wake, Rejected, Committed, ordering::Leadership, Received,
-                                 ListUnsettled, Settle, Await, EndWaits, FindCopy>;
+                                 ListUnsettled, Settle, Await, EndWaits, FindCopy, ListCopies>;
 
     void run();
     [[nodiscard]] uint64_t next_wakeup_ns();

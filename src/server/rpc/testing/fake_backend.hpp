@@ -126,6 +126,8 @@ class FakeBackend final : public Backend {
         done(membership_answer);
     }
 
+    [[nodiscard]] consistency::Service* sessions() const override { return session_service; }
+    consistency::Service* session_service = nullptr;
     void catch_up(uint64_t, std::function<void(bool)> done) override {
         ++caught_up;
         if (while_catching_up) {
