@@ -7,7 +7,7 @@ namespace {
 template <typename T>
 Result<void, Cause> take(Value object, std::string_view key, Result<T, Cause> (*decoder)(Value),
                          std::optional<T>& out) {
-    const auto member = object.find(key);
+    const auto member = find_field(object, key);
     if (!member || member->is_null()) {
         return {};
     }

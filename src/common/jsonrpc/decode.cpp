@@ -1,5 +1,6 @@
 #include <common/jsonrpc/decode.hpp>
 
+#include <common/base/ascii.hpp>
 #include <common/base/hex.hpp>
 
 #include <charconv>
@@ -95,8 +96,8 @@ Result<BlockParam, Cause> block_number_from(std::string_view text) {
 
 /// EIP-1898.
 Result<BlockParam, Cause> block_object(Value value) {
-    const auto number = value.find("blockNumber");
-    const auto hash = value.find("blockHash");
+    const auto number = find_field(value, "blockNumber");
+    const auto hash = find_field(value, "blockHash");
     if (number && hash) {
         return cause("cannot specify both BlockHash and BlockNumber, choose one or the other");
     }
@@ -108,13 +109,28 @@ Result<BlockParam, Cause> block_object(Value value) {
     }
     BlockParam out{.tag = BlockParam::Tag::hash};
     TRY(out.hash, decode_hash(*hash));
-    if (const auto canonical = value.find("requireCanonical"); canonical && !canonical->is_null()) {
+    if (const auto canonical = find_field(value, "requireCanonical");
+        canonical && !canonical->is_null()) {
         TRY(out.require_canonical, decode_bool(*canonical));
     }
     return out;
 }
 
 }  // namespace
+
+std::optional<Value> find_field(Value object, std::string_view name) noexcept {
+    std::optional<Value> found;
+    if (object.is_object()) {
+        const auto last = object.end();
+        for (auto member = object.begin(); member != last; ++member) {
+            const std::string_view key = member.key();
+            if (key.size() == name.size() && (key == name || equal_ignoring_case(key, name))) {
+                found = *member;
+            }
+        }
+    }
+    return found;
+}
 
 Result<uint64_t, Cause> quantity64_from(std::string_view text) {
     TRY(const auto digits, quantity_digits(text, 16));
@@ -127,11 +143,17 @@ Result<uint64_t, Cause> quantity64_from(std::string_view text) {
 
 Result<uint64_t, Cause> decode_quantity64(Value value) {
     TRY(const auto text, string_of(value));
+    if (text.empty()) {
+        return uint64_t{0};
+    }
     return quantity64_from(text);
 }
 
 Result<uint256, Cause> decode_quantity(Value value) {
     TRY(const auto text, string_of(value));
+    if (text.empty()) {
+        return uint256{};
+    }
     TRY(const auto digits, quantity_digits(text, 64));
     uint256 out;
     for (const char c : digits) {
@@ -142,6 +164,9 @@ Result<uint256, Cause> decode_quantity(Value value) {
 
 Result<Bytes, Cause> decode_data(Value value) {
     TRY(const auto text, string_of(value));
+    if (text.empty()) {
+        return Bytes{};
+    }
     return data_from(text);
 }
 
@@ -157,7 +182,7 @@ Result<Address, Cause> decode_address(Value value) {
 
 Result<uint64_t, Cause> decode_number64(Value value, std::string_view wanted) {
     if (value.is_string()) {
-        return decode_quantity64(value);
+        return quantity64_from(value.text());
     }
     const std::string_view digits = value.text();
     uint64_t out = 0;

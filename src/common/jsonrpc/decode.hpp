@@ -17,7 +17,11 @@ struct Cause {
     return Err(Cause{std::move(text)});
 }
 
-/// `0x` and digits without leading zeros; at most 64 or 256 bits.
+/// Returns the member `name` of an object in a request, or nothing. As in Go's encoding/json, keys
+/// match in any letter case, and the last matching member counts.
+[[nodiscard]] std::optional<Value> find_field(Value object, std::string_view name) noexcept;
+
+/// `0x` and digits without leading zeros; at most 64 or 256 bits. As in geth, "" is 0.
 [[nodiscard]] Result<uint64_t, Cause> decode_quantity64(Value value);
 [[nodiscard]] Result<uint256, Cause> decode_quantity(Value value);
 /// A JSON number, as older clients send where geth has an integer, or a quantity.
@@ -30,7 +34,7 @@ struct Cause {
 [[nodiscard]] inline Result<uint64_t, Cause> decode_raft_id(Value value) {
     return decode_number64(value, "expected a Raft ID");
 }
-/// `0x` and an even number of digits.
+/// `0x` and an even number of digits. As in geth, "" is no data.
 [[nodiscard]] Result<Bytes, Cause> decode_data(Value value);
 [[nodiscard]] Result<Hash, Cause> decode_hash(Value value);
 [[nodiscard]] Result<Address, Cause> decode_address(Value value);

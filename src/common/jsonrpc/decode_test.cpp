@@ -38,7 +38,7 @@ TEST(Decode, quantities_are_strict) {
     EXPECT_EQ(quantity64(R"("0xffffffffffffffff")"), "18446744073709551615");
     EXPECT_EQ(quantity64(R"("0xAb")"), "171");
     EXPECT_EQ(quantity64(R"("0x")"), "!hex string \"0x\"");
-    EXPECT_EQ(quantity64(R"("")"), "!empty hex string");
+    EXPECT_EQ(quantity64(R"("")"), "0");
     EXPECT_EQ(quantity64(R"("0x01")"), "!hex number with leading zero digits");
     EXPECT_EQ(quantity64(R"("1")"), "!hex string without 0x prefix");
     EXPECT_EQ(quantity64(R"("0xg")"), "!invalid hex string");
@@ -54,7 +54,7 @@ TEST(Decode, data_has_an_even_number_of_digits) {
     EXPECT_EQ(data(R"("0x1")"), "!hex string of odd length");
     EXPECT_EQ(data(R"("00")"), "!hex string without 0x prefix");
     EXPECT_EQ(data(R"("0xzz")"), "!invalid hex string");
-    EXPECT_EQ(data(R"("")"), "!empty hex string");
+    EXPECT_EQ(data(R"("")"), "");
     EXPECT_EQ(data("[]"), "!non-string");
 }
 
@@ -106,6 +106,19 @@ TEST(Decode, block_parameter_has_all_its_forms) {
     EXPECT_EQ(block(R"("0x01")"), "!hex number with leading zero digits");
     EXPECT_EQ(block(R"("0x8000000000000000")"), "!block number larger than int64");
     EXPECT_EQ(block("5"), "!non-string");
+}
+
+TEST(Decode, keys_match_in_any_case_and_the_last_one_counts) {
+    EXPECT_EQ(block(R"({"BLOCKNUMBER": "0x2"})"), "0 2");
+    EXPECT_EQ(block(R"({"blockNumber": "0x1", "BlockNumber": "0x2"})"), "0 2");
+    EXPECT_EQ(block(R"({"BlockNumber": "0x2", "blockNumber": "0x1"})"), "0 1");
+}
+
+TEST(Decode, an_empty_string_is_zero_only_where_geth_reads_it_so) {
+    EXPECT_EQ(quantity(R"("")"), "0x0");
+    EXPECT_EQ(block(R"("")"), "!empty hex string");
+    EXPECT_EQ(decoded(R"("")", decode_raft_id, [](uint64_t id) { return std::to_string(id); }),
+              "!empty hex string");
 }
 
 }  // namespace

@@ -1,5 +1,7 @@
 #include <common/jsonrpc/envelope.hpp>
 
+#include <common/jsonrpc/decode.hpp>
+
 namespace otento::jsonrpc {
 namespace {
 
@@ -19,13 +21,13 @@ Request read_request(Value value) {
         out.error = invalid_request();
         return out;
     }
-    const auto id = value.find("id");
+    const auto id = find_field(value, "id");
     const bool id_ok = !id || usable_id(*id);
     if (id && id_ok) {
         out.id = id->raw();
     }
-    const auto version = value.find("jsonrpc");
-    const auto method = value.find("method");
+    const auto version = find_field(value, "jsonrpc");
+    const auto method = find_field(value, "method");
     const bool version_ok = version && version->is_string() && version->text() == "2.0";
     if (!id_ok || !version_ok || !method || !method->is_string() || method->text().empty()) {
         out.error = invalid_request();
@@ -37,7 +39,7 @@ Request read_request(Value value) {
         out.error = invalid_request("method name too long");
         return out;
     }
-    const auto params = value.find("params");
+    const auto params = find_field(value, "params");
     if (params && !params->is_null()) {
         if (params->is_array()) {
             out.params = params;

@@ -241,6 +241,9 @@ void write_receipt(Writer& out, const types::Receipt& receipt, const ReceiptCont
     }
     out.end_array();
     out.member("logsBloom", receipt.logs_bloom);
+    if (!context.revert_reason.empty()) {
+        out.key("revertReason").data(context.revert_reason);
+    }
     out.end_object();
 }
 

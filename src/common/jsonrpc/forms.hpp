@@ -45,6 +45,7 @@ struct ReceiptContext {
     MinedAt mined;
     uint64_t first_log_index = 0;  ///< Within the block.
     uint256 blob_gas_price = {};   ///< For type 3.
+    BytesView revert_reason = {};  ///< The data of the transaction's REVERT; omitted if empty.
 };
 void write_receipt(Writer& out, const types::Receipt& receipt, const ReceiptContext& context);
 
