@@ -12,11 +12,13 @@
 #include <fmt/core.h>
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
+#include <utf8proc.h>
 
 #include <algorithm>
 #include <array>
 #include <bit>
 #include <charconv>
+#include <cstdlib>
 #include <memory>
 
 namespace otento::keystore {
@@ -141,6 +143,22 @@ Hash mac_of(BytesView derived, BytesView ciphertext) {
     return crypto::keccak256(content);
 }
 
+/// Returns `password` in Unicode Normalization Form KC, or unchanged if it is not UTF-8.
+std::string nfkc_of(std::string_view password) {
+    utf8proc_uint8_t* mapped = nullptr;
+    const utf8proc_ssize_t size = utf8proc_map(
+        bytes_of(password).data(), static_cast<utf8proc_ssize_t>(password.size()), &mapped,
+        // NOLINTNEXTLINE(clang-analyzer-optin.core.EnumCastOutOfRange): the enumerators are flags.
+        static_cast<utf8proc_option_t>(UTF8PROC_STABLE | UTF8PROC_COMPOSE | UTF8PROC_COMPAT));
+    if (size < 0) {
+        return std::string(password);
+    }
+    std::string out(mapped, mapped + size);
+    OPENSSL_cleanse(mapped, static_cast<size_t>(size));
+    std::free(mapped);
+    return out;
+}
+
 }  // namespace
 
 Result<Address, Error> key_file_address(std::string_view json, const std::string& name) {
@@ -160,9 +178,17 @@ Result<Hash, Error> decrypt_key_file(std::string_view json, std::string_view pas
     TRY(const JsonInput parameters, member(crypto, "cipherparams"));
     TRY(const Bytes iv, bytes(parameters, "iv", AES_BLOCK_BYTES, AES_BLOCK_BYTES));
     TRY(const Bytes mac, bytes(crypto, "mac", Hash::SIZE, Hash::SIZE));
-    TRY(const Bytes derived, derive(crypto, password));
-    const Hash expected = mac_of(derived, ciphertext);
-    if (CRYPTO_memcmp(expected.data(), mac.data(), Hash::SIZE) != 0) {
+    const auto fits = [&](BytesView key) {
+        return CRYPTO_memcmp(mac_of(key, ciphertext).data(), mac.data(), Hash::SIZE) == 0;
+    };
+    TRY(Bytes derived, derive(crypto, password));
+    if (!fits(derived)) {
+        // geth uses a password's bytes as they are, whereas ethers converts it to NFKC first.
+        if (const std::string normalised = nfkc_of(password); normalised != password) {
+            TRY(derived, derive(crypto, normalised));
+        }
+    }
+    if (!fits(derived)) {
         return Err(Error{std::string(WRONG_PASSWORD)});
     }
     const Bytes plain = crypt(BytesView{derived}.first(AES_BLOCK_BYTES), iv, ciphertext);
