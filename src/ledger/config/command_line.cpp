@@ -25,6 +25,30 @@ void note_port(std::string_view flag, uint16_t port, std::vector<std::string>& n
     }
 }
 
+/// Adds a notice for each host name or origin that no request can match.
+void note_web_names(const NodeOptions& options, std::vector<std::string>& notices) {
+    for (const std::string& origin : options.http.origins) {
+        if (origin != "null" && !origin.starts_with('*') &&
+            origin.find("://") == std::string::npos) {
+            notices.push_back(
+                fmt::format("--http.corsdomain: {0} matches no web page, because an origin begins "
+                            "with a scheme; write https://{0} or http://{0}",
+                            origin));
+        }
+    }
+    for (const auto& [flag, hosts] : {std::pair("http.vhosts", &options.http_virtual_hosts),
+                                      std::pair("authrpc.vhosts", &options.auth.virtual_hosts)}) {
+        for (const std::string& name : *hosts) {
+            if (name != "*" && name.find('*') != std::string::npos) {
+                notices.push_back(
+                    fmt::format("--{}: {} matches no host, because * cannot be part of a name; "
+                                "list each name, or use * alone",
+                                flag, name));
+            }
+        }
+    }
+}
+
 }  // namespace
 
 std::vector<cli::Flag> flags_into(CommandLine& line) {
@@ -47,6 +71,7 @@ Result<CommandLine, Error> parse_command_line(std::span<const std::string> args,
         TRY_VOID(settle_raft_times(out));
         note_port("http.port", out.options.http.port, out.notices);
         note_port("ws.port", out.options.ws.port, out.notices);
+        note_web_names(out.options, out.notices);
     }
     return out;
 }

@@ -22,10 +22,11 @@ void add_rejected(std::vector<Flag>& out, ValueKind kind, std::string_view why, 
 
 void add_network(std::vector<Flag>& out) {
     constexpr std::string_view MEMBERS =
-        "ignored: there is no peer discovery; members come from static-nodes.json and raft_addPeer";
+        "ignored: there is no peer discovery; members come from static-nodes.json, --join and "
+        "raft_addPeer";
     add_ignored(out, ValueKind::text, MEMBERS,
                 {"bootnodes", "bootnodesv4", "bootnodesv5", "discovery.dns", "discovery.port",
-                 "maxpendpeers"});
+                 "maxpendpeers", "Node.P2P.StaticNodes", "Node.P2P.TrustedNodes"});
     add_ignored(out, ValueKind::text, "ignored: the node connects to every member of the cluster",
                 {"maxpeers", "Node.P2P.MaxPeers"});
     add_ignored(out, ValueKind::toggle,
@@ -42,7 +43,8 @@ void add_network(std::vector<Flag>& out) {
         out, ValueKind::text,
         "ignored: peers are authenticated by their node keys, regardless of their IP address",
         {"netrestrict"});
-    constexpr std::string_view FULL = "ignored: every node executes every block (full sync)";
+    constexpr std::string_view FULL =
+        "ignored: a node executes every new block, and downloads the state if it is too far behind";
     add_ignored(out, ValueKind::text, FULL, {"syncmode", "Eth.SyncMode"});
     add_ignored(out, ValueKind::toggle, FULL, {"fast", "light", "snapshot"});
     constexpr std::string_view NO_LIGHT_CLIENTS = "ignored: light clients are not supported";
@@ -67,11 +69,13 @@ void add_consensus(std::vector<Flag>& out) {
     add_ignored(out, ValueKind::text, "ignored: the chain's rules fix the coinbase of a block",
                 {"etherbase", "miner.etherbase"});
     add_ignored(
-        out, ValueKind::text, "ignored: the genesis file determines gas prices",
-        {"gasprice", "miner.gasprice", "txpool.pricelimit", "txpool.pricebump", "gpoblocks",
-         "gpopercentile", "gpo.blocks", "gpo.percentile", "gpo.maxprice", "gpo.ignoreprice"});
+        out, ValueKind::text,
+        "ignored: a node has no minimum gas price of its own, and its price suggestions are not "
+        "configurable",
+        {"gasprice", "miner.gasprice", "txpool.pricelimit", "gpoblocks", "gpopercentile",
+         "gpo.blocks", "gpo.percentile", "gpo.maxprice", "gpo.ignoreprice"});
     add_ignored(out, ValueKind::text,
-                "ignored: block timestamps are not checked against this machine's clock",
+                "ignored: this limit belongs to IBFT, QBFT and Clique, and Raft orders the blocks",
                 {"allowedfutureblocktime"});
     add_ignored(out, ValueKind::text,
                 "ignored: committed blocks are final, so there are no forks to choose between",
@@ -125,13 +129,19 @@ void add_storage(std::vector<Flag>& out) {
         "ignored: use --cache to set the total size of all caches";
     add_ignored(out, ValueKind::text, ONE_CACHE,
                 {"cache.database", "cache.gc", "cache.trie", "cache.trie.journal",
-                 "cache.trie.rejournal", "cache.snapshot", "cache.blocklogs", "trie-cache-gens",
-                 "bloomfilter.size", "fdlimit", "crypto.kzg"});
-    add_ignored(out, ValueKind::toggle, ONE_CACHE, {"cache.preimages", "cache.noprefetch"});
+                 "cache.trie.rejournal", "cache.snapshot", "cache.blocklogs", "trie-cache-gens"});
+    add_ignored(out, ValueKind::toggle, "ignored: Otento has no such cache option",
+                {"cache.preimages", "cache.noprefetch"});
+    add_ignored(out, ValueKind::text,
+                "ignored: set the limit of open files in the shell or the service manager",
+                {"fdlimit"});
+    add_ignored(out, ValueKind::text, "ignored: the node indexes all transactions and logs",
+                {"txlookuplimit", "history.transactions", "history.logs"});
+    add_ignored(out, ValueKind::text, "ignored: use --history to limit the state that is kept",
+                {"history.state"});
     add_ignored(out, ValueKind::text, "ignored: the database layout is not configurable",
-                {"db.engine", "state.scheme", "datadir.ancient", "datadir.minfreedisk",
-                 "history.transactions", "history.state", "history.logs", "immutabilitythreshold",
-                 "txlookuplimit"});
+                {"db.engine", "state.scheme", "datadir.ancient", "immutabilitythreshold",
+                 "bloomfilter.size"});
     add_ignored(out, ValueKind::toggle, "ignored: the database manages compaction automatically",
                 {"nocompaction"});
 }
@@ -140,14 +150,19 @@ void add_interfaces(std::vector<Flag>& out) {
     add_ignored(out, ValueKind::text,
                 "ignored: the log always has one line per event; use --verbosity to set its level",
                 {"vmodule", "log.vmodule", "backtrace", "log.backtrace", "log.format",
-                 "log.maxsize", "log.maxbackups", "log.maxage", "ethstats", "Ethstats.URL"});
+                 "log.maxsize", "log.maxbackups", "log.maxage"});
     add_ignored(out, ValueKind::toggle,
                 "ignored: the log always has one line per event; use --verbosity to set its level",
-                {"debug", "log.debug", "log.json", "log.compress", "log.rotate", "vmdebug"});
+                {"debug", "log.debug", "log.json", "log.compress", "log.rotate"});
+    add_ignored(out, ValueKind::toggle,
+                "ignored: the debug_trace methods work without it, and preimages are not recorded",
+                {"vmdebug"});
     constexpr std::string_view NO_PROFILES =
         "ignored: profiling and pushing metrics are not supported; see --metrics";
     add_ignored(out, ValueKind::text, NO_PROFILES,
-                {"pprofaddr",
+                {"ethstats",
+                 "Ethstats.URL",
+                 "pprofaddr",
                  "pprof.addr",
                  "pprofport",
                  "pprof.port",
@@ -171,15 +186,14 @@ void add_interfaces(std::vector<Flag>& out) {
                 {"pprof", "metrics.expensive", "metrics.influxdb", "metrics.influxdbv2"});
     add_ignored(out, ValueKind::text, "ignored: metrics are served at /metrics on the HTTP port",
                 {"metrics.addr", "metrics.port"});
-    add_ignored(out, ValueKind::text,
-                "ignored: eth_call is limited by gas, not by time; see --rpc.gascap",
-                {"rpc.evmtimeout", "vm.calltimeout"});
-    add_ignored(out, ValueKind::text, "ignored: the URL path of JSON-RPC is not configurable",
-                {"http.rpcprefix", "ws.rpcprefix"});
-    add_ignored(out, ValueKind::text, "ignored: Otento does not have this feature",
-                {"graphql.addr", "graphql.port", "graphql.corsdomain", "graphql.vhosts", "docroot",
-                 "rpc.logquerylimit", "shh.maxmessagesize", "shh.pow", "dashboard.addr",
-                 "dashboard.port", "dashboard.host", "dashboard.refresh", "dashboard.assets"});
+}
+
+void add_features(std::vector<Flag>& out) {
+    add_ignored(
+        out, ValueKind::text, "ignored: Otento does not have this feature",
+        {"graphql.addr", "graphql.port", "graphql.corsdomain", "graphql.vhosts", "docroot",
+         "crypto.kzg", "datadir.minfreedisk", "shh.maxmessagesize", "shh.pow", "dashboard.addr",
+         "dashboard.port", "dashboard.host", "dashboard.refresh", "dashboard.assets"});
     add_ignored(out, ValueKind::toggle, "ignored: Otento does not have this feature",
                 {"graphql", "shh", "shh.restrict-light", "dashboard"});
     add_ignored(out, ValueKind::toggle, "ignored: hardware wallets are not supported",
@@ -189,19 +203,13 @@ void add_interfaces(std::vector<Flag>& out) {
         out, ValueKind::text,
         "ignored: external signers are not supported; use --keystore, or sign in the client",
         {"signer"});
-    add_ignored(out, ValueKind::toggle,
-                "ignored: transactions without replay protection are accepted if the chain's rules "
-                "allow them",
-                {"rpc.allow-unprotected-txs"});
-    add_ignored(out, ValueKind::toggle,
-                "ignored: Otento always returns the revert reason of a failed call",
-                {"revertreason"});
     constexpr std::string_view OF_CONSOLE =
         "ignored: this is a console flag; start the node, then pass it to 'otento attach'";
     add_ignored(out, ValueKind::text, OF_CONSOLE, {"jspath", "preload"});
     add_ignored(out, ValueKind::script, OF_CONSOLE, {"exec"});
     constexpr std::string_view NO_CREDENTIALS =
-        "ignored: the console sends no token and verifies certificates with the system's CA list";
+        "ignored: the console sends no token, and verifies certificates with the system's CA list "
+        "or the file in the environment variable SSL_CERT_FILE";
     add_ignored(out, ValueKind::text, NO_CREDENTIALS,
                 {"rpcclitoken", "rpcclitls.cert", "rpcclitls.cacert", "rpcclitls.ciphersuites"});
     add_ignored(out, ValueKind::toggle, NO_CREDENTIALS, {"rpcclitls.insecureskipverify"});
@@ -223,10 +231,11 @@ void add_dangerous(std::vector<Flag>& out) {
     add_rejected(out, ValueKind::text,
                  "all nodes must take the fork schedule from the genesis file; instead of this "
                  "flag, set the fork's block there and run 'otento init'",
-                 {"override.istanbul", "override.berlin", "override.london"});
+                 {"override.istanbul", "override.berlin", "override.london", "Eth.OverrideIstanbul",
+                  "Eth.OverrideBerlin", "Eth.OverrideLondon"});
     add_rejected(out, ValueKind::toggle,
                  "Otento does not isolate tenants, so each tenant would see the data of the others",
-                 {"multitenancy"});
+                 {"multitenancy", "Node.EnableMultitenancy", "Eth.EnableMultitenancy"});
     add_rejected(out, ValueKind::text,
                  "Otento does not load plugins, so any authentication or signing that they provide "
                  "would be missing",
@@ -234,7 +243,7 @@ void add_dangerous(std::vector<Flag>& out) {
     add_rejected(out, ValueKind::toggle,
                  "qlight clients are not supported, because every node stores the full chain; "
                  "start this node as a member or a learner",
-                 {"qlight.client"});
+                 {"qlight.client", "Eth.QuorumLightClient.Use"});
     add_rejected(
         out, ValueKind::toggle,
         "Otento cannot exit after syncing: a member of a Raft cluster runs until it is stopped",
@@ -249,6 +258,7 @@ void add_foreign_flags(std::vector<Flag>& out) {
     add_privacy(out);
     add_storage(out);
     add_interfaces(out);
+    add_features(out);
     add_dangerous(out);
 }
 

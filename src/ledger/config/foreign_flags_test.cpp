@@ -2,6 +2,8 @@
 // script.
 #include <ledger/config/flags.hpp>
 
+#include <common/cli/parser.hpp>
+
 #include <fmt/core.h>
 #include <gtest/gtest.h>
 
@@ -289,6 +291,35 @@ TEST(ForeignFlags, flags_that_are_unsafe_to_ignore_are_rejected_with_the_reason)
             << line.error().message;
     }
     EXPECT_TRUE(parse_command_line(std::vector<std::string>{"--multitenancy=false"}));
+}
+
+/// Returns true if one of several sample values makes the flag `name` change the node's options.
+bool changes_options(std::string_view name) {
+    for (const char* value :
+         {"true", "false", "7", "70", "0", "7000000000", "/x", "remote", "a:7"}) {
+        CommandLine line;
+        const std::vector<cli::Flag> flags = flags_into(line);
+        const cli::Flag* const flag = cli::find_flag(flags, name, *find_subcommand(""));
+        if (cli::apply_flag(*flag, name, value, line.notices) && settle_raft_times(line) &&
+            (line.options != NodeOptions{} || !line.notices.empty())) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// The test lint.settings checks that the node reads every field of NodeOptions.
+TEST(ForeignFlags, every_flag_and_key_of_the_node_is_applied_reported_or_rejected) {
+    CommandLine defaults;
+    for (const cli::Flag& flag : flags_into(defaults)) {
+        if (!flag.commands.empty() || flag.is_file || flag.names[0] == "raft") {
+            continue;  // --raft has one valid value, which is its default.
+        }
+        for (const std::string_view name : flag.names) {
+            const bool reported = !flag.notice.empty() || !flag.rejection.empty();
+            EXPECT_TRUE(reported || (flag.value.store && changes_options(name))) << name;
+        }
+    }
 }
 
 }  // namespace

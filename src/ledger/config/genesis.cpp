@@ -5,6 +5,7 @@
 #include <ledger/config/genesis_alloc.hpp>
 #include <ledger/config/genesis_config.hpp>
 #include <ledger/config/genesis_split.hpp>
+#include <ledger/config/genesis_unapplied.hpp>
 
 #include <fmt/core.h>
 
@@ -21,8 +22,9 @@ enum class Accounts { read, pass_over };
 /// One document being read.
 class Reader {
   public:
-    Reader(const std::string& name, Accounts accounts, std::vector<std::string>* notices)
-        : notices_(notices),
+    Reader(const std::string& name, Accounts accounts, std::vector<std::string>* notices,
+           UnsupportedRules unsupported = UnsupportedRules::report)
+        : notices_(notices, unsupported),
           splitter_(
               name, accounts == Accounts::pass_over
                         ? GenesisSplitter::TakeAccounts{}
@@ -124,7 +126,9 @@ class Reader {
                           unknown_objects_.front())
                     : "")));
         }
-        return config_.finish(*config);
+        TRY(auto rules, config_.finish(*config));
+        TRY_VOID(report_unapplied(*config, rules, notices_));
+        return rules;
     }
 
     /// Required fields and replacements.
@@ -167,13 +171,14 @@ Error first_cause(std::string_view text, const std::string& name, Error found) {
 }
 
 Result<Genesis, Error> load(const std::string& path, Accounts accounts,
-                            std::vector<std::string>* notices) {
+                            std::vector<std::string>* notices,
+                            UnsupportedRules unsupported = UnsupportedRules::report) {
     std::error_code error;
     if (!std::filesystem::exists(path, error)) {
         return Err(Error{fmt::format(
             "genesis file {} does not exist; 'otento genesis' prints one to start from", path)});
     }
-    Reader reader(path, accounts, notices);
+    Reader reader(path, accounts, notices, unsupported);
     const size_t bytes_max = accounts == Accounts::read ? GENESIS_BYTES_MAX : SIZE_MAX;
     TRY_VOID(text::read_text_chunks(path, bytes_max,
                                     [&](std::string_view piece) { reader.feed(piece); }));
@@ -200,6 +205,11 @@ Result<Genesis, Error> parse_genesis(std::string_view json, std::vector<std::str
 
 Result<Genesis, Error> load_genesis(const std::string& path, std::vector<std::string>* notices) {
     return load(path, Accounts::read, notices);
+}
+
+Result<Genesis, Error> load_new_genesis(const std::string& path,
+                                        std::vector<std::string>* notices) {
+    return load(path, Accounts::read, notices, UnsupportedRules::reject);
 }
 
 Result<Genesis, Error> load_genesis_config(const std::string& path) {

@@ -50,6 +50,11 @@ inline constexpr size_t GENESIS_BYTES_MAX = size_t{1} << 30;
 [[nodiscard]] Result<types::Genesis, Error> load_genesis(
     const std::string& path, std::vector<std::string>* notices = nullptr);
 
+/// Loads the genesis file for a new data directory. Unlike load_genesis, it rejects keys that would
+/// give the chain other rules in GoQuorum than in Otento, instead of reporting them.
+[[nodiscard]] Result<types::Genesis, Error> load_new_genesis(const std::string& path,
+                                                             std::vector<std::string>* notices);
+
 /// All but the accounts, whose text is passed over: `alloc` is empty. A million of them cost a
 /// fraction of a second and no memory.
 [[nodiscard]] Result<types::Genesis, Error> load_genesis_config(const std::string& path);

@@ -3,6 +3,7 @@
 #include <common/base/ascii.hpp>
 #include <ledger/config/genesis.hpp>
 #include <ledger/config/genesis_forks.hpp>
+#include <ledger/config/genesis_unapplied.hpp>
 #include <ledger/config/permission_rules.hpp>
 
 #include <fmt/core.h>
@@ -19,25 +20,13 @@ using types::RuleSet;
 constexpr uint64_t KIB = 1024;
 constexpr uint64_t DEFAULT_CODE_SIZE = 24 * KIB;
 constexpr std::string_view CODE_SIZE_BOUNDS = "Genesis max code size must be between 24 and 128";
+constexpr std::string_view TX_SIZE_BOUNDS =
+    "Genesis transaction size limit must be between 32 and 128";
 
 /// Keys of `config` that other clients use and that Otento accepts without a warning.
 constexpr std::string_view IGNORED_KEYS[] = {
-    "eip150Hash",
-    "muirGlacierBlock",
-    "yoloV3Block",
-    "yoloV2Block",
-    "arrowGlacierBlock",
-    "grayGlacierBlock",
-    "terminalTotalDifficultyPassed",
-    "ethash",
-    "clique",
-    "istanbul",
-    "ibft",
-    "qbft",
-    "isMPS",
-    "privacyEnhancementsBlock",
-    "privacyPrecompileBlock",
-    "depositContractAddress",
+    "eip150Hash", "arrowGlacierBlock",      "grayGlacierBlock", "terminalTotalDifficultyPassed",
+    "ethash",     "depositContractAddress",
 };
 
 std::string lowered(std::string_view text) {
@@ -113,7 +102,7 @@ Result<void, Error> GenesisConfigReader::read_field(const JsonInput& field) {
     }
     read_ethereum_field(field);
     TRY(const bool known, read_quorum_field(field));
-    if (!known &&
+    if (!known && !is_unapplied_key(field.key()) &&
         std::ranges::none_of(IGNORED_KEYS, [&](std::string_view key) { return is(field, key); })) {
         notices_.add(field, "unknown key, ignored");
     }
@@ -178,8 +167,7 @@ Result<bool, Error> GenesisConfigReader::read_quorum_field(const JsonInput& fiel
                             "config.otento for a new chain"));
         }
     } else if (is(field, "txnSizeLimit")) {
-        TRY(config_.tx_size_max,
-            kib_of(field, "Genesis transaction size limit must be between 32 and 128", 32));
+        TRY(config_.tx_size_max, kib_of(field, TX_SIZE_BOUNDS, 32));
         have_tx_size_ = true;
     } else if (is(field, "maxCodeSize")) {
         TRY(config_.code_size_max, kib_of(field, CODE_SIZE_BOUNDS, 24));
@@ -222,23 +210,32 @@ Result<void, Error> GenesisConfigReader::read_code_sizes(const JsonInput& list) 
     return {};
 }
 
-/// Reads `transitions` (GoQuorum 22.4 and later), a list of rule changes by block number. Only
-/// contractsizelimit and gasPriceEnabled affect blocks.
+/// Reads `transitions` (GoQuorum 22.4 and later), a list of rule changes by block number.
+/// genesis_unapplied.cpp reports the keys that are not read here.
 Result<void, Error> GenesisConfigReader::read_transitions(const JsonInput& list) {
     TRY_VOID(list.want(JsonKind::array));
     for (const JsonInput entry : list) {
         TRY_VOID(entry.want(JsonKind::object));
         uint64_t block = 0;
         std::optional<uint64_t> code_size;
+        std::optional<uint64_t> tx_size;
         bool gas_price = false;
         for (const JsonInput member : entry) {
+            if (member.is_null()) {
+                continue;
+            }
             if (is(member, "block")) {
                 TRY(block, activation_of(member));
             } else if (is(member, "contractsizelimit")) {
                 TRY(code_size, kib_of(member, CODE_SIZE_BOUNDS, 24));
             } else if (is(member, "gasPriceEnabled")) {
                 TRY(gas_price, boolean_of(member));
+            } else if (is(member, "transactionSizeLimit") && member.text() != "0") {
+                TRY(tx_size, kib_of(member, TX_SIZE_BOUNDS, 32));
             }
+        }
+        if (tx_size) {
+            tx_sizes_[block] = *tx_size;
         }
         if (code_size) {
             transition_sizes_.push_back({.block = block, .bytes_max = *code_size});
@@ -452,6 +449,9 @@ Result<types::ChainConfig, Error> GenesisConfigReader::finish(const JsonInput& c
     std::ranges::sort(config_.ethereum.bomb_fork_blocks);
     settle_code_sizes();
     TRY_VOID(settle_classic(config));
+    for (const auto& [block, bytes_max] : tx_sizes_) {
+        config_.tx_size_steps.push_back({.block = block, .bytes_max = bytes_max});
+    }
     config_.blob_schedule = blob_schedule();
     if (merged_at_genesis_ && !config_.forks.paris_block) {
         config_.forks.paris_block = 0;

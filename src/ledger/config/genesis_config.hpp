@@ -60,6 +60,8 @@ class GenesisConfigReader {
     std::optional<uint64_t> code_size_change_;
     std::vector<types::CodeSizeStep> code_sizes_;
     std::vector<types::CodeSizeStep> transition_sizes_;
+    /// The transaction size limits of `transitions` in bytes, by block.
+    std::map<uint64_t, uint64_t> tx_sizes_;
     /// Activation times from the `<name>Time` keys, by lower-case fork name.
     std::map<std::string, uint64_t> times_;
     std::map<std::string, types::BlobParams> blobs_;

@@ -54,6 +54,17 @@ void print_code_sizes(std::string& out, const types::ChainConfig& config) {
     out += " ]";
 }
 
+void print_tx_sizes(std::string& out, const types::ChainConfig& config) {
+    std::string entries;
+    for (const types::TxSizeStep& step : config.tx_size_steps) {
+        entries += fmt::format(R"({}{{ "block": {}, "transactionSizeLimit": {} }})",
+                               entries.empty() ? "" : ", ", step.block, step.bytes_max / 1024);
+    }
+    if (!entries.empty()) {
+        out += fmt::format(",\n    \"transitions\": [ {} ]", entries);
+    }
+}
+
 std::string_view newest_fork(const types::ForkSchedule& forks) {
     std::string_view out = "frontier";
     for (const auto& fork : fork_fields()) {
@@ -114,6 +125,7 @@ void print_config(std::string& out, const types::ChainConfig& config) {
     out += fmt::format(",\n    \"txnSizeLimit\": {},\n    \"maxCodeSize\": {}",
                        config.tx_size_max / 1024, config.code_size_max / 1024);
     print_code_sizes(out, config);
+    print_tx_sizes(out, config);
     if (config.rule_set == RuleSet::otento) {
         out += fmt::format(",\n    \"otento\": {{ {} }}", gas_rules(config));
     } else if (config.rule_set == RuleSet::classic) {

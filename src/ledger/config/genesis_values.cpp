@@ -103,6 +103,14 @@ std::optional<Hash> parse_slot(std::string_view text) {
     return out;
 }
 
+Result<void, Error> GenesisNotices::add_unsupported(const JsonInput& value, std::string_view what) {
+    if (unsupported_ == UnsupportedRules::reject) {
+        return Err(value.error(what));
+    }
+    add(value, what);
+    return {};
+}
+
 void GenesisNotices::add(const JsonInput& value, std::string_view what) {
     if (out_ != nullptr && said_.insert(fmt::format("{}: {}", value.key(), what)).second) {
         out_->push_back(value.error(what).message);

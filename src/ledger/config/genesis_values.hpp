@@ -24,17 +24,26 @@ namespace otento::config {
 /// Up to 32 bytes of hex, 0x optional, padded on the left: storage keys and values.
 [[nodiscard]] std::optional<Hash> parse_slot(std::string_view text);
 
+/// What to do with a key that would give the chain other rules in GoQuorum than it has in Otento.
+enum class UnsupportedRules : uint8_t { report, reject };
+
 /// What was ignored in a document, for the operator's eyes.
 class GenesisNotices {
   public:
     /// @param out  May be null.
-    explicit GenesisNotices(std::vector<std::string>* out) : out_(out) {}
+    explicit GenesisNotices(std::vector<std::string>* out,
+                            UnsupportedRules unsupported = UnsupportedRules::report)
+        : out_(out), unsupported_(unsupported) {}
 
     /// One line with the place of `value`. What many accounts have in common is said once.
     void add(const JsonInput& value, std::string_view what);
+    /// Reports a rule that Otento does not apply, or returns an error if such rules are rejected.
+    [[nodiscard]] Result<void, Error> add_unsupported(const JsonInput& value,
+                                                      std::string_view what);
 
   private:
     std::vector<std::string>* out_;
+    UnsupportedRules unsupported_;
     std::set<std::string, std::less<>> said_;
 };
 

@@ -2,6 +2,7 @@
 // reference.
 #include <common/text/text_file.hpp>
 #include <ledger/config/flags.hpp>
+#include <ledger/config/web_names.hpp>
 
 #include <algorithm>
 #include <iterator>
@@ -72,6 +73,56 @@ Wrong set_fee_cap(uint256& out, std::string_view value) {
     return wei ? std::nullopt : Wrong("the value must be an amount of ether, such as 1 or 0.5");
 }
 
+/// Returns the handler for a duration in geth's TOML file, which is in nanoseconds. It stores
+/// milliseconds, rounded up, and keeps the default if the duration is less than `ignored_below_ms`.
+cli::Value nanoseconds_into(uint32_t& out_ms, uint32_t ignored_below_ms = 0) {
+    return {number, [&out_ms, ignored_below_ms](std::string_view value) {
+                constexpr uint64_t NANOSECONDS_PER_MS = 1'000'000;
+                uint64_t ns = 0;
+                Wrong wrong = cli::assign(ns, value);
+                const uint64_t ms = ns / NANOSECONDS_PER_MS + (ns % NANOSECONDS_PER_MS != 0);
+                if (ms >= ignored_below_ms) {
+                    out_ms = static_cast<uint32_t>(std::min<uint64_t>(ms, UINT32_MAX));
+                }
+                return wrong;
+            }};
+}
+
+Wrong set_seconds_as_ms(uint32_t& out_ms, std::string_view value) {
+    uint32_t count = 0;
+    Wrong wrong = cli::store(seconds, count, value);
+    out_ms = static_cast<uint32_t>(std::min<uint64_t>(uint64_t{count} * 1000, UINT32_MAX));
+    return wrong;
+}
+
+/// Adds one of the cache sizes in geth's TOML file to the total. geth divides --cache among them.
+Wrong add_cache_size(uint64_t& total_mb, std::string_view value) {
+    uint32_t part_mb = 0;
+    Wrong wrong = cli::assign(part_mb, value);
+    total_mb += part_mb;
+    return wrong;
+}
+
+cli::Value path_prefix(ListenerOptions& listener) {
+    const auto valid = [](const std::string& prefix) {
+        return prefix.empty() ||
+               (prefix.starts_with('/') && prefix.find_first_of("?# ") == std::string::npos);
+    };
+    return {text, listener.path_prefix, valid,
+            "the URL path must begin with / and contain no ?, # or space"};
+}
+
+/// Returns the handler for a list of host names or origins. It applies `normalise` to each entry.
+cli::Value web_names(std::vector<std::string>& names, std::string (*normalise)(std::string_view)) {
+    return {words,
+            [&names, normalise](std::string_view value) {
+                Wrong wrong = cli::assign(names, value);
+                std::ranges::transform(names, names.begin(), normalise);
+                return wrong;
+            },
+            cli::shown(names)};
+}
+
 // --- Groups
 
 void add_files(std::vector<Flag>& out, CommandLine& line) {
@@ -116,7 +167,7 @@ void add_files(std::vector<Flag>& out, CommandLine& line) {
             {{"allow-insecure-unlock", "Node.InsecureUnlockAllowed"},
              {toggle, o.allow_insecure_unlock},
              "Let HTTP and WebSocket clients unlock accounts and sign with unlocked accounts"},
-            {{"lightkdf"},
+            {{"lightkdf", "Node.UseLightweightKDF"},
              {toggle, o.light_kdf},
              "Encrypt new key files with a faster but weaker key derivation"},
         });
@@ -185,6 +236,11 @@ void add_network(std::vector<Flag>& out, NodeOptions& o) {
              {toggle, o.permissioned},
              "Accept connections only from the nodes listed in permissioned-nodes.json and not in "
              "disallowed-nodes.json, and apply the contracts named in permission-config.json"},
+            {{"permissioned.keys"},
+             {path, o.permission_keys_file},
+             "File in the format of a fleet's accounts.json, with keys that sign only "
+             "quorumPermission changes. The HTTP and WebSocket ports use them only if "
+             "--rpc.operator-token is set"},
             {{"removed.reject", "removed.refuse"},
              {toggle, o.removed_rejects},
              "Reject all JSON-RPC requests, including reads, after this node is removed from the "
@@ -296,16 +352,29 @@ void add_rpc(std::vector<Flag>& out, NodeOptions& o) {
              {words, o.http.modules},
              "JSON-RPC namespaces to serve on the HTTP port"},
             {{"http.corsdomain", "rpccorsdomain", "Node.HTTPCors"},
-             {words, o.http.origins},
+             web_names(o.http.origins, origin_of),
              "Web origins that may send cross-origin (CORS) requests to the HTTP server; * allows "
              "all"},
             {{"http.vhosts", "rpcvhosts", "Node.HTTPVirtualHosts"},
-             {words, o.http_virtual_hosts},
+             web_names(o.http_virtual_hosts, virtual_host_of),
              "Host names that the HTTP server accepts in the Host header; * allows all"},
             {{"http.seconds"},
              {toggle, o.http_seconds},
              "Report block timestamps in seconds even on GoQuorum chains, which store nanoseconds; "
-             "ethers.js requires this"},
+             "ethers.js requires this. A client can override it in the URL"},
+            {{"http.rpcprefix", "Node.HTTPPathPrefix"},
+             path_prefix(o.http),
+             "Serve JSON-RPC also at every URL path that begins with this prefix; / stays "
+             "available"},
+            {{"http.tlscert"},
+             {path, o.tls_certificate},
+             "Server certificate (PEM) that makes the HTTP and WebSocket ports use TLS; it is "
+             "reloaded when the file changes"},
+            {{"http.tlskey"}, {path, o.tls_key}, "Private key (PEM) for --http.tlscert"},
+            // geth replaces a timeout of less than a second with its default.
+            {{"Node.HTTPTimeouts.ReadTimeout"}, nanoseconds_into(o.http_read_timeout_ms, 1000)},
+            {{"Node.HTTPTimeouts.WriteTimeout"}, nanoseconds_into(o.http_write_timeout_ms, 1000)},
+            {{"Node.HTTPTimeouts.IdleTimeout"}, nanoseconds_into(o.http_idle_timeout_ms, 1000)},
             {{"http.page"},
              {toggle, o.http_page},
              "Serve the block explorer at / on the HTTP port"},
@@ -316,6 +385,13 @@ void add_rpc(std::vector<Flag>& out, NodeOptions& o) {
              {seconds, o.shutdown_delay_s},
              "Seconds to keep serving after SIGTERM while /readyz returns 503, so that load "
              "balancers can drain the node"},
+        });
+}
+
+void add_websocket_and_ipc(std::vector<Flag>& out, NodeOptions& o) {
+    add_group(
+        out, "JSON-RPC",
+        {
             {{"ws"},
              {toggle, o.ws.enabled},
              "Serve JSON-RPC over WebSocket on a separate port; the HTTP port also accepts "
@@ -331,13 +407,40 @@ void add_rpc(std::vector<Flag>& out, NodeOptions& o) {
              {words, o.ws.modules},
              "JSON-RPC namespaces to serve on the WebSocket port"},
             {{"ws.origins", "wsorigins", "Node.WSOrigins"},
-             {words, o.ws.origins},
+             web_names(o.ws.origins, origin_of),
              "Web origins that may open a WebSocket connection (default: pages served from this "
              "machine)"},
+            {{"ws.rpcprefix", "Node.WSPathPrefix"},
+             path_prefix(o.ws),
+             "Accept connections on the WebSocket port only at / and at URL paths that begin with "
+             "this prefix (default: at every path)"},
             {{"ipcdisable"}, {toggle, o.ipc_disabled}, "Do not serve JSON-RPC on the IPC socket"},
             {{"ipcpath", "Node.IPCPath"},
              {path, o.ipc_path},
              "Path of the IPC socket; a relative path is inside the data directory"},
+        });
+}
+
+void add_calls(std::vector<Flag>& out, NodeOptions& o) {
+    const auto set_call_timeout = [&o](std::string_view value) {
+        return set_seconds_as_ms(o.rpc_call_timeout_ms, value);
+    };
+    add_group(
+        out, "JSON-RPC",
+        {
+            {{"rpc.evmtimeout"},
+             {milliseconds, o.rpc_call_timeout_ms},
+             "Time after which eth_call is aborted, such as 5s; 0 for no limit"},
+            {{"vm.calltimeout"},
+             {seconds, set_call_timeout},
+             "The same as --rpc.evmtimeout, in seconds"},
+            {{"Eth.EVMCallTimeOut", "Eth.RPCEVMTimeout"}, nanoseconds_into(o.rpc_call_timeout_ms)},
+            {{"rpc.allow-unprotected-txs", "Node.AllowUnprotectedTxs"},
+             {toggle, o.rpc_allow_unprotected},
+             "Accept transactions that are signed without a chain ID (EIP-155)"},
+            {{"revertreason"},
+             {toggle, o.revert_reasons},
+             "Add the field revertReason to the receipts of reverted transactions"},
             {{"rpc.gascap", "Eth.RPCGasCap"},
              {number, o.rpc_gas_cap},
              "Maximum gas for eth_call, eth_estimateGas and other simulated calls; 0 for no limit"},
@@ -346,12 +449,16 @@ void add_rpc(std::vector<Flag>& out, NodeOptions& o) {
               [&o](std::string_view value) { return set_fee_cap(o.rpc_tx_fee_cap_wei, value); },
               "1"},
              "Maximum fee in ether of a transaction submitted over JSON-RPC; 0 for no limit"},
-            {{"rpc.batch-request-limit"},
+            {{"rpc.batch-request-limit", "Node.BatchRequestLimit"},
              {number, o.rpc_batch_items_max},
              "Maximum number of calls in a JSON-RPC batch"},
-            {{"rpc.batch-response-max-size"},
+            {{"rpc.batch-response-max-size", "Node.BatchResponseMaxSize"},
              {bytes, o.rpc_batch_bytes_max},
              "Maximum size of the response to a JSON-RPC batch, in bytes"},
+            {{"rpc.logquerylimit", "Eth.LogQueryLimit"},
+             {number, o.rpc_log_terms_max},
+             "Maximum number of addresses, and of topics per position, in a log filter; 0 for no "
+             "limit"},
             {{"rpc.logblocksmax"},
              {number, o.rpc_log_blocks_max},
              "Maximum number of blocks that one eth_getLogs call may search; 0 for no limit"},
@@ -382,7 +489,7 @@ void add_operator_port(std::vector<Flag>& out, OperatorPortOptions& o) {
              {words, o.listener.modules},
              "JSON-RPC namespaces to serve on the operator port (default: all)"},
             {{"authrpc.vhosts", "Node.AuthVirtualHosts"},
-             {words, o.virtual_hosts},
+             web_names(o.virtual_hosts, virtual_host_of),
              "Host names that the operator port accepts in the Host header; * allows all"},
             {{"authrpc.jwtsecret", "Node.JWTSecret"},
              {path, o.jwt_secret},
@@ -421,6 +528,9 @@ void add_ledger(std::vector<Flag>& out, NodeOptions& o) {
     const auto set_lifetime = [&o](std::string_view value) {
         return set_lifetime_ns(o.pool.lifetime_s, value);
     };
+    const auto add_cache = [&o](std::string_view value) {
+        return add_cache_size(o.cache_mb, value);
+    };
     add_group(
         out, "Ledger",
         {
@@ -443,6 +553,11 @@ void add_ledger(std::vector<Flag>& out, NodeOptions& o) {
             {{"cache"},
              {megabytes, o.cache_mb},
              "Total size of the state and database caches in megabytes; 0 uses the built-in sizes"},
+            {{"Eth.DatabaseCache", "Eth.TrieCleanCache", "Eth.TrieDirtyCache", "Eth.SnapshotCache"},
+             {number, add_cache}},
+            {{"txpool.pricebump", "Eth.TxPool.PriceBump"},
+             {number, o.pool.price_bump_percent},
+             "Percentage by which a replacement transaction must raise the gas price"},
             {{"txpool.accountslots", "Eth.TxPool.AccountSlots"},
              {number, o.pool.account_slots},
              "Maximum number of executable transactions per account in the pool; values below the "
@@ -497,6 +612,8 @@ void add_node_flags(std::vector<Flag>& out, CommandLine& line) {
     add_order(out, line.options);
     add_raft(out, line);
     add_rpc(out, line.options);
+    add_websocket_and_ipc(out, line.options);
+    add_calls(out, line.options);
     add_operator_port(out, line.options.auth);
     add_ledger(out, line.options);
     add_logging(out, line);

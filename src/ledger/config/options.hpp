@@ -20,6 +20,8 @@ struct ListenerOptions {
     uint16_t port = 0;
     std::vector<std::string> modules = {"eth", "net", "web3"};
     std::vector<std::string> origins = {};  ///< CORS (HTTP), `Origin` check (WebSocket).
+    std::string path_prefix = {};           ///< A URL path that serves JSON-RPC besides `/`.
+    friend bool operator==(const ListenerOptions&, const ListenerOptions&) = default;
 };
 
 /// The port for operators: every module, for who proves who they are.
@@ -37,6 +39,7 @@ struct OperatorPortOptions {
     /// Which clients of the HTTP and WebSocket ports need the operator's token to change the
     /// cluster: "none", "browsers" or "remote".
     std::string token_required_from = "none";
+    friend bool operator==(const OperatorPortOptions&, const OperatorPortOptions&) = default;
 };
 
 /// Limits of the transaction pool, in transactions.
@@ -48,6 +51,8 @@ struct PoolOptions {
     uint64_t account_queue = 1'000;
     uint64_t global_queue = 20'000;
     uint64_t lifetime_s = 3 * 3600;
+    uint32_t price_bump_percent = 10;  ///< How much more a replacement transaction must offer.
+    friend bool operator==(const PoolOptions&, const PoolOptions&) = default;
 };
 
 struct NodeOptions {
@@ -108,6 +113,12 @@ struct NodeOptions {
     bool http_page = true;      ///< Browsers get the page of the node.
     bool http_seconds = false;  ///< Answers give seconds on a chain that counts nanoseconds.
     unsigned http_threads = 2;
+    std::string tls_certificate;  ///< PEM file that enables TLS on the HTTP and WebSocket ports.
+    std::string tls_key;
+    uint32_t http_read_timeout_ms = 30'000;
+    /// Limits both the execution of a request and the sending of its response.
+    uint32_t http_write_timeout_ms = 30'000;
+    uint32_t http_idle_timeout_ms = 120'000;
     /// SIGTERM to the end of service, /readyz saying 503. 0: who has no balancer waits for nothing,
     /// and how long one takes to look away only its operator knows.
     uint32_t shutdown_delay_s = 0;
@@ -117,8 +128,13 @@ struct NodeOptions {
     uint256 rpc_tx_fee_cap_wei = 1'000'000'000'000'000'000;  ///< 0: none.
     uint32_t rpc_batch_items_max = 1000;
     uint64_t rpc_batch_bytes_max = 25'000'000;
-    uint64_t rpc_log_blocks_max = 0;   ///< 0: no limit.
-    uint64_t rpc_log_results_max = 0;  ///< 0: no limit.
+    uint64_t rpc_log_blocks_max = 0;    ///< 0: no limit.
+    uint64_t rpc_log_results_max = 0;   ///< 0: no limit.
+    uint64_t rpc_log_terms_max = 1000;  ///< 0: no limit.
+    uint32_t rpc_call_timeout_ms = 0;   ///< 0: no limit.
+    bool rpc_allow_unprotected =
+        true;                     ///< Accepts transactions that are signed without a chain ID.
+    bool revert_reasons = false;  ///< Receipts of reverted transactions include `revertReason`.
 
     // Ledger.
     std::optional<uint64_t> gas_limit_ceiling;  ///< --miner.gaslimit
@@ -130,6 +146,7 @@ struct NodeOptions {
 
     // Permissions and accounts.
     bool permissioned = false;
+    std::string permission_keys_file;  ///< Keys that sign only quorumPermission changes.
     std::vector<std::string> unlock;
     bool light_kdf = false;  ///< Key files that are quick to open, and to break.
     std::string password_file;
@@ -138,6 +155,8 @@ struct NodeOptions {
     // Observation.
     int verbosity = 3;  ///< geth's scale: 0 silent, 1 error, 2 warn, 3 info, 4 debug, 5 detail.
     std::string log_file;
+
+    friend bool operator==(const NodeOptions&, const NodeOptions&) = default;
 };
 
 }  // namespace otento::config

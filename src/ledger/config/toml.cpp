@@ -88,7 +88,9 @@ class Keys {
     }
 
     Result<void, Error> apply_leaf(const toml::node& node, const std::string& path) {
-        const cli::Flag* flag = find(path);
+        // GoQuorum has one table for each plugin, with a name that the operator chooses.
+        const cli::Flag* flag =
+            find(path.starts_with("Node.Plugins.Providers.") ? "plugins" : path);
         if (flag == nullptr && of_dumpconfig(path)) {
             reader_.notices.push_back(fmt::format("{}: this geth setting has no effect", path));
             return {};

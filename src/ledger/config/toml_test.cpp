@@ -60,7 +60,8 @@ ListenAddr = ":21000"
     EXPECT_EQ(line.options.pool.global_slots, 9u);
     EXPECT_EQ(line.options.p2p_port, 21000);
     EXPECT_EQ(line.options.listen_host, "0.0.0.0");
-    EXPECT_EQ(line.notices.size(), 3u);  // SyncMode, DatabaseCache and MaxPeers.
+    EXPECT_EQ(line.notices.size(), 2u);  // SyncMode and MaxPeers.
+    EXPECT_EQ(line.options.cache_mb, 768u);
 }
 
 TEST(Toml, reads_what_goquorum_24_dumps) {
@@ -91,7 +92,8 @@ URL = ""
     EXPECT_EQ(line.options.raft_log_dir, "");
     EXPECT_EQ(line.options.http.origins, std::vector<std::string>{"*"});
     EXPECT_EQ(line.options.http_virtual_hosts, std::vector<std::string>{"*"});
-    EXPECT_EQ(line.notices.size(), 4u);  // EVMCallTimeOut, ProposerPolicy, ReadTimeout and URL.
+    EXPECT_EQ(line.notices.size(), 2u);  // ProposerPolicy and URL.
+    EXPECT_EQ(line.options.rpc_call_timeout_ms, 5000u);
 }
 
 TEST(Toml, errors_name_line_or_key) {
@@ -109,6 +111,39 @@ TEST(Toml, errors_name_line_or_key) {
     EXPECT_EQ(toml_error("[Node.P2P]\nListenAddr = \"x\""),
               "invalid value \"x\" for Node.P2P.ListenAddr: the listen address must be HOST:PORT "
               "or :PORT");
+}
+
+TEST(Toml, applies_the_cache_sizes_and_client_settings_of_goquorum) {
+    CommandLine line;
+    const auto applied = apply_toml(line, R"(
+[Eth]
+DatabaseCache = 512
+TrieCleanCache = 154
+TrieDirtyCache = 256
+SnapshotCache = 102
+[Node]
+HTTPPathPrefix = "/Node1"
+AllowUnprotectedTxs = false
+EnableMultitenancy = false
+[Node.HTTPTimeouts]
+ReadTimeout = 0
+WriteTimeout = 90000000000
+)");
+    ASSERT_TRUE(applied) << applied.error().message;
+    EXPECT_EQ(line.notices, std::vector<std::string>{});
+    EXPECT_EQ(line.options.cache_mb, 1024u);
+    EXPECT_EQ(line.options.http.path_prefix, "/Node1");
+    EXPECT_FALSE(line.options.rpc_allow_unprotected);
+    EXPECT_EQ(line.options.http_read_timeout_ms, 30'000u);
+    EXPECT_EQ(line.options.http_write_timeout_ms, 90'000u);
+}
+
+TEST(Toml, rejects_the_keys_of_flags_that_are_unsafe_to_ignore) {
+    for (const char* text :
+         {"Node.EnableMultitenancy = true", "Eth.OverrideBerlin = 100",
+          "Eth.QuorumLightClient.Use = true", "Node.Plugins.Providers.security.Name = \"x\""}) {
+        EXPECT_NE(toml_error(text).find(" is not supported: "), std::string::npos) << text;
+    }
 }
 
 }  // namespace

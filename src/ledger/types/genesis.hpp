@@ -53,6 +53,13 @@ struct CodeSizeStep {
     friend bool operator==(const CodeSizeStep&, const CodeSizeStep&) = default;
 };
 
+/// The size limit for new transactions from a block on, in bytes.
+struct TxSizeStep {
+    uint64_t block = 0;
+    uint64_t bytes_max = 0;
+    friend bool operator==(const TxSizeStep&, const TxSizeStep&) = default;
+};
+
 /// Contracts on the chain that say who may do what, and where they are
 /// (docs/reference/permission-contracts.md#configuration).
 struct PermissionRules {
@@ -127,6 +134,8 @@ struct ChainConfig {
     EthereumOptions ethereum;               ///< Only of RuleSet::ethereum.
     /// Null: everybody may do everything.
     std::shared_ptr<const PermissionRules> permissions;
+    /// Later values of `tx_size_max`, by ascending block. They do not affect a block's validity.
+    std::vector<TxSizeStep> tx_size_steps = {};
 
     /// Rules of one block: classic before the switch, otento from it on.
     [[nodiscard]] RuleSet rule_set_at(uint64_t number) const noexcept {
@@ -141,6 +150,14 @@ struct ChainConfig {
     [[nodiscard]] uint64_t code_size_at(uint64_t number) const noexcept {
         uint64_t out = code_size_max;
         for (const CodeSizeStep& step : code_size_steps) {
+            out = number >= step.block ? step.bytes_max : out;
+        }
+        return out;
+    }
+    /// Returns the size limit for a transaction that a client submits for block `number`.
+    [[nodiscard]] uint64_t tx_size_at(uint64_t number) const noexcept {
+        uint64_t out = tx_size_max;
+        for (const TxSizeStep& step : tx_size_steps) {
             out = number >= step.block ? step.bytes_max : out;
         }
         return out;

@@ -21,7 +21,13 @@ txpool::PoolLimits pool_limits(const config::NodeOptions& options,
     out.queued_per_account = wanted.account_queue;
     out.queued = wanted.global_queue;
     out.lifetime_ms = wanted.lifetime_s * 1000;
+    out.price_bump_percent = wanted.price_bump_percent;
+    // The pool keeps what any member has accepted under any of the limits. Transaction admission
+    // applies the limit of the next block.
     out.tx_bytes = rules.tx_size_max;
+    for (const types::TxSizeStep& step : rules.tx_size_steps) {
+        out.tx_bytes = std::max<size_t>(out.tx_bytes, step.bytes_max);
+    }
     return out;
 }
 
