@@ -14,8 +14,10 @@
 
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <array>
+#include <cerrno>
 #include <chrono>
 
 namespace otento::net {
@@ -47,12 +49,25 @@ Result<SslContext, std::string> load(const TlsFiles& files) {
     SSL_CTX_set_session_cache_mode(out->native_handle(), SSL_SESS_CACHE_OFF);
     SSL_CTX_set_options(out->native_handle(), SSL_OP_NO_TICKET);
     SSL_CTX_set_num_tickets(out->native_handle(), 0);
+    // Without this callback, OpenSSL would ask the terminal for the password of an encrypted key.
+    SSL_CTX_set_default_passwd_cb(out->native_handle(), [](char*, int, int, void*) { return -1; });
+    for (const std::string* file : {&files.certificate, &files.key}) {
+        if (::access(file->c_str(), R_OK) != 0) {
+            ec.assign(errno, boost::system::generic_category());
+            return failed(*file, "cannot read this file");
+        }
+    }
     if (out->use_certificate_chain_file(files.certificate, ec)) {
         return failed(files.certificate, "cannot load a PEM certificate from this file");
     }
     if (out->use_private_key_file(files.key, asio::ssl::context::pem, ec)) {
         return failed(files.key, "cannot load a PEM private key that matches the certificate " +
                                      files.certificate);
+    }
+    // OpenSSL has compared the key only with a certificate of the same algorithm.
+    if (SSL_CTX_check_private_key(out->native_handle()) != 1) {
+        return Err(files.key + ": this private key does not match the certificate " +
+                   files.certificate);
     }
     if (files.client_ca.empty()) {
         return out;
@@ -260,6 +275,9 @@ std::optional<TcpSocket> relay_tls(TlsTerminator& tls_terminator, TcpSocket clie
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, pair.data()) != 0) {
         return std::nullopt;
     }
+    // A response of several TLS records would otherwise wait for the client's delayed ACK.
+    error_code ignored;
+    client.set_option(asio::ip::tcp::no_delay(true), ignored);
     const auto executor = client.get_executor();
     LocalSocket server(executor, asio::local::stream_protocol(), pair[0]);
     // The descriptor is a Unix socket, but Asio only requires it to be a stream.

@@ -1,6 +1,5 @@
 // Adds HTTPS to an HTTP server. The terminator decrypts each connection and forwards the plaintext
-// through a socket pair, so the server handles it like any other connection. This costs one copy,
-// which is acceptable for operator ports.
+// through a socket pair, so the server handles it like any other connection. This costs one copy.
 #pragma once
 
 #include <common/base/result.hpp>
