@@ -1,9 +1,12 @@
 #include <server/backend/rpc_listeners.hpp>
 
 #include <common/base/logger.hpp>
+#include <ledger/keystore/plain_keys.hpp>
 #include <server/backend/http_modules.hpp>
 #include <server/backend/open_files.hpp>
 #include <server/datadir/datadir.hpp>
+#include <server/rpc/revert_reasons.hpp>
+#include <server/rpc/url.hpp>
 
 #include <fmt/core.h>
 
@@ -38,8 +41,24 @@ std::vector<std::string> origins_or_own(const std::vector<std::string>& listed) 
 net::MessageHandler message_handler(rpc::Dispatcher& dispatcher) {
     return [&dispatcher](const std::shared_ptr<net::MessagePeer>& peer, std::string message,
                          net::MessageRespond respond) {
-        dispatcher.handle(std::move(message), std::move(respond), peer);
+        rpc::Caller caller(peer);
+        // The handshake has rejected an invalid unit.
+        caller.time_unit =
+            rpc::time_unit_of(caller.credentials.target).value_or(rpc::TimeUnit::node_default);
+        dispatcher.handle(std::move(message), std::move(respond), std::move(caller));
     };
+}
+
+/// Returns all methods. With --revertreason, reading a receipt may execute its block again, so
+/// those methods must not run on a connection's thread.
+std::vector<rpc::Method> served_methods(const config::NodeOptions& options) {
+    std::vector<rpc::Method> out = rpc::all_methods();
+    for (rpc::Method& method : out) {
+        if (method.name == "eth_getTransactionReceipt" || method.name == "eth_getBlockReceipts") {
+            method.slow = method.slow || options.revert_reasons;
+        }
+    }
+    return out;
 }
 
 }  // namespace
@@ -52,6 +71,12 @@ rpc::Options RpcListeners::rpc_options(std::vector<std::string> modules) {
     out.batch_bytes_max = options_.rpc_batch_bytes_max;
     out.log_blocks_max = options_.rpc_log_blocks_max;
     out.log_results_max = options_.rpc_log_results_max;
+    out.log_terms_max = options_.rpc_log_terms_max == 0 ? SIZE_MAX : options_.rpc_log_terms_max;
+    out.request_timeout_ms = options_.http_write_timeout_ms;
+    out.call_timeout_ms = options_.rpc_call_timeout_ms;
+    out.allow_unprotected = options_.rpc_allow_unprotected;
+    out.revert_reasons = revert_reasons_;
+    out.permission_keys = permission_keys_;
     // The fee cap does not apply on a chain with free gas.
     out.tx_fee_cap_wei = parts_.free_gas ? uint256{} : options_.rpc_tx_fee_cap_wei;
     out.executor = [this](std::function<void()> task) {
@@ -79,10 +104,13 @@ std::unique_ptr<rpc::Dispatcher> RpcListeners::make_dispatcher(
         options_.allow_insecure_unlock || &listener == &options_.auth.listener;
     if (&listener != &options_.auth.listener) {  // That port authenticates every request.
         served.operator_guard = operator_guard(options_.auth, access_);
+        if (!served.operator_guard.verify) {
+            served.permission_keys.clear();  // Any client could change permissions with them.
+        }
     }
     served.refusal = parts_.rejection;
     return std::make_unique<rpc::Dispatcher>(parts_.backend, parts_.clock, parts_.interests,
-                                             std::move(served));
+                                             std::move(served), served_methods(options_));
 }
 
 /// Returns the gateway's handler, wrapped so that POST requests get 503 while calls are rejected.
@@ -105,7 +133,8 @@ net::HttpHandler RpcListeners::http_handler(rpc::HttpGateway& gateway) {
 Result<void, std::string> RpcListeners::open_port(Port& port, const Port& messages) {
     const config::ListenerOptions& wanted = port.wanted;
     port.gateway = std::make_unique<rpc::HttpGateway>(*port.dispatcher, parts_.backend,
-                                                      &port == &http_ && options_.http_page);
+                                                      &port == &http_ && options_.http_page,
+                                                      wanted.path_prefix);
     net::HttpOptions served;
     served.host = wanted.host;
     served.port = wanted.port;
@@ -114,6 +143,14 @@ Result<void, std::string> RpcListeners::open_port(Port& port, const Port& messag
                          size_t{options_.auth.listener.enabled};
     served.connections_max = connections_max(ports * served.connections_max) / ports;
     served.virtual_hosts = options_.http_virtual_hosts;
+    served.tls_terminator = client_tls_;
+    served.read_timeout_ms = options_.http_read_timeout_ms;
+    served.write_timeout_ms = options_.http_write_timeout_ms;
+    served.idle_timeout_ms = options_.http_idle_timeout_ms;
+    served.websocket_rejection = [&prefix = options_.ws.path_prefix,
+                                  applies = &messages == &ws_](std::string_view target) {
+        return rpc::websocket_rejection(target, applies ? std::string_view(prefix) : "");
+    };
     if (&port == &auth_) {
         served.virtual_hosts = options_.auth.virtual_hosts;
         served.tls_terminator = access_.tls;
@@ -142,9 +179,37 @@ Result<void, std::string> RpcListeners::open_port(Port& port, const Port& messag
             "  JSON-RPC for operators: {}://{}:{} serves all modules; clients must present {}",
             access_.tls ? "https" : "http", wanted.host, port.server->port(), access_.summary);
     } else {
-        logger::info("start",
-                     "8 rpc: listening on {}://{}:{}; the node reports ready when it is in sync",
-                     &port == &ws_ ? "ws" : "http", wanted.host, port.server->port());
+        logger::info(
+            "start",
+            "8 rpc: listening on {}{}://{}:{}{}; the node reports ready when it is in sync",
+            &port == &ws_ ? "ws" : "http", client_tls_ ? "s" : "", wanted.host, port.server->port(),
+            wanted.path_prefix);
+    }
+    return {};
+}
+
+Result<void, std::string> RpcListeners::load_keys() {
+    if (options_.tls_certificate.empty() != options_.tls_key.empty()) {
+        return Err(std::string("--http.tlscert and --http.tlskey must be given together"));
+    }
+    if (!options_.tls_certificate.empty()) {
+        auto opened = net::TlsTerminator::open(
+            {.certificate = options_.tls_certificate, .key = options_.tls_key});
+        if (!opened) {
+            return Err(fmt::format("{}; check --http.tlscert and --http.tlskey", opened.error()));
+        }
+        client_tls_ = *std::move(opened);
+    }
+    if (!options_.permission_keys_file.empty()) {
+        const auto file = config::read_json_file(options_.permission_keys_file);
+        if (!file) {
+            return Err("--permissioned.keys: " + file.error().message);
+        }
+        auto keys = keystore::read_plain_keys(file->root());
+        if (!keys) {
+            return Err("--permissioned.keys: " + keys.error().message);
+        }
+        permission_keys_ = *std::move(keys);
     }
     return {};
 }
@@ -181,8 +246,9 @@ Result<void, std::string> RpcListeners::open_ipc() {
     ipc_options.path = datadir::ipc_path(options_);
     rpc::Options served = rpc_options(rpc::all_modules());
     served.unlocked_accounts = true;  // A user who can open the socket can read the key files.
-    ipc_dispatcher_ = std::make_unique<rpc::Dispatcher>(parts_.backend, parts_.clock,
-                                                        parts_.interests, std::move(served));
+    ipc_dispatcher_ =
+        std::make_unique<rpc::Dispatcher>(parts_.backend, parts_.clock, parts_.interests,
+                                          std::move(served), served_methods(options_));
     auto started = net::IpcServer::start(ipc_options, message_handler(*ipc_dispatcher_));
     if (!started && started.error() == net::IpcError::path_too_long) {
         // Long data directory paths are common, and must not prevent the node from starting.
@@ -205,6 +271,10 @@ Result<void, datadir::StartError> RpcListeners::start(const std::string& jwt_sec
         TRY(access_,
             datadir::with_code(datadir::INVALID_CONFIGURATION,
                                open_operator_access(options_.auth, jwt_secret_path, parts_.clock)));
+    }
+    TRY_VOID(datadir::with_code(datadir::INVALID_CONFIGURATION, load_keys()));
+    if (options_.revert_reasons) {
+        revert_reasons_ = std::make_shared<rpc::RevertReasons>();
     }
     TRY_VOID(datadir::with_code(datadir::PORT_UNAVAILABLE, open_ports()));
     return datadir::with_code(datadir::PORT_UNAVAILABLE, open_ipc());

@@ -10,6 +10,7 @@
 #include <server/runtime/task_threads.hpp>
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -55,6 +56,8 @@ class RpcListeners {
         const config::ListenerOptions& listener, std::string_view flag);
     [[nodiscard]] net::HttpHandler http_handler(rpc::HttpGateway& gateway);
     [[nodiscard]] Result<void, std::string> open_port(Port& port, const Port& messages);
+    /// Loads the TLS certificate of the HTTP and WebSocket ports, and the keys for permissions.
+    [[nodiscard]] Result<void, std::string> load_keys();
     [[nodiscard]] Result<void, std::string> open_ports();
     [[nodiscard]] Result<void, std::string> open_ipc();
 
@@ -64,6 +67,9 @@ class RpcListeners {
     Port http_{options_.http};
     Port auth_{options_.auth.listener};
     OperatorAccess access_;
+    std::shared_ptr<net::TlsTerminator> client_tls_;  ///< Null if clients connect without TLS.
+    std::shared_ptr<rpc::RevertReasons> revert_reasons_;
+    std::map<Address, Hash> permission_keys_;
     std::unique_ptr<rpc::Dispatcher> ipc_dispatcher_;
     std::unique_ptr<net::IpcServer> ipc_;
 };

@@ -28,7 +28,8 @@ Result<Found, Error> find_anywhere(Context& context, const Hash& hash) {
 
 void write_mined(const Context& context, const chain::ExecutedBlock& block, size_t index,
                  Writer& out) {
-    const auto mined = mined_at(context.backend, *context.view, block, index);
+    const auto mined =
+        mined_at(context.backend, context.caller.time_unit, *context.view, block, index);
     jsonrpc::write_transaction(out, block.block->transactions[index], block.tx_hashes[index],
                                block.senders[index], &mined);
 }
@@ -146,7 +147,7 @@ Answer eth_get_transaction_receipt(Context& context, const Params& params, Write
         return {};
     }
     context.confirmations.on_receipt_request(mined->block->block->header.number);
-    write_receipt_of(context.backend, *context.view, *mined, out);
+    write_receipt_of(ReceiptFormat(context), *context.view, *mined, out);
     return {};
 }
 
@@ -157,7 +158,7 @@ Answer eth_get_block_receipts(Context& context, const Params& params, Writer& ou
         out.null();
         return {};
     }
-    write_receipts_of(context.backend, *context.view, *block, out);
+    write_receipts_of(ReceiptFormat(context), *context.view, *block, out);
     return {};
 }
 

@@ -5,6 +5,7 @@
 #include <server/rpc/cluster_form.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/page.hpp>
+#include <server/rpc/url.hpp>
 
 namespace otento::rpc {
 namespace {
@@ -44,6 +45,15 @@ std::vector<std::string> probe_paths() {
     return {"/livez", "/readyz", "/metrics"};
 }
 
+std::optional<HttpResponse> websocket_rejection(std::string_view target,
+                                                std::string_view path_prefix) {
+    if (!path_prefix.empty() && !is_rpc_path(target, path_prefix)) {
+        return text(404, "404 page not found\n");
+    }
+    const auto unit = time_unit_of(target);
+    return unit ? std::nullopt : std::optional(text(400, unit.error()));
+}
+
 void HttpGateway::handle(HttpRequest request, net::HttpRespond respond) {
     const bool get = request.method == "GET" || request.method == "HEAD";
     if (get) {
@@ -56,7 +66,7 @@ void HttpGateway::handle(HttpRequest request, net::HttpRespond respond) {
         respond(labelled(std::move(refused)));
         return;
     }
-    if (path_of(request.target) != "/") {
+    if (!is_rpc_path(request.target, path_prefix_)) {
         respond(labelled(text(404, "404 page not found\n")));
         return;
     }
@@ -75,12 +85,19 @@ void HttpGateway::handle(HttpRequest request, net::HttpRespond respond) {
 }
 
 void HttpGateway::dispatch(HttpRequest request, net::HttpRespond respond) {
+    const auto unit = time_unit_of(request.target);
+    if (!unit) {
+        respond(labelled(text(400, unit.error())));
+        return;
+    }
+    Caller caller(request.client, net::credentials_of(request));
+    caller.time_unit = *unit;
     dispatcher_.handle(
         std::move(request.body),
         [this, respond = std::move(respond)](std::string answer) {
             respond(labelled({.body = std::move(answer)}));
         },
-        Caller(request.client, net::credentials_of(request)));
+        std::move(caller));
 }
 
 void HttpGateway::dispatch_fresh(const Freshness& wanted, HttpRequest request,
@@ -109,9 +126,6 @@ HttpResponse HttpGateway::answer_get(const HttpRequest& request) const {
         return *std::move(part);
     }
     const auto path = path_of(request.target);
-    if (path == "/") {
-        return text(200, "");
-    }
     if (path == "/livez") {
         return text(200, "ok\n");
     }
@@ -135,7 +149,7 @@ HttpResponse HttpGateway::answer_get(const HttpRequest& request) const {
         write_cluster_progress(out, backend_.raft_cluster());
         return text(200, out.take(), "application/json");
     }
-    return text(404, "404 page not found\n");
+    return is_rpc_path(path, path_prefix_) ? text(200, "") : text(404, "404 page not found\n");
 }
 
 HttpResponse HttpGateway::labelled(HttpResponse response) const {

@@ -11,6 +11,11 @@ namespace otento::rpc {
 /// their own, and learn nothing that a virtual host has to guard.
 [[nodiscard]] std::vector<std::string> probe_paths();
 
+/// Returns the response that rejects a WebSocket handshake for `target`, or nothing to accept it.
+/// Without a `path_prefix`, every path is accepted.
+[[nodiscard]] std::optional<net::HttpResponse> websocket_rejection(std::string_view target,
+                                                                   std::string_view path_prefix);
+
 /// Handler for net::HttpServer. Every answer carries `Otento-Block-Number` (decimal head) and
 /// `Otento-Role` (GoQuorum's words); `Otento-Stale: true` if this node is no member. Methods run on
 /// the server's threads, but for what Options::executor takes.
@@ -30,8 +35,12 @@ namespace otento::rpc {
 class HttpGateway {
   public:
     /// @param page  Browsers get the page of the node.
-    HttpGateway(Dispatcher& dispatcher, Backend& backend, bool page)
-        : dispatcher_(dispatcher), backend_(backend), page_(page) {}
+    /// @param path_prefix  Paths that begin with it are served like `/`; see is_rpc_path().
+    HttpGateway(Dispatcher& dispatcher, Backend& backend, bool page, std::string path_prefix = {})
+        : dispatcher_(dispatcher),
+          backend_(backend),
+          page_(page),
+          path_prefix_(std::move(path_prefix)) {}
 
     void handle(net::HttpRequest request, net::HttpRespond respond);
 
@@ -52,6 +61,7 @@ class HttpGateway {
     Dispatcher& dispatcher_;
     Backend& backend_;
     const bool page_;
+    const std::string path_prefix_;
 };
 
 }  // namespace otento::rpc

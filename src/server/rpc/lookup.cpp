@@ -3,6 +3,7 @@
 #include <common/base/clock.hpp>
 #include <ledger/execution/fees.hpp>
 #include <server/rpc/errors.hpp>
+#include <server/rpc/revert_reasons.hpp>
 
 #include <algorithm>
 
@@ -87,12 +88,12 @@ Result<BlockParam, Error> block_param(const Params& params, size_t index) {
     return param.value_or(BlockParam{});
 }
 
-jsonrpc::MinedAt mined_at(const Backend& backend, const chain::ChainView& view,
+jsonrpc::MinedAt mined_at(const Backend& backend, TimeUnit unit, const chain::ChainView& view,
                           const chain::ExecutedBlock& block, size_t index) {
     const auto& header = block.block->header;
     return {.block_hash = block.hash,
             .block_number = header.number,
-            .block_timestamp = backend.time_of(header).timestamp,
+            .block_timestamp = backend.time_of(header, unit).timestamp,
             .index = index,
             .base_fee = header.base_fee_per_gas.value_or(uint256{}),
             .free_gas = view.config().free_gas_at(header.number)};
@@ -108,39 +109,56 @@ uint256 blob_gas_price(const chain::ChainView& view, const types::Header& header
     return execution::blob_base_fee(*header.excess_blob_gas, rules.blob);
 }
 
-/// What all receipts of a block share is given.
+/// The values that all receipts of a block share.
+struct BlockReceiptParts {
+    uint256 blob_price;
+    std::shared_ptr<const RevertReasons::ByIndex> revert_reasons;  ///< May be null.
+};
+
 void write_receipt_at(const chain::ExecutedBlock& block, const jsonrpc::MinedAt& mined,
-                      const uint256& blob_price, uint64_t first_log, Writer& out) {
+                      const BlockReceiptParts& shared, uint64_t first_log, Writer& out) {
     const size_t index = mined.index;
-    jsonrpc::write_receipt(out, block.receipts[index],
-                           {.tx = block.block->transactions[index],
-                            .tx_hash = block.tx_hashes[index],
-                            .from = block.senders[index],
-                            .mined = mined,
-                            .first_log_index = first_log,
-                            .blob_gas_price = blob_price});
+    const bool reverted = shared.revert_reasons && shared.revert_reasons->contains(index);
+    jsonrpc::write_receipt(
+        out, block.receipts[index],
+        {.tx = block.block->transactions[index],
+         .tx_hash = block.tx_hashes[index],
+         .from = block.senders[index],
+         .mined = mined,
+         .first_log_index = first_log,
+         .blob_gas_price = shared.blob_price,
+         .revert_reason = reverted ? BytesView(shared.revert_reasons->at(index)) : BytesView()});
 }
 
 }  // namespace
 
-void write_receipt_of(const Backend& backend, const chain::ChainView& view, const Mined& mined,
+void write_receipt_of(const ReceiptFormat& format, const chain::ChainView& view, const Mined& mined,
                       Writer& out) {
+    const chain::ExecutedBlock& block = *mined.block;
     uint64_t first_log = 0;
     for (size_t i = 0; i < mined.index; ++i) {
-        first_log += mined.block->receipts[i].logs.size();
+        first_log += block.receipts[i].logs.size();
     }
-    write_receipt_at(*mined.block, mined_at(backend, view, *mined.block, mined.index),
-                     blob_gas_price(view, mined.block->block->header), first_log, out);
+    const bool wants_reason =
+        format.revert_reasons != nullptr && !block.receipts[mined.index].success;
+    write_receipt_at(
+        block, mined_at(format.backend, format.time_unit, view, block, mined.index),
+        {.blob_price = blob_gas_price(view, block.block->header),
+         .revert_reasons = wants_reason ? format.revert_reasons->of(view, block) : nullptr},
+        first_log, out);
 }
 
-void write_receipts_of(const Backend& backend, const chain::ChainView& view,
+void write_receipts_of(const ReceiptFormat& format, const chain::ChainView& view,
                        const chain::ExecutedBlock& block, Writer& out) {
-    jsonrpc::MinedAt mined = mined_at(backend, view, block, 0);
-    const uint256 blob_price = blob_gas_price(view, block.block->header);
+    jsonrpc::MinedAt mined = mined_at(format.backend, format.time_unit, view, block, 0);
+    const BlockReceiptParts shared{.blob_price = blob_gas_price(view, block.block->header),
+                                   .revert_reasons = format.revert_reasons != nullptr
+                                                         ? format.revert_reasons->of(view, block)
+                                                         : nullptr};
     out.begin_array();
     uint64_t first_log = 0;
     for (mined.index = 0; mined.index < block.receipts.size(); ++mined.index) {
-        write_receipt_at(block, mined, blob_price, first_log, out);
+        write_receipt_at(block, mined, shared, first_log, out);
         first_log += block.receipts[mined.index].logs.size();
     }
     out.end_array();
@@ -167,7 +185,7 @@ void write_pooled(const types::RecoveredTransaction& tx, Writer& out) {
     jsonrpc::write_transaction(out, tx.tx, tx.hash, tx.sender, nullptr);
 }
 
-std::string arrived_transaction(const Backend& backend, const Hash& hash) {
+std::string arrived_transaction(const Backend& backend, TimeUnit unit, const Hash& hash) {
     Writer out;
     if (const auto pooled = backend.pool_transaction(hash)) {
         write_pooled(*pooled, out);
@@ -177,7 +195,7 @@ std::string arrived_transaction(const Backend& backend, const Hash& hash) {
     const auto mined = find_mined(*view, hash);
     if (mined && *mined) {
         const auto& [block, index] = **mined;
-        const auto place = mined_at(backend, *view, *block, index);
+        const auto place = mined_at(backend, unit, *view, *block, index);
         jsonrpc::write_transaction(out, block->block->transactions[index], hash,
                                    block->senders[index], &place);
     } else {

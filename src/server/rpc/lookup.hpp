@@ -31,10 +31,21 @@ struct Mined {
 [[nodiscard]] Result<std::optional<Mined>, Error> find_mined(const chain::ChainView& view,
                                                              const Hash& hash);
 
-void write_receipt_of(const Backend& backend, const chain::ChainView& view, const Mined& mined,
+/// Decides how receipts are shown to one client. Unlike a Context, it may outlive the call.
+struct ReceiptFormat {
+    explicit ReceiptFormat(const Context& context)
+        : backend(context.backend),
+          time_unit(context.caller.time_unit),
+          revert_reasons(context.options.revert_reasons.get()) {}
+
+    const Backend& backend;
+    TimeUnit time_unit;
+    RevertReasons* revert_reasons;  ///< Null if receipts have no `revertReason`.
+};
+void write_receipt_of(const ReceiptFormat& format, const chain::ChainView& view, const Mined& mined,
                       Writer& out);
 /// Of all transactions of a block, in an array.
-void write_receipts_of(const Backend& backend, const chain::ChainView& view,
+void write_receipts_of(const ReceiptFormat& format, const chain::ChainView& view,
                        const chain::ExecutedBlock& block, Writer& out);
 
 /// State after a block, with its number; errors of a method that reads state.
@@ -49,7 +60,8 @@ struct StateAt {
 [[nodiscard]] Result<jsonrpc::BlockParam, Error> block_param(const Params& params, size_t index);
 
 /// Where transaction `index` of a block stands, for its JSON form.
-[[nodiscard]] jsonrpc::MinedAt mined_at(const Backend& backend, const chain::ChainView& view,
+[[nodiscard]] jsonrpc::MinedAt mined_at(const Backend& backend, TimeUnit unit,
+                                        const chain::ChainView& view,
                                         const chain::ExecutedBlock& block, size_t index);
 
 /// The block after the head as a view: no transactions, fees and time of now. Not sealed, no hash.
@@ -69,7 +81,8 @@ void write_sync_progress(Writer& out, const SyncProgress& progress);
 /// The JSON form of a transaction that no block has.
 void write_pooled(const types::RecoveredTransaction& tx, Writer& out);
 /// A transaction that came into the pool, as JSON, wherever it is by now; null if it is nowhere.
-[[nodiscard]] std::string arrived_transaction(const Backend& backend, const Hash& hash);
+[[nodiscard]] std::string arrived_transaction(const Backend& backend, TimeUnit unit,
+                                              const Hash& hash);
 
 /// Fee rules of the block after the head.
 [[nodiscard]] uint256 next_base_fee(const chain::ChainView& view);

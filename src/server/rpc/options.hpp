@@ -2,10 +2,13 @@
 // (docs/reference/json-rpc-protocol.md#limits).
 #pragma once
 
+#include <common/base/bytes.hpp>
 #include <common/base/uint256.hpp>
 #include <server/rpc/operator_guard.hpp>
 
 #include <functional>
+#include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -13,6 +16,8 @@ namespace otento::rpc {
 
 /// Runs a task soon, on a thread that may take its time; within the call if there is no other way.
 using Executor = std::function<void(std::function<void()>)>;
+
+class RevertReasons;
 
 struct Options {
     /// Namespaces that are served; `rpc` always is.
@@ -56,6 +61,14 @@ struct Options {
     /// Where slow methods run, and batches go on after an asynchronous answer. Empty: slow methods
     /// run on the thread of the request, batches go on where the answer came.
     Executor executor = {};
+
+    uint64_t call_timeout_ms = 0;  ///< Time limit of eth_call; 0 for none.
+    /// If false, transactions that are signed without a chain ID (EIP-155) are rejected.
+    bool allow_unprotected = true;
+    /// The source of the `revertReason` in receipts. If it is null, receipts have no such field.
+    std::shared_ptr<RevertReasons> revert_reasons = {};
+    /// Private keys, by address, that sign quorumPermission changes and nothing else.
+    std::map<Address, Hash> permission_keys = {};
 };
 
 }  // namespace otento::rpc

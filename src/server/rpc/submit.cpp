@@ -1,4 +1,3 @@
-// One door to the pool: the fee cap, then the backend.
 #include <server/rpc/submit.hpp>
 
 #include <common/base/hex.hpp>
@@ -41,7 +40,22 @@ std::optional<std::pair<uint256, uint64_t>> price_and_gas(BytesView encoded) {
     return price && gas ? std::optional(std::pair(*price, *gas)) : std::nullopt;
 }
 
-}  // namespace
+/// Returns true for a legacy transaction whose `v` includes no chain ID (EIP-155).
+bool is_unprotected(BytesView encoded) {
+    constexpr int FIELDS_BEFORE_V = 6;
+    rlp::Reader outer(encoded);
+    auto fields = outer.read_list();
+    if (!fields) {
+        return false;  // A typed transaction always has a chain ID.
+    }
+    for (int i = 0; i < FIELDS_BEFORE_V; ++i) {
+        if (!fields->read_raw()) {
+            return false;
+        }
+    }
+    const auto v = fields->read_uint64();
+    return v && (*v == 27 || *v == 28);
+}
 
 Result<void, Error> check_fee(BytesView encoded, const uint256& cap) {
     const auto paid = cap.is_zero() ? std::nullopt : price_and_gas(encoded);
@@ -58,8 +72,17 @@ Result<void, Error> check_fee(BytesView encoded, const uint256& cap) {
     return {};
 }
 
-void submit(Backend& backend, const uint256& fee_cap, Bytes encoded, Reply reply) {
-    if (const auto checked = check_fee(encoded, fee_cap); !checked) {
+}  // namespace
+
+Result<void, Error> check_submission(BytesView encoded, const Options& options) {
+    if (!options.allow_unprotected && is_unprotected(encoded)) {
+        return Err(server_error("only replay-protected (EIP-155) transactions allowed over RPC"));
+    }
+    return check_fee(encoded, options.tx_fee_cap_wei);
+}
+
+void submit(Backend& backend, const Options& options, Bytes encoded, Reply reply) {
+    if (const auto checked = check_submission(encoded, options); !checked) {
         reply(Err(checked.error()));
         return;
     }

@@ -5,12 +5,11 @@
 
 namespace otento::rpc {
 
-/// Guards users against a slip of the price: gas limit times price above `cap` is refused. What
-/// does not decode is left to the pool, which says why.
-/// @param cap  Wei; 0: none.
-[[nodiscard]] Result<void, Error> check_fee(BytesView encoded, const uint256& cap);
+/// Returns an error if the RPC options forbid the transaction: its fee exceeds the cap, or it has
+/// no replay protection. A transaction that does not decode passes, because the pool reports that.
+[[nodiscard]] Result<void, Error> check_submission(BytesView encoded, const Options& options);
 
 /// Replies with the hash, which says no more than that the transaction is in the pool.
-void submit(Backend& backend, const uint256& fee_cap, Bytes encoded, Reply reply);
+void submit(Backend& backend, const Options& options, Bytes encoded, Reply reply);
 
 }  // namespace otento::rpc
