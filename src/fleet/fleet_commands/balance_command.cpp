@@ -1,6 +1,8 @@
 // otento-fleet balance: runs HAProxy in front of nodes on other machines, without managing them.
 #include <fleet/fleet_commands/commands.hpp>
 
+#include <common/base/printable.hpp>
+#include <fleet/fleet_commands/settings.hpp>
 #include <fleet/haproxy/haproxy.hpp>
 #include <fleet/machine/client_access.hpp>
 #include <fleet/machine/process.hpp>
@@ -19,11 +21,16 @@ Result<void, std::string> run_balancer(const FleetOptions& options) {
             std::string("no nodes were given: list their addresses, as in 'otento-fleet balance "
                         "node1:8545 node2:8545 …'"));
     }
-    const std::string text =
-        haproxy::configuration(options.balancer, std::string_view{}, options.arguments,
-                               !machine::is_loopback_listener(options.balancer));
+    TRY(auto tls, tls_files(options));
+    const bool require_token = !machine::is_loopback_listener(options.balancer);
+    if (options.print && !tls.certificate.empty()) {
+        return Err(
+            std::string("--print cannot be combined with --tls-cert: add 'ssl crt FILE' to "
+                        "the bind line of the printed configuration"));
+    }
     if (options.print) {
-        fmt::print("{}", text);
+        fmt::print("{}", haproxy::configuration(options.balancer, std::string_view{},
+                                                options.arguments, require_token));
         return {};
     }
     options.stop.install();
@@ -33,10 +40,18 @@ Result<void, std::string> run_balancer(const FleetOptions& options) {
             "cannot create a temporary directory in /tmp: check its permissions and free space"));
     }
     const std::string path = std::string(folder) + "/haproxy.cfg";
-    std::ofstream(path) << text;
+    const std::string socket = std::string(folder) + "/haproxy.sock";
+    tls.folder = folder;
+    machine::BalancerCertificate certificate(std::move(tls));
+    TRY_VOID(certificate.install());
+    std::ofstream(path) << haproxy::configuration(options.balancer, socket, options.arguments,
+                                                  require_token, {.pem = certificate.path()});
     TRY(const auto process, machine::start_attached({haproxy::program(), "-db", "-f", path}));
     std::optional<int> code;
     while (!(code = machine::exit_code(process)) && options.stop.pause_ms(1'000)) {
+        if (const auto renewal = certificate.renew({socket, 0}); !renewal.empty()) {
+            fmt::print(stderr, "{}\n", printable(renewal));
+        }
     }
     machine::send_signal(process, SIGTERM);
     const int ended = code.value_or(0);

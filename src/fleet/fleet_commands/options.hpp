@@ -46,6 +46,9 @@ struct FleetOptions {
     std::string operator_token = "remote";
     /// Seconds that an upgraded node may stay unready before the upgrade is rolled back.
     uint32_t upgrade_timeout_s = 60;
+    /// Path of the load balancer's TLS certificate. Empty or "none" disables TLS.
+    std::string tls_certificate{};
+    std::string tls_key{};
     /// Documented names of the flags that appear on the command line, without dashes.
     std::set<std::string_view> given{};
     StopSignal stop{};

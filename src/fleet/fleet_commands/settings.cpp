@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include <charconv>
+#include <filesystem>
 
 namespace otento::fleet_commands {
 namespace {
@@ -21,11 +22,36 @@ Result<void, std::string> check_address(std::string_view flag, const std::string
     return Err(fmt::format("--{} {} is not an address: use HOST:PORT or 'none'", flag, address));
 }
 
+bool wants_tls(const FleetOptions& options) {
+    return !options.tls_certificate.empty() && options.tls_certificate != "none";
+}
+
+/// Returns the absolute path of a TLS file, or an empty string without TLS. Symbolic links stay,
+/// because tools such as certbot renew a certificate by changing a link.
+std::string tls_path(const FleetOptions& options, const std::string& file) {
+    std::error_code error;
+    return wants_tls(options) ? std::filesystem::absolute(file, error).string() : "";
+}
+
 }  // namespace
+
+Result<machine::BalancerCertificate::Files, std::string> tls_files(const FleetOptions& options) {
+    if (wants_tls(options) == options.tls_key.empty()) {
+        return Err(std::string("--tls-cert and --tls-key must be given together"));
+    }
+    machine::BalancerCertificate::Files out{
+        .certificate = tls_path(options, options.tls_certificate),
+        .key = tls_path(options, options.tls_key)};
+    if (const auto valid = machine::BalancerCertificate(out).check(); !valid) {
+        return Err(fmt::format("{}; check --tls-cert and --tls-key", valid.error()));
+    }
+    return out;
+}
 
 Result<void, std::string> check_settings(const FleetOptions& options, size_t nodes) {
     TRY_VOID(check_address("balancer", options.balancer));
     TRY_VOID(check_address("status-page", options.page));
+    TRY_VOID(tls_files(options));
     return machine::check_node_flags(options.arguments, nodes);
 }
 
@@ -44,6 +70,8 @@ std::vector<std::string> apply_settings(const FleetOptions& options, machine::Fl
     apply("raftblocktime", fleet.block_time_ms, options.block_time_ms);
     apply("random-ports", fleet.any_ports, options.any_ports);
     apply("operator-token", fleet.operator_token, options.operator_token);
+    apply("tls-cert", fleet.tls_certificate, tls_path(options, options.tls_certificate));
+    apply("tls-key", fleet.tls_key, tls_path(options, options.tls_key));
     fleet.fixed_balancer = fleet.fixed_balancer || options.given.contains("balancer");
     fleet.fixed_page = fleet.fixed_page || options.given.contains("status-page");
     if (!options.arguments.empty() && options.arguments != fleet.flags) {
@@ -62,6 +90,9 @@ std::vector<std::string> ineffective_settings(const FleetOptions& options,
     std::vector<std::string> out = machine::unused_port_flags(options.arguments);
     if (fleet.balancer.empty() && options.given.contains("drain-seconds")) {
         out.emplace_back("--drain-seconds has no effect, because this fleet has no load balancer");
+    }
+    if (fleet.balancer.empty() && wants_tls(options)) {
+        out.emplace_back("--tls-cert has no effect, because this fleet has no load balancer");
     }
     if (fleet.balancer.empty() && options.operator_token == "all") {
         out.emplace_back(

@@ -3,9 +3,15 @@
 
 #include <fleet/fleet_commands/commands.hpp>
 
+#include <fleet/machine/balancer_certificate.hpp>
 #include <fleet/machine/fleet_file.hpp>
 
 namespace otento::fleet_commands {
+
+/// Checks the files of --tls-cert and --tls-key, and returns their absolute paths. The paths are
+/// empty without TLS.
+[[nodiscard]] Result<machine::BalancerCertificate::Files, std::string> tls_files(
+    const FleetOptions& options);
 
 /// Rejects addresses and node flags that cannot work in a fleet of `nodes` nodes.
 [[nodiscard]] Result<void, std::string> check_settings(const FleetOptions& options, size_t nodes);

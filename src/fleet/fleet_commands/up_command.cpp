@@ -75,7 +75,8 @@ Result<Fleet, std::string> make_fleet(const FleetOptions& options) {
                 .block_time_ms = options.block_time_ms,
                 .any_ports = options.any_ports,
                 .flags = options.arguments,
-                .operator_token = options.operator_token};
+                .operator_token = options.operator_token,
+                .signs_permissions = !options.organisation.empty()};
     apply_settings(options, fleet);
     TRY(fleet.binary, node_program(options));
     TRY_VOID(check_balancer(fleet));
@@ -151,8 +152,9 @@ void remove_files(const std::string& folder) {
     }
     fs::remove_all(folder + "/wallet", error);
     for (const char* name :
-         {"accounts.json", "cluster.json", "fleet.json", "fleet.log", "fleet.sock", "genesis.json",
-          "haproxy.cfg", "haproxy.log", "haproxy.sock", "join.token", "jwtsecret", "nodes.txt"}) {
+         {"accounts.js", "accounts.json", "cluster.json", "fleet.json", "fleet.log", "fleet.sock",
+          "genesis.json", "haproxy.cfg", "haproxy.log", "haproxy.pem", "haproxy.sock", "join.token",
+          "jwtsecret", "nodes.txt"}) {
         fs::remove(folder + "/" + name, error);
     }
 }

@@ -78,13 +78,21 @@ std::string program() {
 }
 
 std::string configuration(std::string_view listen, std::string_view socket,
-                          const std::vector<std::string>& targets, bool require_token) {
+                          const std::vector<std::string>& targets, bool require_token,
+                          const Tls& tls) {
     std::string out = "# Written by otento-fleet.\n";
     if (!socket.empty()) {
         out += fmt::format("global\n    stats socket {} mode 600 level admin\n", socket);
     }
     if (!targets.empty()) {
         out += "resolvers system\n    parse-resolv-conf\n";
+    }
+    std::string bind(listen);
+    if (!tls.pem.empty()) {
+        bind += fmt::format(" ssl crt {} ssl-min-ver TLSv1.2", tls.pem);
+    }
+    if (!tls.plain_listen.empty()) {
+        bind += "\n    bind " + tls.plain_listen;
     }
     out += fmt::format(
         R"(defaults
@@ -110,7 +118,7 @@ backend nodes
     option httpchk GET /readyz
     http-check expect status 200
 )",
-        fmt::arg("listen", listen), fmt::arg("no_answer", NO_NODE_RESPONSE),
+        fmt::arg("listen", bind), fmt::arg("no_answer", NO_NODE_RESPONSE),
         fmt::arg("token_rule", require_token ? TOKEN_RULE : ""));
     for (const std::string& target : targets) {
         // HAProxy keeps resolving the name, in case it is not yet known or its address changes.
@@ -187,6 +195,17 @@ Result<void, std::string> Haproxy::remove(const std::string& address) {
         return delete_server(*server);
     }
     return execute(fmt::format("set server nodes/{} state drain", address));
+}
+
+Result<void, std::string> Haproxy::replace_certificate(const std::string& path,
+                                                       std::string_view pem) const {
+    // An empty line ends the payload. `pem` ends with one line break, and send_command() adds one.
+    TRY(const std::string staged, send_command(fmt::format("set ssl cert {} <<\n{}", path, pem)));
+    TRY(const std::string committed, send_command("commit ssl cert " + path));
+    if (committed.find("Success!") == std::string::npos) {
+        return Err(fmt::format("HAProxy rejected the certificate: {} {}", staged, committed));
+    }
+    return {};
 }
 
 }  // namespace otento::haproxy

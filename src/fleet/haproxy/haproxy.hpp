@@ -11,6 +11,14 @@
 
 namespace otento::haproxy {
 
+/// The TLS settings of the port on which clients connect.
+struct Tls {
+    /// Path of the PEM file with the certificate chain and its key. Empty disables TLS.
+    std::string pem{};
+    /// HOST:PORT of an additional port without TLS, for local programs. Empty omits it.
+    std::string plain_listen{};
+};
+
 /// Returns an HAProxy configuration that serves HTTP and WebSocket on one port.
 /// @param listen   HOST:PORT on which clients connect.
 /// @param socket   Path of the Runtime API's socket, which only its owner may open. Empty omits it.
@@ -19,7 +27,7 @@ namespace otento::haproxy {
 /// token for changes to the cluster.
 [[nodiscard]] std::string configuration(std::string_view listen, std::string_view socket,
                                         const std::vector<std::string>& targets = {},
-                                        bool require_token = false);
+                                        bool require_token = false, const Tls& tls = {});
 
 /// Returns the command that starts HAProxy. Prefers Debian's /usr/sbin/haproxy, because /usr/sbin
 /// is not in an ordinary user's PATH.
@@ -49,6 +57,10 @@ class Haproxy {
     [[nodiscard]] Result<std::vector<reconcile::Target>, std::string> targets();
     [[nodiscard]] Result<void, std::string> add(const std::string& address);
     [[nodiscard]] Result<void, std::string> remove(const std::string& address);
+    /// Replaces the certificate and key that HAProxy has loaded from the file `path` with `pem`,
+    /// which must contain no empty line. Open connections are not affected.
+    [[nodiscard]] Result<void, std::string> replace_certificate(const std::string& path,
+                                                                std::string_view pem) const;
 
   private:
     [[nodiscard]] Result<std::string, std::string> send_command(std::string_view command) const;

@@ -15,11 +15,18 @@ namespace otento::machine {
 namespace {
 
 constexpr std::string_view TOKEN_FLAG = "--rpc.operator-token";
+constexpr std::string_view KEYS_FLAG = "--permissioned.keys";
 
 bool is_loopback_host(const std::string& host) {
     std::array<uint8_t, 4> address{};
     return host == "localhost" || host == "::1" || host == "[::1]" ||
            (inet_pton(AF_INET, host.c_str(), address.data()) == 1 && address[0] == 127);
+}
+
+/// Returns true if the node program lists `flag` in its help. Earlier releases lack some flags.
+bool supports_flag(const std::string& program, std::string_view flag) {
+    const auto help = output_of({program, "--help"});
+    return help && help->find(flag) != std::string::npos;
 }
 
 Result<void, std::string> create_secret(const std::string& path, const std::string& datadir) {
@@ -73,6 +80,11 @@ Result<NodeFlags, std::string> access_flags(const std::string& folder, const Fle
     if (node.guarded) {
         out.emplace_back(TOKEN_FLAG);
         out.emplace_back(fleet.operator_token == "browsers" ? "browsers" : "remote");
+    }
+    const std::string keys = folder + "/accounts.json";
+    if (std::error_code error; fleet.signs_permissions && std::filesystem::exists(keys, error) &&
+                               supports_flag(node.binary, KEYS_FLAG)) {
+        out.insert(out.end(), {std::string(KEYS_FLAG), keys});
     }
     return out;
 }

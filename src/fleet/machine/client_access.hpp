@@ -19,8 +19,9 @@ namespace otento::machine {
 /// Returns the file with the secret that signs operator tokens. The path is empty if the node flags
 /// select an identity provider or client certificates.
 [[nodiscard]] std::string operator_secret_file(const std::string& folder, const Fleet& fleet);
-/// Returns the node flags that enforce the fleet's --operator-token setting. Also creates the JWT
-/// secret that all nodes share, unless it exists.
+/// Returns the node flags that enforce the fleet's --operator-token setting, and that give the
+/// nodes of a permissioned fleet its accounts' keys. Also creates the JWT secret that all nodes
+/// share, unless it exists.
 [[nodiscard]] Result<NodeFlags, std::string> access_flags(const std::string& folder,
                                                           const Fleet& fleet, const Node& node);
 

@@ -143,6 +143,10 @@ std::string to_json(const Fleet& fleet) {
     out.key("fixedBalancer").boolean(fleet.fixed_balancer);
     out.key("fixedPage").boolean(fleet.fixed_page);
     out.key("operatorToken").string(fleet.operator_token);
+    out.key("tlsCertificate").string(fleet.tls_certificate);
+    out.key("tlsKey").string(fleet.tls_key);
+    out.key("plainBalancer").string(fleet.plain_balancer);
+    out.key("signsPermissions").boolean(fleet.signs_permissions);
     out.key("upgrade");
     write_upgrade(out, fleet.upgrade);
     out.key("flags").begin_array();
@@ -185,7 +189,11 @@ Result<Fleet, std::string> from_json(std::string text) {
               .any_ports = text_of(root, "anyPorts") == "true",
               .flags = {},
               .fixed_balancer = text_of(root, "fixedBalancer") == "true",
-              .fixed_page = text_of(root, "fixedPage") == "true"};
+              .fixed_page = text_of(root, "fixedPage") == "true",
+              .tls_certificate = string_of(root, "tlsCertificate"),
+              .tls_key = string_of(root, "tlsKey"),
+              .plain_balancer = string_of(root, "plainBalancer"),
+              .signs_permissions = text_of(root, "signsPermissions") == "true"};
     if (root.find("operatorToken")) {
         out.operator_token = string_of(root, "operatorToken");
     }

@@ -86,6 +86,13 @@ struct Fleet {
     /// or "all". See client_access.hpp.
     std::string operator_token = "browsers";
     Upgrade upgrade{};
+    /// Path of the load balancer's TLS certificate. Empty means that it does not use TLS.
+    std::string tls_certificate{};
+    std::string tls_key{};
+    /// HOST:PORT on loopback at which a load balancer with TLS serves the demo wallet without it.
+    std::string plain_balancer{};
+    /// If true, the nodes sign quorumPermission changes with the keys in accounts.json.
+    bool signs_permissions = false;
     friend bool operator==(const Fleet&, const Fleet&) = default;
 
     [[nodiscard]] Node* find(std::string_view name);

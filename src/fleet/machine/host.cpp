@@ -140,6 +140,9 @@ void Host::observe() {
     if (!fleet_.balancer.empty()) {
         if (auto targets = haproxy_.targets()) {
             observed_.balancer = *std::move(targets);
+            if (std::string renewal = certificate_.renew(haproxy_); !renewal.empty()) {
+                log_event(std::move(renewal));
+            }
             failures_.erase(BALANCER_NAME);
         }
     }
@@ -379,10 +382,18 @@ Result<void, std::string> Host::start_balancer() {
     if (fleet_.any_ports && !fleet_.fixed_balancer) {
         fleet_.balancer = keep_free_port(fleet_.balancer);
     }
+    TRY_VOID(certificate_.install());
+    if (fleet_.tls_certificate.empty() || fleet_.wallet.empty()) {
+        fleet_.plain_balancer.clear();
+    } else if (!runs(fleet_.wallet_process) || fleet_.plain_balancer.empty()) {
+        // The wallet connects to 127.0.0.1, which the certificate need not name.
+        fleet_.plain_balancer = fmt::format("127.0.0.1:{}", free_port(0, ports_of(fleet_)));
+    }
     const std::string path = folder_ + "/haproxy.cfg";
     std::ofstream file(path, std::ios::trunc);
-    file << haproxy::configuration(fleet_.balancer, balancer_socket(folder_), {},
-                                   balancer_requires_token(fleet_));
+    file << haproxy::configuration(
+        fleet_.balancer, balancer_socket(folder_), {}, balancer_requires_token(fleet_),
+        {.pem = certificate_.path(), .plain_listen = fleet_.plain_balancer});
     file.close();
     TRY(fleet_.haproxy, start_service(BALANCER_NAME, {haproxy::program(), "-db", "-f", path},
                                       folder_ + "/haproxy.log"));
@@ -412,7 +423,8 @@ Result<void, std::string> Host::start_wallet() {
     arguments[1] = "serve";
     if (!fleet_.balancer.empty()) {
         // Serve through the load balancer, because the set of nodes may change.
-        arguments.back() = "http://" + fleet_.balancer;
+        arguments.back() =
+            "http://" + (fleet_.plain_balancer.empty() ? fleet_.balancer : fleet_.plain_balancer);
     }
     arguments.insert(arguments.end(), {"--listen", fleet_.wallet});
     TRY(fleet_.wallet_process, start_service(WALLET_NAME, arguments, folder + "/wallet.log"));
@@ -551,7 +563,8 @@ std::string Host::status() const {
     Writer out;
     out.begin_object();
     out.key("balancer");
-    fleet_.balancer.empty() ? out.null() : out.string("http://" + fleet_.balancer);
+    const char* const scheme = fleet_.tls_certificate.empty() ? "http://" : "https://";
+    fleet_.balancer.empty() ? out.null() : out.string(scheme + fleet_.balancer);
     out.key("page");
     fleet_.page == "none" ? out.null() : out.string("http://" + fleet_.page);
     if (!fleet_.wallet.empty()) {

@@ -6,6 +6,7 @@
 #include <common/jsonrpc/writer.hpp>
 #include <fleet/cluster_client/cluster_client.hpp>
 #include <fleet/haproxy/haproxy.hpp>
+#include <fleet/machine/balancer_certificate.hpp>
 #include <fleet/machine/children.hpp>
 #include <fleet/machine/control.hpp>
 #include <fleet/machine/plan.hpp>
@@ -111,6 +112,8 @@ class Host {
     Inbox<ControlRequest> requests_;
     cluster_client::ClusterClient cluster_;
     haproxy::Haproxy haproxy_;
+    BalancerCertificate certificate_{
+        {.certificate = fleet_.tls_certificate, .key = fleet_.tls_key, .folder = folder_}};
     HostObservation observed_;
     HostAction last_action_;
     /// Describes what the fleet's supervisor (the host process) is waiting for before its next

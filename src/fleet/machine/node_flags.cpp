@@ -101,6 +101,11 @@ Result<void, std::string> check_node_flags(const NodeFlags& flags, size_t nodes)
             std::string("the node flag --rpc.operator-token cannot be used, because the fleet sets "
                         "it: use 'up --operator-token'"));
     }
+    if (flag_value(flags, {"http.tlscert", "http.tlskey"})) {
+        return Err(std::string(
+            "the node flags --http.tlscert and --http.tlskey cannot be used, because the fleet "
+            "reaches its nodes on loopback without TLS: use 'up --tls-cert FILE --tls-key FILE'"));
+    }
     const auto modules = flag_value(flags, {"http.api", "rpcapi"});
     if (modules && modules->find("otento") == std::string::npos) {
         return Err(

@@ -1,6 +1,7 @@
 #include <fleet/machine/node_launch.hpp>
 
 #include <common/base/random.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <fleet/machine/client_access.hpp>
 
 #include <fmt/format.h>
@@ -73,6 +74,24 @@ void wait_until_free(uint16_t port) {
     }
 }
 
+/// Writes accounts.js, a console script that gives names to the addresses in accounts.json.
+Result<void, std::string> write_account_names(const std::string& folder) {
+    constexpr size_t ADMINISTRATORS = 3;  // As many as `otento devnet` appoints.
+    const auto accounts = jsonrpc::parse(read_all(folder + "/accounts.json"));
+    if (!accounts) {
+        return Err(fmt::format("{}/accounts.json is not valid JSON", folder));
+    }
+    std::string script = "// The addresses in accounts.json, for 'otento attach --preload'.\n";
+    size_t count = 0;
+    for (const jsonrpc::Value account : accounts->root()) {
+        const bool admin = ++count <= ADMINISTRATORS;
+        script += fmt::format("var {}_{} = \"{}\";\n", admin ? "ADMIN" : "USER",
+                              admin ? count : count - ADMINISTRATORS,
+                              jsonrpc::text_of(account, "address"));
+    }
+    return replace_file(folder + "/accounts.js", script);
+}
+
 }  // namespace
 
 bool is_free(uint16_t port) {
@@ -97,7 +116,8 @@ std::vector<uint16_t> ports_of(const Fleet& fleet, std::string_view except) {
             out.insert(out.end(), {node.p2p_port, node.raft_port, node.http_port});
         }
     }
-    for (const std::string& address : {fleet.balancer, fleet.page, fleet.wallet}) {
+    for (const std::string& address :
+         {fleet.balancer, fleet.plain_balancer, fleet.page, fleet.wallet}) {
         out.push_back(static_cast<uint16_t>(std::atoi(address.c_str() + (address.rfind(':') + 1))));
     }
     return out;
@@ -181,7 +201,7 @@ Result<void, std::string> create_genesis(const std::string& folder, const std::s
     TRY_VOID(run(arguments));
     std::error_code error;
     fs::remove_all(folder + "/node1", error);
-    return {};
+    return organisation.empty() ? Result<void, std::string>{} : write_account_names(folder);
 }
 
 Result<void, std::string> write_peer_list(const std::string& folder, const Fleet& fleet) {
