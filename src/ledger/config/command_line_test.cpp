@@ -57,14 +57,15 @@ TEST(CommandLine, start_line_of_a_quorum_node) {
 
 TEST(CommandLine, modern_spellings_are_the_same_flags) {
     const auto line = parse_line(
-        "-http -http.addr=::1 --http.port=1 --http.api eth --http.vhosts=* --http.corsdomain=a,b "
-        "-ws --ws.port 2 --miner.gaslimit 0x10 --miner.gastarget 7 --history 128 --log.file x.log");
+        "-http -http.addr=::1 --http.port=1 --http.api eth --http.vhosts=* "
+        "--http.corsdomain=http://a,http://b -ws --ws.port 2 --miner.gaslimit 0x10 "
+        "--miner.gastarget 7 --history 128 --log.file x.log");
     ASSERT_TRUE(line) << line.error().message;
     EXPECT_TRUE(line->options.http.enabled);
     EXPECT_EQ(line->options.http.host, "::1");
     EXPECT_EQ(line->options.http.port, 1);
     EXPECT_EQ(line->options.http_virtual_hosts, std::vector<std::string>{"*"});
-    EXPECT_EQ(line->options.http.origins, (std::vector<std::string>{"a", "b"}));
+    EXPECT_EQ(line->options.http.origins, (std::vector<std::string>{"http://a", "http://b"}));
     EXPECT_EQ(line->options.ws.port, 2);
     EXPECT_EQ(line->options.gas_limit_ceiling, 16u);
     EXPECT_EQ(line->options.gas_limit_floor, 7u);

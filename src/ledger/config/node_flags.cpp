@@ -167,6 +167,11 @@ void add_files(std::vector<Flag>& out, CommandLine& line) {
             {{"allow-insecure-unlock", "Node.InsecureUnlockAllowed"},
              {toggle, o.allow_insecure_unlock},
              "Let HTTP and WebSocket clients unlock accounts and sign with unlocked accounts"},
+            {{"permissioned.keys"},
+             {path, o.permission_keys_file},
+             "File in the format of a fleet's accounts.json, with keys that sign only "
+             "quorumPermission changes. The HTTP and WebSocket ports use them only if "
+             "--rpc.operator-token is set"},
             {{"lightkdf", "Node.UseLightweightKDF"},
              {toggle, o.light_kdf},
              "Encrypt new key files with a faster but weaker key derivation"},
@@ -236,11 +241,6 @@ void add_network(std::vector<Flag>& out, NodeOptions& o) {
              {toggle, o.permissioned},
              "Accept connections only from the nodes listed in permissioned-nodes.json and not in "
              "disallowed-nodes.json, and apply the contracts named in permission-config.json"},
-            {{"permissioned.keys"},
-             {path, o.permission_keys_file},
-             "File in the format of a fleet's accounts.json, with keys that sign only "
-             "quorumPermission changes. The HTTP and WebSocket ports use them only if "
-             "--rpc.operator-token is set"},
             {{"removed.reject", "removed.refuse"},
              {toggle, o.removed_rejects},
              "Reject all JSON-RPC requests, including reads, after this node is removed from the "
