@@ -16,6 +16,7 @@ find_package(pugixml REQUIRED)
 find_program(NODE_PROGRAM node HINTS ${CMAKE_SOURCE_DIR}/build/tools/node/bin REQUIRED)
 pkg_check_modules(secp256k1 REQUIRED IMPORTED_TARGET libsecp256k1)
 pkg_check_modules(gmp REQUIRED IMPORTED_TARGET gmp)
+pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
 if(NOT OTENTO_DRAFT)  # Of the wallet and the console.
   find_package(SQLite3 REQUIRED)
   find_package(PostgreSQL REQUIRED)

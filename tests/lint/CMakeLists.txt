@@ -4,6 +4,7 @@ otento_timeout(timeout 600)
 
 add_test(NAME lint.tree COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/tree.mjs ${CMAKE_SOURCE_DIR})
 add_test(NAME lint.references COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/references.mjs ${CMAKE_SOURCE_DIR})
+add_test(NAME lint.settings COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/settings.mjs)
 add_test(NAME lint.types COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/types.mjs)
 add_test(NAME lint.web_format COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/web-format.mjs)
 add_test(NAME lint.scripts COMMAND ${NODE_PROGRAM} ${tools}/eslint/bin/eslint.js -c tests/lint/eslint.config.mjs

@@ -5,6 +5,8 @@
 
 #include <fmt/core.h>
 
+#include <cstdlib>
+
 namespace otento::client {
 namespace {
 
@@ -20,6 +22,10 @@ class HttpTransport final : public Transport {
                    .timeout_ms = options.timeout_ms,
                    .response_bytes_max = options.response_bytes_max,
                    .interrupted = options.interrupted} {
+        // OpenSSL's variable for a private CA. libcurl does not read it by itself.
+        if (const char* const authorities = std::getenv("SSL_CERT_FILE")) {
+            request_.ca_file = authorities;
+        }
         if (!options.bearer.empty()) {
             request_.headers.push_back("Authorization: Bearer " + options.bearer);
         }

@@ -11,7 +11,8 @@ Credentials credentials_of(const HttpRequest& request) {
     return {.remote = request.remote,
             .origin = request.origin,
             .authorization = request.authorization,
-            .token_required = std::ranges::any_of(request.own_headers, requires_token)};
+            .token_required = std::ranges::any_of(request.own_headers, requires_token),
+            .target = request.target};
 }
 
 }  // namespace otento::net

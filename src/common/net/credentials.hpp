@@ -16,6 +16,7 @@ struct Credentials {
     /// True if the request has the header Otento-Require-Token, which a proxy adds for untrusted
     /// clients.
     bool token_required = false;
+    std::string target = {};  ///< Path and query of the URL that the client has connected to.
 };
 
 /// Returns the credentials that `request` carries.

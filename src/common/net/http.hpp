@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -62,6 +63,9 @@ struct HttpOptions {
     /// Of pages that may open a WebSocket, "*" for all; scheme and port may be left out. Programs
     /// name none and need none.
     std::vector<std::string> websocket_origins = {"localhost"};
+    /// Returns the response that rejects a WebSocket handshake for this path and query, or nothing
+    /// to accept it. If the function is empty, every path is accepted.
+    std::function<std::optional<HttpResponse>(std::string_view target)> websocket_rejection = {};
     uint32_t read_timeout_ms = 30'000;
     uint32_t write_timeout_ms = 30'000;
     uint32_t idle_timeout_ms = 120'000;

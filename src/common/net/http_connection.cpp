@@ -143,6 +143,7 @@ void HttpConnection::consume(std::string_view bytes) {
         } else if (fed.complete) {
             ParsedRequest parsed = parser_.take();
             if (parsed.websocket && context_.open_websocket) {
+                parsed.request.remote = remote_;
                 upgrade(parsed, !bytes.empty());
             } else {
                 dispatch(std::move(parsed));
@@ -227,6 +228,10 @@ void HttpConnection::upgrade(const ParsedRequest& parsed, bool more_has_come) {
         reject(plain(403, "origin not allowed\n"));
     } else if (const std::string refusal = refusal_of(parsed); !refusal.empty()) {
         reject(unauthorized(refusal));
+    } else if (auto rejection = options.websocket_rejection
+                                    ? options.websocket_rejection(parsed.request.target)
+                                    : std::nullopt) {
+        reject(*std::move(rejection));
     } else if (more_has_come || !slots_.empty() || !output_.empty()) {
         reject(plain(400,
                      "a WebSocket handshake must be the only pending request on its connection\n"));

@@ -149,8 +149,6 @@ class WebSocketConnection final : public MessageConnection {
 std::shared_ptr<Connection> accept_websocket(TcpSocket socket, const ParsedRequest& request,
                                              WebSocketContext context) {
     Credentials credentials = credentials_of(request.request);
-    error_code disconnected;  // The address is then 0.0.0.0, which counts as remote.
-    credentials.remote = socket.remote_endpoint(disconnected).address().to_string();
     auto connection = std::make_shared<WebSocketConnection>(std::move(socket), std::move(context),
                                                             std::move(credentials));
     connection->start(handshake_of(request));

@@ -1,5 +1,6 @@
 // geth's struct logger, the default tracer, which writes one entry for every executed opcode.
 #include <common/base/hex.hpp>
+#include <common/jsonrpc/decode.hpp>
 #include <ledger/evm/opcodes.hpp>
 #include <ledger/tracing/step_text.hpp>
 #include <ledger/tracing/tracers.hpp>
@@ -180,10 +181,10 @@ MadeFactory struct_logger(const Options& options) {
     TRY(const bool no_memory, read_switch(options, "disableMemory"));
     // GoQuorum and geth up to 1.10 record memory by default, so a client that sends disableMemory:
     // false expects memory.
-    settings.memory |= options && options->find("disableMemory") && !no_memory;
+    settings.memory |= options && jsonrpc::find_field(*options, "disableMemory") && !no_memory;
     settings.stack = !no_stack;
     settings.storage = !no_storage;
-    if (const auto limit = options ? options->find("limit") : std::nullopt;
+    if (const auto limit = options ? jsonrpc::find_field(*options, "limit") : std::nullopt;
         limit && !limit->is_null()) {
         TRY(settings.steps_max, jsonrpc::decode_number64(*limit, "limit: expected a number"));
     }

@@ -1,5 +1,7 @@
 #include <ledger/tracing/tracers.hpp>
 
+#include <common/jsonrpc/decode.hpp>
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -48,7 +50,7 @@ Result<Factory, std::string> find_tracer(std::string_view name, const Options& o
 }
 
 Result<bool, jsonrpc::Cause> read_switch(const Options& options, std::string_view name) {
-    const auto value = options ? options->find(name) : std::nullopt;
+    const auto value = options ? jsonrpc::find_field(*options, name) : std::nullopt;
     if (!value || value->is_null()) {
         return false;
     }

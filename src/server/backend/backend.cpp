@@ -343,8 +343,8 @@ std::string NodeBackend::metrics() const {
                          .ready = readiness().ready});
 }
 
-jsonrpc::BlockTime NodeBackend::time_of(const types::Header& header) const {
-    return displayed_time(header, parts_.chain.config(), options_.seconds);
+jsonrpc::BlockTime NodeBackend::time_of(const types::Header& header, rpc::TimeUnit unit) const {
+    return displayed_time(header, parts_.chain.config(), shows_seconds(unit, options_.seconds));
 }
 
 }  // namespace otento::backend

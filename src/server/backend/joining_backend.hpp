@@ -91,8 +91,9 @@ class JoiningBackend final : public rpc::Backend {
         readings.chain = &parts_.chain;
         return metrics_text(readings);
     }
-    [[nodiscard]] jsonrpc::BlockTime time_of(const types::Header& header) const override {
-        return displayed_time(header, parts_.chain.config(), parts_.seconds);
+    [[nodiscard]] jsonrpc::BlockTime time_of(const types::Header& header,
+                                             rpc::TimeUnit unit) const override {
+        return displayed_time(header, parts_.chain.config(), shows_seconds(unit, parts_.seconds));
     }
 
   private:

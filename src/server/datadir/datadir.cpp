@@ -113,7 +113,11 @@ Result<std::string, std::string> genesis_path(const config::NodeOptions& options
 
 /// @param kept  By `init`, which has looked at its rules.
 Result<types::Genesis, std::string> load_whole_genesis(const std::string& path, bool kept) {
-    auto genesis = config::load_genesis(path);
+    std::vector<std::string> notices;
+    auto genesis = config::load_genesis(path, kept ? nullptr : &notices);
+    for (const std::string& notice : notices) {
+        logger::warn("start", "{}", notice);
+    }
     if (!genesis) {
         return Err(genesis.error().message);
     }

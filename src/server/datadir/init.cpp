@@ -17,7 +17,10 @@ Result<std::string, std::string> init_datadir(const config::NodeOptions& options
                                               const std::string& genesis_file, bool public_rules) {
     TRY(const Datadir datadir, open_datadir(options));
     std::vector<std::string> notices;
-    auto genesis = config::load_genesis(genesis_file, &notices);
+    std::error_code error;
+    auto genesis = std::filesystem::exists(datadir.genesis(), error)
+                       ? config::load_genesis(genesis_file, &notices)
+                       : config::load_new_genesis(genesis_file, &notices);
     if (!genesis) {
         return Err(genesis.error().message);
     }
@@ -32,7 +35,6 @@ Result<std::string, std::string> init_datadir(const config::NodeOptions& options
     chain::ChainOptions wanted = chain_options(options, datadir, document_of(*genesis, document));
     wanted.state.flat_cache_bytes = wanted.state.trie_cache_bytes = 1 << 20;  // No block runs.
     TRY(const auto chain, open_chain(wanted, datadir));
-    std::error_code error;
     if (std::filesystem::exists(datadir.genesis(), error) && chain->head_number() != 0) {
         const auto stored = config::load_genesis(datadir.genesis());
         if (!stored) {

@@ -1,5 +1,6 @@
 // Implements otento_autopilot, otento_setAutopilot and otento_reportGone, which show and control
 // automatic membership management.
+#include <common/base/ascii.hpp>
 #include <common/jsonrpc/decode.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/method.hpp>
@@ -93,14 +94,15 @@ Result<SettingsUpdate, jsonrpc::Cause> decode_settings_update(Value value) {
     SettingsUpdate out;
     for (auto member = value.begin(); member != value.end(); ++member) {
         const std::string_view key = member.key();
-        if (key == "enabled") {
+        const auto is = [key](std::string_view name) { return equal_ignoring_case(key, name); };
+        if (is("enabled")) {
             TRY(out.enabled, jsonrpc::decode_bool(*member));
             continue;
         }
-        std::optional<uint64_t>* const number = key == "minVoters"       ? &out.voters_min
-                                                : key == "maxVoters"     ? &out.voters_max
-                                                : key == "stableSeconds" ? &out.stable_seconds
-                                                : key == "forgetAfterSeconds"
+        std::optional<uint64_t>* const number = is("minVoters")       ? &out.voters_min
+                                                : is("maxVoters")     ? &out.voters_max
+                                                : is("stableSeconds") ? &out.stable_seconds
+                                                : is("forgetAfterSeconds")
                                                     ? &out.forget_after_seconds
                                                     : nullptr;
         if (number == nullptr) {

@@ -12,6 +12,7 @@
 #include <ledger/txpool/pool_index.hpp>
 #include <ledger/types/recovered_transaction.hpp>
 #include <server/rpc/local_accounts.hpp>
+#include <server/rpc/time_unit.hpp>
 
 #include <functional>
 #include <memory>
@@ -171,8 +172,9 @@ class Backend {
     [[nodiscard]] virtual Readiness readiness() const = 0;
     /// Prometheus text exposition.
     [[nodiscard]] virtual std::string metrics() const = 0;
-    /// When a block was made, in the unit of this node's answers.
-    [[nodiscard]] virtual jsonrpc::BlockTime time_of(const types::Header& header) const = 0;
+    /// Returns a block's timestamp in the unit that a client has chosen.
+    [[nodiscard]] virtual jsonrpc::BlockTime time_of(const types::Header& header,
+                                                     TimeUnit unit) const = 0;
 };
 
 }  // namespace otento::rpc

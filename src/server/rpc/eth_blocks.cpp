@@ -17,7 +17,7 @@ void write_executed(Context& context, const chain::ExecutedBlock& block, bool fu
          .tx_hashes = block.tx_hashes,
          .senders = block.senders,
          .encoded_size = block.encoded_size,
-         .time = context.backend.time_of(block.block->header),
+         .time = context.time_of(block.block->header),
          .full = full,
          .free_gas = context.view->config().free_gas_at(block.block->header.number)});
 }
@@ -39,7 +39,7 @@ void write_pending(const Context& context, bool full, Writer& out) {
                          {.tx_hashes = hashes,
                           .senders = senders,
                           .encoded_size = types::encode_block(block, encoded).size(),
-                          .time = context.backend.time_of(block.header),
+                          .time = context.time_of(block.header),
                           .full = full,
                           .pending = true});
 }
@@ -84,7 +84,7 @@ Answer write_header_of(Context& context, const BlockParam& param, Writer& out) {
     TRY(const auto header, available(context.view->header(*number)));
     TRY(const auto hash, available(context.view->hash_of(*number)));
     ASSERT(header && hash);  // The number is that of a block.
-    jsonrpc::write_header(out, *header, *hash, context.backend.time_of(*header));
+    jsonrpc::write_header(out, *header, *hash, context.time_of(*header));
     return {};
 }
 
@@ -160,7 +160,7 @@ void write_ommer(Context& context, const BlockPtr& block, uint64_t index, Writer
     jsonrpc::write_block(out, ommer,
                          {.hash = types::header_hash(ommer.header),
                           .encoded_size = types::encode_block(ommer).size(),
-                          .time = context.backend.time_of(ommer.header)});
+                          .time = context.time_of(ommer.header)});
 }
 
 Answer eth_get_uncle_by_block_number_and_index(Context& context, const Params& params,

@@ -1,6 +1,7 @@
 // eth_call, eth_estimateGas and eth_createAccessList.
 #include <server/rpc/access_list_tracer.hpp>
 #include <server/rpc/call_scene.hpp>
+#include <server/rpc/call_timeout.hpp>
 #include <server/rpc/errors.hpp>
 
 namespace otento::rpc {
@@ -27,7 +28,9 @@ Answer eth_call(Context& context, const Params& params, Writer& out) {
     const uint64_t gas = call_gas(context, call.gas);
     TRY(auto request, make_request(std::move(call), *scene));
     request.tx.gas_limit = gas;
-    TRY(const auto result, run(*scene, request));
+    CallTimeout timeout(context);
+    TRY(const auto result, run(*scene, request, timeout.tracer_for(gas)));
+    TRY_VOID(timeout.check());
     if (result.status == evm::Status::revert) {
         return Err(execution_reverted(result.output));
     }

@@ -74,7 +74,7 @@ Result<uint64_t, Error> write_arrivals(const Context& context, const Filter& fil
     out.begin_array();
     for (const Hash& hash : arrivals.hashes) {
         if (filter.full) {
-            out.raw(arrived_transaction(context.backend, hash));
+            out.raw(arrived_transaction(context.backend, context.caller.time_unit, hash));
         } else {
             out.data(hash);
         }

@@ -16,7 +16,7 @@ void eth_send_raw_transaction(Context& context, const Params& params, Reply repl
         reply(Err(encoded.error()));
         return;
     }
-    submit(context.backend, context.options.tx_fee_cap_wei, *std::move(encoded), std::move(reply));
+    submit(context.backend, context.options, *std::move(encoded), std::move(reply));
 }
 
 Result<uint64_t, jsonrpc::Cause> decode_milliseconds(jsonrpc::Value value) {
@@ -32,14 +32,14 @@ Error not_in_time(const Hash& hash) {
             .data = '"' + to_hex0x(hash) + '"'};
 }
 
-Outcome receipt_by_now(const Backend& backend, const Hash& hash) {
-    const auto view = backend.view();
+Outcome receipt_by_now(const ReceiptFormat& format, const Hash& hash) {
+    const auto view = format.backend.view();
     TRY(const auto mined, find_mined(*view, hash));
     if (!mined) {
         return Err(not_in_time(hash));
     }
     Writer out;
-    write_receipt_of(backend, *view, *mined, out);
+    write_receipt_of(format, *view, *mined, out);
     return out.take();
 }
 
@@ -50,7 +50,7 @@ void eth_send_raw_transaction_sync(Context& context, const Params& params, Reply
         reply(Err(encoded ? timeout.error() : encoded.error()));
         return;
     }
-    if (const auto checked = check_fee(*encoded, context.options.tx_fee_cap_wei); !checked) {
+    if (const auto checked = check_submission(*encoded, context.options); !checked) {
         reply(Err(checked.error()));
         return;
     }
@@ -60,16 +60,22 @@ void eth_send_raw_transaction_sync(Context& context, const Params& params, Reply
         wanted_ms == 0 ? options.sync_timeout_ms : std::min(wanted_ms, options.sync_timeout_max_ms);
     const uint64_t deadline_ns = context.clock.monotonic_ns() + patience_ms * 1'000'000;
     Backend& backend = context.backend;
+    const auto send_receipt = [&options, format = ReceiptFormat(context), reply](const Hash& hash) {
+        if (options.revert_reasons && options.executor) {
+            // A revert reason needs the block executed again, which must not hold up the relay.
+            options.executor([format, hash, reply] { reply(receipt_by_now(format, hash)); });
+        } else {
+            reply(receipt_by_now(format, hash));
+        }
+    };
     backend.submit_transaction(
-        *std::move(encoded),
-        [&backend, deadline_ns, reply = std::move(reply)](const SubmitAnswer& answer) mutable {
+        *std::move(encoded), [&backend, deadline_ns, send_receipt,
+                              reply = std::move(reply)](const SubmitAnswer& answer) {
             // It is kept until it is committed, whoever leads by then. Who calls again, having lost
             // the connection, gets the receipt all the same.
             if (answer.accepted || answer.known) {
                 backend.await_block(answer.hash, deadline_ns,
-                                    [&backend, hash = answer.hash, reply = std::move(reply)] {
-                                        reply(receipt_by_now(backend, hash));
-                                    });
+                                    [send_receipt, hash = answer.hash] { send_receipt(hash); });
             } else {
                 reply(Err(submit_error(answer.error, answer.code)));
             }

@@ -114,7 +114,7 @@ void eth_resend(Context& context, const Params& params, Reply reply) {
         reply(Err(changed.error()));
         return;
     }
-    submit(context.backend, context.options.tx_fee_cap_wei, *std::move(changed), std::move(reply));
+    submit(context.backend, context.options, *std::move(changed), std::move(reply));
 }
 
 }  // namespace

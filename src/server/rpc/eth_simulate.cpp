@@ -58,7 +58,7 @@ void write_call(const SimulatedBlock& block, size_t index, uint64_t timestamp, u
 
 void write_block(const Context& context, const SimulatedBlock& block, bool full, Writer& out) {
     const types::Header& header = block.block.header;
-    const jsonrpc::BlockTime time = context.backend.time_of(header);
+    const jsonrpc::BlockTime time = context.time_of(header);
     out.begin_object();
     jsonrpc::write_block_members(out, block.block,
                                  {.hash = block.hash,

@@ -46,6 +46,7 @@ Answer eth_subscribe(Context& context, const Params& params, Writer& out) {
         return Err(not_supported());
     }
     TRY(auto interest, interest_of(context, params));
+    interest.time_unit = context.caller.time_unit;
     TRY(auto id, context.subscriptions.add(context.caller.peer, std::move(interest),
                                            context.view->head_number()));
     out.string(id);

@@ -64,7 +64,7 @@ Result<types::Transaction, Error> to_transaction(const Context& context, const C
 Result<CallObject, Error> transaction_param(const Params& params) {
     TRY(auto call, params.required(0, jsonrpc::decode_call));
     for (const auto* field : {"privateFor", "privateFrom"}) {
-        const auto value = params.at(0)->find(field);
+        const auto value = jsonrpc::find_field(*params.at(0), field);
         if (value && !value->is_null()) {
             return Err(
                 server_error(fmt::format("{}: private transactions are not supported; every member "

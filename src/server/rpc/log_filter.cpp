@@ -84,7 +84,7 @@ Result<uint64_t, Error> write_logs_of(const Context& context, const chain::LogQu
     }
     TRY(const auto hash, available(context.view->hash_of(number)));
     const LogBlock block{
-        .hash = *hash, .number = number, .timestamp = context.backend.time_of(*header).timestamp};
+        .hash = *hash, .number = number, .timestamp = context.time_of(*header).timestamp};
     const auto visited = context.view->visit_logs(number, query, [&](const chain::LogAt& at) {
         write_log_at(out, block, at);
         ++found;

@@ -18,10 +18,10 @@ Result<MembersRequest, jsonrpc::Cause> decode_members_request(jsonrpc::Value val
             "the parameter must be an object such as {\"after\": REVISION, \"waitMs\": 20000}"});
     }
     MembersRequest out;
-    if (const auto after = value.find("after"); after && !after->is_null()) {
+    if (const auto after = jsonrpc::find_field(value, "after"); after && !after->is_null()) {
         TRY(out.after, jsonrpc::decode_text(*after));
     }
-    if (const auto wait = value.find("waitMs"); wait && !wait->is_null()) {
+    if (const auto wait = jsonrpc::find_field(value, "waitMs"); wait && !wait->is_null()) {
         TRY(out.wait_ms,
             jsonrpc::decode_number64(*wait, "waitMs must be a number of milliseconds"));
     }

@@ -36,6 +36,7 @@ struct Caller {
     std::shared_ptr<const net::Client> client;  ///< Null: somebody who waits for ever.
     std::shared_ptr<net::MessagePeer> peer;     ///< Can be told of something later; null over HTTP.
     net::Credentials credentials;
+    TimeUnit time_unit = TimeUnit::node_default;  ///< The unit that the client's URL selects.
 };
 
 /// What a method sees of the node. Lives as long as the call.
@@ -55,6 +56,10 @@ struct Context {
     std::vector<std::function<void()>> after_answer = {};
 
     [[nodiscard]] bool expired() const { return clock.monotonic_ns() >= deadline_ns; }
+    /// Returns a block's timestamp in the unit that the client has chosen.
+    [[nodiscard]] jsonrpc::BlockTime time_of(const types::Header& header) const {
+        return backend.time_of(header, caller.time_unit);
+    }
     /// Nobody waits for the answer any more. Costs a system call.
     [[nodiscard]] bool abandoned() const { return caller.client && caller.client->gone(); }
 };

@@ -265,6 +265,11 @@ Result<std::vector<Address>, Error> senders_of(const Context& context,
             out.push_back(key.address);
         }
     }
+    for (const auto& [address, key] : context.options.permission_keys) {
+        if (!named || address == *named) {
+            out.push_back(address);
+        }
+    }
     if (!out.empty()) {
         return out;
     }
@@ -307,6 +312,16 @@ Result<jsonrpc::Document, Error> prepare(const Context& context, const Change& c
     return Err(*rejection);
 }
 
+/// Returns the account's key from --permissioned.keys, or else that of an unlocked account.
+Result<Hash, Error> permission_key(const Context& context, const Params& params,
+                                   const Address& account) {
+    const auto& keys = context.options.permission_keys;
+    if (const auto found = keys.find(account); found != keys.end()) {
+        return found->second;
+    }
+    return unlocked_key(context, params, account);
+}
+
 template <size_t WHICH>
 void run_change(Context& context, const Params& params, Reply reply) {
     const auto document = prepare(context, CHANGES[WHICH], params);
@@ -317,7 +332,7 @@ void run_change(Context& context, const Params& params, Reply reply) {
     const uint64_t deadline_ns =
         context.clock.monotonic_ns() + context.options.sync_timeout_ms * NS_PER_MS;
     send_transaction(
-        context, Params(document->root()), unlocked_key,
+        context, Params(document->root()), permission_key,
         [&backend = context.backend, deadline_ns, reply = std::move(reply)](Outcome sent) {
             const auto hash =
                 sent ? fixed_from_hex<32>(std::string_view(*sent).substr(1, 66)) : std::nullopt;

@@ -109,8 +109,8 @@ void send_transaction(const Context& context, const Params& params, KeyOf key_of
     }
     const Address account = send->account;
     const bool taken = context.backend.local_accounts().sends.run(
-        account, [backend = &context.backend, cap = context.options.tx_fee_cap_wei,
-                  send = *std::move(send), reply](SendQueue::Done done) mutable {
+        account, [backend = &context.backend, options = &context.options, send = *std::move(send),
+                  reply](SendQueue::Done done) mutable {
             const auto nonce = send.nonce ? Result<uint64_t, chain::ReadFault>(*send.nonce)
                                           : backend->pending_nonce(send.account);
             if (nonce) {
@@ -121,7 +121,7 @@ void send_transaction(const Context& context, const Params& params, KeyOf key_of
                 done();
                 return;
             }
-            submit(*backend, cap, types::encode_transaction(send.tx),
+            submit(*backend, *options, types::encode_transaction(send.tx),
                    [reply, done = std::move(done)](Outcome outcome) {
                        reply(std::move(outcome));
                        done();

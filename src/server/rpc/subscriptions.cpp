@@ -272,9 +272,14 @@ void Subscriptions::announce_blocks(Snapshot all) const {
         if (!block || !*block) {
             return;  // A later call sends this block once it can be read.
         }
-        BlockNotification notification(**block, backend_.time_of((*block)->block->header));
+        std::map<TimeUnit, BlockNotification> notifications;
         for (const auto& one : all) {
-            one->notify(notification);
+            const TimeUnit unit = one->interest().time_unit;
+            if (!notifications.contains(unit)) {
+                notifications.try_emplace(unit, **block,
+                                          backend_.time_of((*block)->block->header, unit));
+            }
+            one->notify(notifications.at(unit));
         }
     }
 }
@@ -288,10 +293,12 @@ void Subscriptions::announce_arrivals(Snapshot all) const {
     for (const Hash& hash : arrivals.hashes) {
         Writer brief;
         brief.data(hash);
-        std::string full;
+        std::map<TimeUnit, std::string> by_unit;
         for (const auto& one : all) {
+            const TimeUnit unit = one->interest().time_unit;
+            std::string& full = by_unit[unit];
             if (one->interest().full && full.empty()) {
-                full = arrived_transaction(backend_, hash);
+                full = arrived_transaction(backend_, unit, hash);
             }
             one->notify_arrival(number, one->interest().full ? full : brief.view());
         }

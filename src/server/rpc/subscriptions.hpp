@@ -25,6 +25,7 @@ struct Interest {
     /// subscription uses this filter.
     jsonrpc::LogFilter filter = {};
     bool full = false;  ///< If true, send pending transactions as objects instead of hashes.
+    TimeUnit time_unit = TimeUnit::node_default;
 };
 
 /// The active subscriptions. Each has its own position in the chain, so it receives every block

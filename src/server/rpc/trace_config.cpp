@@ -32,7 +32,7 @@ constexpr double NS_MAX = 1e18;
 template <typename T>
 Result<std::optional<T>, Error> member(Value object, size_t index, std::string_view name,
                                        Result<T, Cause> (*decoder)(Value)) {
-    const auto value = object.find(name);
+    const auto value = jsonrpc::find_field(object, name);
     if (!value || value->is_null()) {
         return std::optional<T>();
     }
@@ -72,7 +72,7 @@ Result<TraceConfig, Error> read(const std::optional<Value>& config, size_t index
     // The default struct logger takes its options from the top-level object.
     auto options = config;
     if (config && !name.empty()) {
-        options = config->find("tracerConfig");
+        options = jsonrpc::find_field(*config, "tracerConfig");
         if (options && !options->is_object()) {
             if (!options->is_null()) {
                 return Err(Params::invalid(

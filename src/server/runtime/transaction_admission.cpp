@@ -61,6 +61,11 @@ txpool::Outcome TransactionAdmission::precheck(std::string rejection) const {
 
 void TransactionAdmission::submit(Bytes encoded, std::string rejection, Done done) {
     auto admitted = precheck(std::move(rejection));
+    const types::ChainConfig& config = parts_.chain.config();
+    if (admitted && !config.tx_size_steps.empty() &&
+        encoded.size() > config.tx_size_at(parts_.chain.view()->head_number() + 1)) {
+        admitted = Err(txpool::PoolError::oversized);
+    }
     if (admitted) {
         accept_handoff(std::move(encoded), std::move(done));
         return;
