@@ -5,6 +5,8 @@
 
 #include <fmt/core.h>
 
+#include <cstdlib>
+
 namespace otento::client {
 namespace {
 
@@ -22,6 +24,10 @@ class HttpTransport final : public Transport {
                    .interrupted = options.interrupted} {
         if (options.accepts_stale) {
             request_.headers.emplace_back("Otento-Fresh: false");
+        }
+        // OpenSSL's variable for a private CA. libcurl does not read it by itself.
+        if (const char* const authorities = std::getenv("SSL_CERT_FILE")) {
+            request_.ca_file = authorities;
         }
         if (!options.bearer.empty()) {
             request_.headers.push_back("Authorization: Bearer " + options.bearer);

@@ -5,6 +5,7 @@
 #include <ledger/config/genesis_alloc.hpp>
 #include <ledger/config/genesis_config.hpp>
 #include <ledger/config/genesis_split.hpp>
+#include <ledger/config/genesis_unapplied.hpp>
 
 #include <fmt/core.h>
 
@@ -124,7 +125,9 @@ class Reader {
                           unknown_objects_.front())
                     : "")));
         }
-        return config_.finish(*config);
+        TRY(auto rules, config_.finish(*config));
+        report_unapplied(*config, rules, notices_);
+        return rules;
     }
 
     /// Required fields and replacements.

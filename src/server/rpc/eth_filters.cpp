@@ -115,7 +115,8 @@ Result<uint64_t, Error> write_arrivals(const Context& context, const Filter& fil
     out.begin_array();
     for (; count < arrivals.hashes.size() && out.size() < POLL_BYTES_MAX; ++count) {
         if (filter.full) {
-            out.raw(arrived_transaction(context.backend, arrivals.hashes[count]));
+            out.raw(arrived_transaction(context.backend, context.caller.time_unit,
+                                        arrivals.hashes[count]));
         } else {
             out.data(arrivals.hashes[count]);
         }

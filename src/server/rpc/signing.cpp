@@ -110,8 +110,8 @@ void send_transaction(const Context& context, const Params& params, KeyOf key_of
     }
     const Address account = send->account;
     const bool taken = context.backend.local_accounts().sends.run(
-        account, [backend = &context.backend, cap = context.options.tx_fee_cap_wei,
-                  send = *std::move(send), reply](const SendQueue::Done& done) {
+        account, [backend = &context.backend, options = &context.options, send = *std::move(send),
+                  reply](const SendQueue::Done& done) {
             const Reply finish = [reply, done](Outcome outcome) {
                 reply(std::move(outcome));
                 done();
@@ -122,7 +122,7 @@ void send_transaction(const Context& context, const Params& params, KeyOf key_of
                 if (!nonce || !types::sign(tx, send.key)) {
                     finish(Err(nonce ? no_signature() : nonce.error()));
                 } else {
-                    submit(*backend, cap, types::encode_transaction(tx), finish);
+                    submit(*backend, *options, types::encode_transaction(tx), finish);
                 }
             };
             if (send.nonce) {

@@ -17,6 +17,7 @@ const { ContractFactory, JsonRpcProvider, Network, Wallet, HDNodeWallet, Mnemoni
 const options = parseOptions({
     count: 30_000, senders: 5000, connections: 64, kills: 20, vanish: 0, latencySeconds: 20, latencyRate: 20, idleSeconds: 20,
     rounds: 1, anvil: false, json: false, load: join(ROOT, 'build/release/bin/otento-load'), nodes: 3, raftblocktime: 50, order: 'raft',
+    consistent: false,
 });
 const figures = {};
 const say = (text) => console.error(text);

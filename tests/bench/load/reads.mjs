@@ -11,16 +11,15 @@ import { percentile } from './measure.mjs';
 const require = createRequire(join(ROOT, 'examples/first-light/package.json'));
 const { ContractFactory, Interface, JsonRpcProvider, Network, Wallet } = require('ethers');
 const CONNECTIONS = 8;
-const IN_FLIGHT = 16;  // Requests per connection.
 
 /// Repeats one request as fast as the node responds, and prints the number of responses per second.
-async function ask(url, body, seconds) {
+async function ask(url, body, seconds, inFlight) {
     const { hostname, port } = new URL(url);
     const request = Buffer.from(`POST / HTTP/1.1\r\nhost: localhost\r\ncontent-type: application/json\r\ncontent-length: ${body.length}\r\n\r\n${body}`);
     const result = Buffer.from('"result"');
     let answers = 0;
     await Promise.all(Array.from({ length: CONNECTIONS }, () => new Promise((done, fail) => {
-        const socket = connect(Number(port), hostname, () => { socket.write(Buffer.concat(Array(IN_FLIGHT).fill(request))); });
+        const socket = connect(Number(port), hostname, () => { socket.write(Buffer.concat(Array(inFlight).fill(request))); });
         const end = Date.now() + seconds * 1000;
         let rest = Buffer.alloc(0);
         socket.on('error', fail);
@@ -40,14 +39,15 @@ async function ask(url, body, seconds) {
 }
 
 if (process.argv[2] === 'ask') {
-    const [url, body, seconds] = process.argv.slice(3);
-    await ask(url, body, Number(seconds));
+    const [url, body, seconds, inFlight] = process.argv.slice(3);
+    await ask(url, body, Number(seconds), Number(inFlight));
     process.exit();
 }
 
-const options = parseOptions({ seconds: 10, perSecond: 20 });
+// `inFlight` is the number of pipelined requests on each connection. `consistent` turns the session guarantees on.
+const options = parseOptions({ seconds: 10, perSecond: 20, inFlight: 16, consistent: false });
 
-const cluster = await Cluster.start({ otento: options.otento, nodes: 3 });
+const cluster = await Cluster.start({ otento: options.otento, nodes: 3, flags: options.consistent ? '--rpc.consistent' : '' });
 try {
     const [{ rpc }, other] = cluster.nodes;
     const provider = new JsonRpcProvider(rpc, Network.from(1337), { staticNetwork: true, pollingInterval: 50, cacheTimeout: -1 });
@@ -76,7 +76,7 @@ try {
     const measure = async (params) => {
         let asked = '';
         const busy = params ? new Promise((done, fail) => {
-            const child = spawn(process.execPath, [fileURLToPath(import.meta.url), 'ask', rpc, JSON.stringify({ jsonrpc: '2.0', id: 1, ...params }), String(options.seconds)]);
+            const child = spawn(process.execPath, [fileURLToPath(import.meta.url), 'ask', rpc, JSON.stringify({ jsonrpc: '2.0', id: 1, ...params }), String(options.seconds), String(options.inFlight)]);
             child.stdout.on('data', (data) => { asked += data; });
             child.on('exit', (code) => code === 0 ? done(null) : fail(new Error('the read load process failed')));
         }) : sleep(options.seconds * 1000);
@@ -86,7 +86,8 @@ try {
     const data = new Interface(abi).encodeFunctionData('balanceOf', [owner.address]);
     console.log('reads             per second   send to receipt p50, p99');
     for (const [name, params] of [['none', null], ['eth_blockNumber', { method: 'eth_blockNumber', params: [] }],
-        ['eth_call (ERC-20)', { method: 'eth_call', params: [{ to: await token.getAddress(), data }, 'latest'] }]]) {
+        ['eth_call (ERC-20)', { method: 'eth_call', params: [{ to: await token.getAddress(), data }, 'latest'] }],
+        ['pending nonce', { method: 'eth_getTransactionCount', params: [owner.address, 'pending'] }]]) {
         const { asked, p50, p99 } = await measure(params);
         console.log(`${String(name).padEnd(20)}${String(asked).padStart(8)}   ${p50.toFixed(1)} ms, ${p99.toFixed(1)} ms`);
     }
