@@ -93,7 +93,8 @@ async function otento() {
     say(`otento, ${options.nodes} nodes, ordered by ${options.order}, --raftblocktime ${options.raftblocktime}`);
     const folder = mkdtempSync(join(tmpdir(), 'otento-bench-'));
     const etcd = options.order === 'etcd' ? await Etcd.start(folder, 3) : null;
-    const cluster = await Cluster.start({ ...options, flags: etcd ? `--order ${etcd.order('bench')}` : '' });
+    const flags = [...etcd ? ['--order', etcd.order('bench')] : [], ...options.consistent ? ['--rpc.consistent'] : []];
+    const cluster = await Cluster.start({ ...options, flags: flags.join(' ') });
     try {
         await sleep(1000);
         figures.idleMb = Math.max(...cluster.nodes.map((n) => residentMb(n.pid)));
