@@ -8,4 +8,4 @@ otento_module(net DEPS base
     json_framer.cpp ipc_server.cpp
   TESTS fetch_test.cpp http_client_test.cpp http_policy_test.cpp http_parser_test.cpp http_server_test.cpp websocket_test.cpp
     frame_test.cpp tls_test.cpp tls_terminator_test.cpp session_test.cpp
-    json_framer_test.cpp ipc_server_test.cpp mailbox_test.cpp)
+    json_framer_test.cpp ipc_server_test.cpp mailbox_test.cpp response_stream_test.cpp)

@@ -5,6 +5,7 @@
 #include <common/net/client.hpp>
 #include <common/net/listen_error.hpp>
 #include <common/net/message_peer.hpp>
+#include <common/net/response_stream.hpp>
 
 #include <cstdint>
 #include <functional>
@@ -40,6 +41,10 @@ struct HttpResponse {
     std::string content_type = "application/json";
     std::string body = {};
     std::vector<std::pair<std::string, std::string>> headers = {};
+    /// Produces what follows `body`. The response is then chunked, or for an HTTP/1.0 client ended
+    /// by closing the connection. Null if `body` is the complete response.
+    std::shared_ptr<ResponseStream> rest = {};
+    ReservationPtr reservation = {};  ///< The server holds it until `body` is written.
 };
 
 class TlsTerminator;

@@ -5,6 +5,7 @@
 #include <common/net/http_response.hpp>
 #include <common/net/loop.hpp>
 
+#include <fmt/core.h>
 #include <boost/asio/buffer.hpp>
 
 #include <algorithm>
@@ -254,20 +255,84 @@ void HttpConnection::answer(uint64_t number, HttpResponse response) {
         return;
     }
     Slot& slot = slots_[number - first_slot_];
-    if (slot.ready) {
+    if (slot.ready || slot.streamed) {
         return;
     }
     const bool last = input_over_ && number - first_slot_ == slots_.size() - 1;
     slot.ready = true;
     slot.keep_alive = slot.keep_alive && !last;
+    if (response.rest && slot.http_1_0) {
+        // HTTP/1.0 has no chunks, so closing the connection marks the end of the body.
+        slot.keep_alive = false;
+        input_over_ = true;
+    }
     slot.head = response_head(
         response,
         {.keep_alive = slot.keep_alive, .http_1_0 = slot.http_1_0, .extra = slot.cors_headers});
     if (!slot.omit_body && status_has_body(response.status)) {
         slot.body = std::move(response.body);
+        slot.streamed = response.rest != nullptr;
+        slot.rest = std::move(response.rest);
+        slot.reservation = std::move(response.reservation);
     }
     if (!consuming_) {
         flush();
+    }
+}
+
+void HttpConnection::on_chunk(Chunk chunk) {
+    if (closed_ || !std::exchange(awaits_chunk_, false)) {
+        return;
+    }
+    if (chunk.status == Chunk::Status::failed) {
+        close();
+        return;
+    }
+    Slot& slot = slots_.front();
+    slot.ready = true;
+    slot.body = std::move(chunk.text);
+    slot.reservation = std::move(chunk.reservation);
+    if (chunk.status == Chunk::Status::last) {
+        slot.rest.reset();
+    }
+    flush();
+}
+
+/// Requests the next chunk of the first response, if that is streamed and all output is written.
+void HttpConnection::request_chunk() {
+    if (closed_ || awaits_chunk_ || !output_.empty() || slots_.empty()) {
+        return;
+    }
+    if (const Slot& slot = slots_.front(); slot.rest && !slot.ready) {
+        awaits_chunk_ = true;
+        slot.rest->next(context_.make_deliver(shared_from_this()));
+    }
+}
+
+/// Makes closing the socket reset the connection, which an HTTP/1.0 client can tell from the
+/// regular end of a body.
+void HttpConnection::reset_on_close(bool enabled) {
+    resets_on_close_ = enabled;
+    error_code ec;
+    stream_.socket().set_option(asio::socket_base::linger(enabled, 0), ec);
+}
+
+void HttpConnection::append_body(Slot& slot) {
+    if (slot.reservation) {
+        reservations_.push_back(std::move(slot.reservation));
+    }
+    const bool chunked = slot.streamed && !slot.http_1_0;
+    if (!chunked) {
+        append_output(std::exchange(slot.body, {}));
+        return;
+    }
+    if (!slot.body.empty()) {  // An empty chunk would end the body (RFC 9112 7.1).
+        append_output(fmt::format("{:x}\r\n", slot.body.size()));
+        append_output(std::exchange(slot.body, {}));
+        append_output("\r\n");
+    }
+    if (!slot.rest) {
+        append_output("0\r\n\r\n");
     }
 }
 
@@ -283,8 +348,22 @@ void HttpConnection::append_output(std::string&& piece) {
 void HttpConnection::take_ready_slots() {
     while (!slots_.empty() && slots_.front().ready) {
         Slot& slot = slots_.front();
-        append_output(std::move(slot.head));
-        append_output(std::move(slot.body));
+        const bool ends_by_close = slot.streamed && slot.http_1_0;
+        if (ends_by_close) {
+            reset_on_close(true);
+        }
+        append_output(std::exchange(slot.head, {}));
+        append_body(slot);
+        if (slot.rest) {
+            slot.ready = false;
+            return;
+        }
+        if (ends_by_close) {
+            // The client would read the responses to later requests as part of this body.
+            first_slot_ += slots_.size();
+            slots_.clear();
+            return;
+        }
         request_bytes_ -= slot.request_bytes;
         slots_.pop_front();
         ++first_slot_;
@@ -302,10 +381,14 @@ void HttpConnection::flush() {
         take_ready_slots();
     }
     if (closed_ || !output_.empty() || !slots_.empty()) {
+        request_chunk();
         return;
     }
     active_ms_ = lingering_ ? active_ms_ : monotonic_ms();
     if (input_over_ && !lingering_) {
+        if (resets_on_close_) {
+            reset_on_close(false);
+        }
         if (client_closed_) {
             close();
         } else {
@@ -368,6 +451,7 @@ void HttpConnection::drop_written(size_t written) {
     output_offset_ = written;
     if (output_.empty()) {
         write_deadline_.reset();
+        reservations_.clear();
     }
 }
 

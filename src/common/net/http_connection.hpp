@@ -17,6 +17,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace otento::net {
 
@@ -32,6 +33,8 @@ struct HttpConnectionContext {
     /// Builds the answering function for request `slot`; callable from any thread.
     std::function<HttpRespond(const std::shared_ptr<HttpConnection>& connection, uint64_t slot)>
         make_respond;
+    /// Builds the function that passes a chunk to the connection. Any thread may call the result.
+    std::function<DeliverChunk(const std::shared_ptr<HttpConnection>& connection)> make_deliver;
     /// The connection is over: forget it.
     std::function<void(uint64_t id)> on_closed;
     /// Goes on as a WebSocket, in the place of the connection with that id. Empty: there are none.
@@ -53,6 +56,8 @@ class HttpConnection final : public Connection,
     /// The handler's answer to request `slot`; ignored when the connection is gone or the slot is
     /// answered.
     void answer(uint64_t slot, HttpResponse response);
+    /// Continues the streamed response with the chunk that the connection has requested.
+    void on_chunk(Chunk chunk);
 
     void finish() override;
     void close() override;
@@ -68,7 +73,10 @@ class HttpConnection final : public Connection,
         size_t request_bytes = 0;
         std::string cors_headers = {};
         std::string head = {};
-        std::string body = {};
+        std::string body = {};  // Of a streamed response, the chunk that is next to be written.
+        bool streamed = false;
+        std::shared_ptr<ResponseStream> rest = {};  // Null once the last chunk has arrived.
+        ReservationPtr reservation = {};
     };
 
     void receive();
@@ -83,6 +91,9 @@ class HttpConnection final : public Connection,
     void reject(HttpResponse refusal);
     void flush();
     void take_ready_slots();
+    void append_body(Slot& slot);
+    void request_chunk();
+    void reset_on_close(bool enabled);
     void append_output(std::string&& piece);
     // Writes what the socket takes. False if the connection is over.
     bool write_some();
@@ -105,6 +116,9 @@ class HttpConnection final : public Connection,
     std::deque<std::string> output_;
     size_t output_offset_ = 0;  // Written part of output_.front().
     size_t output_bytes_ = 0;
+    std::vector<ReservationPtr> reservations_;  // Of the responses in `output_`.
+    bool awaits_chunk_ = false;
+    bool resets_on_close_ = false;
     bool writing_ = false;  // Waits for the client to take its answers.
     bool consuming_ = false;
     bool held_back_ = false;   // Requests in `pending_` wait for room.

@@ -91,7 +91,11 @@ std::string response_head(const HttpResponse& response, const ResponseFraming& f
         if (!response.content_type.empty() && is_clean(response.content_type)) {
             append_header(out, "Content-Type", response.content_type);
         }
-        fmt::format_to(std::back_inserter(out), "Content-Length: {}\r\n", response.body.size());
+        if (!response.rest) {
+            fmt::format_to(std::back_inserter(out), "Content-Length: {}\r\n", response.body.size());
+        } else if (!framing.http_1_0) {
+            append_header(out, "Transfer-Encoding", "chunked");
+        }
     }
     if (!framing.keep_alive) {
         append_header(out, "Connection", "close");

@@ -59,6 +59,9 @@ class Worker {
         context_.on_closed = [this](uint64_t id) { forget(id); };
         context_.make_respond = [this](const std::shared_ptr<HttpConnection>& connection,
                                        uint64_t slot) { return make_respond(connection, slot); };
+        context_.make_deliver = [this](const std::shared_ptr<HttpConnection>& connection) {
+            return make_deliver(connection);
+        };
         if (messages_) {
             context_.has_room_for_websocket = [this] { return has_room_for_websocket(); };
             context_.open_websocket = [this](uint64_t id, TcpSocket socket,
@@ -184,6 +187,18 @@ class Worker {
         auto exchange = std::make_shared<Exchange>(std::shared_ptr<Worker>(all_.lock(), this),
                                                    connection, slot);
         return [exchange](HttpResponse response) { exchange->respond(std::move(response)); };
+    }
+
+    /// The chunk always passes through the mailbox, so that a stream that delivers at once does not
+    /// keep this thread from its other connections.
+    DeliverChunk make_deliver(const std::weak_ptr<HttpConnection>& to) {
+        return [worker = std::shared_ptr<Worker>(all_.lock(), this), to](Chunk chunk) {
+            worker->answers_.post([to, moved = std::move(chunk)]() mutable {
+                if (const auto connection = to.lock()) {
+                    connection->on_chunk(std::move(moved));
+                }
+            });
+        };
     }
 
     void forget(uint64_t id) {

@@ -42,7 +42,7 @@ class IpcConnection final : public MessageConnection {
   private:
     void receive() override;
     void on_readable();
-    void transmit(const std::string& message) override;
+    void transmit(std::string_view part, bool last) override;
     void close_stream() override;
     [[nodiscard]] std::shared_ptr<IpcConnection> self() {
         return std::static_pointer_cast<IpcConnection>(shared_from_this());
@@ -170,16 +170,18 @@ void IpcConnection::on_readable() {
     receive();
 }
 
-void IpcConnection::transmit(const std::string& message) {
+void IpcConnection::transmit(std::string_view part, bool last) {
     static constexpr char END[] = {'\n'};
-    asio::async_write(socket_, std::array{asio::buffer(message), asio::buffer(END)},
-                      [self = self()](const error_code& ec, size_t /*size*/) {
-                          if (ec) {
-                              self->close();
-                          } else {
-                              self->written();
-                          }
-                      });
+    asio::async_write(
+        socket_,
+        std::array{asio::buffer(part.data(), part.size()), asio::buffer(END, last ? 1 : 0)},
+        [self = self()](const error_code& ec, size_t /*size*/) {
+            if (ec) {
+                self->close();
+            } else {
+                self->written();
+            }
+        });
 }
 
 void IpcConnection::close_stream() {

@@ -5,12 +5,20 @@
 #include <boost/asio/post.hpp>
 
 #include <atomic>
+#include <chrono>
 #include <exception>
 #include <utility>
 
 namespace otento::net {
 
 namespace asio = boost::asio;
+
+namespace {
+
+/// Maximum size of one write of a large response.
+constexpr size_t MESSAGE_PART_BYTES = size_t{256} << 10;
+
+}  // namespace
 
 /// A thread-safe handle through which other threads send messages to a WebSocket or IPC client.
 /// They must not hold the connection itself, because its socket is destroyed with the io_context,
@@ -23,6 +31,9 @@ class MessageConnection::Peer final : public MessagePeer {
           connection_(std::move(connection)),
           limits_(limits),
           credentials_(std::move(credentials)) {}
+    Peer(const Peer&) = delete;
+    Peer& operator=(const Peer&) = delete;
+    ~Peer() override { limits_.pushed_total.release(bytes_); }
 
     bool push(std::shared_ptr<const std::string> message) override {
         if (closed_) {
@@ -31,7 +42,11 @@ class MessageConnection::Peer final : public MessagePeer {
         const size_t size = message->size();
         const size_t count = count_.fetch_add(1) + 1;
         const size_t bytes = bytes_.fetch_add(size) + size;
-        if (count > limits_.pushed_max || bytes > limits_.pushed_bytes_max) {
+        const size_t bytes_max = limits_.pushed_total.exhausted() && count > 1
+                                     ? limits_.pushed_bytes_under_pressure_max
+                                     : limits_.pushed_bytes_max;
+        limits_.pushed_total.add(size);
+        if (count > limits_.pushed_max || bytes > bytes_max) {
             if (!closed_.exchange(true)) {
                 logger::warn("net",
                              "connection closed: the client has left {} notifications unread",
@@ -64,6 +79,7 @@ class MessageConnection::Peer final : public MessagePeer {
     void arrived(size_t size) noexcept {
         count_.fetch_sub(1);
         bytes_.fetch_sub(size);
+        limits_.pushed_total.release(size);
     }
     void close() noexcept { closed_ = true; }
 
@@ -86,10 +102,10 @@ struct MessageConnection::Exchange {
     Exchange& operator=(const Exchange&) = delete;
     ~Exchange() { respond({}); }
 
-    void respond(std::string text) {
+    void respond(MessageResponse response) {
         if (!responded.exchange(true)) {
             peer->post([bytes = request_bytes,
-                        moved = std::move(text)](MessageConnection& connection) mutable {
+                        moved = std::move(response)](MessageConnection& connection) mutable {
                 connection.on_response(bytes, std::move(moved));
             });
         }
@@ -125,7 +141,7 @@ void MessageConnection::take(std::string message) {
     const auto exchange = std::make_shared<Exchange>(peer_, message.size());
     try {
         handler_(peer_, std::move(message),
-                 [exchange](std::string text) { exchange->respond(std::move(text)); });
+                 [exchange](MessageResponse response) { exchange->respond(std::move(response)); });
     } catch (const std::exception& error) {
         logger::error("net",
                       "cannot process a WebSocket or IPC client's message: the handler threw an "
@@ -134,11 +150,15 @@ void MessageConnection::take(std::string message) {
     }
 }
 
-void MessageConnection::on_response(size_t request_bytes, std::string text) {
+void MessageConnection::on_response(size_t request_bytes, MessageResponse response) {
     --in_flight_;
     in_flight_bytes_ -= request_bytes;
-    if (!text.empty()) {
-        enqueue({.text = std::make_shared<const std::string>(std::move(text))});
+    if (!response.text.empty() || response.rest) {
+        const bool large = response.rest || response.reservation;
+        enqueue({.text = std::make_shared<const std::string>(std::move(response.text)),
+                 .large = large,
+                 .rest = std::move(response.rest),
+                 .reservation = std::move(response.reservation)});
     }
     receive();
     leave_if_done();
@@ -146,24 +166,110 @@ void MessageConnection::on_response(size_t request_bytes, std::string text) {
 
 void MessageConnection::enqueue(Output output) {
     output_bytes_ += output.text->size();
+    if (output.large) {
+        ++large_outputs_;
+        watch_for_stall();
+    }
     output_.push_back(std::move(output));
     if (output_.size() == 1) {
-        transmit(*output_.front().text);
+        transmit_next();
     }
 }
 
+void MessageConnection::transmit_next() {
+    Output& output = output_.front();
+    const std::string_view part =
+        std::string_view(*output.text)
+            .substr(output.transmitted, output.large ? MESSAGE_PART_BYTES : std::string_view::npos);
+    output.transmitted += part.size();
+    transmit(part, output.transmitted == output.text->size() && !output.rest);
+}
+
 void MessageConnection::written() {
-    const Output done = std::move(output_.front());
-    output_.pop_front();
-    output_bytes_ -= done.text->size();
-    if (done.pushed) {
-        peer_->arrived(done.text->size());
+    if (closed_) {
+        return;
     }
-    if (!output_.empty()) {
-        transmit(*output_.front().text);
+    ++progress_;
+    Output& output = output_.front();
+    const size_t size = output.text->size();
+    if (output.transmitted < size) {
+        transmit_next();
+        return;
+    }
+    output_bytes_ -= size;
+    if (output.rest) {
+        request_chunk();
+    } else {
+        if (output.pushed) {
+            peer_->arrived(size);
+        }
+        large_outputs_ -= output.large ? 1 : 0;
+        output_.pop_front();
+        if (!output_.empty()) {
+            transmit_next();
+        }
     }
     receive();
     leave_if_done();
+}
+
+/// The streamed message stays first in the queue, so no other message can come between its chunks.
+void MessageConnection::request_chunk() {
+    Output& output = output_.front();
+    output.text.reset();
+    output.reservation.reset();
+    awaits_chunk_ = true;
+    output.rest->next([peer = peer_](Chunk chunk) {
+        peer->post([moved = std::move(chunk)](MessageConnection& connection) mutable {
+            connection.on_chunk(std::move(moved));
+        });
+    });
+}
+
+void MessageConnection::on_chunk(Chunk chunk) {
+    if (!std::exchange(awaits_chunk_, false)) {
+        return;
+    }
+    if (chunk.status == Chunk::Status::failed) {
+        close();
+        return;
+    }
+    ++progress_;
+    Output& output = output_.front();
+    output_bytes_ += chunk.text.size();
+    output.text = std::make_shared<const std::string>(std::move(chunk.text));
+    output.transmitted = 0;
+    output.reservation = std::move(chunk.reservation);
+    if (chunk.status == Chunk::Status::last) {
+        output.rest.reset();
+    }
+    transmit_next();
+}
+
+/// Closes the connection if a large response waits and nothing is written for a full interval.
+void MessageConnection::watch_for_stall() {
+    const auto io = io_.lock();
+    if (!io || std::exchange(watches_for_stall_, true)) {
+        return;
+    }
+    stall_timer_.emplace(*io, std::chrono::milliseconds(limits_.stall_timeout_ms));
+    stall_timer_->async_wait([weak = weak_from_this(),
+                              before = progress_](const boost::system::error_code& ec) {
+        const auto self = weak.lock();
+        if (ec || !self || self->closed_) {
+            return;
+        }
+        self->watches_for_stall_ = false;
+        if (self->large_outputs_ == 0) {
+            return;
+        }
+        if (self->progress_ != before || self->awaits_chunk_) {
+            self->watch_for_stall();
+            return;
+        }
+        logger::warn("net", "connection closed: the client has stopped reading a large response");
+        self->close();
+    });
 }
 
 void MessageConnection::finish() {
@@ -185,6 +291,7 @@ void MessageConnection::close() {
     if (peer_) {
         peer_->close();
     }
+    stall_timer_.reset();
     close_stream();
 }
 

@@ -6,10 +6,13 @@
 #include <common/net/message_peer.hpp>
 
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/steady_timer.hpp>
 
 #include <deque>
 #include <memory>
+#include <optional>
 #include <string>
+#include <string_view>
 
 namespace otento::net {
 
@@ -32,15 +35,16 @@ class MessageConnection : public Connection,
     /// Passes a received message to the handler.
     void take(std::string message);
     [[nodiscard]] bool may_take() const noexcept;
-    /// Starts sending the next queued message. A subclass calls this when the write begun by
+    /// Continues with the queued output. A subclass calls this when the write begun by
     /// transmit() is complete.
     void written();
 
     /// Starts reading the next message if may_take() is true and no read is in progress.
     virtual void receive() = 0;
-    /// Starts writing one message to the client. The implementation must call written() when the
-    /// write is complete, but never from within this call.
-    virtual void transmit(const std::string& message) = 0;
+    /// Starts writing a part of a message to the client; `last` is true for its final part. The
+    /// implementation must call written() when the write is complete, but never from within this
+    /// call.
+    virtual void transmit(std::string_view part, bool last) = 0;
     /// Closes the underlying stream, which makes pending operations fail. It is called once.
     virtual void close_stream() = 0;
     /// Performs the protocol's closing handshake, if any, and then calls close(). This runs during
@@ -53,10 +57,20 @@ class MessageConnection : public Connection,
     struct Output {
         std::shared_ptr<const std::string> text;
         bool pushed = false;
+        /// True if the message began with a stream or a reservation. It is written in parts, so
+        /// that the connection can tell a slow client from a stalled one.
+        bool large = false;
+        size_t transmitted = 0;  ///< Number of bytes of `text` that were passed to transmit().
+        std::shared_ptr<ResponseStream> rest = {};
+        ReservationPtr reservation = {};
     };
 
-    void on_response(size_t request_bytes, std::string text);
+    void on_response(size_t request_bytes, MessageResponse response);
     void enqueue(Output output);
+    void transmit_next();
+    void request_chunk();
+    void on_chunk(Chunk chunk);
+    void watch_for_stall();
     void leave_if_done();
 
     const std::weak_ptr<boost::asio::io_context> io_;
@@ -68,6 +82,11 @@ class MessageConnection : public Connection,
     std::shared_ptr<Peer> peer_;
     std::deque<Output> output_;  ///< Messages waiting to be sent. The first one is being written.
     size_t output_bytes_ = 0;
+    size_t large_outputs_ = 0;
+    uint64_t progress_ = 0;  ///< Counts completed writes and received chunks.
+    std::optional<boost::asio::steady_timer> stall_timer_;
+    bool watches_for_stall_ = false;
+    bool awaits_chunk_ = false;
     size_t in_flight_ = 0;
     size_t in_flight_bytes_ = 0;
     bool input_over_ = false;

@@ -111,15 +111,15 @@ class WebSocketConnection final : public MessageConnection {
         receive();
     }
 
-    void transmit(const std::string& message) override {
-        stream_.async_write(asio::buffer(message),
-                            [self = self()](const error_code& ec, size_t /*size*/) {
-                                if (ec) {
-                                    self->close();
-                                } else {
-                                    self->written();
-                                }
-                            });
+    void transmit(std::string_view part, bool last) override {
+        stream_.async_write_some(last, asio::buffer(part.data(), part.size()),
+                                 [self = self()](const error_code& ec, size_t /*size*/) {
+                                     if (ec) {
+                                         self->close();
+                                     } else {
+                                         self->written();
+                                     }
+                                 });
     }
 
     void leave() override {
