@@ -5,14 +5,18 @@
 #include <common/base/bytes.hpp>
 #include <common/base/uint256.hpp>
 
+#include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace otento::jsonrpc {
 
 class Writer {
   public:
     Writer() = default;
+    /// Creates a writer that holds about `bytes_max` bytes at most. See overflowed().
+    explicit Writer(size_t bytes_max) : bytes_max_(bytes_max) {}
 
     Writer& begin_object();
     Writer& end_object();
@@ -48,7 +52,11 @@ class Writer {
 
     [[nodiscard]] size_t size() const noexcept { return out_.size(); }
     [[nodiscard]] std::string_view view() const noexcept { return out_; }
-    [[nodiscard]] std::string take() { return std::move(out_); }
+    /// Removes and returns the text. Later writes continue the same JSON document.
+    [[nodiscard]] std::string take() { return std::exchange(out_, {}); }
+    /// Returns true if the text has exceeded the size limit. The writer has then discarded a part
+    /// of it, and what remains is not valid JSON.
+    [[nodiscard]] bool overflowed() const noexcept { return overflowed_; }
 
     /// A place to come back to when what was written after it must not stand.
     struct Mark {
@@ -65,6 +73,10 @@ class Writer {
   private:
     /// Before a value or key.
     void separate() {
+        if (out_.size() > bytes_max_) [[unlikely]] {
+            overflowed_ = true;
+            out_.clear();
+        }
         if (comma_) {
             out_.push_back(',');
         }
@@ -72,7 +84,9 @@ class Writer {
     }
 
     std::string out_;
+    size_t bytes_max_ = SIZE_MAX;
     bool comma_ = false;
+    bool overflowed_ = false;
 };
 
 }  // namespace otento::jsonrpc
