@@ -20,9 +20,14 @@ std::optional<AccountRecord> HistoricView::record(const Address& address) const 
             return change->record;
         }
     }
-    const Hash key = crypto::keccak256(address);
-    const Bytes value = value_at(account_history_key(key), Column::accounts, KeyBuffer().add(key));
-    return value.empty() ? std::nullopt : checked(decode_record(value), Column::accounts, key);
+    return flushed_record(crypto::keccak256(address));
+}
+
+std::optional<AccountRecord> HistoricView::flushed_record(const Hash& account_hash) const {
+    const Bytes value = value_at(account_history_key(account_hash), Column::accounts,
+                                 KeyBuffer().add(account_hash));
+    return value.empty() ? std::nullopt
+                         : checked(decode_record(value), Column::accounts, account_hash);
 }
 
 void HistoricView::report(Column column, BytesView key) const {

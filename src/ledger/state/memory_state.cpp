@@ -51,7 +51,63 @@ Hash storage_root(const std::map<Hash, Hash>& storage) {
     return root_of_hashed(entries);
 }
 
+/// Returns the first `count` of `items` in the order of their hashed keys.
+template <typename Item>
+ListingPage<Item> first_page(std::vector<Item> items, size_t count) {
+    std::sort(items.begin(), items.end(),
+              [](const Item& a, const Item& b) { return a.key_hash < b.key_hash; });
+    ListingPage<Item> page;
+    if (items.size() > count) {
+        page.next = items[count].key_hash;
+        items.resize(count);
+    }
+    page.items = std::move(items);
+    return page;
+}
+
+class MemoryListing final : public StateListing {
+  public:
+    explicit MemoryListing(const MemoryState& state) : state_(state) {}
+
+    Result<ListingPage<ListedAccount>, ReadFault> accounts(const Hash& from,
+                                                           size_t count) override {
+        std::vector<ListedAccount> items;
+        for (const auto& [address, account] : state_.accounts()) {
+            if (const Hash hash = crypto::keccak256(address); hash >= from) {
+                items.push_back({hash,
+                                 address,
+                                 {account.nonce, account.balance, storage_root(account.storage),
+                                  account.code_hash}});
+            }
+        }
+        return first_page(std::move(items), count);
+    }
+
+    Result<ListingPage<ListedSlot>, ReadFault> slots(const Hash& account_hash, const Hash& from,
+                                                     size_t count) override {
+        std::vector<ListedSlot> items;
+        for (const auto& [address, account] : state_.accounts()) {
+            if (account.storage.empty() || crypto::keccak256(address) != account_hash) {
+                continue;
+            }
+            for (const auto& [key, value] : account.storage) {
+                if (const Hash hash = crypto::keccak256(key); hash >= from) {
+                    items.push_back({hash, key, value});
+                }
+            }
+        }
+        return first_page(std::move(items), count);
+    }
+
+  private:
+    const MemoryState& state_;
+};
+
 }  // namespace
+
+std::unique_ptr<StateListing> MemoryState::list() const {
+    return std::make_unique<MemoryListing>(*this);
+}
 
 void MemoryState::put(const Address& address, uint64_t nonce, const uint256& balance, Bytes code,
                       const std::map<Hash, Hash>& storage) {

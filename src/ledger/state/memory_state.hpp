@@ -1,7 +1,7 @@
 // A whole world state in memory, for state tests, unit tests and benchmarks.
 #pragma once
 
-#include <ledger/state/state_view.hpp>
+#include <ledger/state/state_listing.hpp>
 
 #include <map>
 #include <unordered_map>
@@ -17,7 +17,7 @@ struct MemoryAccount {
 };
 
 /// One owner; the root is computed from scratch at every call.
-class MemoryState final : public StateView {
+class MemoryState final : public ListableView {
   public:
     MemoryState() = default;
 
@@ -37,6 +37,8 @@ class MemoryState final : public StateView {
     [[nodiscard]] Hash storage(const Address& address, const Hash& key) const override;
     [[nodiscard]] std::shared_ptr<const Bytes> code(const Hash& code_hash) const override;
     [[nodiscard]] bool has_storage(const Address& address) const override;
+    /// The listing knows every address and slot key. Each of its calls walks the whole state.
+    [[nodiscard]] std::unique_ptr<StateListing> list() const override;
 
   private:
     std::map<Address, MemoryAccount> accounts_;

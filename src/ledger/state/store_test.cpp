@@ -12,6 +12,7 @@
 #include <ledger/state/overlay_view.hpp>
 #include <ledger/state/prove.hpp>
 #include <ledger/state/record.hpp>
+#include <ledger/state/state_listing.hpp>
 #include <ledger/trie/proof.hpp>
 
 #include <gtest/gtest.h>
@@ -183,6 +184,62 @@ void expect_world(const StateView& view, const World& world) {
         expect_account(view, world, address_of(i));
     }
     EXPECT_FALSE(view.failed());
+}
+
+/// Returns all items of a listing, which `read_page(from)` provides.
+template <typename Item, typename ReadPage>
+std::vector<Item> all_pages(const ReadPage& read_page) {
+    std::vector<Item> out;
+    for (std::optional<Hash> from = Hash{}; from;) {
+        const ListingPage<Item> page = read_page(*from).value();
+        out.insert(out.end(), page.items.begin(), page.items.end());
+        from = page.next;
+    }
+    return out;
+}
+
+void expect_listed_slots(StateListing& listing, const Hash& account_hash,
+                         const std::map<Hash, Hash>& storage, const auto& may_be_unknown) {
+    std::map<Hash, Hash> keys;
+    for (const auto& [key, value] : storage) {
+        keys[crypto::keccak256(key)] = key;
+    }
+    const auto slots = all_pages<ListedSlot>(
+        [&](const Hash& from) { return listing.slots(account_hash, from, 3); });
+    ASSERT_EQ(slots.size(), keys.size());
+    auto slot = slots.begin();
+    for (const auto& [hash, key] : keys) {
+        EXPECT_EQ(slot->key_hash, hash);
+        EXPECT_EQ(slot->value, storage.at(key));
+        EXPECT_TRUE(slot->key == key || (!slot->key && may_be_unknown(key)));
+        ++slot;
+    }
+}
+
+/// @param genesis  The state of block 0 if the store retains every later block, or else null. The
+///                 listing must then know every address and key that is not in that state.
+void expect_listing(const std::shared_ptr<const StateView>& view, const World& world,
+                    const World* genesis) {
+    std::map<Hash, Address> addresses;
+    for (const auto& [address, account] : world) {
+        addresses[crypto::keccak256(address)] = address;
+    }
+    const auto listing = list_state(StateReader(view)).value();
+    const auto accounts =
+        all_pages<ListedAccount>([&](const Hash& from) { return listing->accounts(from, 7); });
+    ASSERT_EQ(accounts.size(), addresses.size());
+    auto account = accounts.begin();
+    for (const auto& [hash, address] : addresses) {
+        EXPECT_EQ(account->key_hash, hash);
+        EXPECT_EQ(account->account, view->account(address));
+        EXPECT_TRUE(account->address == address ||
+                    (!account->address && (genesis == nullptr || genesis->contains(address))));
+        expect_listed_slots(*listing, hash, world.at(address).storage, [&](const Hash& key) {
+            return genesis == nullptr ||
+                   (genesis->contains(address) && genesis->at(address).storage.contains(key));
+        });
+        ++account;
+    }
 }
 
 void expect_proof(const Snapshot& snapshot, uint64_t number, const World& world,
@@ -376,6 +433,10 @@ class RandomChain {
             for (int i = 0; i < 3; ++i) {
                 const uint64_t number = begin + random_.below(snapshot->number() - begin + 1);
                 expect_world(*snapshot->at(number), worlds_.at(number));
+                if (i == 0) {
+                    expect_listing(snapshot->at(number), worlds_.at(number),
+                                   options_.history && !has_pruned_ ? &worlds_.at(0) : nullptr);
+                }
                 expect_proof(*snapshot, number, worlds_.at(number),
                              address_of(random_.below(DiffMaker::ACCOUNTS)));
                 expect_simulation(*snapshot, number, worlds_.at(number), maker_);
@@ -387,6 +448,7 @@ class RandomChain {
     }
 
     void prune() {
+        has_pruned_ = true;
         const uint64_t below = random_.below(store_->number() + 1);
         while (store_->prune_history(below, 3).value()) {
         }
@@ -396,6 +458,7 @@ class RandomChain {
     Random random_;
     DiffMaker maker_;
     StoreOptions options_;
+    bool has_pruned_ = false;
     storage::testing::TemporaryDirectory directory_;
     std::unique_ptr<database::KeyValueStore> kv_;
     std::vector<std::shared_ptr<const Snapshot>> snapshots_;
