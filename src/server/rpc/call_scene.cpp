@@ -111,11 +111,13 @@ Result<std::unique_ptr<CallScene>, Error> make_scene(const Context& context,
     return scene;
 }
 
-Result<std::unique_ptr<CallScene>, Error> make_scene(const Context& context, const Params& params) {
-    TRY(const auto param, block_param(params, 1));
+Result<std::unique_ptr<CallScene>, Error> make_scene(const Context& context, const Params& params,
+                                                     jsonrpc::BlockParam::Tag fallback) {
+    TRY(const auto param, params.optional(1, jsonrpc::decode_block));
     TRY(const auto overrides, params.optional(2, jsonrpc::decode_state_override));
     TRY(const auto block, params.optional(3, jsonrpc::decode_block_override));
-    return make_scene(context, param, overrides.value_or(jsonrpc::StateOverride{}),
+    return make_scene(context, param.value_or(jsonrpc::BlockParam{.tag = fallback}),
+                      overrides.value_or(jsonrpc::StateOverride{}),
                       block.value_or(jsonrpc::BlockOverride{}));
 }
 

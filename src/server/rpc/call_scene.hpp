@@ -45,8 +45,10 @@ struct CallScene {
     const jsonrpc::StateOverride& overrides = {}, const jsonrpc::BlockOverride& block = {});
 
 /// From parameters 1 to 3: block, state override, block override.
-[[nodiscard]] Result<std::unique_ptr<CallScene>, Error> make_scene(const Context& context,
-                                                                   const Params& params);
+/// @param fallback  The block to use if the parameters name none.
+[[nodiscard]] Result<std::unique_ptr<CallScene>, Error> make_scene(
+    const Context& context, const Params& params,
+    jsonrpc::BlockParam::Tag fallback = jsonrpc::BlockParam::Tag::latest);
 
 /// The message a call object describes, without a gas limit; contradictions are errors.
 [[nodiscard]] Result<execution::CallRequest, Error> make_request(jsonrpc::CallObject call,

@@ -40,7 +40,9 @@ Answer eth_call(Context& context, const Params& params, Writer& out) {
 
 Answer eth_estimate_gas(Context& context, const Params& params, Writer& out) {
     TRY(auto call, params.required(0, jsonrpc::decode_call));
-    TRY(const auto scene, make_scene(context, params));
+    // Clients estimate before they send, and the head's number and time can be far from those of
+    // the block that will have the transaction.
+    TRY(const auto scene, make_scene(context, params, jsonrpc::BlockParam::Tag::pending));
     const uint64_t wanted = call.gas.value_or(0);
     const uint64_t highest = wanted >= execution::TX_BASE_COST ? wanted : scene->block.gas_limit;
     TRY(auto request, make_request(std::move(call), *scene));
@@ -117,7 +119,8 @@ void add_call_methods(std::vector<Method>& out) {
          .slow = true},
         {.name = "eth_estimateGas",
          .signature = "call, [block], [stateOverride], [blockOverride] -> gas",
-         .summary = "Returns a gas limit with which the call succeeds.",
+         .summary =
+             "Returns a gas limit with which the call succeeds, by default in the next block.",
          .sync = eth_estimate_gas,
          .slow = true},
         {.name = "eth_createAccessList",

@@ -181,5 +181,33 @@ TEST(RevertReason, is_read_only_from_well_formed_data) {
     }
 }
 
+TEST_F(EthCallTest, an_estimate_without_a_block_runs_in_the_next_block) {
+    // The constructors fail unless the block's number is 1, or its time is above 1000.
+    for (const std::string code : {"0x43600114600857fe5b", "0x426103e810600957fe5b"}) {
+        const std::string creation = R"({"input":")" + code + "\"}";
+        EXPECT_TRUE(estimate(creation).starts_with("\"0x")) << estimate(creation);
+        EXPECT_EQ(estimate(creation + ",null"), estimate(creation + ",\"pending\""));
+        EXPECT_TRUE(estimate(creation + ",\"latest\"").starts_with("error "));
+    }
+}
+
+TEST_F(EthCallTest, an_estimate_has_the_time_unit_of_the_next_block_of_an_imported_chain) {
+    // The constructor fails unless the block's time equals the 8 bytes after its first opcode.
+    const auto expect_time = [&](std::optional<uint64_t> switch_block, uint64_t time) {
+        types::Genesis genesis;
+        genesis.config.rule_set = types::RuleSet::classic;
+        genesis.config.classic.switch_block = switch_block;
+        genesis.gas_limit = 30'000'000;
+        genesis.timestamp = clock.now_ns - 60'000'000'000;
+        backend.chain = std::make_shared<testing::FakeChain>(genesis);
+        const std::string code =
+            "0x67" + to_hex(uint256{time}.to_be()).substr(48) + "4214600f57fe5b";
+        const std::string gas = estimate(R"({"input":")" + code + "\"}");
+        EXPECT_TRUE(gas.starts_with("\"0x")) << gas;
+    };
+    expect_time(std::nullopt, clock.now_ns);
+    expect_time(1, clock.now_ns / 1'000'000'000);
+}
+
 }  // namespace
 }  // namespace otento::rpc
