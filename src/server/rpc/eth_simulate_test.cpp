@@ -255,5 +255,24 @@ TEST_F(ProofTest, errors_give_the_reason) {
               "error -32602 too many slots (max 1)");
 }
 
+// geth numbers the logs of a block across its calls, and reuses the numbers of reverted logs.
+TEST_F(SimulateTest, log_indices_count_through_each_block) {
+    const std::string log = "{\"to\":" + quoted(testing::LOGGER) + "}";
+    const std::string log_and_revert = R"({"input":"0x60006000a060006000fd"})";
+    const std::string blocks = simulate("{\"calls\":[" + log + "," + log_and_revert + "," +
+                                            transfer_to(testing::LOGGER, "0x1") + "," + log +
+                                            "]},{\"calls\":[" + log + "]}",
+                                        ",\"traceTransfers\":true");
+    const auto index_of = [&](size_t block, size_t call_index, size_t log_index) {
+        const std::string result = element(member(element(blocks, block), "calls"), call_index);
+        return member(element(member(result, "logs"), log_index), "logIndex");
+    };
+    EXPECT_EQ(index_of(0, 0, 0), "\"0x0\"");
+    EXPECT_EQ(index_of(0, 2, 0), "\"0x1\"");
+    EXPECT_EQ(index_of(0, 2, 1), "\"0x2\"");
+    EXPECT_EQ(index_of(0, 3, 0), "\"0x3\"");
+    EXPECT_EQ(index_of(1, 0, 0), "\"0x0\"");
+}
+
 }  // namespace
 }  // namespace otento::rpc
