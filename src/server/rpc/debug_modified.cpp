@@ -14,6 +14,9 @@ using Answer = Result<void, Error>;
 /// as geth, which walks the state trie.
 using Changed = std::map<Hash, Address>;
 
+/// Maximum number of accounts in a result, which is sorted in memory.
+constexpr size_t MODIFIED_ACCOUNTS_MAX = 500'000;
+
 /// Returns the state changes of a block by executing it again.
 Result<state::StateDiff, Error> diff_of(const chain::ChainView& view,
                                         const chain::ExecutedBlock& executed) {
@@ -60,6 +63,13 @@ Answer write_changed(const Context& context, uint64_t first, uint64_t last, Writ
             } else {
                 changed.emplace(key, address);
             }
+        }
+        if (changed.size() > MODIFIED_ACCOUNTS_MAX) {
+            return Err(coded_error(error_codes::RESULT_TOO_LARGE,
+                                   fmt::format("blocks {} to {} modify more than {} accounts: "
+                                               "request a smaller range",
+                                               first, number, MODIFIED_ACCOUNTS_MAX),
+                                   jsonrpc::LIMIT_EXCEEDED));
         }
     }
     out.begin_array();

@@ -1,4 +1,6 @@
 // Implements the debug_trace* methods, which execute past transactions or new calls under a tracer.
+#include <server/rpc/debug_trace.hpp>
+
 #include <common/base/hex.hpp>
 #include <ledger/tracing/replay.hpp>
 #include <server/rpc/call_scene.hpp>
@@ -101,6 +103,11 @@ Answer trace_block(const Context& context, const PastBlock& block, const TraceCo
     });
 }
 
+Error index_out_of_range(uint64_t index, const Hash& block_hash) {
+    return server_error(
+        fmt::format("transaction index {} out of range for block {}", index, to_hex0x(block_hash)));
+}
+
 Error block_not_found(const BlockParam& param) {
     return server_error(param.tag == BlockParam::Tag::hash
                             ? fmt::format("block {} not found", to_hex0x(param.hash))
@@ -109,19 +116,6 @@ Error block_not_found(const BlockParam& param) {
 
 Error pending_unsupported() {
     return server_error("tracing on top of pending is not supported");
-}
-
-/// Returns the block to trace, which is never null. Fails for the pending block or an unknown
-/// block.
-Result<BlockPtr, Error> traced_block(const Context& context, const BlockParam& param) {
-    if (param.tag == BlockParam::Tag::pending) {
-        return Err(pending_unsupported());
-    }
-    TRY(auto block, find_block(*context.view, param));
-    if (block == nullptr) {
-        return Err(block_not_found(param));
-    }
-    return block;
 }
 
 Answer debug_trace_block_by_number(Context& context, const Params& params, Writer& out) {
@@ -187,8 +181,7 @@ Answer debug_trace_call(Context& context, const Params& params, Writer& out) {
     }
     TRY(const auto block, traced_block(context, param));
     if (*config.tx_index >= block->tx_hashes.size()) {
-        return Err(server_error(fmt::format("transaction index {} out of range for block {}",
-                                            *config.tx_index, to_hex0x(block->hash))));
+        return Err(index_out_of_range(*config.tx_index, block->hash));
     }
     return replay(context, past(*block), guard, [&](Replay& before) -> Traced {
         TRY_VOID(before.skip(*config.tx_index));
@@ -198,6 +191,34 @@ Answer debug_trace_call(Context& context, const Params& params, Writer& out) {
 }
 
 }  // namespace
+
+Result<BlockPtr, Error> traced_block(const Context& context, const BlockParam& param) {
+    if (param.tag == BlockParam::Tag::pending) {
+        return Err(pending_unsupported());
+    }
+    TRY(auto block, find_block(*context.view, param));
+    if (block == nullptr) {
+        return Err(block_not_found(param));
+    }
+    return block;
+}
+
+Result<state::StateDiff, Error> changes_before_transaction(const Context& context,
+                                                           const chain::ExecutedBlock& block,
+                                                           uint64_t index) {
+    if (index != 0 && index >= block.tx_hashes.size()) {
+        return Err(index_out_of_range(index, block.hash));
+    }
+    tracing::Guard guard = make_guard(context, UINT64_MAX);
+    state::StateDiff diff;
+    const auto skip = [&](Replay& run) -> Traced {
+        TRY_VOID(run.skip(index));
+        diff = run.state().diff();
+        return {};
+    };
+    TRY_VOID(replay(context, past(block), guard, skip));
+    return diff;
+}
 
 void add_trace_methods(std::vector<Method>& out) {
     const Method methods[] = {

@@ -4,6 +4,7 @@
 #include <common/jsonrpc/envelope.hpp>
 #include <server/rpc/discover.hpp>
 #include <server/rpc/errors.hpp>
+#include <server/rpc/result_stream.hpp>
 
 #include <algorithm>
 #include <atomic>
@@ -31,6 +32,25 @@ constexpr Method DISCOVER_METHOD = {
 Error method_not_found(std::string_view name) {
     return {.code = jsonrpc::METHOD_NOT_FOUND,
             .message = fmt::format("the method {} does not exist/is not available", name)};
+}
+
+Error batch_response_too_large() {
+    return {.code = jsonrpc::RESPONSE_TOO_LARGE, .message = "response too large"};
+}
+
+Error result_too_large() {
+    return coded_error(error_codes::RESULT_TOO_LARGE,
+                       fmt::format("the result is larger than the limit of {} bytes: request less "
+                                   "data in one call",
+                                   RESULT_BYTES_MAX),
+                       jsonrpc::LIMIT_EXCEEDED);
+}
+
+Error response_memory_full() {
+    return coded_error(error_codes::RESPONSE_MEMORY_FULL,
+                       "the node cannot send a large response now, because too many others are "
+                       "waiting for their clients to read them: retry shortly",
+                       jsonrpc::LIMIT_EXCEEDED);
 }
 
 std::string_view module_of(std::string_view name) {
@@ -69,12 +89,14 @@ Error crashed(std::string_view method, const char* what) {
 /// the replies that are awaited.
 class Run : public std::enable_shared_from_this<Run> {
   public:
-    Run(Dispatcher& dispatcher, Document document, Respond respond, Caller caller)
+    Run(Dispatcher& dispatcher, Document document, net::MessageRespond respond, Caller caller,
+        bool may_stream)
         : dispatcher_(dispatcher),
           caller_(std::move(caller)),
           document_(std::move(document)),
           message_(jsonrpc::read_message(document_.root(), dispatcher.options_.batch_items_max)),
           respond_(std::move(respond)),
+          may_stream_(may_stream && !message_.batch),
           view_(dispatcher.backend_.view()),
           answers_(message_.requests.size()) {
         const uint64_t timeout_ms = dispatcher.options_.request_timeout_ms;
@@ -138,6 +160,7 @@ class Run : public std::enable_shared_from_this<Run> {
             start_async(index, request, *method);
         } else {
             answer(index, run_sync(request, *method));
+            reserve_memory();
         }
     }
 
@@ -160,8 +183,12 @@ class Run : public std::enable_shared_from_this<Run> {
                 return coded_error(error_codes::NODE_NOT_SERVING, std::move(reason));
             }
         }
-        if (bytes_.load(std::memory_order_relaxed) > dispatcher_.options_.batch_bytes_max) {
-            return Error{.code = jsonrpc::RESPONSE_TOO_LARGE, .message = "response too large"};
+        const size_t bytes = bytes_.load(std::memory_order_relaxed);
+        if (cut_off_ || bytes > batch_bytes_max()) {
+            return batch_response_too_large();
+        }
+        if ((reservation_ || method->consumes_result) && budget().exhausted()) {
+            return response_memory_full();
         }
         if (dispatcher_.clock_.monotonic_ns() >= deadline_ns_) {
             return timed_out();
@@ -186,7 +213,7 @@ class Run : public std::enable_shared_from_this<Run> {
     std::string run_sync(const Request& request, const Method& method) {
         try {
             const Params params(request.params);
-            Writer out;
+            Writer out(method.consumes_result ? SIZE_MAX : RESULT_BYTES_MAX);
             jsonrpc::begin_result(out, request.id);
             Result<void, Error> done = params.at_most(method.params_max());
             if (done && method.sync == nullptr) {
@@ -196,6 +223,12 @@ class Run : public std::enable_shared_from_this<Run> {
                 Context seen = context();
                 done = method.sync(seen, params, out);
                 std::ranges::move(seen.after_answer, std::back_inserter(after_answer_));
+                if (done && seen.stream) {
+                    return run_stream(request, std::move(seen), std::move(out));
+                }
+            }
+            if (done && !method.consumes_result) {
+                done = check_memory(out);
             }
             if (!done) {
                 return error_response(request.id, done.error());
@@ -204,6 +237,68 @@ class Run : public std::enable_shared_from_this<Run> {
             return out.take();
         } catch (const std::exception& exception) {
             return error_response(request.id, crashed(method.name, exception.what()));
+        }
+    }
+
+    /// Returns the response to a call whose result is in `seen.stream`, or its first chunk if the
+    /// rest can follow in `rest_`. Otherwise the result is cut off at the size limit of a batch.
+    std::string run_stream(const Request& request, Context seen, Writer out) {
+        if (request.notification) {
+            return {};
+        }
+        const size_t batch_max = std::min(batch_bytes_max(), RESULT_BYTES_MAX);
+        const size_t room = batch_max - std::min(batch_max, bytes_.load(std::memory_order_relaxed));
+        const ChunkSize size =
+            may_stream_ ? first_chunk_size(budget()) : ChunkSize{.target = room, .max = room};
+        const auto complete = seen.stream->write(seen, size, out);
+        if (!complete) {
+            return error_response(request.id, complete.error());
+        }
+        if (!*complete && !may_stream_) {
+            cut_off_ = true;
+            return error_response(request.id, batch_response_too_large());
+        }
+        if (const auto fits = check_memory(out); !fits) {
+            return error_response(request.id, fits.error());
+        }
+        if (*complete) {
+            jsonrpc::end_result(out);
+            return out.take();
+        }
+        std::string first = out.take();
+        first.shrink_to_fit();
+        rest_ = continue_response(request.method, std::move(seen), std::move(out), budget());
+        return first;
+    }
+
+    /// As in geth, a configured limit of 0 means that there is none.
+    [[nodiscard]] size_t batch_bytes_max() const {
+        const size_t configured = dispatcher_.options_.batch_bytes_max;
+        return configured == 0 ? SIZE_MAX : configured;
+    }
+
+    [[nodiscard]] const net::MemoryBudget& budget() const {
+        return dispatcher_.interests_.response_budget;
+    }
+
+    /// Fails if the node cannot keep the response in `out` until the client has read it.
+    [[nodiscard]] Result<void, Error> check_memory(const Writer& out) const {
+        if (out.overflowed()) {
+            return Err(result_too_large());
+        }
+        if (out.size() > SMALL_RESPONSE_BYTES && budget().exhausted()) {
+            return Err(response_memory_full());
+        }
+        return {};
+    }
+
+    /// Counts the responses so far against the budget, unless they are small.
+    void reserve_memory() {
+        if (const size_t bytes = bytes_.load(std::memory_order_relaxed);
+            bytes > SMALL_RESPONSE_BYTES) {
+            reservation_.reset();
+            reservation_ = std::make_shared<net::Reservation>(
+                budget(), message_.batch ? bytes : answers_.front().capacity());
         }
     }
 
@@ -240,7 +335,11 @@ class Run : public std::enable_shared_from_this<Run> {
     }
 
     void finish() {
-        respond_(message_.batch ? join_answers() : std::move(answers_.front()));
+        reserve_memory();
+        net::MessageResponse out(message_.batch ? join_answers() : std::move(answers_.front()));
+        out.rest = std::move(rest_);
+        out.reservation = std::move(reservation_);
+        respond_(std::move(out));
         for (const auto& task : after_answer_) {
             task();
         }
@@ -265,7 +364,8 @@ class Run : public std::enable_shared_from_this<Run> {
     const Caller caller_;
     const Document document_;
     const Message message_;
-    const Respond respond_;
+    const net::MessageRespond respond_;
+    const bool may_stream_;
     /// One for all calls of a batch. Clients rely on it: ethers asks for a receipt and for the
     /// height in one batch, and waits for the next block if there is no receipt. Were the height
     /// newer, and no other block came, it would wait for ever.
@@ -277,7 +377,10 @@ class Run : public std::enable_shared_from_this<Run> {
     std::atomic<size_t> tokens_ = 1;
     size_t next_ = 0;                                  ///< Of the driver.
     std::vector<std::function<void()>> after_answer_;  ///< Of the driver.
-    bool on_executor_ = false;                         ///< Of the driver.
+    std::shared_ptr<net::ResponseStream> rest_;        ///< Of the driver.
+    net::ReservationPtr reservation_;                  ///< Of the driver.
+    bool cut_off_ = false;      ///< Of the driver. A result did not fit into the batch.
+    bool on_executor_ = false;  ///< Of the driver.
 };
 
 Dispatcher::Dispatcher(Backend& backend, const Clock& clock, Interests& interests, Options options,
@@ -317,13 +420,26 @@ const Method* Dispatcher::find(std::string_view name) const {
     return found == methods_.end() || !enabled(name) ? nullptr : &found->second;
 }
 
+void Dispatcher::handle(std::string body, net::MessageRespond respond, Caller caller) {
+    start_run(std::move(body), std::move(respond), std::move(caller), true);
+}
+
 void Dispatcher::handle(std::string body, Respond respond, Caller caller) {
+    start_run(
+        std::move(body),
+        [respond = std::move(respond)](net::MessageResponse out) { respond(std::move(out.text)); },
+        std::move(caller), false);
+}
+
+void Dispatcher::start_run(std::string body, net::MessageRespond respond, Caller caller,
+                           bool may_stream) {
     auto document = jsonrpc::parse(std::move(body));
     if (!document) {
         respond(jsonrpc::parse_error_response(document.error()));
         return;
     }
-    std::make_shared<Run>(*this, *std::move(document), std::move(respond), std::move(caller))
+    std::make_shared<Run>(*this, *std::move(document), std::move(respond), std::move(caller),
+                          may_stream)
         ->drive();
 }
 
@@ -356,6 +472,7 @@ std::vector<Method> all_methods() {
     add_admin_methods(out);
     add_trace_methods(out);
     add_modified_methods(out);
+    add_state_dump_methods(out);
     add_raft_methods(out);
     add_why_pending_methods(out);
     add_member_methods(out);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <common/net/client.hpp>
+#include <common/net/message_peer.hpp>
 #include <server/rpc/method.hpp>
 
 #include <string>
@@ -36,6 +37,9 @@ struct Interests {
     Subscriptions subscriptions;
     MemberWaits member_waits;
     BlockWaits block_waits;
+    /// Counts the large responses that wait for their clients. While it is exhausted, calls with a
+    /// large result fail.
+    net::MemoryBudget response_budget{size_t{256} << 20};
 };
 
 /// Thread-safe after construction; what it refers to outlives it, and it outlives all answers.
@@ -52,6 +56,11 @@ class Dispatcher {
     /// Calls of a batch run one after the other, except that asynchronous ones which follow each
     /// other are all started before the first has answered; their order of submission is that of
     /// the batch.
+    ///
+    /// The large result of a single call continues in the response's stream.
+    void handle(std::string body, net::MessageRespond respond, Caller caller = {});
+    /// Answers one body for a caller that cannot read a stream. A result that would be streamed
+    /// must fit into Options::batch_bytes_max.
     void handle(std::string body, Respond respond, Caller caller = {});
 
     [[nodiscard]] const Options& options() const noexcept { return options_; }
@@ -59,6 +68,7 @@ class Dispatcher {
   private:
     friend class Run;
 
+    void start_run(std::string body, net::MessageRespond respond, Caller caller, bool may_stream);
     /// Null if unknown or not enabled.
     [[nodiscard]] const Method* find(std::string_view name) const;
     [[nodiscard]] bool enabled(std::string_view name) const;

@@ -70,13 +70,24 @@ inline constexpr ErrorCode TOO_MANY_FILTERS{"TOO_MANY_FILTERS",
                                             "Uninstall unused filters, or use eth_subscribe."};
 
 inline constexpr ErrorCode TOO_MANY_SUBSCRIPTIONS{
-    "TOO_MANY_SUBSCRIPTIONS", "The connection has reached its limit of subscriptions.",
-    "End unused subscriptions with eth_unsubscribe, or open another connection."};
+    "TOO_MANY_SUBSCRIPTIONS",
+    "The connection has reached its limit of subscriptions, or the node its limit of addresses and "
+    "topics in all log subscriptions.",
+    "End unused subscriptions with eth_unsubscribe, or use another connection or node."};
 
 inline constexpr ErrorCode TRACE_TOO_LARGE{"TRACE_TOO_LARGE",
                                            "A trace exceeds the size limit for a response.",
                                            "Set the trace option disableStack or limit, or use a "
                                            "tracer with less output, such as callTracer."};
+
+inline constexpr ErrorCode RESULT_TOO_LARGE{
+    "RESULT_TOO_LARGE", "The result of a call exceeds the size that the node builds in memory.",
+    "Request less data in one call, such as a smaller block range or single receipts."};
+
+inline constexpr ErrorCode RESPONSE_MEMORY_FULL{
+    "RESPONSE_MEMORY_FULL",
+    "Large responses that their clients have not read yet use all the memory reserved for them.",
+    "Retry shortly, send fewer large requests at once, or use another node."};
 
 inline constexpr ErrorCode METHOD_NOT_SUPPORTED{
     "METHOD_NOT_SUPPORTED", "The method exists in geth or GoQuorum but does not apply to Otento.",

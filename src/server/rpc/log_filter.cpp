@@ -2,10 +2,12 @@
 
 #include <server/rpc/errors.hpp>
 #include <server/rpc/lookup.hpp>
+#include <server/rpc/result_stream.hpp>
 
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace otento::rpc {
 namespace {
@@ -71,61 +73,164 @@ Result<BlockRange, Error> range_of(const Context& context, const LogFilter& filt
 
 namespace {
 
-/// Writes the logs of block `number` that match `query` as JSON. `found` is the number of logs
-/// already written for earlier blocks. Returns the new total.
-Result<uint64_t, Error> write_logs_of(const Context& context, const chain::LogQuery& query,
-                                      uint64_t number, uint64_t found, Writer& out) {
-    if (context.expired()) {
-        return Err(timed_out());
-    }
-    TRY(const auto header, available(context.view->header(number)));
-    if (!query.may_match(header->logs_bloom)) {
-        return found;
-    }
-    TRY(const auto hash, available(context.view->hash_of(number)));
-    const LogBlock block{
-        .hash = *hash, .number = number, .timestamp = context.backend.time_of(*header).timestamp};
-    const auto visited = context.view->visit_logs(number, query, [&](const chain::LogAt& at) {
-        write_log_at(out, block, at);
-        ++found;
-    });
-    if (!visited) {
-        return Err(not_available(visited.error()));
-    }
-    const uint64_t results_max = context.options.log_results_max;
-    if (results_max != 0 && found > results_max) {
-        return Err(coded_error(error_codes::TOO_MANY_LOGS,
-                               fmt::format("query returns more than {} logs", results_max),
-                               jsonrpc::LIMIT_EXCEEDED));
-    }
-    return found;
-}
+/// A search through a range of blocks that can pause, also within a block.
+class LogSearch final : public ResultStream {
+  public:
+    /// @param results_max  Maximum number of matches, or 0 for no limit.
+    LogSearch(const LogFilter& filter, BlockRange range, uint64_t results_max)
+        : query_(filter.addresses, filter.topics),
+          last_block_(range.to),
+          results_max_(results_max),
+          position_{.block = range.from} {}
 
-}  // namespace
+    Result<bool, Error> write(const Context& context, ChunkSize size, Writer& out) override {
+        const bool is_first = !std::exchange(started_, true);
+        if (is_first) {
+            out.begin_array();
+        }
+        TRY_VOID(search(context, size, position_, &out));
+        if (position_.block > last_block_) {
+            out.end_array();
+            return true;
+        }
+        if (is_first && results_max_ != 0) {
+            // Counts the remaining matches now, while an error can still reach the client.
+            Position rest = position_;
+            TRY_VOID(search(context, size, rest, nullptr));
+        }
+        return false;
+    }
 
-Result<void, Error> write_logs(const Context& context, const LogFilter& filter, BlockRange range,
-                               Writer& out) {
-    const uint64_t blocks_max = context.options.log_blocks_max;
+    /// Returns the first block that is not yet searched completely.
+    [[nodiscard]] uint64_t next_block() const noexcept { return position_.block; }
+
+  private:
+    struct Position {
+        uint64_t block = 0;
+        uint64_t log_index = 0;  ///< The logs of `block` below this index are already written.
+        uint64_t found = 0;      ///< Number of matches before this position.
+    };
+
+    /// Advances `at` until `out` has the given size or the range ends. If `out` is null, only
+    /// counts the matches up to the end of the range.
+    Result<void, Error> search(const Context& context, ChunkSize size, Position& at,
+                               Writer* out) const {
+        if (at.block <= last_block_ && last_block_ > context.view->head_number()) {
+            return Err(not_available(chain::not_here_yet(last_block_)));
+        }
+        while (at.block <= last_block_) {
+            if (context.expired()) {
+                return Err(timed_out());
+            }
+            const chain::LogCandidates step =
+                context.view->log_candidates(at.block, last_block_, query_);
+            for (const uint64_t number : step.blocks) {
+                if (std::exchange(at.block, number) != number) {
+                    at.log_index = 0;
+                }
+                TRY_VOID(search_block(context, size.max, at, out));
+                if (at.block == number || (out != nullptr && out->size() >= size.target)) {
+                    return {};
+                }
+            }
+            at.block = std::min(step.end, last_block_ + 1);
+            at.log_index = 0;
+        }
+        return {};
+    }
+
+    /// Writes the matches in block `at.block`, and moves `at` to the next block. If `out` reaches
+    /// `bytes_max` before that, moves `at` to the first match that is not written.
+    Result<void, Error> search_block(const Context& context, size_t bytes_max, Position& at,
+                                     Writer* out) const {
+        if (context.expired()) {
+            return Err(timed_out());
+        }
+        const uint64_t number = at.block;
+        TRY(const auto header, available(context.view->header(number)));
+        std::optional<uint64_t> paused_at;
+        if (query_.may_match(header->logs_bloom)) {
+            TRY(const auto hash, available(context.view->hash_of(number)));
+            const LogBlock block{.hash = *hash,
+                                 .number = number,
+                                 .timestamp = context.backend.time_of(*header).timestamp};
+            TRY_VOID(checked(
+                context.view->visit_logs(number, query_,
+                                         [&](const chain::LogAt& log) {
+                                             if (paused_at || log.log_index < at.log_index) {
+                                                 return;
+                                             }
+                                             if (out != nullptr && out->size() >= bytes_max) {
+                                                 paused_at = log.log_index;
+                                                 return;
+                                             }
+                                             ++at.found;
+                                             if (out != nullptr) {
+                                                 write_log_at(*out, block, log);
+                                             }
+                                         }),
+                at));
+        }
+        at.block = paused_at ? number : number + 1;
+        at.log_index = paused_at.value_or(0);
+        return {};
+    }
+
+    /// Fails if a block could not be read, or if there are too many matches before `at`.
+    [[nodiscard]] Result<void, Error> checked(const Result<void, chain::ReadFault>& visited,
+                                              const Position& at) const {
+        if (!visited) {
+            return Err(not_available(visited.error()));
+        }
+        if (results_max_ != 0 && at.found > results_max_) {
+            return Err(coded_error(error_codes::TOO_MANY_LOGS,
+                                   fmt::format("query returns more than {} logs", results_max_),
+                                   jsonrpc::LIMIT_EXCEEDED));
+        }
+        return {};
+    }
+
+    const chain::LogQuery query_;
+    const uint64_t last_block_;
+    const uint64_t results_max_;
+    Position position_;
+    bool started_ = false;
+};
+
+Result<void, Error> check_block_count(BlockRange range, uint64_t blocks_max) {
     if (blocks_max != 0 && range.to >= range.from && range.to - range.from >= blocks_max) {
         return Err(
             coded_error(error_codes::LOG_RANGE_TOO_LARGE,
                         fmt::format("block range exceeds the limit of {} blocks", blocks_max),
                         jsonrpc::LIMIT_EXCEEDED));
     }
-    uint64_t found = 0;
-    const chain::LogQuery query(filter.addresses, filter.topics);
-    out.begin_array();
-    for (uint64_t first = range.from; first <= range.to;) {
-        if (context.expired()) {
-            return Err(timed_out());
-        }
-        const chain::LogCandidates step = context.view->log_candidates(first, range.to, query);
-        for (const uint64_t number : step.blocks) {
-            TRY(found, write_logs_of(context, query, number, found, out));
-        }
-        first = step.end;
+    return {};
+}
+
+}  // namespace
+
+Result<void, Error> write_logs(const Context& context, const LogFilter& filter, BlockRange range,
+                               Writer& out) {
+    TRY_VOID(check_block_count(range, context.options.log_blocks_max));
+    LogSearch search(filter, range, context.options.log_results_max);
+    TRY_VOID(search.write(context, {.target = SIZE_MAX, .max = SIZE_MAX}, out));
+    return {};
+}
+
+Result<uint64_t, Error> write_logs_page(const Context& context, const LogFilter& filter,
+                                        BlockRange range, size_t bytes_max, Writer& out) {
+    LogSearch search(filter, range, 0);
+    const size_t target = out.size() + std::min(bytes_max, SIZE_MAX - out.size());
+    TRY(const bool complete, search.write(context, {.target = target, .max = SIZE_MAX}, out));
+    if (!complete) {
+        out.end_array();
     }
-    out.end_array();
+    return search.next_block();
+}
+
+Result<void, Error> stream_logs(Context& context, const LogFilter& filter, BlockRange range) {
+    TRY_VOID(check_block_count(range, context.options.log_blocks_max));
+    context.stream = std::make_shared<LogSearch>(filter, range, context.options.log_results_max);
     return {};
 }
 

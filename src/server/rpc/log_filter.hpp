@@ -28,5 +28,15 @@ struct BlockRange {
 [[nodiscard]] Result<void, Error> write_logs(const Context& context,
                                              const jsonrpc::LogFilter& filter, BlockRange range,
                                              Writer& out);
+/// Writes the logs in `range` that match `filter` as a JSON array, but stops after the block in
+/// which the array has reached `bytes_max` bytes. Returns the number of the first block that it has
+/// not searched. The limits on the blocks and results of a log query do not apply.
+[[nodiscard]] Result<uint64_t, Error> write_logs_page(const Context& context,
+                                                      const jsonrpc::LogFilter& filter,
+                                                      BlockRange range, size_t bytes_max,
+                                                      Writer& out);
+/// Makes the logs in `range` that match `filter` the streamed result of the current call.
+[[nodiscard]] Result<void, Error> stream_logs(Context& context, const jsonrpc::LogFilter& filter,
+                                              BlockRange range);
 
 }  // namespace otento::rpc

@@ -23,6 +23,8 @@ using jsonrpc::Error;
 using jsonrpc::Params;
 using jsonrpc::Writer;
 
+class ResultStream;
+
 /// Who has asked.
 struct Caller {
     Caller() = default;
@@ -53,6 +55,8 @@ struct Context {
     Caller caller = {};
     /// Done when the answer is on its way.
     std::vector<std::function<void()>> after_answer = {};
+    /// A synchronous method sets this to write its result, or the remainder of it, in chunks.
+    std::shared_ptr<ResultStream> stream = {};
 
     [[nodiscard]] bool expired() const { return clock.monotonic_ns() >= deadline_ns; }
     /// Nobody waits for the answer any more. Costs a system call.
@@ -81,6 +85,9 @@ struct Method {
     bool slow = false;  ///< May run for milliseconds: goes to the executor, if there is one.
     /// Changes members, leadership or permissions, so Options::operator_guard applies.
     bool changes_cluster = false;
+    /// The call cannot be repeated for the same result, as with a poll of a filter. The dispatcher
+    /// therefore rejects it in advance when memory is short, and never discards its result.
+    bool consumes_result = false;
 
     [[nodiscard]] size_t params_max() const {
         const auto params = signature.substr(0, signature.find("->"));
@@ -109,8 +116,9 @@ void add_personal_methods(std::vector<Method>& out);
 void add_debug_methods(std::vector<Method>& out);  ///< debug: raw encodings
 void add_txpool_methods(std::vector<Method>& out);
 void add_admin_methods(std::vector<Method>& out);
-void add_trace_methods(std::vector<Method>& out);     ///< debug: traces
-void add_modified_methods(std::vector<Method>& out);  ///< debug: accounts that blocks changed
+void add_trace_methods(std::vector<Method>& out);       ///< debug: traces
+void add_modified_methods(std::vector<Method>& out);    ///< debug: accounts that blocks changed
+void add_state_dump_methods(std::vector<Method>& out);  ///< debug: listings of the state
 void add_raft_methods(std::vector<Method>& out);
 void add_member_methods(std::vector<Method>& out);       ///< otento_members
 void add_autopilot_methods(std::vector<Method>& out);    ///< otento_autopilot and what it is told

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <unordered_map>
 #include <utility>
 
 namespace otento::rpc {
@@ -27,6 +28,20 @@ using std::chrono::milliseconds;
 constexpr milliseconds ARRIVALS_EVERY{20};
 constexpr milliseconds CHANGES_EVERY{250};
 constexpr milliseconds NEVER = std::chrono::hours(1);
+
+/// Maximum size of the cached JSON of one block's logs. Further logs are formatted for each
+/// subscriber.
+constexpr size_t CACHED_LOGS_BYTES_MAX = size_t{16} << 20;
+/// Approximate memory of one address or topic in a subscription's filter and its prepared query.
+constexpr size_t FILTER_TERM_BYTES = 80;
+
+size_t filter_bytes(const jsonrpc::LogFilter& filter) {
+    size_t terms = filter.addresses.size();
+    for (const auto& position : filter.topics) {
+        terms += position.size();
+    }
+    return terms * FILTER_TERM_BYTES;
+}
 
 /// Caches the JSON of one block's header and logs, so that each is formatted once for all
 /// subscribers.
@@ -47,17 +62,18 @@ class BlockNotification {
         }
         return header_;
     }
+    /// Returns the JSON of a log, which is valid until the next call.
     [[nodiscard]] const std::string& log(const chain::LogAt& at) {
-        if (logs_.size() <= at.log_index) {
-            logs_.resize(at.log_index + 1);
+        if (const auto cached = logs_.find(at.log_index); cached != logs_.end()) {
+            return cached->second;
         }
-        std::string& text = logs_[at.log_index];
-        if (text.empty()) {
-            Writer out;
-            write_log_at(
-                out, {.hash = block_.hash, .number = number(), .timestamp = time_.timestamp}, at);
-            text = out.take();
-        }
+        Writer out;
+        write_log_at(out, {.hash = block_.hash, .number = number(), .timestamp = time_.timestamp},
+                     at);
+        cached_bytes_ += out.size();
+        std::string& text =
+            cached_bytes_ <= CACHED_LOGS_BYTES_MAX ? logs_[at.log_index] : uncached_;
+        text = out.take();
         return text;
     }
 
@@ -65,7 +81,9 @@ class BlockNotification {
     const chain::ExecutedBlock& block_;
     const jsonrpc::BlockTime time_;
     std::string header_;
-    std::vector<std::string> logs_;
+    std::unordered_map<uint64_t, std::string> logs_;  ///< By index in the block.
+    size_t cached_bytes_ = 0;
+    std::string uncached_;
 };
 
 }  // namespace
@@ -73,8 +91,9 @@ class BlockNotification {
 class Subscriptions::Subscription {
   public:
     Subscription(const std::shared_ptr<net::MessagePeer>& peer, std::string_view id,
-                 Interest interest, uint64_t next)
+                 Interest interest, uint64_t next, const net::MemoryBudget& filter_budget)
         : interest_(std::move(interest)),
+          reservation_(filter_budget, filter_bytes(interest_.filter)),
           query_(interest_.filter.addresses, interest_.filter.topics),
           prefix_(fmt::format(R"({{"jsonrpc":"2.0","method":"eth_subscription",)"
                               R"("params":{{"subscription":"{}","result":)",
@@ -143,6 +162,7 @@ class Subscriptions::Subscription {
     enum class Phase : uint8_t { held, started, ended };
 
     const Interest interest_;
+    const net::Reservation reservation_;
     const chain::LogQuery query_;
     const std::string prefix_;
     const std::weak_ptr<net::MessagePeer> peer_;
@@ -166,11 +186,24 @@ Subscriptions::~Subscriptions() = default;
 
 Result<std::string, Error> Subscriptions::add(const std::shared_ptr<net::MessagePeer>& peer,
                                               Interest interest, uint64_t head) {
+    if (filter_bytes(interest.filter) != 0 && filter_budget_.exhausted()) {
+        registry_.with([](Registry& registry) {
+            std::erase_if(registry.all,
+                          [](const auto& entry) { return !entry.second->connected(); });
+        });
+        if (filter_budget_.exhausted()) {
+            return Err(coded_error(error_codes::TOO_MANY_SUBSCRIPTIONS,
+                                   "the log subscriptions on this node have too many addresses and "
+                                   "topics: unsubscribe from some, or use another node",
+                                   jsonrpc::LIMIT_EXCEEDED));
+        }
+    }
     std::string id = random_id();
     const uint64_t next = interest.topic == Topic::pending_transactions
                               ? backend_.pool_arrivals(UINT64_MAX).next
                               : head + 1;
-    const auto added = std::make_shared<Subscription>(peer, id, std::move(interest), next);
+    const auto added =
+        std::make_shared<Subscription>(peer, id, std::move(interest), next, filter_budget_);
     const bool fits = registry_.with([&](Registry& registry) {
         if (registry.all.size() >= registry.cleaned_at) {
             std::erase_if(registry.all,

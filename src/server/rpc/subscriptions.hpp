@@ -77,6 +77,8 @@ class Subscriptions {
     const Backend& backend_;
     Confirmations& waiting_;
     const std::function<void()> wake_;
+    /// Counts the memory of the addresses and topics in all log subscriptions.
+    const net::MemoryBudget filter_budget_{size_t{128} << 20};
     Guarded<Registry> registry_;
     // The values last sent for the syncing and members topics. Only announce() uses them.
     std::string syncing_sent_;

@@ -162,5 +162,21 @@ TEST_F(SubscriptionsTest, errors_name_the_cause) {
     EXPECT_NE(subscribe(R"(["newHeads"])").find("-32005"), std::string::npos);
 }
 
+TEST_F(SubscriptionsTest, the_filters_of_all_subscriptions_share_a_limit) {
+    Interest large{.topic = Topic::logs};
+    large.filter.addresses.resize(1000);
+    large.filter.topics.assign(4, std::vector<Hash>(1000));
+    auto other = std::make_shared<RecordingPeer>();
+    size_t accepted = 0;
+    while (interests.subscriptions.add(other, large, 0)) {
+        ++accepted;
+    }
+    EXPECT_LT(accepted, Subscriptions::PER_CONNECTION_MAX);
+    EXPECT_FALSE(interests.subscriptions.add(peer, large, 0));
+    EXPECT_TRUE(subscribe(R"(["newHeads"])").starts_with("\"0x"));
+    other.reset();
+    EXPECT_TRUE(interests.subscriptions.add(peer, large, 0));
+}
+
 }  // namespace
 }  // namespace otento::rpc

@@ -4,11 +4,12 @@
 #include <common/jsonrpc/forms.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/lookup.hpp>
+#include <server/rpc/result_stream.hpp>
 
 #include <fmt/core.h>
 
-#include <algorithm>
-#include <span>
+#include <optional>
+#include <utility>
 
 namespace otento::rpc {
 namespace {
@@ -36,66 +37,92 @@ void write_line(const types::RecoveredTransaction& tx, Writer& out) {
         what.value.to_decimal(), what.gas_limit, what.max_fee_per_gas.to_decimal()));
 }
 
-/// Writes one sender's executable or non-executable transactions as {nonce: transaction}.
-void write_by_nonce(std::span<const Entry> entries, bool executable, WriteTransaction write,
-                    Writer& out) {
-    out.begin_object();
-    for (const Entry& entry : entries) {
-        if (entry.executable == executable) {
-            out.key(std::to_string(entry.tx->tx.nonce));
-            write(*entry.tx, out);
+/// Writes a snapshot of the pool as {"pending": group, "queued": group}. A group is
+/// {sender: {nonce: transaction}}, or {nonce: transaction} for the snapshot of one sender.
+class PoolContent final : public ResultStream {
+  public:
+    PoolContent(const Backend& backend, const std::optional<Address>& sender,
+                WriteTransaction write_transaction)
+        : entries_(backend.pool_content(sender)),
+          by_sender_(!sender),
+          write_transaction_(write_transaction) {}
+
+    Result<bool, Error> write(const Context& /*context*/, ChunkSize size, Writer& out) override {
+        if (!std::exchange(started_, true)) {
+            out.begin_object().key("pending").begin_object();
+        }
+        while (write_group(size.target, out)) {
+            if (!std::exchange(executable_, false)) {
+                out.end_object();
+                return true;
+            }
+            out.key("queued").begin_object();
+            next_ = 0;
+        }
+        return false;
+    }
+
+    /// The snapshot keeps transactions alive that have left the pool, both decoded and encoded.
+    [[nodiscard]] size_t retained_bytes() const override {
+        size_t sum = 0;
+        for (const Entry& entry : entries_) {
+            sum += sizeof(types::RecoveredTransaction) + 2 * entry.tx->encoded->size();
+        }
+        return sum;
+    }
+
+  private:
+    /// Continues the current group until `out` has `bytes_max` bytes. Returns true if it is closed.
+    bool write_group(size_t bytes_max, Writer& out) {
+        for (; next_ < entries_.size(); ++next_) {
+            if (entries_[next_].executable != executable_) {
+                continue;
+            }
+            if (out.size() >= bytes_max) {
+                return false;
+            }
+            const types::RecoveredTransaction& tx = *entries_[next_].tx;
+            if (by_sender_ && (open_sender_ == nullptr || *open_sender_ != tx.sender)) {
+                close_sender(out);
+                out.key(checksummed(tx.sender)).begin_object();
+                open_sender_ = &tx.sender;
+            }
+            out.key(std::to_string(tx.tx.nonce));
+            write_transaction_(tx, out);
+        }
+        close_sender(out);
+        out.end_object();
+        return true;
+    }
+
+    void close_sender(Writer& out) {
+        if (std::exchange(open_sender_, nullptr) != nullptr) {
+            out.end_object();
         }
     }
-    out.end_object();
-}
 
-/// Writes the executable or non-executable transactions as {sender: {nonce: transaction}}.
-void write_by_sender(std::span<const Entry> entries, bool executable, WriteTransaction write,
-                     Writer& out) {
-    out.begin_object();
-    while (!entries.empty()) {
-        const Address& sender = entries[0].tx->sender;
-        const auto end = std::ranges::find_if(
-            entries, [&](const Entry& entry) { return entry.tx->sender != sender; });
-        const auto own = entries.first(static_cast<size_t>(end - entries.begin()));
-        if (std::ranges::any_of(
-                own, [&](const Entry& entry) { return entry.executable == executable; })) {
-            out.key(checksummed(sender));
-            write_by_nonce(own, executable, write, out);
-        }
-        entries = entries.subspan(own.size());
-    }
-    out.end_object();
-}
+    const std::vector<Entry> entries_;  ///< Sorted by sender and nonce.
+    const bool by_sender_;
+    const WriteTransaction write_transaction_;
+    bool started_ = false;
+    bool executable_ = true;  ///< True while the group "pending" is written.
+    size_t next_ = 0;
+    const Address* open_sender_ = nullptr;  ///< The sender whose object is being written.
+};
 
-Answer write_pool(const Context& context, WriteTransaction write, Writer& out) {
-    const auto content = context.backend.pool_content(std::nullopt);
-    out.begin_object();
-    out.key("pending");
-    write_by_sender(content, true, write, out);
-    out.key("queued");
-    write_by_sender(content, false, write, out);
-    out.end_object();
+Answer txpool_content(Context& context, const Params&, Writer&) {
+    context.stream = std::make_shared<PoolContent>(context.backend, std::nullopt, write_pooled);
     return {};
 }
 
-Answer txpool_content(Context& context, const Params&, Writer& out) {
-    return write_pool(context, write_pooled, out);
+Answer txpool_inspect(Context& context, const Params&, Writer&) {
+    context.stream = std::make_shared<PoolContent>(context.backend, std::nullopt, write_line);
+    return {};
 }
 
-Answer txpool_inspect(Context& context, const Params&, Writer& out) {
-    return write_pool(context, write_line, out);
-}
-
-Answer txpool_content_from(Context& context, const Params& params, Writer& out) {
+Answer txpool_content_from(Context& context, const Params& params, Writer&) {
     TRY(const auto sender, params.required(0, jsonrpc::decode_address));
-    const auto content = context.backend.pool_content(sender);
-    out.begin_object();
-    out.key("pending");
-    write_by_nonce(content, true, write_pooled, out);
-    out.key("queued");
-    write_by_nonce(content, false, write_pooled, out);
-    out.end_object();
+    context.stream = std::make_shared<PoolContent>(context.backend, sender, write_pooled);
     return {};
 }
 
