@@ -109,14 +109,14 @@ Answer eth_get_filter_changes(Context& context, const Params& params, Writer& ou
     return {};
 }
 
-Answer eth_get_filter_logs(Context& context, const Params& params, Writer& out) {
+Answer eth_get_filter_logs(Context& context, const Params& params, Writer& /*out*/) {
     TRY(const auto id, params.required(0, jsonrpc::decode_text));
     const auto filter = context.filters.find(id);
     if (!filter || filter->kind != Filter::Kind::logs) {
         return Err(filter_not_found());
     }
     TRY(const auto range, range_of(context, filter->logs));
-    return write_logs(context, filter->logs, range, out);
+    return stream_logs(context, filter->logs, range);
 }
 
 Answer eth_uninstall_filter(Context& context, const Params& params, Writer& out) {
@@ -149,7 +149,8 @@ void add_filter_methods(std::vector<Method>& out) {
          .summary = "Returns the logs, blocks or transactions that a filter has matched since it "
                     "was last polled.",
          .sync = eth_get_filter_changes,
-         .slow = true},
+         .slow = true,
+         .consumes_result = true},
         {.name = "eth_getFilterLogs",
          .signature = "id -> logs",
          .summary = "Returns all logs that match a log filter in its block range.",

@@ -290,6 +290,9 @@ TEST_F(EthTest, what_cannot_be_read_is_never_said_to_be_absent) {
         {"debug_traceCall", R"([{},"0x1"])"},
         {"debug_getModifiedAccountsByNumber", R"(["0x1"])"},
         {"debug_getModifiedAccountsByHash", block},
+        {"debug_storageRangeAt", R"(["0x1",0,)" + quoted(testing::READER) + R"(,"0x",1])"},
+        {"debug_dumpBlock", R"(["0x1"])"},
+        {"debug_dumpAddress", "[" + quoted(testing::READER) + R"(,"0x1"])"},
     };
     // What needs the head at most; and what ends in one of the above, or in the pool.
     const std::set<std::string_view> others = {

@@ -77,9 +77,11 @@ void HttpGateway::handle(HttpRequest request, net::HttpRespond respond) {
 void HttpGateway::dispatch(HttpRequest request, net::HttpRespond respond) {
     dispatcher_.handle(
         std::move(request.body),
-        [this, respond = std::move(respond)](std::string answer) {
-            respond(labelled({.body = std::move(answer)}));
-        },
+        net::MessageRespond([this, respond = std::move(respond)](net::MessageResponse answer) {
+            respond(labelled({.body = std::move(answer.text),
+                              .rest = std::move(answer.rest),
+                              .reservation = std::move(answer.reservation)}));
+        }),
         Caller(request.client, net::credentials_of(request)));
 }
 

@@ -203,6 +203,10 @@ types::Block pending_block(const Context& context) {
     auto& header = out.header;
     header.parent_hash = head->hash;
     header.number += 1;
+    // The unit of time changes where an imported chain switches to Otento's rules.
+    const auto& config = context.view->config();
+    header.timestamp /=
+        config.time_units_at(header.number - 1) / config.time_units_at(header.number);
     header.timestamp = std::max(header.timestamp, header_time(*context.view, context.clock));
     header.gas_used = 0;
     header.logs_bloom = {};

@@ -32,6 +32,8 @@ const SECTIONS = {
         ['Addresses in a log filter, and topics in each position', RPC, 'log_terms_max'],
         ['Time for tracing one transaction, unless the call sets `timeout`', 'server/rpc/trace_config.hpp', 'timeout_ns', 'ns'],
         ['Size of a trace', RPC, 'trace_bytes_max', 'bytes'],
+        ['Size of a result that is not streamed', 'server/rpc/result_stream.hpp', 'RESULT_BYTES_MAX', 'bytes'],
+        ['Slots of `debug_storageRangeAt`', 'server/rpc/debug_state.cpp', 'STORAGE_RANGE_SLOTS_MAX'],
         ['Blocks of `eth_simulateV1`', RPC, 'simulated_blocks_max'],
         ['Calls of `eth_simulateV1`', RPC, 'simulated_calls_max'],
         ['Storage slots of `eth_getProof`', RPC, 'proof_slots_max'],
