@@ -77,8 +77,7 @@ Result<uint64_t, Error> write_new_logs(const Context& context, const Filter& fil
     if (const uint64_t blocks_max = context.options.log_blocks_max; blocks_max != 0) {
         range.to = range.from + std::min(range.to - range.from, blocks_max - 1);
     }
-    TRY_VOID(write_logs(context, filter.logs, range, out));
-    return range.to + 1;
+    return write_logs_page(context, filter.logs, range, POLL_BYTES_MAX, out);
 }
 
 Answer write_block_events(const Context& context, const Filter& filter, uint64_t number,
@@ -161,14 +160,14 @@ void eth_get_filter_changes(Context& context, const Params& params, Reply reply)
     });
 }
 
-Answer eth_get_filter_logs(Context& context, const Params& params, Writer& out) {
+Answer eth_get_filter_logs(Context& context, const Params& params, Writer& /*out*/) {
     TRY(const auto id, params.required(0, jsonrpc::decode_text));
     const auto filter = context.filters.find(id);
     if (!filter || filter->kind != Filter::Kind::logs) {
         return Err(filter_not_found());
     }
     TRY(const auto range, range_of(context, filter->logs));
-    return write_logs(context, filter->logs, range, out);
+    return stream_logs(context, filter->logs, range);
 }
 
 void eth_uninstall_filter(Context& context, const Params& params, Reply reply) {
@@ -206,7 +205,8 @@ void add_filter_methods(std::vector<Method>& out) {
          .summary = "Returns the logs, blocks or transactions that a filter has matched since it "
                     "was last polled.",
          .async = eth_get_filter_changes,
-         .slow = true},
+         .slow = true,
+         .consumes_result = true},
         {.name = "eth_getFilterLogs",
          .signature = "id -> logs",
          .summary = "Returns all logs that match a log filter in its block range.",

@@ -97,11 +97,14 @@ void HttpGateway::dispatch(const Freshness& wanted, HttpRequest request, net::Ht
     caller.time_unit = *unit;
     caller.accepts_stale = wanted.accepts_stale;
     caller.unavailable = backend_.sessions() != nullptr ? std::make_shared<bool>(false) : nullptr;
-    auto send = [this, unavailable = caller.unavailable,
-                 respond = std::move(respond)](std::string answer) {
+    net::MessageRespond send = [this, unavailable = caller.unavailable,
+                                respond = std::move(respond)](net::MessageResponse answer) {
         // After status 503, a load balancer can try another node.
         const unsigned status = unavailable && *unavailable ? 503 : 200;
-        respond(labelled({.status = status, .body = std::move(answer)}));
+        respond(labelled({.status = status,
+                          .body = std::move(answer.text),
+                          .rest = std::move(answer.rest),
+                          .reservation = std::move(answer.reservation)}));
     };
     dispatcher_.handle(std::move(request.body), std::move(send), std::move(caller));
 }
