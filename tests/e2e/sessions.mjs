@@ -99,6 +99,14 @@ await clusterSuite('session guarantees on every node', options, async (cluster) 
         for (const _ of serving) await assert.rejects(next('eth_getFilterChanges', id), /filter not found/);
     });
 
+    step('a client that waits for confirmations gets them, although no node sees all of its requests', async () => {
+        const [first, second] = serving;
+        const { blockNumber } = await call(first.rpc, 'eth_sendRawTransactionSync', [await sign(wallets[8], 0)], TIMEOUT_MS);
+        const { transactions: [hash] } = await call(first.rpc, 'eth_getBlockByNumber', [blockNumber, false]);
+        await call(first.rpc, 'eth_getTransactionReceipt', [hash]);
+        await until('two more blocks exist', async () => Number(await call(second.rpc, 'eth_blockNumber')) >= Number(blockNumber) + 2);
+    });
+
     step('a filter survives the restart of every node without being polled', async () => {
         const id = await next('eth_newBlockFilter');
         const { blockHash } = await sendInTurn(wallets[8], 1);

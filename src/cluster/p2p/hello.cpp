@@ -115,6 +115,9 @@ Bytes encode_news(const News& news) {
         .uint(news.applied_index)
         .uint(uint64_t{news.halted})
         .string(news.rules)
+        .uint(news.receipt_block)
+        .uint(news.receipt_age_ms)
+        .uint(news.poll_age_ms)
         .end_list();
     return out.take();
 }
@@ -146,7 +149,11 @@ std::optional<News> decode_news(BytesView body) noexcept {
     const auto applied_index = next();
     const auto halted = next();
     const auto rules = next_hash();
-    if (!head || !applied_index || !halted || !rules) {
+    const auto receipt_block = next();
+    const auto receipt_age_ms = next();
+    const auto poll_age_ms = next();
+    if (!head || !applied_index || !halted || !rules || !receipt_block || !receipt_age_ms ||
+        !poll_age_ms) {
         return std::nullopt;
     }
     return News{.unix_ms = *unix_ms,
@@ -157,7 +164,10 @@ std::optional<News> decode_news(BytesView body) noexcept {
                 .head = *head,
                 .applied_index = *applied_index,
                 .halted = *halted != 0,
-                .rules = *rules};
+                .rules = *rules,
+                .receipt_block = *receipt_block,
+                .receipt_age_ms = *receipt_age_ms,
+                .poll_age_ms = *poll_age_ms};
 }
 
 Bytes encode_refusal(Refusal refusal) {

@@ -90,6 +90,11 @@ struct News {
     uint64_t applied_index = 0;  ///< The log entry at which the sender had those blocks.
     bool halted = false;         ///< The sender applies no further blocks.
     Hash rules{};                ///< The digest of the sender's chain rules and fork schedule.
+    // The following let a node see a client that waits for confirmations through a load balancer.
+    uint64_t receipt_block = 0;  ///< The newest block for which a receipt was requested; 0 if none.
+    uint64_t receipt_age_ms = 0;  ///< The time since that request.
+    /// The time since a client last asked the sender for the newest block, rounded up; 0 if never.
+    uint64_t poll_age_ms = 0;
     friend bool operator==(const News&, const News&) = default;
 };
 /// RLP list of these in their order. Later releases may add to it, and earlier ones end sooner.

@@ -16,6 +16,7 @@ p2p::News StatusExchange::own_status() {
     const auto view = parts_.chain.view();
     agreement_.compare(own_chain(), *parts_.orderer.status(),
                        parts_.clock.monotonic_ns() / NS_PER_MS);
+    const rpc::Confirmations::Activity activity = parts_.confirmations.activity();
     const p2p::News status{
         .missing_blocks = chain::missing_blocks(*view),
         .awaited_block = parts_.confirmations.awaited(view->head_number()),
@@ -23,7 +24,10 @@ p2p::News StatusExchange::own_status() {
         .head = view->head()->hash,
         .applied_index = view->applied_index(),
         .halted = parts_.ledger.status()->state == consensus::LedgerState::halted,
-        .rules = parts_.rules};
+        .rules = parts_.rules,
+        .receipt_block = activity.receipt_block,
+        .receipt_age_ms = activity.receipt_age_ms,
+        .poll_age_ms = activity.poll_age_ms};
     if (status.awaited_block != 0) {
         parts_.ledger.await_block(status.awaited_block);
     }
@@ -35,6 +39,11 @@ void StatusExchange::receive(uint64_t from, const p2p::News& status) {
     const uint64_t now_ms = parts_.clock.monotonic_ns() / NS_PER_MS;
     const auto own = parts_.orderer.status();
     agreement_.receive(from, status, now_ms);
+    if ((status.understands & p2p::ANNOUNCES_HEADS) != 0) {  // It serves behind a load balancer.
+        parts_.confirmations.merge({.receipt_block = status.receipt_block,
+                                    .receipt_age_ms = status.receipt_age_ms,
+                                    .poll_age_ms = status.poll_age_ms});
+    }
     if (own->configuration.is_voter(from)) {  // Learners cannot change the verdict.
         agreement_.compare(own_chain(), *own, now_ms);
     }

@@ -17,19 +17,52 @@ constexpr uint64_t WAIT_EXPIRY_NS = 60 * NS_PER_SECOND;
 
 }  // namespace
 
+void Confirmations::record_receipt(uint64_t block, uint64_t at_ns) noexcept {
+    receipt_block_.store(block, RELAXED);
+    receipt_at_ns_.store(at_ns, RELAXED);
+    first_poll_ns_.store(0, RELAXED);
+}
+
+void Confirmations::record_poll(uint64_t at_ns) noexcept {
+    last_poll_ns_.store(std::max(at_ns, last_poll_ns_.load(RELAXED)), RELAXED);
+    if (const uint64_t first_ns = first_poll_ns_.load(RELAXED); first_ns == 0 || at_ns < first_ns) {
+        first_poll_ns_.store(at_ns, RELAXED);
+    }
+}
+
 void Confirmations::on_receipt_request(uint64_t block) noexcept {
     if (block > receipt_block_.load(RELAXED)) {
-        receipt_block_.store(block, RELAXED);
-        receipt_at_ns_.store(clock_.monotonic_ns(), RELAXED);
-        first_poll_ns_.store(0, RELAXED);
+        record_receipt(block, clock_.monotonic_ns());
     }
 }
 
 void Confirmations::on_head_request() noexcept {
     const uint64_t now_ns = clock_.monotonic_ns();
-    last_poll_ns_.store(now_ns, RELAXED);
-    if (first_poll_ns_.load(RELAXED) == 0) {
-        first_poll_ns_.store(now_ns, RELAXED);
+    own_poll_ns_.store(now_ns, RELAXED);
+    record_poll(now_ns);
+}
+
+Confirmations::Activity Confirmations::activity() const noexcept {
+    const uint64_t block = receipt_block_.load(RELAXED);
+    const uint64_t receipt_ns = receipt_at_ns_.load(RELAXED);
+    const uint64_t poll_ns = own_poll_ns_.load(RELAXED);
+    const uint64_t now_ns = clock_.monotonic_ns();
+    return {.receipt_block = block,
+            .receipt_age_ms = block == 0 ? 0 : (now_ns - receipt_ns) / NS_PER_MS,
+            .poll_age_ms = poll_ns == 0 ? 0 : (now_ns - poll_ns) / NS_PER_MS + 1};
+}
+
+void Confirmations::merge(const Activity& other) noexcept {
+    const uint64_t now_ns = clock_.monotonic_ns();
+    const uint64_t age_max_ms = std::min(now_ns, WAIT_EXPIRY_NS) / NS_PER_MS;
+    if (other.receipt_block > receipt_block_.load(RELAXED) && other.receipt_age_ms < age_max_ms) {
+        record_receipt(other.receipt_block, now_ns - other.receipt_age_ms * NS_PER_MS);
+    }
+    if (other.poll_age_ms != 0 && other.poll_age_ms < age_max_ms) {
+        const uint64_t poll_ns = now_ns - other.poll_age_ms * NS_PER_MS;
+        if (poll_ns >= receipt_at_ns_.load(RELAXED)) {
+            record_poll(poll_ns);
+        }
     }
 }
 

@@ -31,12 +31,26 @@ class Confirmations {
     /// Records whether any client subscribes to new blocks.
     void set_has_subscribers(bool followed) noexcept { has_subscribers_.store(followed, RELAXED); }
 
+    /// The recent requests at one node. Behind a load balancer, one client's requests are spread
+    /// over all nodes, so the nodes exchange this.
+    struct Activity {
+        uint64_t receipt_block = 0;  ///< The newest block in on_receipt_request(); 0 if none.
+        uint64_t receipt_age_ms = 0;
+        uint64_t poll_age_ms = 0;  ///< The time since on_head_request(), rounded up; 0 if never.
+    };
+    [[nodiscard]] Activity activity() const noexcept;
+    /// Records another node's requests as if this node had received them.
+    void merge(const Activity& other) noexcept;
+
     /// Returns the block number that the chain should reach for clients that wait for
     /// confirmations, or 0 if no client is waiting. `head` is the newest block's number.
     [[nodiscard]] uint64_t awaited(uint64_t head) const noexcept;
 
   private:
     static constexpr auto RELAXED = std::memory_order_relaxed;
+
+    void record_receipt(uint64_t block, uint64_t at_ns) noexcept;
+    void record_poll(uint64_t at_ns) noexcept;
 
     const Clock& clock_;
     const uint64_t most_;
@@ -46,6 +60,7 @@ class Confirmations {
     /// request; 0 if none has polled since.
     std::atomic<uint64_t> first_poll_ns_ = 0;
     std::atomic<uint64_t> last_poll_ns_ = 0;
+    std::atomic<uint64_t> own_poll_ns_ = 0;  ///< The last poll that this node received itself.
     /// Time at which a client last read an account's nonce at an earlier block and it had changed
     /// since; see on_history_request().
     std::atomic<uint64_t> depth_at_ns_ = 0;

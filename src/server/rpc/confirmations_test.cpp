@@ -32,6 +32,29 @@ TEST_F(ConfirmationsTest, polling_alone_or_a_receipt_alone_is_not_waiting) {
     EXPECT_EQ(confirmations.awaited(107), 0U) << "one look is no waiting";
 }
 
+TEST_F(ConfirmationsTest, requests_at_different_nodes_add_up) {
+    Confirmations second(clock, 12);
+    Confirmations third(clock, 12);
+    const auto exchange = [&] {
+        for (Confirmations* to : {&confirmations, &second, &third}) {
+            for (const Confirmations* from : {&confirmations, &second, &third}) {
+                to->merge(from->activity());
+            }
+        }
+    };
+    confirmations.on_receipt_request(107);
+    pass_ms(100);
+    second.on_head_request();
+    for (int i = 0; i < 3; ++i) {
+        pass_ms(1000);
+        exchange();
+        EXPECT_EQ(confirmations.awaited(107), 0U) << "one poll is not waiting";
+    }
+    third.on_head_request();
+    exchange();
+    EXPECT_EQ(confirmations.awaited(107), 108U);
+}
+
 TEST_F(ConfirmationsTest, polling_after_a_receipt_awaits_more_and_more_blocks) {
     confirmations.on_receipt_request(107);
     pass_ms(1000);
