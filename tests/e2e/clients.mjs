@@ -6,12 +6,12 @@ import { join } from 'node:path';
 import { createPublicClient, createWalletClient, defineChain, http, parseAbi } from 'viem';
 import { privateKeyToAccount } from 'viem/accounts';
 import { compile } from '../../examples/first-light/compile.mjs';
-import { quorumChain, importChain } from './imported.mjs';
-import { call, check, parseOptions, ROOT, sleep } from './lib.mjs';
-import { clusterSuite, step } from './suite.mjs';
+import { clientSuite, parseClientOptions } from './endpoint.mjs';
+import { call, check, ROOT } from './lib.mjs';
+import { step } from './suite.mjs';
 
-const options = parseOptions({ nodes: 3, imported: false });
-if (options.imported) options.flags = '--http.seconds --http.api eth,net,web3,raft,otento';
+const options = parseClientOptions();
+const flags = options.imported ? ['--http.seconds', '--http.api', 'eth,net,web3,raft,otento'] : [];
 const { abi, bytecode } = compile(`
     // SPDX-License-Identifier: Apache-2.0
     pragma solidity ^0.8.20;
@@ -48,9 +48,9 @@ async function sendEveryType(provider, wallet, accounts) {
         'ethers: EIP-7702');
 }
 
-/// One event by a subscription at another node, and by a filter.
-async function hearEvent(cluster, provider, counter) {
-    const socket = new WebSocketProvider(cluster.nodes[1].ws);
+/// One event by a subscription, and by a filter.
+async function hearEvent(endpoint, provider, counter) {
+    const socket = new WebSocketProvider(endpoint.ws);
     const listening = new Contract(await counter.getAddress(), abi, socket);
     const heard = new Promise((done) => { void listening.on('Counted', (who, value) => done(value)); });
     await listening.listenerCount('Counted');
@@ -63,8 +63,8 @@ async function hearEvent(cluster, provider, counter) {
     await socket.destroy();
 }
 
-async function withEthers(cluster) {
-    const provider = new JsonRpcProvider(cluster.nodes[0].rpc, Network.from(1337),
+async function withEthers(endpoint, cluster) {
+    const provider = new JsonRpcProvider(endpoint.rpc, Network.from(1337),
         { staticNetwork: true, pollingInterval: 50, cacheTimeout: -1 });
     const wallet = new Wallet(cluster.accounts[0].privateKey, provider);
     check((await provider.getNetwork()).chainId === 1337n, 'ethers: chain id');
@@ -94,7 +94,7 @@ async function withEthers(cluster) {
     check(reason.reason === 'not today', `ethers: revert reason, got ${reason.reason}`);
     const estimate = await counter.add.estimateGas(1).catch((e) => e);
     check(typeof estimate === 'bigint' && estimate > 21000n && estimate < 60000n, 'ethers: gas estimate');
-    await hearEvent(cluster, provider, counter);
+    await hearEvent(endpoint, provider, counter);
     const old = await provider.send('eth_getStorageAt',
         [await counter.getAddress(), '0x0', '0x' + (done.blockNumber - 1).toString(16)]);
     check(BigInt(old) === 0n, 'ethers: state at an older height');
@@ -102,10 +102,10 @@ async function withEthers(cluster) {
     return counter.getAddress();
 }
 
-async function withViem(cluster, address) {
+async function withViem(endpoint, cluster, address) {
     const chain = defineChain({ id: 1337, name: 'Otento', nativeCurrency: { name: 'Ether', symbol: 'ETH',
-        decimals: 18 }, rpcUrls: { default: { http: [cluster.nodes[1].rpc] } } });
-    const transport = http(cluster.nodes[1].rpc);
+        decimals: 18 }, rpcUrls: { default: { http: [endpoint.rpc] } } });
+    const transport = http(endpoint.rpc);
     const client = createPublicClient({ chain, transport, pollingInterval: 50, cacheTime: 0 });
     const account = privateKeyToAccount(cluster.accounts[2].privateKey);
     const wallet = createWalletClient({ account, chain, transport });
@@ -114,7 +114,7 @@ async function withViem(cluster, address) {
     check(await client.getChainId() === 1337, 'viem: chain id');
     const hash = await wallet.writeContract({ address, abi: typed, functionName: 'add', args: [3n] });
     const receipt = await client.waitForTransactionReceipt({ hash });
-    check(receipt.status === 'success' && receipt.logs.length === 1, 'viem: contract write through a second node');
+    check(receipt.status === 'success' && receipt.logs.length === 1, 'viem: contract write');
     check(await client.readContract({ address, abi: typed, functionName: 'value' }) === 10n, 'viem: contract read');
     const logs = await client.getContractEvents({ address, abi: typed, fromBlock: 0n });
     check(logs.length === 3, 'viem: events');
@@ -127,8 +127,7 @@ async function withViem(cluster, address) {
     check(history.baseFeePerGas.every((fee) => fee === 0n), 'viem: fee history');
 }
 
-async function withFetch(cluster, address) {
-    const { rpc } = cluster.nodes[2];
+async function withFetch({ rpc }, address) {
     const batch = await (await fetch(rpc,
         { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify([
         { jsonrpc: '2.0', id: 'a', method: 'eth_chainId' }, { jsonrpc: '2.0', id: 2, method: 'net_version' },
@@ -138,7 +137,7 @@ async function withFetch(cluster, address) {
     check(batch[2].error.code === -32601, 'fetch: an unknown method in a batch');
     check(/^Otento\//.test(await call(rpc, 'web3_clientVersion')), 'fetch: client version');
     check(BigInt(await call(rpc, 'eth_getStorageAt', [address, '0x0', 'latest'])) === 10n,
-        'fetch: storage on the third node');
+        'fetch: storage');
     const members = await call(rpc, 'raft_cluster');
     check(members.length === 3 && members.filter((m) => m.role === 'minter').length === 1,
         'fetch: raft_cluster has one minter');
@@ -163,31 +162,17 @@ async function withFetch(cluster, address) {
         'fetch: height and role in the headers');
 }
 
-await clusterSuite('client libraries', options, async (cluster) => {
-    if (options.imported) {
-        const { genesis, file } = quorumChain();
-        await importChain(cluster, genesis, file);
-        await cluster.up();
-        await cluster.waitForLeader();
-    }
-
+await clientSuite('client libraries', options, flags, (endpoint, cluster) => {
     let address;
     step('ethers sends transfers, uses a contract, and reads events, reverts and history', async () => {
-        address = await withEthers(cluster);
+        address = await withEthers(endpoint, cluster);
     });
 
-    step('viem reads and writes through a second node', async () => {
-        await cluster.sameHeight();
-        await withViem(cluster, address);
+    step('viem reads and writes', async () => {
+        await withViem(endpoint, cluster, address);
     });
 
-    step('plain HTTP serves batches, Raft methods, probes and metrics on a third node', async () => {
-        await cluster.sameHeight();
-        await sleep(50);
-        await withFetch(cluster, address);
-    });
-
-    step('all chains are equal', async () => {
-        await cluster.compareChains();
+    step('plain HTTP serves batches, Raft methods, probes and metrics', async () => {
+        await withFetch(endpoint, address);
     });
 });

@@ -8,12 +8,14 @@ import { join } from 'node:path';
 import { createPublicClient, createWalletClient, defineChain, http } from 'viem';
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts';
 import { compile } from '../../examples/first-light/compile.mjs';
-import { quorumChain, importChain } from './imported.mjs';
-import { call, check, parseOptions, ROOT, run, until } from './lib.mjs';
-import { clusterSuite, independentStep, step } from './suite.mjs';
+import { clientSuite, parseClientOptions } from './endpoint.mjs';
+import { quorumChain } from './imported.mjs';
+import { call, check, hardhat as hardhat2, ROOT, run, until } from './lib.mjs';
+import { independentStep, step } from './suite.mjs';
 
-const options = parseOptions({ nodes: 3, imported: false });
-options.flags = `--allow-insecure-unlock --http.api eth,net,web3,raft,otento,personal${options.imported ? ' --http.seconds' : ''}`;
+const options = parseClientOptions();
+const flags = ['--allow-insecure-unlock', '--lightkdf', '--http.api', 'eth,net,web3,raft,otento,personal',
+    ...options.imported ? ['--http.seconds'] : []];
 const fork = options.imported ? 'constantinople' : 'paris';
 const folder = join(ROOT, 'tests/e2e/libraries');
 const require = createRequire(join(folder, 'package.json'));
@@ -167,8 +169,12 @@ async function truffle(rpc, cluster) {
     const project = join(cluster.dir, 'truffle');
     const from = join(ROOT, 'tests/e2e/truffle');
     cpSync(from, project, { recursive: true, filter: (path) => !path.includes('node_modules') });
-    const account = await call(rpc, 'personal_newAccount', ['secret']);
-    await call(rpc, 'personal_unlockAccount', [account, 'secret', 0]);
+    // The balancer can send a request to any node, so every node needs the key.
+    const { key } = poor();
+    for (const node of cluster.nodes) {
+        const account = await call(node.rpc, 'personal_importRawKey', [key.slice('0x'.length), 'secret']);
+        await call(node.rpc, 'personal_unlockAccount', [account, 'secret', 0]);
+    }
     const { code, stdout, stderr } = await run(process.execPath,
         [join(from, 'node_modules/truffle/build/cli.bundled.js'), 'test', '--network', 'otento'], {
         cwd: project, timeout: 180_000, env: { ...process.env, OTENTO_RPC: rpc,
@@ -177,15 +183,8 @@ async function truffle(rpc, cluster) {
     check(code === 0 && stdout.includes('2 passing'), `Truffle: ${stdout} ${stderr}`);
 }
 
-await clusterSuite('client libraries and tools with their default fees', options, async (cluster) => {
-    if (options.imported) {
-        const { genesis, file } = quorumChain();
-        await importChain(cluster, genesis, file);
-        await cluster.up();
-        await cluster.waitForLeader();
-    }
-    const start = BigInt(await call(cluster.nodes[0].rpc, 'eth_blockNumber'));
-    const [{ rpc }, { rpc: second }, { rpc: third }] = cluster.nodes;
+await clientSuite('client libraries and tools with their default fees', options, flags, async ({ rpc }, cluster) => {
+    const start = BigInt(await call(rpc, 'eth_blockNumber'));
 
     let address;
     step('ethers deploys a contract and waits for five confirmations', async () => {
@@ -193,12 +192,12 @@ await clusterSuite('client libraries and tools with their default fees', options
     });
 
     step('viem writes to the contract and waits for three confirmations', async () => {
-        await viem(second, address);
+        await viem(rpc, address);
     });
 
     for (const name of ['web3', 'web3-4']) {
         independentStep(`${name} deploys and uses a contract`, async () => {
-            await web3(third, name);
+            await web3(rpc, name);
         });
     }
 
@@ -211,24 +210,29 @@ await clusterSuite('client libraries and tools with their default fees', options
     });
 
     independentStep('forge runs a deployment script', async () => {
-        await forge(second, cluster);
+        await forge(rpc, cluster);
+    });
+
+    independentStep('Hardhat 2 sends ether and deploys a contract', async () => {
+        const { privateKey } = options.imported ? quorumChain().account : cluster.accounts[5];
+        const result = await hardhat2(rpc, privateKey);
+        check(result.status === 1 && result.created > 0, `Hardhat 2: ${JSON.stringify(result)}`);
     });
 
     independentStep('Hardhat Ignition deploys a module', async () => {
-        await ignition(third, cluster);
+        await ignition(rpc, cluster);
     });
 
     independentStep('Hardhat 3 runs a script and deploys with Ignition', async () => {
-        await hardhat3(second, cluster);
+        await hardhat3(rpc, cluster);
     });
 
     independentStep('Truffle runs its tests with an account of the node', async () => {
         await truffle(rpc, cluster);
     });
 
-    step('empty blocks are created only while a client waits, and all chains are equal', async () => {
+    step('empty blocks are created only while a client waits', async () => {
         const head = BigInt(await call(rpc, 'eth_blockNumber'));
         check(head - start < 150n, `there are few empty blocks; the head is ${head}`);
-        await cluster.compareChains();
     });
 });
