@@ -2,7 +2,7 @@
 ROOT="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
 BUILD="$ROOT/build"
 TOOLS="$BUILD/tools"
-export PATH="$TOOLS/node/bin:$PATH"
+export PATH="$TOOLS/node/bin:$TOOLS/go/bin:$PATH"
 
 say() { printf '\033[1m==>\033[0m %s\n' "$*" >&2; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }

@@ -1,0 +1,32 @@
+<!-- Pins web3j and its wrapper generator. scripts/setup uses Maven only to download them. -->
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>otento</groupId>
+  <artifactId>otento-e2e-web3j</artifactId>
+  <version>1</version>
+  <properties>
+    <!-- The last release that runs on Debian 12's Java 17. -->
+    <web3j.version>4.13.0</web3j.version>
+  </properties>
+  <dependencies>
+    <dependency>
+      <groupId>org.web3j</groupId>
+      <artifactId>core</artifactId>
+      <version>${web3j.version}</version>
+      <exclusions>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.web3j</groupId>
+      <artifactId>codegen</artifactId>
+      <version>${web3j.version}</version>
+      <exclusions>
+        <exclusion><groupId>org.web3j</groupId><artifactId>core</artifactId></exclusion>
+        <exclusion><groupId>org.junit.jupiter</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.junit.platform</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.junit.vintage</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+  </dependencies>
+</project>
