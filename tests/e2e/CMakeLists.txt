@@ -13,6 +13,12 @@ otento_e2e(clients-imported ${CMAKE_CURRENT_SOURCE_DIR}/clients.mjs --imported)
 otento_e2e(fresh ${CMAKE_CURRENT_SOURCE_DIR}/fresh.mjs)
 otento_e2e(libraries ${CMAKE_CURRENT_SOURCE_DIR}/libraries.mjs)
 otento_e2e(libraries-imported ${CMAKE_CURRENT_SOURCE_DIR}/libraries.mjs --imported)
+otento_e2e(languages ${CMAKE_CURRENT_SOURCE_DIR}/languages.mjs)
+otento_e2e(languages-imported ${CMAKE_CURRENT_SOURCE_DIR}/languages.mjs --imported)
+otento_e2e(client-examples ${CMAKE_CURRENT_SOURCE_DIR}/client-examples.mjs)
+otento_e2e(client-examples-imported ${CMAKE_CURRENT_SOURCE_DIR}/client-examples.mjs --imported)
+otento_e2e(openzeppelin ${CMAKE_CURRENT_SOURCE_DIR}/openzeppelin.mjs)
+otento_e2e(round-robin ${CMAKE_CURRENT_SOURCE_DIR}/round-robin.mjs)
 otento_e2e(anvil ${CMAKE_CURRENT_SOURCE_DIR}/anvil.mjs)
 otento_e2e(subscribers ${CMAKE_CURRENT_SOURCE_DIR}/subscribers.mjs)
 otento_e2e(hints ${CMAKE_CURRENT_SOURCE_DIR}/hints.mjs)
@@ -89,7 +95,8 @@ otento_e2e(saturation ${CMAKE_CURRENT_SOURCE_DIR}/saturation.mjs --load $<TARGET
 # Where members are lost under load, one cluster at a time, so that nodes are not starved by their neighbours.
 set_tests_properties(e2e.fleet e2e.kill-loop e2e.membership-storm e2e.mishaps e2e.rolling-restart e2e.saturation
   PROPERTIES RESOURCE_LOCK cluster COST 120)
-set_tests_properties(e2e.libraries e2e.libraries-imported PROPERTIES RESOURCE_LOCK hardhat)
+set_tests_properties(e2e.libraries e2e.libraries-imported e2e.client-examples e2e.client-examples-imported
+  PROPERTIES RESOURCE_LOCK hardhat)
 # The longest begin first, so that none is left over at the end.
 set_tests_properties(e2e.aws e2e.chain-damage e2e.libraries-imported PROPERTIES COST 100)
 set_tests_properties(e2e.archive e2e.blockhash e2e.libraries e2e.order e2e.page e2e.up PROPERTIES COST 50)
