@@ -20,7 +20,7 @@ export function built(path) {
 
 export const python = (...words) => [built('python/bin/python'), ...words];
 
-/** The options halve the processor time of a short program. */
+/** The options suit a program that runs for only a few seconds. */
 export const java = (name) => ['java', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp',
     `${built('java/classes')}:${built('java/lib')}/*`, name];
 

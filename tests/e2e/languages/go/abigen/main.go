@@ -1,5 +1,5 @@
 // Command abigen prints the output of `abigen --abi Counter.abi --bin Counter.bin --pkg main --type Counter`.
-// It calls the same generator as go-ethereum's command, which takes minutes to build because it imports all of geth.
+// It calls the same generator as go-ethereum's command, which is slow to build because it imports all of geth.
 package main
 
 import (
