@@ -6,6 +6,7 @@ add_test(NAME lint.tree COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/tree
 add_test(NAME lint.references COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/references.mjs ${CMAKE_SOURCE_DIR})
 add_test(NAME lint.types COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/types.mjs)
 add_test(NAME lint.web_format COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/web-format.mjs)
+add_test(NAME lint.languages COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/languages.mjs)
 add_test(NAME lint.scripts COMMAND ${NODE_PROGRAM} ${tools}/eslint/bin/eslint.js -c tests/lint/eslint.config.mjs
   contracts deploy examples scripts tests web)
 add_test(NAME lint.workflows COMMAND ${CMAKE_SOURCE_DIR}/build/tools/bin/actionlint ${CMAKE_SOURCE_DIR}/.github/workflows/ci.yml)
