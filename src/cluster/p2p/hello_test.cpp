@@ -75,7 +75,10 @@ TEST(News, comes_back_and_less_is_none) {
                     .awaited_block = 8,
                     .blocks = 9,
                     .applied_index = 10,
-                    .halted = true};
+                    .halted = true,
+                    .receipt_block = 11,
+                    .receipt_age_ms = 12,
+                    .poll_age_ms = 13};
     const Bytes encoded = encode_news(news);
     EXPECT_EQ(decode_news(encoded), news);
     for (size_t size = 0; size < encoded.size(); ++size) {
