@@ -55,6 +55,21 @@ class Context {
     /// Blocks the worker thread for `ms` milliseconds, or until a response is deferred.
     void wait_for_work(uint32_t ms);
 
+    /// Makes the payment worker look for new payments now. Call it after storing payments whose
+    /// result no response waits for.
+    void wake_worker() { static_cast<void>(wakeup_.try_push(true)); }
+
+    /// Makes the server run all background jobs (jobs.hpp) soon.
+    void wake_jobs() { static_cast<void>(job_wakeup_.try_push(true)); }
+    /// Blocks the thread of the background jobs for up to `ms` milliseconds. Returns true if
+    /// wake_jobs() was called.
+    [[nodiscard]] bool wait_for_jobs(uint64_t ms) {
+        return !job_wakeup_.wait_for(std::chrono::milliseconds(ms)).empty();
+    }
+    /// Ends the background jobs after their current run.
+    void stop_jobs() { job_wakeup_.close(); }
+    [[nodiscard]] bool jobs_stopped() const { return job_wakeup_.closed(); }
+
     /// Calls `action` with a node client from a pool of open connections, and returns its result.
     template <typename Action>
     auto with_node(const Action& action) {
@@ -98,6 +113,7 @@ class Context {
     Guarded<std::vector<Waiter>> waiters_;
     Guarded<std::vector<std::unique_ptr<coin::NodeClient>>> idle_nodes_;
     Inbox<bool> wakeup_{1};
+    Inbox<bool> job_wakeup_{1};
 };
 
 }  // namespace otento::api

@@ -1,12 +1,14 @@
 #include <wallet/api/server.hpp>
 
 #include <wallet/api/dispatch.hpp>
+#include <wallet/api/jobs.hpp>
 #include <wallet/payments/schema.hpp>
 #include <wallet/payments/worker.hpp>
 
 #include <fmt/format.h>
 
 #include <charconv>
+#include <thread>
 
 namespace otento::api {
 
@@ -57,6 +59,7 @@ class HttpWalletServer final : public Server {
         }
         coin::NodeClient node(context_.settings.nodes);
         payments::PaymentWorker worker(**lease, node, context_.coin);
+        const std::jthread jobs([&] { run_jobs(context_, background_jobs(), log); });
         std::string last_error;
         while (!stop_requested()) {
             const auto progress = worker.step();
@@ -72,6 +75,7 @@ class HttpWalletServer final : public Server {
                                    : progress->has_pending ? BUSY_PAUSE_MS
                                                            : IDLE_PAUSE_MS);
         }
+        context_.stop_jobs();
     }
 
   private:

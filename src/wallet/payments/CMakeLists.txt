@@ -1,13 +1,26 @@
-# Embeds schema.sql as the function schema_sql(). Editing the file reruns CMake.
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS schema.sql)
+# Embeds schema.sql and migrations/*.sql in the program. Adding or editing such a file reruns CMake.
+file(GLOB migration_files CONFIGURE_DEPENDS migrations/*.sql)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS schema.sql ${migration_files})
 file(READ schema.sql schema)
+set(migrations "")
+foreach(path IN LISTS migration_files)
+  get_filename_component(name ${path} NAME_WE)
+  file(READ ${path} script)
+  string(APPEND migrations "        {\"${name}\", R\"~(${script})~\"},\n")
+endforeach()
 set(schema_source ${CMAKE_CURRENT_BINARY_DIR}/schema_sql.cpp)
 file(CONFIGURE OUTPUT ${schema_source} @ONLY CONTENT [[
-// Generated from src/wallet/payments/schema.sql.
+// Generated from src/wallet/payments/schema.sql and src/wallet/payments/migrations.
 #include <wallet/payments/schema.hpp>
 
 std::string_view otento::payments::schema_sql() noexcept {
     return R"~(@schema@)~";
+}
+
+std::span<const otento::payments::Migration> otento::payments::migrations() noexcept {
+    static constexpr Migration ALL[] = {
+@migrations@    };
+    return ALL;
 }
 ]])
 
@@ -15,5 +28,5 @@ otento_module(payments
   DEPS coin custody jwt money sql
   LIBS fmt::fmt
   SOURCES admin.cpp approvals.cpp audit_log.cpp chat_links.cpp csv_import.cpp history.cpp metadata.cpp payments.cpp
-    reconciliation.cpp rejections.cpp schema.cpp sessions.cpp users.cpp worker.cpp ${schema_source}
+    reconciliation.cpp recovery.cpp rejections.cpp schema.cpp sessions.cpp users.cpp worker.cpp ${schema_source}
   TESTS payments_test.cpp)

@@ -269,6 +269,21 @@ Outcome<Payment> create_payment(sql::Database& database, custody::Signer& signer
     });
 }
 
+Outcome<std::vector<Payment>> create_treasury_payments(sql::Database& database,
+                                                       custody::Signer& signer, const Coin& coin,
+                                                       const User& admin,
+                                                       std::span<const PaymentRequest> requests) {
+    return sql::transact(database, [&]() -> Outcome<std::vector<Payment>> {
+        std::vector<Payment> out;
+        for (const PaymentRequest& request : requests) {
+            ASSERT(requires_admin(request.kind));
+            TRY(Payment payment, create_payment(database, signer, coin, admin, request, uint256{}));
+            out.push_back(std::move(payment));
+        }
+        return out;
+    });
+}
+
 Outcome<std::optional<Payment>> find_by_idempotency_key(sql::Database& database, const User& caller,
                                                         const PaymentRequest& request) {
     TRY(auto rows, database.run("SELECT id, wish FROM payments WHERE person = $1 AND once = $2",

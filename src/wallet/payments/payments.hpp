@@ -7,6 +7,7 @@
 #include <wallet/payments/users.hpp>
 
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -75,6 +76,13 @@ struct Payment {
                                               const Coin& coin, const User& caller,
                                               const PaymentRequest& request,
                                               const uint256& balance);
+/// Validates, signs and stores many treasury operations for the administrator `admin`, and returns
+/// their payments in the same order. Stores either all of them or, after an error, none. A request
+/// whose idempotency key was already used yields the existing payment. The treasury account stays
+/// locked until the outermost database transaction ends, so pass a few hundred requests at a time.
+[[nodiscard]] Outcome<std::vector<Payment>> create_treasury_payments(
+    sql::Database& database, custody::Signer& signer, const Coin& coin, const User& admin,
+    std::span<const PaymentRequest> requests);
 /// Returns the payment that was created when the same request was sent before, if any. Fails if the
 /// caller used the idempotency key for a different request.
 [[nodiscard]] Outcome<std::optional<Payment>> find_by_idempotency_key(

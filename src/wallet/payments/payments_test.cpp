@@ -199,7 +199,7 @@ TEST_F(PaymentsTest, finds_users_by_part_of_their_name) {
     EXPECT_FALSE(read_feed(*database, {.before = "x"}, 10));
 }
 
-TEST_F(PaymentsTest, creates_the_tables_of_schema_version_1) {
+TEST_F(PaymentsTest, keeps_the_tables_and_columns_of_schema_version_1) {
     const std::pair<std::string, std::string> expected[] = {
         {"marks", "name value"},
         {"people", "id issuer subject name email role active address sealed_key nonce created_ms"},
@@ -216,14 +216,12 @@ TEST_F(PaymentsTest, creates_the_tables_of_schema_version_1) {
         {"deeds", "id person deed at_ms"},
     };
     ASSERT_TRUE(prepare_tables(*database)) << "running the schema again is harmless";
-    const auto tables = *database->run("SELECT name FROM sqlite_master WHERE type = 'table'");
-    ASSERT_EQ(tables.size(), std::size(expected));
-    for (size_t i = 0; i < tables.size(); ++i) {
-        const auto columns = *database->run(
-            "SELECT group_concat(name, ' ') FROM pragma_table_info($1)", {tables[i].text(0)});
-        EXPECT_EQ(std::pair(tables[i].text(0), columns[0].text(0)), expected[i]);
+    for (const auto& [table, columns] : expected) {
+        const auto found =
+            *database->run("SELECT group_concat(name, ' ') FROM pragma_table_info($1)", {table});
+        EXPECT_EQ(found[0].text(0).substr(0, columns.size()), columns) << table;
     }
-    ASSERT_TRUE(write_metadata(*database, SCHEMA_VERSION_KEY, "2"));
+    ASSERT_TRUE(write_metadata(*database, SCHEMA_VERSION_KEY, "3"));
     EXPECT_FALSE(prepare_tables(*database));
 }
 

@@ -1,5 +1,5 @@
 -- The wallet's schema. SQLite and PostgreSQL both accept these statements, which run in this order
--- in one transaction at every start. The build embeds this file in the program.
+-- when the database is created. The files in migrations/ then change the schema.
 --
 -- Amounts are decimal strings in the coin's smallest unit. Addresses and transaction hashes are
 -- hexadecimal with 0x. Columns ending in _ms are Unix milliseconds. Every column named `person`

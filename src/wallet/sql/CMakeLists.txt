@@ -1,5 +1,5 @@
 otento_module(sql
   DEPS base
   LIBS PostgreSQL::PostgreSQL SQLite::SQLite3 fmt::fmt
-  SOURCES pool.cpp postgres.cpp sqlite.cpp
+  SOURCES database.cpp pool.cpp postgres.cpp sqlite.cpp
   TESTS database_test.cpp)

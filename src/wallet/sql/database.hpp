@@ -42,6 +42,9 @@ struct Failure {
 template <typename T>
 using DbResult = Result<T, Failure>;
 
+/// The database system behind a connection.
+enum class Dialect { sqlite, postgres };
+
 /// One database connection. Only one thread may use it at a time.
 class Database {
   public:
@@ -53,16 +56,26 @@ class Database {
     /// Executes one statement and returns its rows. `values` are bound to $1, $2 and so on.
     [[nodiscard]] virtual DbResult<std::vector<Row>> run(std::string_view statement,
                                                          std::vector<Value> values = {}) = 0;
-    /// Starts a transaction.
-    [[nodiscard]] virtual DbResult<void> begin() = 0;
-    /// Commits the current transaction. Its changes are on disk when the call returns.
-    [[nodiscard]] virtual DbResult<void> commit() = 0;
+    [[nodiscard]] virtual Dialect dialect() const noexcept = 0;
+
+    /// Starts a transaction. Inside another transaction, it starts a savepoint.
+    [[nodiscard]] DbResult<void> begin();
+    /// Commits the current transaction. The changes of the outermost transaction are on disk when
+    /// the call returns. After a failure, the caller must call roll_back().
+    [[nodiscard]] DbResult<void> commit();
     /// Discards the changes of the current transaction.
-    virtual void roll_back() = 0;
+    void roll_back();
+    /// Returns true between begin() and the matching commit() or roll_back().
+    [[nodiscard]] bool in_transaction() const noexcept { return depth_ != 0; }
+
+  private:
+    size_t depth_ = 0;
+    /// True if a nested transaction could not be rolled back, so the outermost must not commit.
+    bool broken_ = false;
 };
 
 /// Runs `work` in a transaction and returns its result. Commits if `work` succeeds, and rolls back
-/// if it returns an error.
+/// if it returns an error. Calls may be nested; an inner error discards only the inner changes.
 template <typename Work>
 auto transact(Database& database, const Work& work) -> decltype(work()) {
     if (auto begun = database.begin(); !begun) {

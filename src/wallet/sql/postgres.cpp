@@ -33,7 +33,7 @@ class Postgres final : public Database {
         }
         // Reconnect if the server has restarted. Never reconnect inside a transaction: its earlier
         // statements are lost, so it must fail.
-        if (!in_transaction_ && PQstatus(connection_) != CONNECTION_OK) {
+        if (!in_transaction() && PQstatus(connection_) != CONNECTION_OK) {
             PQreset(connection_);
         }
         std::vector<const char*> pointers;
@@ -63,20 +63,7 @@ class Postgres final : public Database {
         }
         return out;
     }
-    DbResult<void> begin() override {
-        TRY_VOID(run("BEGIN", {}));
-        in_transaction_ = true;
-        return {};
-    }
-    DbResult<void> commit() override {
-        TRY_VOID(run("COMMIT", {}));
-        in_transaction_ = false;
-        return {};
-    }
-    void roll_back() override {
-        static_cast<void>(run("ROLLBACK", {}).has_value());
-        in_transaction_ = false;
-    }
+    Dialect dialect() const noexcept override { return Dialect::postgres; }
 
   private:
     static Row row_of(const PGresult* result, int row) {
@@ -96,7 +83,6 @@ class Postgres final : public Database {
     }
 
     PGconn* connection_;
-    bool in_transaction_ = false;
 };
 
 }  // namespace

@@ -42,17 +42,9 @@ class Sqlite final : public Database {
         }
         return out;
     }
-    // IMMEDIATE takes the write lock at the start, so a transaction that has already read cannot
-    // fail later when it first writes.
-    DbResult<void> begin() override { return execute("BEGIN IMMEDIATE"); }
-    DbResult<void> commit() override { return execute("COMMIT"); }
-    void roll_back() override { static_cast<void>(execute("ROLLBACK").has_value()); }
+    Dialect dialect() const noexcept override { return Dialect::sqlite; }
 
   private:
-    DbResult<void> execute(std::string_view text) {
-        TRY_VOID(run(text, {}));
-        return {};
-    }
     Failure failure_of(int code) const {
         const int extended = sqlite3_extended_errcode(handle_);
         return {.text = fmt::format("database error: {}", sqlite3_errmsg(handle_)),

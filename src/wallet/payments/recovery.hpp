@@ -1,0 +1,32 @@
+// Lets users who were created after the last backup reach their coins. An account's ID is derived
+// from the user's identity, and the signer derives the account's key from that ID and the master
+// key, so creating the account again yields the same address.
+#pragma once
+
+#include <wallet/custody/signer.hpp>
+#include <wallet/payments/error.hpp>
+
+#include <string>
+
+namespace otento::payments {
+
+/// An identity with which a user is known: a subject at an identity provider, or IMPORT_ISSUER and
+/// the normalized email address.
+struct AccountOrigin {
+    std::string issuer{};
+    std::string subject{};
+};
+
+/// Returns the ID for a new account. It depends only on `origin` and on how many earlier accounts
+/// had the same origin, for example because an email address was reassigned.
+[[nodiscard]] Outcome<std::string> new_user_id(sql::Database& database,
+                                               const AccountOrigin& origin);
+
+/// Records that a user has proven an identity other than the one with which their account was
+/// created. If a database restore lost an account of that identity, the wallet later moves its
+/// coins to this user. Repeating the call changes nothing.
+[[nodiscard]] Outcome<void> claim_lost_account(sql::Database& database, custody::Signer& signer,
+                                               const std::string& user_id,
+                                               const AccountOrigin& origin);
+
+}  // namespace otento::payments

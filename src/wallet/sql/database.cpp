@@ -1,0 +1,36 @@
+#include <wallet/sql/database.hpp>
+
+namespace otento::sql {
+
+DbResult<void> Database::begin() {
+    // SQLite's IMMEDIATE takes the write lock at the start, so a transaction that has already read
+    // cannot fail later when it first writes.
+    const std::string_view outermost = dialect() == Dialect::sqlite ? "BEGIN IMMEDIATE" : "BEGIN";
+    TRY_VOID(run(depth_ == 0 ? outermost : "SAVEPOINT nested"));
+    ++depth_;
+    return {};
+}
+
+DbResult<void> Database::commit() {
+    ASSERT(depth_ > 0);
+    if (depth_ == 1 && broken_) {
+        return Err(Failure{.text = "database error: the transaction was aborted; retry it"});
+    }
+    TRY_VOID(run(depth_ == 1 ? "COMMIT" : "RELEASE SAVEPOINT nested"));
+    --depth_;
+    return {};
+}
+
+void Database::roll_back() {
+    ASSERT(depth_ > 0);
+    if (depth_ == 1) {
+        // This fails only if the database has already discarded the transaction.
+        static_cast<void>(run("ROLLBACK").has_value());
+        broken_ = false;
+    } else if (!run("ROLLBACK TO SAVEPOINT nested") || !run("RELEASE SAVEPOINT nested")) {
+        broken_ = true;
+    }
+    --depth_;
+}
+
+}  // namespace otento::sql
