@@ -31,6 +31,9 @@ class Row {
     std::vector<Value> values_;
 };
 
+/// The lists of values with which Database::run_each() executes a statement.
+using Executions = std::vector<std::vector<Value>>;
+
 /// An error reported by the database.
 struct Failure {
     std::string text{};  ///< The database's error message.
@@ -56,6 +59,14 @@ class Database {
     /// Executes one statement and returns its rows. `values` are bound to $1, $2 and so on.
     [[nodiscard]] virtual DbResult<std::vector<Row>> run(std::string_view statement,
                                                          std::vector<Value> values = {}) = 0;
+    /// Executes one statement once for each list of values, in order, and returns the rows of each
+    /// execution. It needs only one round trip to PostgreSQL. To change data, call it in a
+    /// transaction.
+    [[nodiscard]] virtual DbResult<std::vector<std::vector<Row>>> run_each(
+        std::string_view statement, Executions executions) = 0;
+    /// Chooses whether commits wait for the disk, which is the default. If they do not, a power
+    /// failure can undo the latest transactions, but never a part of one.
+    [[nodiscard]] virtual DbResult<void> set_durable(bool durable) = 0;
     [[nodiscard]] virtual Dialect dialect() const noexcept = 0;
 
     /// Starts a transaction. Inside another transaction, it starts a savepoint.
@@ -67,6 +78,12 @@ class Database {
     void roll_back();
     /// Returns true between begin() and the matching commit() or roll_back().
     [[nodiscard]] bool in_transaction() const noexcept { return depth_ != 0; }
+
+    /// Returns the SELECT statement `query`, changed so that it locks the rows that it returns
+    /// until the transaction ends. A SQLite transaction has already locked the whole database.
+    [[nodiscard]] std::string locking(std::string_view query) const {
+        return std::string(query) + (dialect() == Dialect::postgres ? " FOR NO KEY UPDATE" : "");
+    }
 
   private:
     size_t depth_ = 0;

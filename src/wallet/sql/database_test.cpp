@@ -85,5 +85,25 @@ TEST_F(DatabaseTest, names_the_file_that_cannot_be_opened) {
               std::string::npos);
 }
 
+TEST_F(DatabaseTest, rolls_back_only_the_inner_of_nested_transactions) {
+    const auto insert = [&](const Executions& rows) {
+        return transact(*database, [&] {
+            return database->run_each("INSERT INTO sums VALUES ($1, $2)", rows);
+        });
+    };
+    const auto outer = [&](const std::string& name, bool commit) {
+        return transact(*database, [&]() -> DbResult<void> {
+            EXPECT_TRUE(insert({{name, int64_t{1}}}));
+            EXPECT_FALSE(insert({{"inner", int64_t{2}}, {name, int64_t{3}}}));
+            return commit ? DbResult<void>{} : Err(Failure{});
+        });
+    };
+    EXPECT_TRUE(outer("kept", true));
+    EXPECT_FALSE(outer("discarded", false));
+    EXPECT_EQ(sum("kept"), 1);
+    EXPECT_EQ(sum("inner"), -1);
+    EXPECT_EQ(sum("discarded"), -1);
+}
+
 }  // namespace
 }  // namespace otento::sql

@@ -1,5 +1,7 @@
 #include <wallet/sql/pool.hpp>
 
+#include <wallet/sql/postgres.hpp>
+
 namespace otento::sql {
 
 DbResult<Pool::Lease> Pool::acquire() {
@@ -14,7 +16,8 @@ DbResult<Pool::Lease> Pool::acquire() {
     if (database) {
         return Lease(*this, std::move(database));
     }
-    auto opened = open_database(location_);
+    auto opened =
+        is_postgres(location_) ? open_postgres(location_) : open_sqlite(location_, write_queue_);
     if (!opened) {
         return Err(Failure{.text = opened.error()});
     }

@@ -3,6 +3,7 @@
 
 #include <common/base/inbox.hpp>
 #include <wallet/sql/database.hpp>
+#include <wallet/sql/sqlite.hpp>
 
 #include <functional>
 
@@ -41,6 +42,7 @@ class Pool {
     void release(std::unique_ptr<Database> database);
 
     const std::string location_;
+    const std::shared_ptr<WriteQueue> write_queue_ = std::make_shared<WriteQueue>();
     Guarded<std::vector<std::unique_ptr<Database>>> idle_;
 };
 

@@ -1,5 +1,6 @@
 // The SQLite backend. This is the only file that includes SQLite.
-#include <wallet/sql/database.hpp>
+#include <wallet/sql/sqlite.hpp>
+
 #include <wallet/sql/postgres.hpp>
 
 #include <fmt/format.h>
@@ -16,16 +17,29 @@ constexpr int BUSY_TIMEOUT_MS = 10'000;
 
 class Sqlite final : public Database {
   public:
-    explicit Sqlite(sqlite3* handle) : handle_(handle) {}
+    Sqlite(sqlite3* handle, std::shared_ptr<WriteQueue> queue)
+        : handle_(handle), queue_(std::move(queue)) {}
     ~Sqlite() override {
         for (const auto& [text, statement] : statements_) {
             sqlite3_finalize(statement);
         }
         sqlite3_close(handle_);
+        if (writing_) {
+            queue_->leave();
+        }
     }
 
     DbResult<std::vector<Row>> run(std::string_view text, std::vector<Value> values) override {
+        // After some errors, such as a full disk, SQLite rolls the transaction back by itself.
+        // Later statements of that transaction must not be committed one by one.
+        if (in_transaction() && sqlite3_get_autocommit(handle_) != 0) {
+            return Err(Failure{.text = "database error: the transaction was aborted; retry it"});
+        }
         TRY(sqlite3_stmt * statement, prepare(text));
+        if (queue_ && !writing_ && sqlite3_stmt_readonly(statement) == 0) {
+            queue_->enter();
+            writing_ = true;
+        }
         for (size_t i = 0; i < values.size(); ++i) {
             bind(statement, static_cast<int>(i) + 1, values[i]);
         }
@@ -34,13 +48,34 @@ class Sqlite final : public Database {
         while ((code = sqlite3_step(statement)) == SQLITE_ROW) {
             out.push_back(row_of(statement));
         }
-        auto failure = failure_of(code);
+        auto failure = code == SQLITE_DONE ? Failure{} : failure_of(code);
         sqlite3_reset(statement);
         sqlite3_clear_bindings(statement);
+        if (writing_ && sqlite3_get_autocommit(handle_) != 0) {
+            writing_ = false;
+            queue_->leave();
+        }
         if (code != SQLITE_DONE) {
             return Err(std::move(failure));
         }
         return out;
+    }
+    DbResult<std::vector<std::vector<Row>>> run_each(std::string_view text,
+                                                     Executions executions) override {
+        std::vector<std::vector<Row>> out;
+        out.reserve(executions.size());
+        for (std::vector<Value>& values : executions) {
+            TRY(auto rows, run(text, std::move(values)));
+            out.push_back(std::move(rows));
+        }
+        return out;
+    }
+    DbResult<void> set_durable(bool durable) override {
+        // This pragma takes effect when it is prepared, so it cannot use the statement cache.
+        const int code =
+            sqlite3_exec(handle_, durable ? "PRAGMA synchronous=FULL" : "PRAGMA synchronous=NORMAL",
+                         nullptr, nullptr, nullptr);
+        return code == SQLITE_OK ? DbResult<void>{} : Err(failure_of(code));
     }
     Dialect dialect() const noexcept override { return Dialect::sqlite; }
 
@@ -73,7 +108,7 @@ class Sqlite final : public Database {
     }
     static void bind(sqlite3_stmt* statement, int index, const Value& value) {
         if (const auto* text = std::get_if<std::string>(&value)) {
-            sqlite3_bind_text64(statement, index, text->data(), text->size(), SQLITE_TRANSIENT,
+            sqlite3_bind_text64(statement, index, text->data(), text->size(), SQLITE_STATIC,
                                 SQLITE_UTF8);
         } else {
             sqlite3_bind_int64(statement, index, std::get<int64_t>(value));
@@ -94,6 +129,8 @@ class Sqlite final : public Database {
     }
 
     sqlite3* handle_;
+    const std::shared_ptr<WriteQueue> queue_;
+    bool writing_ = false;  ///< True while it is this connection's turn in `queue_`.
     std::map<std::string, sqlite3_stmt*, std::less<>> statements_;
 };
 
@@ -110,24 +147,31 @@ int64_t Row::number(size_t column) const {
 }
 
 Result<std::unique_ptr<Database>, std::string> open_database(const std::string& location) {
-    if (is_postgres(location)) {
-        return open_postgres(location);
-    }
+    return is_postgres(location) ? open_postgres(location) : open_sqlite(location, nullptr);
+}
+
+Result<std::unique_ptr<Database>, std::string> open_sqlite(const std::string& path,
+                                                           std::shared_ptr<WriteQueue> queue) {
     sqlite3* handle = nullptr;
-    const int code = sqlite3_open_v2(location.c_str(), &handle,
-                                     SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, nullptr);
-    auto out = std::make_unique<Sqlite>(handle);
+    const int code =
+        sqlite3_open_v2(path.c_str(), &handle,
+                        SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX, nullptr);
+    auto out = std::make_unique<Sqlite>(handle, std::move(queue));
     if (code != SQLITE_OK) {
         return Err(
-            fmt::format("cannot open the SQLite database {}: {}", location, sqlite3_errstr(code)));
+            fmt::format("cannot open the SQLite database {}: {}", path, sqlite3_errstr(code)));
     }
+    // Without this, a partial index makes SQLite plan a statement again for each set of values.
+    sqlite3_db_config(handle, SQLITE_DBCONFIG_ENABLE_QPSG, 1, nullptr);
     sqlite3_busy_timeout(handle, BUSY_TIMEOUT_MS);
     // WAL mode keeps readers and the writer from blocking each other. FULL syncs every commit to
-    // disk.
-    for (const char* setting : {"PRAGMA journal_mode=WAL", "PRAGMA synchronous=FULL"}) {
+    // disk. A checkpoint every 40 MB instead of every 4 MB writes often changed pages less often.
+    for (const char* setting :
+         {"PRAGMA journal_mode=WAL", "PRAGMA synchronous=FULL", "PRAGMA wal_autocheckpoint=10000",
+          "PRAGMA cache_size=-16000", "PRAGMA temp_store=MEMORY"}) {
         if (const auto set = out->run(setting, {}); !set) {
-            return Err(fmt::format("cannot configure the SQLite database {}: {}", location,
-                                   set.error().text));
+            return Err(
+                fmt::format("cannot configure the SQLite database {}: {}", path, set.error().text));
         }
     }
     return std::unique_ptr<Database>(std::move(out));
