@@ -10,6 +10,10 @@
 namespace otento::coin {
 namespace {
 
+constexpr std::string_view TRANSFER_EVENT = "Transfer(address,address,uint256)";
+constexpr std::string_view BONUS_EVENT = "Bonus(address,address,bytes32,uint256,bytes32)";
+constexpr std::string_view ALLOWANCE_EVENT = "AllowanceGranted(uint64,address,uint256)";
+
 uint256 word(const Address& address) {
     return uint256::from(address);
 }
@@ -94,8 +98,8 @@ std::string to_text(const Hash& word) {
 }
 
 std::optional<Event> read_event(const std::vector<Hash>& topics, BytesView data) {
-    static const Hash TRANSFER = topic_of("Transfer(address,address,uint256)");
-    static const Hash BONUS = topic_of("Bonus(address,address,bytes32,uint256,bytes32)");
+    static const Hash TRANSFER = topic_of(TRANSFER_EVENT);
+    static const Hash BONUS = topic_of(BONUS_EVENT);
     const auto value = word_at(data, 0);
     if (topics.size() < 3 || !value || (topics[0] != TRANSFER && topics[0] != BONUS)) {
         return std::nullopt;
@@ -113,6 +117,22 @@ std::optional<Event> read_event(const std::vector<Hash>& topics, BytesView data)
         out.message_hash = message->to_be();
     }
     return out;
+}
+
+std::vector<Hash> event_topics(bool movements_only) {
+    std::vector<Hash> out{topic_of(TRANSFER_EVENT), topic_of(BONUS_EVENT)};
+    if (!movements_only) {
+        out.insert(out.end(), {topic_of(ALLOWANCE_EVENT), topic_of("PeriodBegun(uint64)"),
+                               topic_of("Paused(address)"), topic_of("Unpaused(address)")});
+    }
+    return out;
+}
+
+std::optional<Address> read_allowance_event(const std::vector<Hash>& topics) {
+    static const Hash GRANTED = topic_of(ALLOWANCE_EVENT);
+    return topics.size() == 3 && topics[0] == GRANTED
+               ? std::optional(uint256::from(topics[2]).to_address())
+               : std::nullopt;
 }
 
 std::string describe_revert(BytesView data, unsigned decimals) {

@@ -56,6 +56,13 @@ struct Event {
 /// Decodes a Transfer or Bonus log. Returns nothing for other events and for malformed logs.
 [[nodiscard]] std::optional<Event> read_event(const std::vector<Hash>& topics, BytesView data);
 
+/// Returns the first topics of the events that show what a transaction did. Every successful call
+/// that changes the coin emits one of them. With `movements_only`, returns only those of Transfer
+/// and Bonus.
+[[nodiscard]] std::vector<Hash> event_topics(bool movements_only);
+/// Returns the account whose allowance an AllowanceGranted log sets, or nothing for other logs.
+[[nodiscard]] std::optional<Address> read_allowance_event(const std::vector<Hash>& topics);
+
 /// Turns the revert data of a failed contract call into a message for the user.
 /// @param decimals  The coin's number of decimal places, used to format amounts.
 [[nodiscard]] std::string describe_revert(BytesView data, unsigned decimals);

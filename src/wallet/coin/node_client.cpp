@@ -8,6 +8,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace otento::coin {
 namespace {
 
@@ -15,7 +17,14 @@ using jsonrpc::elements_of;
 using jsonrpc::text_of;
 using jsonrpc::Value;
 
-constexpr uint32_t REQUEST_TIMEOUT_MS = 10'000;
+/// A batch ends once its signed transactions and call data exceed this size. Nodes accept 5 MiB.
+constexpr size_t BATCH_BYTES_MAX = size_t{1} << 20;
+/// The most calls in a batch. Nodes accept 1,000 by default; a rejected batch is halved.
+constexpr size_t BATCH_CALLS_MAX = 500;
+/// A batch is never split into smaller ones than this, which holds the calls of any one item.
+constexpr size_t BATCH_CALLS_MIN = 4;
+constexpr jsonrpc::ParseLimits RESPONSE_LIMITS{.values_max = 1u << 23,
+                                               .bytes_max = size_t{256} << 20};
 
 uint64_t quantity(std::string_view text) {
     return uint256::parse(text).value_or(uint256{}).limbs[0];
@@ -25,14 +34,59 @@ Hash hash_of(std::string_view text) {
     return fixed_from_hex<32>(text).value_or(Hash{});
 }
 
+uint64_t timestamp_ms(std::string_view text) {
+    // Chains that started on GoQuorum have timestamps in nanoseconds, which exceed this value.
+    constexpr uint64_t NANOSECONDS_FROM = 100'000'000'000'000;
+    const uint64_t time = quantity(text);
+    return time > NANOSECONDS_FROM ? time / 1'000'000 : time * 1'000;
+}
+
+std::optional<Receipt> receipt_of(Value result) {
+    if (!result.is_object()) {
+        return std::nullopt;
+    }
+    const auto logs = result.find("logs");
+    return Receipt{
+        .block = quantity(text_of(result, "blockNumber")),
+        .succeeded = text_of(result, "status") == "0x1",
+        .contract = fixed_from_hex<20>(text_of(result, "contractAddress")).value_or(Address{}),
+        .block_hash = hash_of(text_of(result, "blockHash")),
+        .position = logs && logs->size() != 0 ? quantity(text_of(*logs->begin(), "logIndex")) : 0};
+}
+
+std::optional<BlockHeader> header_of(Value result) {
+    if (!result.is_object()) {
+        return std::nullopt;
+    }
+    const std::string_view nanoseconds = text_of(result, "timestampNanos");
+    return BlockHeader{
+        .number = quantity(text_of(result, "number")),
+        .hash = hash_of(text_of(result, "hash")),
+        .time_ms = timestamp_ms(nanoseconds.empty() ? text_of(result, "timestamp") : nanoseconds)};
+}
+
+Log log_of(Value log) {
+    std::vector<Hash> topics;
+    for (const Value topic : elements_of(log, "topics")) {
+        topics.push_back(hash_of(topic.text()));
+    }
+    return {.block = quantity(text_of(log, "blockNumber")),
+            .position = quantity(text_of(log, "logIndex")),
+            .transaction = hash_of(text_of(log, "transactionHash")),
+            .topics = std::move(topics),
+            .data = from_hex(text_of(log, "data")).value_or(Bytes{})};
+}
+
+}  // namespace
+
 /// Builds a JSON-RPC batch whose requests have the IDs 0, 1, 2 and so on.
-class Batch {
+class NodeClient::Batch {
   public:
     Batch() { out_.begin_array(); }
     /// Starts the next JSON-RPC request of the batch and opens its parameter array. The caller
     /// writes the parameters and then calls end().
     jsonrpc::Writer& begin(std::string_view method) {
-        out_.begin_object().key("jsonrpc").string("2.0").key("id").number(count_++);
+        out_.begin_object().key("jsonrpc").string("2.0").key("id").number(uint64_t{count_++});
         return out_.key("method").string(method).key("params").begin_array();
     }
     void end() { out_.end_array().end_object(); }
@@ -40,29 +94,76 @@ class Batch {
         jsonrpc::Writer& parameters = begin(method);
         for (const std::string_view text : texts) {
             parameters.string(text);
+            bytes_ += text.size();
         }
         end();
     }
+    void add_call(const Address& contract, const Bytes& data, const Address* from,
+                  std::optional<uint64_t> block) {
+        jsonrpc::Writer& out = begin("eth_call");
+        out.begin_object().key("to").data(contract).key("data").data(data);
+        if (from != nullptr) {
+            out.key("from").data(*from);
+        }
+        out.end_object();
+        block ? out.quantity(*block) : out.string("latest");
+        end();
+        bytes_ += 2 * data.size();
+    }
+    void add_header(uint64_t block) {
+        jsonrpc::Writer& out = begin("eth_getBlockByNumber");
+        (block == LATEST ? out.string("latest") : out.quantity(block)).boolean(false);
+        end();
+    }
+    [[nodiscard]] size_t size() const { return count_; }
+    [[nodiscard]] size_t bytes() const { return bytes_; }
     std::string take() { return out_.end_array().take(); }
 
   private:
     jsonrpc::Writer out_;
-    uint64_t count_ = 0;
+    size_t count_ = 0;
+    size_t bytes_ = 0;
 };
 
-void add_call(Batch& batch, const Address& contract, const Bytes& data, const Address* from,
-              std::optional<uint64_t> block = {}) {
-    jsonrpc::Writer& out = batch.begin("eth_call");
-    out.begin_object().key("to").data(contract).key("data").data(data);
-    if (from != nullptr) {
-        out.key("from").data(*from);
+/// The responses to a batch, by the index of their call.
+class NodeClient::Responses {
+  public:
+    Responses(jsonrpc::Document document, size_t count)
+        : document_(std::move(document)), responses_(count) {
+        for (const Value response : document_.root()) {
+            const auto id = jsonrpc::number_of<size_t>(response, "id");
+            if (id < count && !text_of(response, "id").empty()) {
+                responses_[id] = response;
+            }
+        }
     }
-    out.end_object();
-    block ? out.quantity(*block) : out.string("latest");
-    batch.end();
-}
+    /// Returns true if the node rejected the batch or cut it short, as it does when the batch or
+    /// its responses are too large.
+    [[nodiscard]] bool truncated() const {
+        constexpr int64_t RESPONSE_TOO_LARGE = -32003;
+        const auto failure = error(responses_.size() - 1);
+        return !responses_.back() ||
+               (failure && jsonrpc::number_of<int64_t>(*failure, "code") == RESPONSE_TOO_LARGE &&
+                text_of(*failure, "message").contains("too large"));
+    }
+    [[nodiscard]] std::optional<Value> error(size_t index) const {
+        return responses_[index] ? responses_[index]->find("error") : std::nullopt;
+    }
+    [[nodiscard]] Result<Value, std::string> result(size_t index) const {
+        if (const auto found =
+                responses_[index] ? responses_[index]->find("result") : std::nullopt) {
+            return *found;
+        }
+        const auto failure = error(index);
+        const std::string_view message = failure ? text_of(*failure, "message") : "";
+        return Err(std::string(message.empty() ? "the node's response lacks the result of a call"
+                                               : message));
+    }
 
-}  // namespace
+  private:
+    jsonrpc::Document document_;
+    std::vector<std::optional<Value>> responses_;
+};
 
 SendError classify_send_error(std::string_view message) noexcept {
     if (message.contains("already known")) {
@@ -71,203 +172,246 @@ SendError classify_send_error(std::string_view message) noexcept {
     return message.contains("nonce too low") ? SendError::nonce_too_low : SendError::rejected;
 }
 
-Result<std::string, std::string> NodeClient::exchange(std::string_view calls) {
+void NodeClient::use_next_node() {
+    transport_.reset();
+    current_ = urls_.empty() ? 0 : (current_ + 1) % urls_.size();
+}
+
+Result<NodeClient::Responses, std::string> NodeClient::exchange(Batch& batch) {
+    const std::string calls = batch.take();
     std::string last_error = "--nodes lists no JSON-RPC URL";
+    responding_ = false;
     for (size_t attempt = 0; attempt < urls_.size(); ++attempt) {
         if (!transport_) {
             auto opened = client::open_transport(
-                urls_[current_], {.connect_timeout_ms = 1'000, .timeout_ms = REQUEST_TIMEOUT_MS});
+                urls_[current_], {.connect_timeout_ms = 1'000, .timeout_ms = timeout_ms_});
             if (!opened) {
                 return Err(opened.error().detail);
             }
             transport_ = *std::move(opened);
         }
         auto response = transport_->exchange(calls);
-        if (response) {
-            return *std::move(response);
+        if (!response) {
+            last_error = response.error().detail;
+            use_next_node();
+            continue;
         }
-        last_error = response.error().detail;
-        transport_.reset();
-        current_ = (current_ + 1) % urls_.size();
+        responding_ = true;
+        auto document = jsonrpc::parse(*std::move(response), RESPONSE_LIMITS);
+        if (!document) {
+            return Err(
+                std::string("the node's response is not valid JSON; check that --nodes lists "
+                            "JSON-RPC endpoints"));
+        }
+        return Responses(*std::move(document), batch.size());
     }
     return Err(fmt::format("no blockchain node is responding: {}", last_error));
 }
 
-namespace {
-
-/// Parses a node's response to a JSON-RPC batch. If the request failed, returns its error instead.
-Result<jsonrpc::Document, std::string> parse_response(Result<std::string, std::string> response) {
-    if (!response) {
-        return Err(std::string(response.error()));
+template <typename T, typename Add, typename Read>
+Result<std::vector<T>, std::string> NodeClient::for_each(size_t count, const Add& add,
+                                                         const Read& read) {
+    std::vector<T> out;
+    size_t calls_max = BATCH_CALLS_MAX;
+    while (out.size() < count) {
+        Batch batch;
+        std::vector<size_t> first_calls;
+        while (out.size() + first_calls.size() < count && batch.size() < calls_max &&
+               batch.bytes() < BATCH_BYTES_MAX) {
+            first_calls.push_back(batch.size());
+            add(batch, out.size() + first_calls.size() - 1);
+        }
+        TRY(const Responses responses, exchange(batch));
+        if (responses.truncated() && std::min(batch.size(), calls_max) > BATCH_CALLS_MIN) {
+            calls_max = std::max(std::min(batch.size(), calls_max) / 2, BATCH_CALLS_MIN);
+            continue;
+        }
+        for (const size_t first : first_calls) {
+            TRY(T item, read(responses, first));
+            out.push_back(std::move(item));
+        }
     }
-    auto document = jsonrpc::parse(*std::move(response));
-    if (!document) {
-        return Err(std::string(
-            "the node's response is not valid JSON; check that --nodes lists JSON-RPC endpoints"));
-    }
-    return *std::move(document);
+    return out;
 }
 
-Result<std::string, std::string> first_result(
-    const Result<jsonrpc::Document, std::string>& document) {
-    if (!document) {
-        return Err(std::string(document.error()));
-    }
-    TRY(const Value result, jsonrpc::result_of(document->root(), "0"));
+Result<std::string, std::string> NodeClient::call_method(
+    std::string_view method, std::initializer_list<std::string_view> parameters) {
+    Batch batch;
+    batch.add(method, parameters);
+    TRY(const Responses responses, exchange(batch));
+    TRY(const Value result, responses.result(0));
     return std::string(result.text());
 }
 
-}  // namespace
-
 Result<uint64_t, std::string> NodeClient::chain_id() {
-    Batch batch;
-    batch.add("eth_chainId");
-    TRY(const std::string text, first_result(parse_response(exchange(batch.take()))));
+    TRY(const std::string text, call_method("eth_chainId"));
     return quantity(text);
 }
 
 Result<uint64_t, std::string> NodeClient::head() {
-    Batch batch;
-    batch.add("eth_blockNumber");
-    TRY(const std::string text, first_result(parse_response(exchange(batch.take()))));
+    TRY(const std::string text, call_method("eth_blockNumber"));
     return quantity(text);
 }
 
+Result<bool, std::string> NodeClient::syncing() {
+    TRY(const std::string text, call_method("eth_syncing"));
+    return text != "false";
+}
+
 Result<uint64_t, std::string> NodeClient::next_nonce(const Address& account) {
-    Batch batch;
-    batch.add("eth_getTransactionCount", {to_hex0x(account), "latest"});
-    TRY(const std::string text, first_result(parse_response(exchange(batch.take()))));
+    TRY(const std::string text,
+        call_method("eth_getTransactionCount", {to_hex0x(account), "latest"}));
     return quantity(text);
 }
 
 Result<std::vector<uint256>, std::string> NodeClient::call(const Address& contract,
                                                            const std::vector<Bytes>& calls,
                                                            std::optional<uint64_t> block) {
-    Batch batch;
-    for (const Bytes& data : calls) {
-        add_call(batch, contract, data, nullptr, block);
-    }
-    TRY(const auto document, parse_response(exchange(batch.take())));
-    std::vector<uint256> out;
-    for (size_t i = 0; i < calls.size(); ++i) {
-        const auto result = jsonrpc::result_of(document.root(), std::to_string(i));
-        if (!result) {
-            return Err("the node could not read the coin contract: " + result.error());
-        }
-        const auto number = word_at(from_hex(result->text()).value_or(Bytes{}), 0);
-        if (!number) {
-            return Err(
-                fmt::format("the chain has no coin contract at {}; check that --nodes points to "
-                            "the chain on which the coin was deployed",
-                            to_hex0x(contract)));
-        }
-        out.push_back(*number);
-    }
-    return out;
+    return for_each<uint256>(
+        calls.size(),
+        [&](Batch& batch, size_t i) { batch.add_call(contract, calls[i], nullptr, block); },
+        [&](const Responses& responses, size_t first) -> Result<uint256, std::string> {
+            const auto result = responses.result(first);
+            if (!result) {
+                return Err("the node could not read the coin contract: " + result.error());
+            }
+            const auto number = word_at(from_hex(result->text()).value_or(Bytes{}), 0);
+            if (!number) {
+                return Err(
+                    fmt::format("the chain has no coin contract at {}; check that --nodes points "
+                                "to the chain on which the coin was deployed",
+                                to_hex0x(contract)));
+            }
+            return *number;
+        });
 }
 
-Result<Bytes, std::string> NodeClient::revert_data(const Address& from, const Address& contract,
-                                                   const Bytes& data) {
-    Batch batch;
-    add_call(batch, contract, data, &from);
-    TRY(const auto document, parse_response(exchange(batch.take())));
-    for (const Value response : document.root()) {
-        if (const auto error = response.find("error")) {
-            return from_hex(text_of(*error, "data")).value_or(Bytes{});
-        }
-    }
-    return Bytes{};
+Result<std::vector<Bytes>, std::string> NodeClient::revert_data(const Address& contract,
+                                                                std::span<const Simulation> calls) {
+    return for_each<Bytes>(
+        calls.size(),
+        [&](Batch& batch, size_t i) {
+            batch.add_call(contract, calls[i].data, &calls[i].from, calls[i].block);
+        },
+        [](const Responses& responses, size_t first) -> Result<Bytes, std::string> {
+            const auto error = responses.error(first);
+            return error ? from_hex(text_of(*error, "data")).value_or(Bytes{}) : Bytes{};
+        });
 }
 
 Result<std::vector<std::string>, std::string> NodeClient::send(
     std::span<const std::string> raw_hex) {
+    return for_each<std::string>(
+        raw_hex.size(),
+        [&](Batch& batch, size_t i) { batch.add("eth_sendRawTransaction", {raw_hex[i]}); },
+        [](const Responses& responses, size_t first) -> Result<std::string, std::string> {
+            const auto result = responses.result(first);
+            const bool accepted =
+                result || classify_send_error(result.error()) == SendError::already_known;
+            return accepted ? std::string() : result.error();
+        });
+}
+
+Result<void, std::string> NodeClient::await_block(const std::string& raw_hex, uint32_t timeout_ms) {
     Batch batch;
-    for (const std::string& raw : raw_hex) {
-        batch.add("eth_sendRawTransaction", {raw});
-    }
-    TRY(const auto document, parse_response(exchange(batch.take())));
-    std::vector<std::string> out;
-    for (size_t i = 0; i < raw_hex.size(); ++i) {
-        const auto result = jsonrpc::result_of(document.root(), std::to_string(i));
-        const bool accepted = result || classify_send_error(result.error()) != SendError::rejected;
-        out.push_back(accepted ? std::string() : result.error());
-    }
-    return out;
+    batch.begin("eth_sendRawTransactionSync").string(raw_hex).number(uint64_t{timeout_ms});
+    batch.end();
+    TRY_VOID(exchange(batch));
+    return {};
 }
 
 Result<std::vector<std::optional<Receipt>>, std::string> NodeClient::receipts(
     std::span<const Hash> transactions) {
-    Batch batch;
-    for (const Hash& transaction : transactions) {
-        batch.add("eth_getTransactionReceipt", {to_hex0x(transaction)});
-    }
-    TRY(const auto document, parse_response(exchange(batch.take())));
-    std::vector<std::optional<Receipt>> out;
-    for (size_t i = 0; i < transactions.size(); ++i) {
-        const auto result = jsonrpc::result_of(document.root(), std::to_string(i));
-        out.push_back(!result || !result->is_object()
-                          ? std::nullopt
-                          : std::optional(Receipt{
-                                .block = quantity(text_of(*result, "blockNumber")),
-                                .succeeded = text_of(*result, "status") == "0x1",
-                                .contract = fixed_from_hex<20>(text_of(*result, "contractAddress"))
-                                                .value_or(Address{})}));
-    }
-    return out;
+    return for_each<std::optional<Receipt>>(
+        transactions.size(),
+        [&](Batch& batch, size_t i) {
+            batch.add("eth_getTransactionReceipt", {to_hex0x(transactions[i])});
+        },
+        [](const Responses& responses,
+           size_t first) -> Result<std::optional<Receipt>, std::string> {
+            const auto result = responses.result(first);
+            return result ? receipt_of(*result) : std::nullopt;
+        });
 }
 
-Result<std::vector<Log>, std::string> NodeClient::logs(const Address& contract, uint64_t from,
-                                                       uint64_t to) {
+Result<std::vector<TransactionState>, std::string> NodeClient::transaction_states(
+    std::span<const SentTransaction> transactions) {
+    // The calls for one transaction are in one batch, so one node answers them all.
+    return for_each<TransactionState>(
+        transactions.size(),
+        [&](Batch& batch, size_t i) {
+            batch.add("eth_getTransactionCount", {to_hex0x(transactions[i].sender), "latest"});
+            batch.add("eth_getTransactionReceipt", {to_hex0x(transactions[i].hash)});
+            batch.add("eth_blockNumber");
+        },
+        [](const Responses& responses, size_t first) -> Result<TransactionState, std::string> {
+            TRY(const Value nonce, responses.result(first));
+            TRY(const Value receipt, responses.result(first + 1));
+            TRY(const Value latest, responses.result(first + 2));
+            return TransactionState{.next_nonce = quantity(nonce.text()),
+                                    .receipt = receipt_of(receipt),
+                                    .head = quantity(latest.text())};
+        });
+}
+
+Result<std::vector<Bytes>, std::string> NodeClient::raw_transactions(
+    std::span<const Hash> transactions) {
+    return for_each<Bytes>(
+        transactions.size(),
+        [&](Batch& batch, size_t i) {
+            batch.add("eth_getRawTransactionByHash", {to_hex0x(transactions[i])});
+        },
+        [](const Responses& responses, size_t first) -> Result<Bytes, std::string> {
+            constexpr int64_t METHOD_MISSING = -32601;
+            const auto error = responses.error(first);
+            if (error && jsonrpc::number_of<int64_t>(*error, "code") == METHOD_MISSING) {
+                return Bytes{};
+            }
+            TRY(const Value raw, responses.result(first));
+            return from_hex(raw.text()).value_or(Bytes{});
+        });
+}
+
+Result<LogPage, std::string> NodeClient::logs(const LogQuery& query) {
     Batch batch;
-    batch.begin("eth_getLogs")
-        .begin_object()
-        .key("address")
-        .data(contract)
-        .key("fromBlock")
-        .quantity(from)
-        .key("toBlock")
-        .quantity(to)
-        .end_object();
+    // The headers come first. A node that has a block then also has its logs.
+    for (const uint64_t block : query.headers) {
+        batch.add_header(block);
+    }
+    jsonrpc::Writer& filter = batch.begin("eth_getLogs");
+    filter.begin_object().key("address").data(query.contract);
+    filter.key("fromBlock").quantity(query.first).key("toBlock").quantity(query.last);
+    filter.key("topics").begin_array().begin_array();
+    for (const Hash& topic : query.topics) {
+        filter.data(topic);
+    }
+    filter.end_array().end_array().end_object();
     batch.end();
-    TRY(const auto document, parse_response(exchange(batch.take())));
-    TRY(const Value list, jsonrpc::result_of(document.root(), "0"));
-    std::vector<Log> out;
-    for (const Value log : list) {
-        std::vector<Hash> topics;
-        for (const Value topic : elements_of(log, "topics")) {
-            topics.push_back(hash_of(topic.text()));
-        }
-        out.push_back({.block = quantity(text_of(log, "blockNumber")),
-                       .position = quantity(text_of(log, "logIndex")),
-                       .transaction = hash_of(text_of(log, "transactionHash")),
-                       .topics = std::move(topics),
-                       .data = from_hex(text_of(log, "data")).value_or(Bytes{})});
+    TRY(const Responses responses, exchange(batch));
+    LogPage out;
+    for (size_t i = 0; i < query.headers.size(); ++i) {
+        TRY(const Value block, responses.result(i));
+        out.headers.push_back(header_of(block));
     }
-    return out;
-}
-
-Result<std::vector<uint64_t>, std::string> NodeClient::block_times_ms(
-    std::span<const uint64_t> blocks) {
-    // Chains that started on GoQuorum have timestamps in nanoseconds, which exceed this value.
-    constexpr uint64_t NANOSECONDS_FROM = 100'000'000'000'000;
-    Batch batch;
-    for (const uint64_t block : blocks) {
-        batch.begin("eth_getBlockByNumber").quantity(block).boolean(false);
-        batch.end();
-    }
-    std::vector<uint64_t> out;
-    if (blocks.empty()) {
+    if (std::ranges::any_of(out.headers, [](const auto& header) { return !header; })) {
         return out;
     }
-    TRY(const auto document, parse_response(exchange(batch.take())));
-    for (size_t i = 0; i < blocks.size(); ++i) {
-        TRY(const Value block, jsonrpc::result_of(document.root(), std::to_string(i)));
-        const std::string_view nanoseconds = text_of(block, "timestampNanos");
-        const uint64_t time =
-            quantity(nanoseconds.empty() ? text_of(block, "timestamp") : nanoseconds);
-        out.push_back(time > NANOSECONDS_FROM ? time / 1'000'000 : time * 1'000);
+    TRY(const Value list, responses.result(query.headers.size()));
+    for (const Value log : list) {
+        out.logs.push_back(log_of(log));
     }
     return out;
+}
+
+Result<std::vector<std::optional<BlockHeader>>, std::string> NodeClient::headers(
+    std::span<const uint64_t> blocks) {
+    return for_each<std::optional<BlockHeader>>(
+        blocks.size(), [&](Batch& batch, size_t i) { batch.add_header(blocks[i]); },
+        [](const Responses& responses,
+           size_t first) -> Result<std::optional<BlockHeader>, std::string> {
+            TRY(const Value block, responses.result(first));
+            return header_of(block);
+        });
 }
 
 }  // namespace otento::coin

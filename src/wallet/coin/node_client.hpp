@@ -18,6 +18,37 @@ struct Receipt {
     uint64_t block = 0;
     bool succeeded = false;
     Address contract{};  ///< The deployed contract, or the zero address if there is none.
+    Hash block_hash{};
+    uint64_t position = 0;  ///< The index in its block of the transaction's first log, or 0.
+};
+
+/// A transaction whose outcome is wanted.
+struct SentTransaction {
+    Address sender{};
+    Hash hash{};
+};
+
+/// What one node knows about a transaction.
+struct TransactionState {
+    /// The sender's next nonce. It is read before the receipt, so a transaction with a lower nonce
+    /// and no receipt has lost its nonce to another transaction.
+    uint64_t next_nonce = 0;
+    std::optional<Receipt> receipt{};
+    uint64_t head = 0;  ///< The node's latest block, read after the nonce.
+};
+
+/// The parts of a block that the wallet uses.
+struct BlockHeader {
+    uint64_t number = 0;
+    Hash hash{};
+    uint64_t time_ms = 0;  ///< The timestamp in Unix milliseconds.
+};
+
+/// A call to simulate in order to learn why it reverts.
+struct Simulation {
+    Address from{};
+    Bytes data{};
+    std::optional<uint64_t> block{};  ///< The block whose state is used. Empty means the latest.
 };
 
 /// An event log entry that a contract emitted.
@@ -29,10 +60,25 @@ struct Log {
     Bytes data{};
 };
 
+/// Selects the logs of a contract.
+struct LogQuery {
+    Address contract{};
+    uint64_t first = 0;               ///< The first block.
+    uint64_t last = 0;                ///< The last block, inclusive.
+    std::vector<Hash> topics{};       ///< A log matches if its first topic is one of these.
+    std::vector<uint64_t> headers{};  ///< The blocks whose headers are read along with the logs.
+};
+
+/// Logs, and the headers from the same node. There are no logs if the node lacks one of the blocks.
+struct LogPage {
+    std::vector<Log> logs{};
+    std::vector<std::optional<BlockHeader>> headers{};
+};
+
 /// What a node's error for eth_sendRawTransaction means to a sender that resends transactions.
 enum class SendError {
     already_known,  ///< The transaction is already in the node's pool.
-    nonce_too_low,  ///< A transaction with this nonce is in a block; the receipt has the outcome.
+    nonce_too_low,  ///< A transaction with this nonce is in a block, but it may be another one.
     rejected,       ///< The node did not accept the transaction for another reason.
 };
 /// Classifies the error message of eth_sendRawTransaction. geth and compatible nodes use the error
@@ -40,15 +86,23 @@ enum class SendError {
 [[nodiscard]] SendError classify_send_error(std::string_view message) noexcept;
 
 /// Sends JSON-RPC requests to a list of nodes, and fails over to the next node when one does not
-/// respond. Not thread-safe.
+/// respond. It splits long lists of calls into batches that nodes accept. Not thread-safe.
 class NodeClient {
   public:
-    explicit NodeClient(std::vector<std::string> urls) : urls_(std::move(urls)) {}
+    explicit NodeClient(std::vector<std::string> urls, uint32_t timeout_ms = 10'000)
+        : urls_(std::move(urls)), timeout_ms_(timeout_ms) {}
+
+    /// Returns false if no node responded to the latest request, not even with an error.
+    [[nodiscard]] bool responding() const noexcept { return responding_; }
+    /// Sends the following requests to the next node in the list.
+    void use_next_node();
 
     /// Returns the chain ID.
     [[nodiscard]] Result<uint64_t, std::string> chain_id();
     /// Returns the number of the latest block.
     [[nodiscard]] Result<uint64_t, std::string> head();
+    /// Returns true if the node reports that it is still catching up with its cluster.
+    [[nodiscard]] Result<bool, std::string> syncing();
     /// Returns the number of transactions from `account` that are included in blocks.
     [[nodiscard]] Result<uint64_t, std::string> next_nonce(const Address& account);
     /// Runs each read-only call against `contract` and returns the first word of each result. Fails
@@ -57,33 +111,56 @@ class NodeClient {
     [[nodiscard]] Result<std::vector<uint256>, std::string> call(
         const Address& contract, const std::vector<Bytes>& calls,
         std::optional<uint64_t> block = {});
-    /// Simulates a call on the latest state and returns its revert data, which is empty if the call
-    /// succeeds or the node reports an error without revert data.
-    [[nodiscard]] Result<Bytes, std::string> revert_data(const Address& from,
-                                                         const Address& contract,
-                                                         const Bytes& data);
+    /// Simulates each call and returns its revert data, which is empty if the call succeeds or the
+    /// node reports an error without revert data.
+    [[nodiscard]] Result<std::vector<Bytes>, std::string> revert_data(
+        const Address& contract, std::span<const Simulation> calls);
 
     /// Sends signed transactions in order and returns one string for each: the node's rejection
-    /// message, or an empty string if the node accepted the transaction or already had it.
+    /// message, or an empty string if the node accepted the transaction or has it in its pool.
     [[nodiscard]] Result<std::vector<std::string>, std::string> send(
         std::span<const std::string> raw_hex);
+    /// Waits until a transaction that was sent is in a block, or `timeout_ms` has passed
+    /// (EIP-7966). Returns at once if the node rejects the transaction or lacks that method.
+    [[nodiscard]] Result<void, std::string> await_block(const std::string& raw_hex,
+                                                        uint32_t timeout_ms);
     /// Returns the receipt of each transaction, or nothing for one that is not in a block yet.
     [[nodiscard]] Result<std::vector<std::optional<Receipt>>, std::string> receipts(
         std::span<const Hash> transactions);
-    /// Returns the logs that `contract` emitted in blocks `from` to `to`, inclusive.
-    [[nodiscard]] Result<std::vector<Log>, std::string> logs(const Address& contract, uint64_t from,
-                                                             uint64_t to);
-    /// Returns the timestamp of each block in Unix milliseconds.
-    [[nodiscard]] Result<std::vector<uint64_t>, std::string> block_times_ms(
+    /// Returns the state of each transaction and its sender.
+    [[nodiscard]] Result<std::vector<TransactionState>, std::string> transaction_states(
+        std::span<const SentTransaction> transactions);
+    /// Returns the signed bytes of each transaction, or no bytes if the node does not provide them.
+    [[nodiscard]] Result<std::vector<Bytes>, std::string> raw_transactions(
+        std::span<const Hash> transactions);
+    /// Returns the logs and headers that `query` selects.
+    [[nodiscard]] Result<LogPage, std::string> logs(const LogQuery& query);
+    /// Returns the header of each block, or nothing for a block that the node does not have. The
+    /// number LATEST stands for the node's latest block.
+    [[nodiscard]] Result<std::vector<std::optional<BlockHeader>>, std::string> headers(
         std::span<const uint64_t> blocks);
+    static constexpr uint64_t LATEST = UINT64_MAX;
 
   private:
-    /// Sends a JSON-RPC batch and returns the response text. Tries each node at most once.
-    [[nodiscard]] Result<std::string, std::string> exchange(std::string_view calls);
+    class Batch;
+    class Responses;
+    /// Sends a batch and returns its responses. Tries each node at most once.
+    [[nodiscard]] Result<Responses, std::string> exchange(Batch& batch);
+    /// Makes the calls for `count` items in as many batches as necessary. `add(batch, i)` adds the
+    /// calls of item `i`, and `read(responses, first)` returns its result, given the index of its
+    /// first call.
+    template <typename T, typename Add, typename Read>
+    [[nodiscard]] Result<std::vector<T>, std::string> for_each(size_t count, const Add& add,
+                                                               const Read& read);
+    /// Makes one call and returns the text of its result.
+    [[nodiscard]] Result<std::string, std::string> call_method(
+        std::string_view method, std::initializer_list<std::string_view> parameters = {});
 
     std::vector<std::string> urls_;
+    uint32_t timeout_ms_;
     /// The index in `urls_` of the blockchain node to which requests are currently sent.
     size_t current_ = 0;
+    bool responding_ = true;
     std::unique_ptr<client::Transport> transport_;
 };
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <ledger/types/transaction.hpp>
+#include <wallet/custody/daily_limits.hpp>
 #include <wallet/custody/device_key.hpp>
 #include <wallet/custody/policy.hpp>
 #include <wallet/custody/vault.hpp>
@@ -15,10 +16,13 @@ class LocalSigner final : public Signer {
     /// Creates a signer whose stored account keys are encrypted with the key `master`. `clock` must
     /// outlive this object.
     LocalSigner(const Hash& master, PolicyOptions policy, const Clock& clock)
-        : vault_(master), policy_(std::move(policy), clock) {}
+        : vault_(master), policy_(std::move(policy)), limits_(policy_, clock) {}
 
     [[nodiscard]] Result<NewKey, std::string> make_key(const std::string& owner) override;
     [[nodiscard]] Result<Bytes, SignError> sign(const SignRequest& request) override;
+    /// Signs all requests of an owner, or none of them.
+    [[nodiscard]] std::vector<Result<Bytes, SignError>> sign_all(
+        std::span<const SignRequest> requests) override;
 
     /// Signs any transaction with the owner's key, bypassing the policy. This is needed to deploy
     /// the contract, whose address the policy cannot know yet.
@@ -27,12 +31,17 @@ class LocalSigner final : public Signer {
                                                             types::Transaction transaction);
 
   private:
+    /// Signs the requests of one owner, which are those at `positions`, and adds them to the daily
+    /// totals. Returns one signed transaction for each position.
+    [[nodiscard]] Result<std::vector<Bytes>, SignError> sign_for_owner(
+        std::span<const SignRequest> requests, const std::vector<size_t>& positions);
     [[nodiscard]] Result<crypto::Signature, std::string> sign_digest(const std::string& owner,
                                                                      const std::string& stored_key,
                                                                      const Hash& digest);
 
     const Vault vault_;
-    Policy policy_;
+    const PolicyOptions policy_;
+    DailyLimits limits_;
     /// The treasury key in KMS or on a PKCS#11 token. Null until it is first used.
     std::unique_ptr<DeviceKey> treasury_device_;
 };

@@ -30,13 +30,14 @@ class LocalSignerTest : public ::testing::Test {
     SignRequest pay(const NewKey& key, const std::string& owner, uint64_t amount) {
         return {.owner = owner,
                 .stored_key = key.stored_key,
-                .nonce = 7,
+                .nonce = next_nonce++,
                 .gas = 100'000,
                 .data = coin::transfer(to, amount, {})};
     }
 
     FixedClock clock;
     Address to{};
+    uint64_t next_nonce = 7;
     LocalSigner signer{Hash{}, policy(), clock};
     const NewKey hanako = *signer.make_key("hanako");
     const NewKey taro = *signer.make_key("taro");
@@ -92,6 +93,53 @@ TEST_F(LocalSignerTest, enforces_daily_limits) {
     EXPECT_TRUE(signer.sign(pay(taro, "taro", 1)));
 }
 
+TEST_F(LocalSignerTest, counts_burns_and_allowances) {
+    const NewKey treasury = *signer.make_key(TREASURY_ID);
+    uint64_t nonce = 0;
+    const auto sign = [&](Bytes data) {
+        return signer
+            .sign({.owner = TREASURY_ID,
+                   .stored_key = treasury.stored_key,
+                   .nonce = nonce++,
+                   .data = std::move(data)})
+            .has_value();
+    };
+    const uint256 half = uint256(1) << 255;
+    EXPECT_FALSE(sign(coin::grant_allowances({to, to}, {half, half}))) << "the sum overflows";
+    EXPECT_TRUE(sign(coin::grant_allowances({to, to}, {400, 600})));
+    EXPECT_FALSE(sign(coin::burn(to, 501, {})));
+    EXPECT_TRUE(sign(coin::burn(to, 500, {})));
+    EXPECT_FALSE(sign(coin::grant_allowances({to}, {1})));
+    EXPECT_TRUE(sign(coin::pause(true)));
+}
+
+TEST_F(LocalSignerTest, shares_its_totals_and_counts_a_nonce_once) {
+    std::string pattern = std::filesystem::temp_directory_path() / "otento-totals-XXXXXX";
+    const std::string folder = mkdtemp(pattern.data());
+    PolicyOptions shared = policy();
+    shared.totals_database = folder + "/totals";
+    LocalSigner first(Hash{}, shared, clock);
+    LocalSigner second(Hash{}, shared, clock);
+    const SignRequest request = pay(hanako, "hanako", 600);
+    EXPECT_TRUE(first.sign(request));
+    EXPECT_TRUE(second.sign(request)) << "only one transaction with this nonce can execute";
+    EXPECT_FALSE(second.sign(pay(hanako, "hanako", 401)));
+    EXPECT_TRUE(second.sign(pay(hanako, "hanako", 400)));
+    EXPECT_FALSE(first.sign(pay(hanako, "hanako", 1)));
+    std::filesystem::remove_all(folder);
+}
+
+TEST_F(LocalSignerTest, derives_a_users_key_from_the_master_key_and_the_coin) {
+    EXPECT_EQ(LocalSigner(Hash{}, policy(), clock).make_key("hanako")->address, hanako.address);
+    EXPECT_NE(hanako.address, taro.address);
+    EXPECT_NE(LocalSigner(uint256(1).to_be(), policy(), clock).make_key("hanako")->address,
+              hanako.address);
+    EXPECT_NE(LocalSigner(Hash{}, {.chain_id = 1337}, clock).make_key("hanako")->address,
+              hanako.address);
+    // Lost accounts depend on the derivation. ethers computed this address from Node's HMAC.
+    EXPECT_EQ(to_hex0x(hanako.address), "0x6234f94035bdfdef113975e59a908e132bbb9a41");
+}
+
 TEST_F(LocalSignerTest, behaves_the_same_through_a_socket) {
     std::string pattern = std::filesystem::temp_directory_path() / "otento-keys-XXXXXX";
     const std::string folder = mkdtemp(pattern.data());
@@ -108,6 +156,10 @@ TEST_F(LocalSignerTest, behaves_the_same_through_a_socket) {
     EXPECT_EQ(rejected.error().text,
               "the signing policy does not allow this account to call this contract function");
     EXPECT_TRUE(rejected.error().forbidden);
+    const SignRequest batch[] = {pay(*key, "jun", 1), pay(taro, "taro", 1), pay(*key, "jun", 999)};
+    const auto results = link.sign_all(batch);
+    EXPECT_TRUE(results[0].error().forbidden) << "an owner's requests are signed together or not";
+    EXPECT_EQ(types::recover_sender(*types::decode_transaction(*results[1])), taro.address);
     (*server)->stop(100);
     EXPECT_TRUE(link.make_key("jun").error().starts_with("the signer process is not responding"));
     std::filesystem::remove_all(folder);

@@ -115,12 +115,14 @@ class Pkcs11Key final : public DeviceKey {
 
     Result<crypto::Signature, std::string> sign(const Hash& digest) override {
         TRY(const crypto::PublicKey point, public_key());
-        TRY(const CK_OBJECT_HANDLE key, require_key(CKO_PRIVATE_KEY));
+        if (private_key_ == 0) {
+            TRY(private_key_, require_key(CKO_PRIVATE_KEY));
+        }
         CK_MECHANISM mechanism{CKM_ECDSA, nullptr, 0};
         Hash copy = digest;
         std::array<uint8_t, 64> pair{};
         CK_ULONG size = pair.size();
-        CK_RV code = module_->C_SignInit(session_, &mechanism, key);
+        CK_RV code = module_->C_SignInit(session_, &mechanism, private_key_);
         if (code == CKR_OK) {
             code = module_->C_Sign(session_, copy.bytes.data(), copy.size(), pair.data(), &size);
         }
@@ -133,10 +135,21 @@ class Pkcs11Key final : public DeviceKey {
     }
 
     Result<Bytes, std::string> seal(BytesView plain) override {
+        // Some tokens, such as AWS CloudHSM, write an IV of their own into the buffer, and may
+        // accept only a buffer of zeros.
         Bytes out(TOKEN_IV_BYTES);
         secure_random(out);
-        TRY(const Bytes sealed, crypt(out, plain, true));
-        append(out, sealed);
+        auto sealed = crypt(out, plain, true);
+        if (!sealed) {
+            out.assign(TOKEN_IV_BYTES, 0);
+            auto with_own_iv = crypt(out, plain, true);
+            // A token that leaves the zeros in place would use the same IV every time.
+            if (!with_own_iv || out == Bytes(TOKEN_IV_BYTES)) {
+                return sealed;
+            }
+            sealed = std::move(with_own_iv);
+        }
+        append(out, *sealed);
         return out;
     }
     Result<Bytes, std::string> open(BytesView sealed) override {
@@ -144,7 +157,8 @@ class Pkcs11Key final : public DeviceKey {
             return Err(std::string(
                 "cannot decrypt with the PKCS#11 token: the encrypted data is truncated"));
         }
-        return crypt(to_bytes(sealed.first(TOKEN_IV_BYTES)), sealed.subspan(TOKEN_IV_BYTES), false);
+        Bytes iv = to_bytes(sealed.first(TOKEN_IV_BYTES));
+        return crypt(iv, sealed.subspan(TOKEN_IV_BYTES), false);
     }
 
   private:
@@ -264,7 +278,8 @@ class Pkcs11Key final : public DeviceKey {
                               : Err(token_error("generate an AES key", code));
     }
 
-    Result<Bytes, std::string> crypt(Bytes iv, BytesView in, bool encrypt) {
+    /// Encrypts or decrypts with AES-GCM. When it encrypts, the token may overwrite `iv`.
+    Result<Bytes, std::string> crypt(Bytes& iv, BytesView in, bool encrypt) {
         TRY(const CK_OBJECT_HANDLE key, require_key(CKO_SECRET_KEY));
         CK_GCM_PARAMS parameters{iv.data(), iv.size(), 8 * iv.size(), nullptr, 0, TOKEN_TAG_BITS};
         CK_MECHANISM mechanism{CKM_AES_GCM, &parameters, sizeof(parameters)};
@@ -288,6 +303,7 @@ class Pkcs11Key final : public DeviceKey {
     Uri uri_;
     Module module_ = nullptr;
     CK_SESSION_HANDLE session_ = 0;
+    CK_OBJECT_HANDLE private_key_ = 0;  ///< Zero until the key first signs.
     std::optional<crypto::PublicKey> point_;
 };
 

@@ -1,84 +1,83 @@
 #include <wallet/custody/policy.hpp>
 
 #include <wallet/coin/abi.hpp>
-#include <wallet/money/amount.hpp>
-
-#include <fmt/format.h>
 
 #include <algorithm>
 
 namespace otento::custody {
 namespace {
 
-constexpr uint64_t DAY_NS = 24 * 3'600 * NS_PER_SECOND;
+/// Where a contract function has the amount that counts toward the daily limits.
+enum class Amount { none, second_argument, second_array };
 
 /// A contract function that the signer may sign calls to.
 struct Function {
-    std::string_view signature;
+    Bytes selector;
     bool treasury_only;
-    /// True if the contract function's second argument is an amount of coins that counts toward the
-    /// daily limits.
-    bool counts_toward_limit;
-};
-constexpr Function FUNCTIONS[] = {
-    {"transferWithRef(address,uint256,bytes32)", false, true},
-    {"giveBonus(address,uint256,bytes32,bytes32)", false, true},
-    {"mint(address,uint256,bytes32)", true, true},
-    {"burn(address,uint256,bytes32)", true, false},
-    {"grantAllowances(address[],uint256[])", true, false},
-    {"beginPeriod()", true, false},
-    {"pause()", true, false},
-    {"unpause()", true, false},
+    Amount amount;
 };
 
 const Function* function_of(BytesView data) {
+    using coin::selector_of;
+    static const Function FUNCTIONS[] = {
+        {selector_of("transferWithRef(address,uint256,bytes32)"), false, Amount::second_argument},
+        {selector_of("giveBonus(address,uint256,bytes32,bytes32)"), false, Amount::second_argument},
+        {selector_of("mint(address,uint256,bytes32)"), true, Amount::second_argument},
+        {selector_of("burn(address,uint256,bytes32)"), true, Amount::second_argument},
+        {selector_of("grantAllowances(address[],uint256[])"), true, Amount::second_array},
+        {selector_of("beginPeriod()"), true, Amount::none},
+        {selector_of("pause()"), true, Amount::none},
+        {selector_of("unpause()"), true, Amount::none},
+    };
     const auto found = std::ranges::find_if(FUNCTIONS, [&](const Function& one) {
-        return data.size() >= 4 &&
-               std::ranges::equal(data.first(4), coin::selector_of(one.signature));
+        return data.size() >= 4 && std::ranges::equal(data.first(4), one.selector);
     });
     return found == std::end(FUNCTIONS) ? nullptr : found;
 }
 
+/// Returns the sum of the ABI array that starts `offset` bytes into `arguments`. Returns nothing
+/// if the array is malformed or the sum overflows.
+std::optional<uint256> sum_of_array(BytesView arguments, const uint256& offset) {
+    if (offset > uint256(arguments.size())) {
+        return std::nullopt;
+    }
+    const BytesView array = arguments.subspan(offset.limbs[0]);
+    const auto length = coin::word_at(array, 0);
+    if (!length || *length > uint256(array.size())) {
+        return std::nullopt;
+    }
+    uint256 sum;
+    for (size_t i = 1; i <= length->limbs[0]; ++i) {
+        const auto value = coin::word_at(array, i);
+        if (!value || sum + *value < sum) {
+            return std::nullopt;
+        }
+        sum = sum + *value;
+    }
+    return sum;
+}
+
 }  // namespace
 
-Result<void, std::string> Policy::authorize(const SignRequest& request) {
+Result<uint256, std::string> authorize_call(const SignRequest& request) {
     const Function* const function = function_of(request.data);
-    const bool is_treasury = request.owner == TREASURY_ID;
-    if (function == nullptr || function->treasury_only != is_treasury) {
+    if (function == nullptr || function->treasury_only != (request.owner == TREASURY_ID)) {
         return Err(std::string(
             "the signing policy does not allow this account to call this contract function"));
     }
-    if (!function->counts_toward_limit) {
-        return {};
+    if (function->amount == Amount::none) {
+        return uint256{};
     }
-    const auto amount = coin::word_at(BytesView(request.data).subspan(4), 1);
+    const BytesView arguments = BytesView(request.data).subspan(4);
+    auto amount = coin::word_at(arguments, 1);
+    if (amount && function->amount == Amount::second_array) {
+        amount = sum_of_array(arguments, *amount);
+    }
     if (!amount) {
         return Err(std::string(
             "the signer rejected the contract call because its amount argument is missing"));
     }
-    if (const uint64_t today = clock_.unix_ns() / DAY_NS; today != day_) {
-        day_ = today;
-        user_totals_.clear();
-        total_ = {};
-    }
-    const auto exceeds = [&](const uint256& before, const uint256& limit) {
-        return !limit.is_zero() && (*amount > limit || before > limit - *amount);
-    };
-    uint256& user_total = user_totals_[request.owner];
-    const auto rejection = [&](std::string_view scope, const uint256& limit) {
-        return Err(fmt::format(
-            "the {} daily limit of {} would be exceeded; the limit resets at midnight UTC", scope,
-            money::format_amount(limit, options_.decimals)));
-    };
-    if (!is_treasury && exceeds(user_total, options_.user_daily_limit)) {
-        return rejection("per-user", options_.user_daily_limit);
-    }
-    if (exceeds(total_, options_.total_daily_limit)) {
-        return rejection("company-wide", options_.total_daily_limit);
-    }
-    user_total = user_total + *amount;
-    total_ = total_ + *amount;
-    return {};
+    return *amount;
 }
 
 }  // namespace otento::custody

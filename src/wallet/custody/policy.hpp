@@ -1,11 +1,11 @@
 // The signing policy: which contract functions each key may call, and the daily amount limits.
 #pragma once
 
-#include <common/base/clock.hpp>
 #include <common/base/uint256.hpp>
 #include <wallet/custody/signer.hpp>
 
-#include <map>
+#include <string>
+#include <vector>
 
 namespace otento::custody {
 
@@ -20,30 +20,18 @@ struct PolicyOptions {
     /// The most that one user may transfer and give as bonuses per UTC day, in the coin's smallest
     /// unit. Zero means no limit.
     uint256 user_daily_limit{};
-    /// The most that all transfers, bonuses and mints may total per UTC day, in the coin's smallest
-    /// unit. Zero means no limit.
+    /// The most that all transfers, bonuses, mints, burns and allowances may total per UTC day, in
+    /// the coin's smallest unit. Zero means no limit.
     uint256 total_daily_limit{};
+    /// The PostgreSQL URL or SQLite file in which the daily totals are stored. A SQLite file must
+    /// not be the wallet's, whose write lock the wallet holds while it waits for a signature.
+    std::string totals_database = ":memory:";
+    /// The JSON-RPC URLs of the nodes from which the signer learns that a transaction has failed.
+    std::vector<std::string> nodes{};
 };
 
-/// Checks signing requests against the policy. Daily totals are kept in memory. Not thread-safe.
-class Policy {
-  public:
-    /// Creates a signing policy whose daily totals start at zero. `clock` must outlive this object.
-    Policy(PolicyOptions options, const Clock& clock)
-        : options_(std::move(options)), clock_(clock) {}
-
-    /// Checks a request and, if it is allowed, adds its amount to the daily totals. The error
-    /// message can be shown to the user.
-    [[nodiscard]] Result<void, std::string> authorize(const SignRequest& request);
-    [[nodiscard]] const PolicyOptions& options() const noexcept { return options_; }
-
-  private:
-    const PolicyOptions options_;
-    const Clock& clock_;
-    uint64_t day_ = 0;
-    /// The amount signed so far in the current UTC day, by the ID of the signing key's owner.
-    std::map<std::string, uint256, std::less<>> user_totals_;
-    uint256 total_;
-};
+/// Checks that the request's owner may make its contract call, and returns the amount that counts
+/// toward the daily limits. The error message can be shown to the user.
+[[nodiscard]] Result<uint256, std::string> authorize_call(const SignRequest& request);
 
 }  // namespace otento::custody

@@ -5,7 +5,9 @@
 #include <common/base/bytes.hpp>
 #include <common/base/result.hpp>
 
+#include <span>
 #include <string>
+#include <vector>
 
 namespace otento::custody {
 
@@ -50,10 +52,20 @@ class Signer {
     virtual ~Signer() = default;
 
     /// Creates a signing key for the account `owner`. It cannot be used to sign for another
-    /// account.
+    /// account. A user's key depends only on the master key, the coin and `owner`.
     [[nodiscard]] virtual Result<NewKey, std::string> make_key(const std::string& owner) = 0;
     /// Returns the signed transaction, encoded for eth_sendRawTransaction.
     [[nodiscard]] virtual Result<Bytes, SignError> sign(const SignRequest& request) = 0;
+    /// Signs several transactions and returns one result for each. If one request is not signed,
+    /// the caller must discard all results of the same owner, whose nonces would have a gap.
+    [[nodiscard]] virtual std::vector<Result<Bytes, SignError>> sign_all(
+        std::span<const SignRequest> requests) {
+        std::vector<Result<Bytes, SignError>> out;
+        for (const SignRequest& request : requests) {
+            out.push_back(sign(request));
+        }
+        return out;
+    }
 };
 
 }  // namespace otento::custody

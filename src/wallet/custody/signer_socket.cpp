@@ -11,11 +11,11 @@ namespace {
 
 using jsonrpc::text_of;
 
-constexpr uint32_t SIGN_TIMEOUT_MS = 20'000;  // KMS and PKCS#11 devices can be slow.
+constexpr uint32_t SIGN_TIMEOUT_MS = 60'000;  // KMS and PKCS#11 devices can be slow.
 constexpr int64_t POLICY_VIOLATION_CODE = -32001;
 /// The name of the JSON field that carries a stored key in signer messages.
 constexpr std::string_view STORED_KEY_FIELD = "kept";
-constexpr size_t MESSAGE_BYTES_MAX = size_t{4} << 20;
+constexpr size_t MESSAGE_BYTES_MAX = size_t{48} << 20;
 
 jsonrpc::Writer begin_message() {
     jsonrpc::Writer out;
@@ -45,6 +45,38 @@ jsonrpc::Writer begin_request(std::string_view method) {
     return out;
 }
 
+void write_sign_request(jsonrpc::Writer& out, const SignRequest& request) {
+    out.key("owner").string(request.owner);
+    out.key(STORED_KEY_FIELD).string(request.stored_key);
+    out.key("nonce").number(request.nonce);
+    out.key("gas").number(request.gas);
+    out.key("data").data(request.data);
+}
+
+/// Handles signer_signAll. Its result has one object for each request, with either the signed
+/// transaction in `raw` or a message in `error`.
+std::string handle_sign_all(Signer& signer, jsonrpc::Value parameter) {
+    std::vector<SignRequest> requests;
+    for (const jsonrpc::Value request : jsonrpc::elements_of(parameter, "requests")) {
+        requests.push_back(read_sign_request(request));
+    }
+    jsonrpc::Writer out = begin_message();
+    out.key("result").begin_array();
+    for (const auto& raw : signer.sign_all(requests)) {
+        out.begin_object();
+        if (raw) {
+            out.key("raw").data(*raw);
+        } else {
+            out.key("error")
+                .string(raw.error().text)
+                .key("forbidden")
+                .boolean(raw.error().forbidden);
+        }
+        out.end_object();
+    }
+    return out.end_array().end_object().take();
+}
+
 }  // namespace
 
 std::string handle_signer_message(Signer& signer, const std::string& message) {
@@ -66,6 +98,9 @@ std::string handle_signer_message(Signer& signer, const std::string& message) {
         out.key(STORED_KEY_FIELD).string(key->stored_key).key("address").data(key->address);
         return out.end_object().end_object().take();
     }
+    if (method == "signer_signAll") {
+        return handle_sign_all(signer, parameters[0]);
+    }
     if (method == "signer_sign") {
         const auto raw = signer.sign(read_sign_request(parameters[0]));
         if (!raw) {
@@ -74,7 +109,8 @@ std::string handle_signer_message(Signer& signer, const std::string& message) {
         jsonrpc::Writer out = begin_message();
         return out.key("result").data(*raw).end_object().take();
     }
-    return error_response({"unknown method: the signer supports signer_makeKey and signer_sign"});
+    return error_response(
+        {"unknown method: the signer supports signer_makeKey, signer_sign and signer_signAll"});
 }
 
 Result<std::unique_ptr<net::IpcServer>, std::string> serve_signer(const std::string& path,
@@ -110,16 +146,40 @@ Result<NewKey, std::string> RemoteSigner::make_key(const std::string& owner) {
 
 Result<Bytes, SignError> RemoteSigner::sign(const SignRequest& request) {
     jsonrpc::Writer call = begin_request("signer_sign");
-    call.key("owner").string(request.owner);
-    call.key(STORED_KEY_FIELD).string(request.stored_key);
-    call.key("nonce").number(request.nonce);
-    call.key("gas").number(request.gas);
-    call.key("data").data(request.data);
+    write_sign_request(call, request);
     TRY(const auto response, exchange(call.end_object().end_array().end_object().take()));
     auto raw = from_hex(text_of(response.root(), "result"));
     return raw && !raw->empty()
                ? Result<Bytes, SignError>(*std::move(raw))
                : Err(SignError{"the signer's response does not contain a signed transaction"});
+}
+
+std::vector<Result<Bytes, SignError>> RemoteSigner::sign_all(
+    std::span<const SignRequest> requests) {
+    jsonrpc::Writer call = begin_request("signer_signAll");
+    call.key("requests").begin_array();
+    for (const SignRequest& request : requests) {
+        write_sign_request(call.begin_object(), request);
+        call.end_object();
+    }
+    const auto response = exchange(call.end_array().end_object().end_array().end_object().take());
+    std::vector<Result<Bytes, SignError>> out;
+    if (!response) {
+        out.assign(requests.size(), Err(response.error()));
+        return out;
+    }
+    for (const jsonrpc::Value result : jsonrpc::elements_of(response->root(), "result")) {
+        auto raw = from_hex(text_of(result, "raw"));
+        out.push_back(raw && !raw->empty()
+                          ? Result<Bytes, SignError>(*std::move(raw))
+                          : Err(SignError{.text = std::string(text_of(result, "error")),
+                                          .forbidden = text_of(result, "forbidden") == "true"}));
+    }
+    if (out.size() != requests.size()) {
+        out.assign(requests.size(),
+                   Err(SignError{"the signer's response has the wrong number of results"}));
+    }
+    return out;
 }
 
 Result<jsonrpc::Document, SignError> RemoteSigner::exchange(const std::string& call) {

@@ -1,5 +1,5 @@
 // The server and client for a signer that runs in a separate process. They use JSON-RPC
-// (signer_makeKey and signer_sign) over a Unix socket that only its owner may open.
+// (signer_makeKey, signer_sign and signer_signAll) over a Unix socket that only its owner may open.
 #pragma once
 
 #include <common/base/inbox.hpp>
@@ -27,6 +27,8 @@ class RemoteSigner final : public Signer {
 
     [[nodiscard]] Result<NewKey, std::string> make_key(const std::string& owner) override;
     [[nodiscard]] Result<Bytes, SignError> sign(const SignRequest& request) override;
+    [[nodiscard]] std::vector<Result<Bytes, SignError>> sign_all(
+        std::span<const SignRequest> requests) override;
 
   private:
     /// Sends a request and returns the parsed response. A JSON-RPC error becomes a SignError.

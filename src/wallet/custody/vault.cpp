@@ -2,8 +2,10 @@
 
 #include <common/base/hex.hpp>
 #include <common/base/random.hpp>
+#include <common/crypto/secp256k1.hpp>
 
 #include <openssl/evp.h>
+#include <openssl/hmac.h>
 
 #include <memory>
 
@@ -16,14 +18,16 @@ constexpr size_t TAG_BYTES = 16;
 using Context = std::unique_ptr<EVP_CIPHER_CTX, decltype(&EVP_CIPHER_CTX_free)>;
 
 Context begin(const Hash& master, BytesView iv, std::string_view owner, int encrypt) {
+    // Looking the cipher up takes longer than decrypting a key.
+    static const EVP_CIPHER* const CIPHER = EVP_CIPHER_fetch(nullptr, "AES-256-GCM", nullptr);
     Context out(EVP_CIPHER_CTX_new(), EVP_CIPHER_CTX_free);
     int size = 0;
-    const bool ready = out &&
-                       EVP_CipherInit_ex(out.get(), EVP_aes_256_gcm(), nullptr, master.data(),
-                                         iv.data(), encrypt) == 1 &&
-                       EVP_CipherUpdate(out.get(), nullptr, &size,
-                                        reinterpret_cast<const unsigned char*>(owner.data()),
-                                        static_cast<int>(owner.size())) == 1;
+    const bool ready =
+        out &&
+        EVP_CipherInit_ex(out.get(), CIPHER, nullptr, master.data(), iv.data(), encrypt) == 1 &&
+        EVP_CipherUpdate(out.get(), nullptr, &size,
+                         reinterpret_cast<const unsigned char*>(owner.data()),
+                         static_cast<int>(owner.size())) == 1;
     ASSERT(ready);
     return out;
 }
@@ -44,6 +48,21 @@ std::string Vault::seal(const Hash& key, std::string_view owner) const {
                             &out[IV_BYTES + key.size()]) == 1;
     ASSERT(sealed);
     return to_hex(out);
+}
+
+Hash Vault::derive_key(std::string_view label) const {
+    // Fewer than one in 2^127 values is not a valid key; a longer input then yields another value.
+    for (std::string input(label);; input.push_back('+')) {
+        Hash key;
+        const bool derived = HMAC(EVP_sha256(), master_.data(), static_cast<int>(master_.size()),
+                                  reinterpret_cast<const unsigned char*>(input.data()),
+                                  input.size(), key.data(), nullptr) != nullptr;
+        ASSERT(derived);
+        const uint256 number = uint256::from(key);
+        if (!number.is_zero() && number < crypto::SECP256K1_N) {
+            return key;
+        }
+    }
 }
 
 Result<Hash, std::string> Vault::open(std::string_view sealed, std::string_view owner) const {

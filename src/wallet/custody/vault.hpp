@@ -20,6 +20,8 @@ class Vault {
     /// Decrypts a key that seal() encrypted. Fails if the owner or the master key differs.
     [[nodiscard]] Result<Hash, std::string> open(std::string_view sealed,
                                                  std::string_view owner) const;
+    /// Derives a secp256k1 private key from the master key and `label` with HMAC-SHA-256.
+    [[nodiscard]] Hash derive_key(std::string_view label) const;
 
   private:
     Hash master_;
