@@ -5,4 +5,5 @@ otento_module(api
   SOURCES access.cpp admin_handlers.cpp approval_handlers.cpp audit_handlers.cpp chat_handlers.cpp context.cpp
     csv_handlers.cpp dispatch.cpp errors.cpp history_handlers.cpp login.cpp openapi.cpp payment_handlers.cpp routes.cpp
     job_list.cpp jobs.cpp server.cpp status_handlers.cpp token_handlers.cpp user_handlers.cpp ${page_files}
-  TESTS api_test.cpp)
+    balance_audit_handlers.cpp balances.cpp live_streams.cpp payment_engine.cpp payment_intake.cpp
+  TESTS api_test.cpp payment_engine_test.cpp)

@@ -16,13 +16,11 @@ void Context::defer(uint64_t timeout_ms, PollFunction poll) {
         waiters.push_back(
             {.deadline_ms = payments::now_ms() + timeout_ms, .poll = std::move(poll)});
     });
-    static_cast<void>(wakeup_.try_push(true));  // If full, a wakeup is already pending.
+    wake_worker();
+    wake_responder();
 }
 
 void Context::poll_waiters(sql::Database& database, bool changed) {
-    if (changed) {
-        ++change_count;
-    }
     // Poll without holding the lock, so that handlers can add waiters meanwhile.
     std::vector<Waiter> polled =
         waiters_.with([](auto& waiters) { return std::exchange(waiters, {}); });

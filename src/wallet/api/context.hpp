@@ -3,10 +3,13 @@
 
 #include <common/base/inbox.hpp>
 #include <common/net/http.hpp>
+#include <wallet/api/live_streams.hpp>
+#include <wallet/api/payment_intake.hpp>
 #include <wallet/coin/node_client.hpp>
 #include <wallet/custody/signer.hpp>
 #include <wallet/identity/provider.hpp>
 #include <wallet/payments/payments.hpp>
+#include <wallet/payments/reconciliation.hpp>
 #include <wallet/payments/rejections.hpp>
 #include <wallet/sql/pool.hpp>
 
@@ -34,6 +37,13 @@ struct Settings {
     std::string shared_secret{};
 };
 
+/// The progress of the background job that compares all balances with the ledger.
+struct BalanceCheck {
+    std::string after{};   ///< The last address that was compared, or empty at the start of a pass.
+    uint64_t next_ms = 0;  ///< The time at which the next page is due.
+    std::vector<payments::Account> mismatches{};
+};
+
 /// Holds the settings, connection pools and deferred responses of the API server. Thread-safe.
 class Context {
   public:
@@ -45,19 +55,20 @@ class Context {
     /// A callback that sends a delayed HTTP response if it is ready, and returns true if it has
     /// sent it. It must send the response when `timed_out` is true, because it is not called again.
     using PollFunction = std::function<bool(sql::Database& database, bool timed_out)>;
-    /// Delays an HTTP response. The worker thread calls `poll` soon, then periodically and whenever
+    /// Delays an HTTP response. The server calls `poll` soon, then periodically and whenever
     /// a payment finishes or a contract event arrives, until it returns true or `timeout_ms` has
     /// passed.
     void defer(uint64_t timeout_ms, PollFunction poll);
     /// Checks whether delayed HTTP responses can be sent: those whose next check is due, or all of
-    /// them if `changed` is true. The payment worker's thread calls this after each iteration.
+    /// them if `changed` is true. The server calls this in a loop.
     void poll_waiters(sql::Database& database, bool changed);
-    /// Blocks the worker thread for `ms` milliseconds, or until a response is deferred.
+    /// Blocks the thread that sends delayed responses for `ms` milliseconds, or until it is woken.
     void wait_for_work(uint32_t ms);
+    void wake_responder() { static_cast<void>(wakeup_.try_push(true)); }
 
-    /// Makes the payment worker look for new payments now. Call it after storing payments whose
+    /// Makes the sender look for new payments now. Call it after storing payments whose
     /// result no response waits for.
-    void wake_worker() { static_cast<void>(wakeup_.try_push(true)); }
+    void wake_worker() { outbox.notify_sender({.scan = true}); }
 
     /// Makes the server run all background jobs (jobs.hpp) soon.
     void wake_jobs() { static_cast<void>(job_wakeup_.try_push(true)); }
@@ -82,7 +93,7 @@ class Context {
             return out;
         });
         if (!node) {
-            node = std::make_unique<coin::NodeClient>(settings.nodes);
+            node = std::make_unique<coin::NodeClient>(settings.nodes, NODE_TIMEOUT_MS);
         }
         auto result = action(*node);
         idle_nodes_.with([&](auto& idle) { idle.push_back(std::move(node)); });
@@ -97,11 +108,17 @@ class Context {
     /// For each reason for rejecting an API request, the time when it was last logged. Used to
     /// rate-limit that log.
     Guarded<std::map<payments::RejectionReason, uint64_t>> last_rejection_ms;
-    /// A counter that increases whenever a payment succeeds or fails, or new contract events are
-    /// stored. It tells browsers when to refresh.
-    std::atomic<uint64_t> change_count = 1;
+    /// The first block whose events the pages have not been told about (see Subscription::known).
+    std::atomic<uint64_t> change_count = 0;
+    payments::Outbox outbox;
+    PaymentIntake intake{*this};
+    LiveStreams live;
+    Guarded<BalanceCheck> balance_check;
 
   private:
+    /// How long a request waits for one node.
+    static constexpr uint32_t NODE_TIMEOUT_MS = 5'000;
+
     /// An HTTP request whose response is delayed until a condition holds or a deadline passes.
     struct Waiter {
         uint64_t deadline_ms = 0;

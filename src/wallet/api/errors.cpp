@@ -37,6 +37,7 @@ constexpr ErrorStatus ERROR_STATUSES[] = {
     {payments::ACCOUNT_CONFLICT, 409},
     {payments::DATABASE_ERROR, 503},
     {payments::CHAIN_UNAVAILABLE, 503},
+    {payments::WALLET_OVERLOADED, 503},
     {payments::SIGNER_UNAVAILABLE, 503},
     {payments::WALLET_NOT_INITIALIZED, 503},
     {payments::INTERNAL_ERROR, 503},
@@ -54,6 +55,9 @@ net::HttpResponse error_response(const payments::Error& error) {
     net::HttpResponse response = json(out.end_object().take());
     const auto found = std::ranges::find(ERROR_STATUSES, error.code, &ErrorStatus::code);
     response.status = found == std::end(ERROR_STATUSES) ? 500 : found->status;
+    if (response.status == 429 || response.status == 503) {
+        response.headers.emplace_back("Retry-After", "1");
+    }
     return response;
 }
 

@@ -47,6 +47,13 @@ std::string entries_json(const std::vector<payments::Entry>& entries, unsigned d
         out.begin_object();
         out.key("cursor").string(entry.cursor);
         out.key("kind").string(entry.kind);
+        out.key("type").string(entry.type);
+        out.key("id").string(entry.payment_id);
+        out.key("transaction").string(entry.transaction);
+        out.key("fromId").string(entry.from.id);
+        out.key("fromAddress").string(entry.from.address);
+        out.key("toId").string(entry.to.id);
+        out.key("toAddress").string(entry.to.address);
         out.key("from").string(entry.sender);
         out.key("to").string(entry.receiver);
         out.key("outgoing").boolean(entry.outgoing);
@@ -72,17 +79,61 @@ HandlerResult get_history(Request& request) {
     return json(entries_json(entries, request.context.coin.decimals));
 }
 
+/// How an entry changes the caller's balance.
+struct Movement {
+    uint256 received{};
+    uint256 sent{};
+};
+
+/// A bonus creates its coins, so it comes from the giver's allowance and not from their balance.
+Movement movement_of(const payments::Entry& entry) {
+    const bool incoming = !entry.outgoing || entry.from.address == entry.to.address;
+    return {.received = incoming ? entry.amount : uint256{},
+            .sent = entry.outgoing && entry.kind != "bonus" ? entry.amount : uint256{}};
+}
+
+/// Adds up the entries that `filter` selects.
+payments::Outcome<Movement> sum_of_entries(const Request& request, payments::HistoryFilter filter) {
+    Movement out;
+    for (;;) {
+        TRY(const auto entries,
+            payments::read_history(request.database, request.caller(), filter, EXPORTED_MAX));
+        if (entries.empty()) {
+            return out;
+        }
+        for (const payments::Entry& entry : entries) {
+            const Movement movement = movement_of(entry);
+            out = {.received = out.received + movement.received, .sent = out.sent + movement.sent};
+        }
+        filter.before = entries.back().cursor;
+    }
+}
+
 HandlerResult get_history_csv(Request& request) {
-    TRY(const payments::HistoryFilter filter, read_history_filter(request));
+    TRY(payments::HistoryFilter filter, read_history_filter(request));
     TRY(const auto entries,
         payments::read_history(request.database, request.caller(), filter, EXPORTED_MAX));
-    money::Table table{{"time", "kind", "from", "to", "received", "sent", "category", "message"}};
+    const auto cell = [&](const uint256& amount) {
+        return amount.is_zero() ? std::string()
+                                : money::format_amount(amount, request.context.coin.decimals);
+    };
+    money::Table table{{"time", "kind", "from", "to", "received", "sent", "category", "message",
+                        "type", "allowance_used", "id", "transaction", "from_address",
+                        "to_address"}};
     for (const payments::Entry& entry : entries) {
-        const std::string amount =
-            money::format_amount(entry.amount, request.context.coin.decimals);
-        table.push_back({utc_time_text(entry.at_ms / 1000), entry.kind, entry.sender,
-                         entry.receiver, entry.outgoing ? "" : amount, entry.outgoing ? amount : "",
-                         entry.category, entry.note});
+        const Movement movement = movement_of(entry);
+        table.push_back(
+            {utc_time_text(entry.at_ms / 1000), entry.kind, entry.sender, entry.receiver,
+             cell(movement.received), cell(movement.sent), entry.category, entry.note, entry.type,
+             cell(entry.outgoing && entry.kind == "bonus" ? entry.amount : uint256{}),
+             entry.payment_id, entry.transaction, entry.from.address, entry.to.address});
+    }
+    if (std::ssize(entries) == EXPORTED_MAX) {
+        filter.before = entries.back().cursor;
+        TRY(const Movement earlier, sum_of_entries(request, filter));
+        table.push_back({"", "earlier", "", "", cell(earlier.received), cell(earlier.sent), "",
+                         "The sum of all earlier entries"});
+        table.back().resize(table.front().size());
     }
     net::HttpResponse out = json(money::write_csv(table));
     out.content_type = "text/csv; charset=utf-8";
@@ -114,7 +165,8 @@ void add_history_routes(std::vector<Route>& out) {
                    .description = "Export your payment history as CSV",
                    .fields = HISTORY_FIELDS,
                    .response_description =
-                       "Your payment history as a UTF-8 CSV file with up to 100,000 entries.",
+                       "Your payment history as a UTF-8 CSV file with up to 100,000 entries. The "
+                       "column 'received' minus the column 'sent' sums to your balance.",
                    .handler = get_history_csv,
                    .content_type = "text/csv"});
 }

@@ -1,10 +1,14 @@
 // The list of the wallet's background jobs.
 #include <wallet/api/jobs.hpp>
 
+#include <wallet/api/balances.hpp>
+
 namespace otento::api {
 
 std::vector<Job> background_jobs() {
-    std::vector<Job> out;
+    std::vector<Job> out{
+        {.name = "balance check", .interval_ms = 1'000, .run = check_balances},
+        {.name = "account recovery", .interval_ms = 1'000, .run = recover_accounts}};
     return out;
 }
 

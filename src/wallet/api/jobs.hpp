@@ -1,4 +1,4 @@
-// Background jobs, which the server runs on one thread that is separate from the payment worker's.
+// Background jobs, which the server runs on one thread that is separate from the payments'.
 #pragma once
 
 #include <wallet/api/context.hpp>
@@ -15,7 +15,7 @@ struct Job {
     std::string_view name;  ///< Names the job in the log.
     uint64_t interval_ms = 1'000;
     /// Does a bounded amount of work. Returns true to run again as soon as the other jobs have had
-    /// their turn. The server logs an error, and wakes the payment worker after each run.
+    /// their turn. The server logs an error, and wakes the sender of payments after each run.
     payments::Outcome<bool> (*run)(Context& context, sql::Database& database) = nullptr;
 };
 

@@ -1,14 +1,15 @@
 #include <wallet/api/server.hpp>
 
 #include <wallet/api/dispatch.hpp>
-#include <wallet/api/jobs.hpp>
+#include <wallet/api/payment_engine.hpp>
 #include <wallet/payments/schema.hpp>
-#include <wallet/payments/worker.hpp>
 
 #include <fmt/format.h>
 
+#include <sys/resource.h>
+
+#include <algorithm>
 #include <charconv>
-#include <thread>
 
 namespace otento::api {
 
@@ -18,10 +19,18 @@ using payments::Outcome;
 
 /// How long requests in progress may take to finish at shutdown.
 constexpr uint32_t GRACE_MS = 1'000;
-// The worker's pause between steps: with pending payments, without any, and after an error.
-constexpr uint32_t BUSY_PAUSE_MS = 4;
-constexpr uint32_t IDLE_PAUSE_MS = 250;
-constexpr uint32_t ERROR_PAUSE_MS = 500;
+constexpr size_t CONNECTIONS_MAX = 32'768;
+/// The file descriptors that are kept for the database, the nodes and the signer.
+constexpr size_t OTHER_FILES_MAX = 128;
+
+/// Returns how many connections the limit on open files allows.
+size_t connections_allowed() {
+    rlimit limit{.rlim_cur = 1'024, .rlim_max = 1'024};
+    static_cast<void>(::getrlimit(RLIMIT_NOFILE, &limit));
+    return std::clamp<size_t>(limit.rlim_cur, 2 * OTHER_FILES_MAX,
+                              CONNECTIONS_MAX + OTHER_FILES_MAX) -
+           OTHER_FILES_MAX;
+}
 
 class HttpWalletServer final : public Server {
   public:
@@ -34,10 +43,15 @@ class HttpWalletServer final : public Server {
     }
 
     Result<void, std::string> listen(const std::string& host, uint16_t port) {
+        const size_t connections = connections_allowed();
+        // A quarter of the connections remains for requests, however many pages are open.
+        context_.live.set_capacity(connections / 4 * 3);
+        context_.intake.use_queue();
         auto started =
             net::HttpServer::start({.host = host,
                                     .port = port,
                                     .threads = 4,
+                                    .connections_max = connections,
                                     .virtual_hosts = {context_.settings.demo ? "localhost" : "*"}},
                                    [this](net::HttpRequest http, net::HttpRespond respond) {
                                        dispatch(context_, http, respond);
@@ -52,30 +66,7 @@ class HttpWalletServer final : public Server {
 
     void run(const std::function<bool()>& stop_requested,
              const std::function<void(std::string_view)>& log) override {
-        auto lease = context_.database_pool.acquire();
-        if (!lease) {
-            log(lease.error().text);
-            return;
-        }
-        coin::NodeClient node(context_.settings.nodes);
-        payments::PaymentWorker worker(**lease, node, context_.coin);
-        const std::jthread jobs([&] { run_jobs(context_, background_jobs(), log); });
-        std::string last_error;
-        while (!stop_requested()) {
-            const auto progress = worker.step();
-            const std::string error = progress ? "" : progress.error().text;
-            if (error != last_error) {
-                log(error.empty()
-                        ? "the payment worker has recovered and is processing payments again"
-                        : error);
-                last_error = error;
-            }
-            context_.poll_waiters(**lease, progress && progress->changed);
-            context_.wait_for_work(!progress               ? ERROR_PAUSE_MS
-                                   : progress->has_pending ? BUSY_PAUSE_MS
-                                                           : IDLE_PAUSE_MS);
-        }
-        context_.stop_jobs();
+        run_payment_engine(context_, stop_requested, log);
     }
 
   private:

@@ -1,4 +1,4 @@
-// The wallet's HTTP server, which serves the API and the web pages and runs the payment worker.
+// The wallet's HTTP server, which serves the API and the web pages and runs the payment engine.
 #pragma once
 
 #include <wallet/api/context.hpp>
@@ -16,7 +16,7 @@ class Server {
         const std::string& address, const Settings& settings);
     virtual ~Server() = default;
 
-    /// Runs the payment worker on the calling thread until `stop_requested` returns true. Calls
+    /// Runs the payment engine (payment_engine.hpp) until `stop_requested` returns true. Calls
     /// `log` when an error first occurs, changes or clears.
     virtual void run(const std::function<bool()>& stop_requested,
                      const std::function<void(std::string_view)>& log) = 0;

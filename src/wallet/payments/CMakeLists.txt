@@ -29,4 +29,5 @@ otento_module(payments
   LIBS fmt::fmt
   SOURCES admin.cpp approvals.cpp audit_log.cpp chat_links.cpp csv_import.cpp history.cpp metadata.cpp payments.cpp
     reconciliation.cpp recovery.cpp rejections.cpp schema.cpp sessions.cpp users.cpp worker.cpp ${schema_source}
-  TESTS payments_test.cpp)
+    contract_calls.cpp index_store.cpp indexer.cpp payment_creation.cpp repair.cpp sender.cpp
+  TESTS engine_test.cpp payments_test.cpp)

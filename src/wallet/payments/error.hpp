@@ -26,4 +26,13 @@ struct Error {
 template <typename T>
 using Outcome = Result<T, Error>;
 
+/// Converts an error of the node client into CHAIN_UNAVAILABLE.
+template <typename T>
+[[nodiscard]] Outcome<T> from_node(Result<T, std::string> result) {
+    if (!result) {
+        return Err(Error(CHAIN_UNAVAILABLE, std::move(result).error()));
+    }
+    return *std::move(result);
+}
+
 }  // namespace otento::payments

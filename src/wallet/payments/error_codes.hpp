@@ -109,6 +109,10 @@ inline constexpr ErrorCode CHAIN_UNAVAILABLE{
     "The wallet cannot read the coin contract from the blockchain nodes, or has not read the "
     "contract's events yet.",
     "Retry with the same Idempotency-Key. If the error persists, check --nodes and the nodes."};
+inline constexpr ErrorCode WALLET_OVERLOADED{
+    "WALLET_OVERLOADED",
+    "The wallet or the user has too many payments in progress. Nothing was stored.",
+    "Retry with the same Idempotency-Key after the time in the Retry-After header."};
 inline constexpr ErrorCode SIGNER_UNAVAILABLE{
     "SIGNER_UNAVAILABLE", "The signer process or its key device could not create a key or sign.",
     "Retry with the same Idempotency-Key. If the error persists, check the signer and its keys."};

@@ -9,6 +9,12 @@
 
 namespace otento::payments {
 
+/// The sender or the recipient of an entry.
+struct Party {
+    std::string id{};       ///< The user's ID. Empty if the address has no user.
+    std::string address{};  ///< In hexadecimal. The zero address stands for a mint or burn.
+};
+
 /// One transfer, mint, burn or bonus in the history.
 struct Entry {
     /// This entry's position as "BLOCK.LOG_INDEX". A client sends it back to get the next page of
@@ -16,8 +22,15 @@ struct Entry {
     std::string cursor{};
     /// The kind of history entry: "transfer" (which includes mints and burns) or "bonus".
     std::string kind{};
+    std::string type{};  ///< Like `kind`, but "mint" and "burn" for those entries.
+    /// The ID of the payment. Empty if the wallet did not make it or a database restore lost it.
+    std::string payment_id{};
+    std::string transaction{};  ///< The transaction's hash in hexadecimal.
+    Party from{};
+    Party to{};
     std::string sender{};    ///< The sender's name. Empty for a mint or an unknown address.
-    std::string receiver{};  ///< The recipient's name. Empty for a burn or an unknown address.
+    std::string receiver{};  ///< The recipient's name. "Treasury" for a burn, and empty for an
+                             ///< unknown address.
     bool outgoing = false;   ///< True if the user whose history was requested sent this payment.
     uint256 amount{};
     std::string category{};

@@ -62,6 +62,7 @@ Outcome<Coin> read_coin(sql::Database& database) {
     TRY(const std::string decimals, read_metadata(database, COIN_DECIMALS_KEY));
     TRY(const std::string chain_id, read_metadata(database, COIN_CHAIN_ID_KEY));
     TRY(const std::string first_block, read_metadata(database, COIN_FIRST_BLOCK_KEY));
+    TRY(out.reference_secret, read_metadata(database, SHARED_SECRET_KEY));
     out.decimals = static_cast<unsigned>(to_number(decimals));
     out.chain_id = to_number(chain_id);
     out.first_block = to_number(first_block);

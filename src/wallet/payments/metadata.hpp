@@ -12,9 +12,9 @@ inline constexpr const char* SCHEMA_VERSION_KEY = "version";
 /// The metadata key under which the wallet stores the number of the next block to scan for contract
 /// events.
 inline constexpr const char* NEXT_EVENT_BLOCK_KEY = "events";
-/// The metadata key under which the wallet stores the position, as "BLOCK.LOG_INDEX", of the last
-/// contract event that it copied into its database.
-inline constexpr const char* LAST_EVENT_KEY = "last event";
+/// The metadata key under which the wallet stores the first block that the table `balances` does
+/// not include. The balances are valid only if it equals the value under NEXT_EVENT_BLOCK_KEY.
+inline constexpr const char* BALANCES_BLOCK_KEY = "balances";
 /// The metadata key under which the approval limit is stored: the most that one administrator may
 /// mint or burn alone, in the coin's smallest unit. Without this entry there is no limit.
 inline constexpr const char* APPROVAL_LIMIT_KEY = "limit";
@@ -44,6 +44,8 @@ struct Coin {
     Address contract{};
     uint64_t chain_id = 0;
     uint64_t first_block = 0;  ///< The block in which the contract was deployed.
+    /// The secret from which the references of payments are derived (contract_calls.hpp).
+    std::string reference_secret{};
 };
 /// Returns the stored coin. Fails with WALLET_NOT_INITIALIZED before `otento-wallet init` has run.
 [[nodiscard]] Outcome<Coin> read_coin(sql::Database& database);

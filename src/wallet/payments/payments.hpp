@@ -1,5 +1,5 @@
 // Idempotent payments with a transactional outbox. A payment is signed and stored in one database
-// transaction; only then does the worker (worker.hpp) send it to a node.
+// transaction; only then does the sender (sender.hpp) send it to a node.
 #pragma once
 
 #include <common/base/uint256.hpp>
@@ -36,13 +36,15 @@ struct PaymentRequest {
     /// The idempotency key. Repeating a request with the same key returns the original payment.
     std::string idempotency_key{};
     /// If true, all administrators share the idempotency key: when another one repeats the request,
-    /// they get the original payment. Only for operations that the treasury key signs.
+    /// they get the original payment. Only for operations that the treasury key signs. Shared
+    /// keys that differ only in a final "#N" are attempts at one payment, and at most one succeeds.
     bool shared_by_admins = false;
 };
 
 /// A stored payment request and the state of its transaction.
 struct Payment {
-    /// A payment is `sending` until its transaction is in a block. The other states are final.
+    /// A payment is `sending` until its transaction is in a block. The other states are final,
+    /// except that a ledger restore makes the successful payments that it undid `sending` again.
     enum class State { sending, done, failed };
 
     std::string id{};
@@ -76,6 +78,25 @@ struct Payment {
                                               const Coin& coin, const User& caller,
                                               const PaymentRequest& request,
                                               const uint256& balance);
+/// A request together with its caller, as one item of a batch.
+struct PaymentOrder {
+    const User* caller = nullptr;
+    const PaymentRequest* request = nullptr;
+    uint256 balance{};  ///< The caller's current balance on the chain. Only transfers use it.
+    /// If set, a user's request fails with this error unless it repeats an earlier request.
+    std::optional<Error> unavailable{};
+};
+/// The payment that an order created or repeated.
+struct CreatedPayment {
+    Payment payment{};
+    /// The signed transaction in hexadecimal. Empty if the payment existed already.
+    std::string raw{};
+};
+/// Like create_payment(), but for many orders in one database transaction. Each order succeeds or
+/// fails by itself; only a database error fails them all.
+[[nodiscard]] Outcome<std::vector<Outcome<CreatedPayment>>> create_payments(
+    sql::Database& database, custody::Signer& signer, const Coin& coin,
+    std::span<const PaymentOrder> orders);
 /// Validates, signs and stores many treasury operations for the administrator `admin`, and returns
 /// their payments in the same order. Stores either all of them or, after an error, none. A request
 /// whose idempotency key was already used yields the existing payment. The treasury account stays
@@ -97,6 +118,8 @@ struct PendingPayment {
     std::string raw{};  ///< The signed transaction in hexadecimal.
     Hash transaction{};
     std::string signer{};  ///< The ID of the account whose key signed the transaction.
+    Address sender{};      ///< The address of that account.
+    uint64_t nonce = 0;
 };
 /// Returns up to `limit` pending payments, oldest first.
 [[nodiscard]] Outcome<std::vector<PendingPayment>> pending_payments(sql::Database& database,
@@ -109,7 +132,11 @@ struct Backlog {
 };
 /// Counts the pending payments and measures how long the oldest has waited.
 [[nodiscard]] Outcome<Backlog> read_backlog(sql::Database& database);
+/// Returns the error of the oldest pending payment that has one, or an empty string.
+[[nodiscard]] Outcome<std::string> read_backlog_error(sql::Database& database);
 
+/// Records errors of pending payments. Each item holds a payment's ID and its error.
+[[nodiscard]] Outcome<void> record_send_errors(sql::Database& database, sql::Executions errors);
 /// Records why a node rejected a pending payment. The payment stays pending and is sent again.
 [[nodiscard]] Outcome<void> record_send_error(sql::Database& database, const std::string& id,
                                               const std::string& error);

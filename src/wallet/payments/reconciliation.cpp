@@ -4,78 +4,81 @@
 #include <wallet/coin/coin.hpp>
 
 #include <algorithm>
-#include <charconv>
-#include <map>
 
 namespace otento::payments {
 namespace {
 
-constexpr size_t BALANCES_PER_BATCH = 500;
-
-constexpr std::string_view SELECT_MOVEMENTS = R"(
-    SELECT sender, receiver, amount FROM entries WHERE kind <> 'bonus' AND block <= $1)";
-
-/// Returns the number of the last block whose contract events are in the wallet's database.
-Outcome<uint64_t> last_block(sql::Database& database) {
-    TRY(const std::string next, read_metadata(database, NEXT_EVENT_BLOCK_KEY));
-    uint64_t out = 0;
-    std::from_chars(next.data(), next.data() + next.size(), out);
-    return out == 0 ? Outcome<uint64_t>(
-                          Err(Error(CHAIN_UNAVAILABLE,
-                                    "cannot reconcile balances: the wallet has not yet read the "
-                                    "coin contract's events from the chain; retry shortly")))
-                    : out - 1;
-}
+/// One statement reads everything, so that all rows describe the same block.
+constexpr std::string_view SELECT_AUDIT = R"(
+    SELECT 'next', '', value, '' FROM marks WHERE name = $1
+    UNION ALL SELECT 'total', address, amount, '' FROM balances WHERE address = $2
+    UNION ALL SELECT * FROM (
+        SELECT 'page', address, amount, (SELECT name FROM people u WHERE u.address = b.address)
+        FROM balances b WHERE address > $3 ORDER BY address LIMIT $4) page
+    UNION ALL SELECT * FROM (
+        SELECT 'ownerless', address, amount, '' FROM balances b
+        WHERE ownerless = 1 AND NOT EXISTS (
+            SELECT 1 FROM people u WHERE u.address = b.address AND u.issuer <> 'recovered')
+        ORDER BY address LIMIT 100) ownerless)";
 
 }  // namespace
 
 bool Reconciliation::matches() const noexcept {
-    return supply == computed && std::ranges::all_of(accounts, [](const Account& account) {
+    return supply == computed && ownerless.empty() &&
+           std::ranges::all_of(accounts, [](const Account& account) {
                return account.computed == account.on_chain;
            });
 }
 
-Outcome<Reconciliation> reconcile(sql::Database& database, coin::NodeClient& node,
-                                  const Coin& coin) {
-    TRY(const uint64_t block, last_block(database));
-    TRY(const auto rows, database.run(SELECT_MOVEMENTS, {static_cast<int64_t>(block)}));
-    std::map<std::string, uint256> balances;
-    for (const sql::Row& row : rows) {
-        const uint256 amount = uint256::parse(row.text(2)).value_or(uint256{});
-        balances[row.text(0)] = balances[row.text(0)] - amount;
-        balances[row.text(1)] = balances[row.text(1)] + amount;
-    }
+Outcome<Reconciliation> reconcile(sql::Database& database, coin::NodeClient& node, const Coin& coin,
+                                  const AuditPage& page) {
     // The zero address is the source of mints and the target of burns, not an account.
-    balances.erase(to_hex0x(Address{}));
+    const std::string zero = to_hex0x(Address{});
+    TRY(const auto rows, database.run(SELECT_AUDIT, {std::string(BALANCES_BLOCK_KEY), zero,
+                                                     std::max(page.after, zero), page.limit + 1}));
     Reconciliation out;
-    std::vector<Bytes> calls;
-    for (const auto& [address, balance] : balances) {
-        TRY(const auto owners,
-            database.run("SELECT name FROM people WHERE address = $1", {address}));
-        out.accounts.push_back({.owner = owners.empty() ? "" : owners[0].text(0),
-                                .address = fixed_from_hex<20>(address).value_or(Address{}),
-                                .computed = balance});
-        out.computed = out.computed + balance;
-        calls.push_back(coin::balance_of(out.accounts.back().address));
-    }
-    for (size_t begin = 0; begin < calls.size(); begin += BALANCES_PER_BATCH) {
-        const size_t end = std::min(calls.size(), begin + BALANCES_PER_BATCH);
-        const auto results = node.call(coin.contract,
-                                       {calls.begin() + static_cast<ptrdiff_t>(begin),
-                                        calls.begin() + static_cast<ptrdiff_t>(end)},
-                                       block);
-        if (!results) {
-            return Err(Error(CHAIN_UNAVAILABLE, results.error()));
-        }
-        for (size_t i = begin; i < end; ++i) {
-            out.accounts[i].on_chain = (*results)[i - begin];
+    uint64_t next_block = 0;
+    for (const sql::Row& row : rows) {
+        const std::string part = row.text(0);
+        const uint256 number = uint256::parse(row.text(2)).value_or(uint256{});
+        if (part == "next") {
+            next_block = number.limbs[0];
+        } else if (part == "total") {
+            out.computed = uint256{} - number;
+        } else {
+            (part == "page" ? out.accounts : out.ownerless)
+                .push_back({.owner = row.text(3),
+                            .address = fixed_from_hex<20>(row.text(1)).value_or(Address{}),
+                            .computed = number});
         }
     }
-    const auto supply = node.call(coin.contract, {coin::total_supply()}, block);
-    if (!supply) {
-        return Err(Error(CHAIN_UNAVAILABLE, supply.error()));
+    if (next_block == 0) {
+        return Err(Error(CHAIN_UNAVAILABLE,
+                         "cannot reconcile balances: the wallet has not yet read the coin "
+                         "contract's events from the chain; retry shortly"));
     }
-    out.supply = supply->front();
+    out.block = next_block - 1;
+    std::ranges::sort(out.accounts, {}, &Account::address);
+    if (std::ssize(out.accounts) > page.limit) {
+        out.accounts.pop_back();
+        out.next = to_hex0x(out.accounts.back().address);
+    }
+    std::vector<Bytes> calls{coin::total_supply()};
+    for (const std::vector<Account>* list : {&out.accounts, &out.ownerless}) {
+        for (const Account& account : *list) {
+            calls.push_back(coin::balance_of(account.address));
+        }
+    }
+    const bool latest = page.at_latest_block || out.block < coin.first_block;
+    TRY(const auto results, from_node(node.call(coin.contract, calls,
+                                                latest ? std::nullopt : std::optional(out.block))));
+    auto result = results.begin();
+    out.supply = *result++;
+    for (std::vector<Account>* list : {&out.accounts, &out.ownerless}) {
+        for (Account& account : *list) {
+            account.on_chain = *result++;
+        }
+    }
     return out;
 }
 

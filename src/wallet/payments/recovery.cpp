@@ -2,6 +2,7 @@
 
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
+#include <wallet/payments/payments.hpp>
 
 #include <fmt/format.h>
 
@@ -13,6 +14,47 @@ std::string derive_user_id(const AccountOrigin& origin, uint64_t generation) {
     const std::string text = fmt::format("user\n{}\n{}\n{}\n{}", generation, origin.issuer.size(),
                                          origin.issuer, origin.subject);
     return to_hex(crypto::keccak256(bytes_of(text))).substr(0, 32);
+}
+
+constexpr std::string_view CLEAR_OWNERLESS = R"(
+    UPDATE balances SET ownerless = 0 WHERE address = $1)";
+constexpr std::string_view SELECT_OWNED_AGAIN = R"(
+    SELECT address FROM balances b WHERE ownerless = 1 AND EXISTS (
+        SELECT 1 FROM people u WHERE u.address = b.address AND u.issuer <> 'recovered'))";
+
+constexpr std::string_view SELECT_CLAIMED = R"(
+    SELECT c.owner, c.address, c.sealed_key, c.person, u.name, b.amount
+    FROM balances b CROSS JOIN account_claims c CROSS JOIN people u
+    WHERE b.ownerless = 1 AND c.address = b.address AND u.id = c.person AND u.active = 1
+      AND NOT EXISTS (SELECT 1 FROM people o WHERE o.id = c.owner AND o.issuer <> 'recovered')
+      AND NOT EXISTS (SELECT 1 FROM payments p WHERE p.signer = c.owner AND p.state = 'sending'))";
+
+/// The nonce is corrected when a node rejects the account's first transaction.
+constexpr std::string_view INSERT_RECOVERED = R"(
+    INSERT INTO people(id, issuer, subject, name, email, role, active, address, sealed_key, nonce,
+                       created_ms)
+    VALUES ($1, 'recovered', $1, $2, '', 'user', 0, $3, $4, 0, $5)
+    ON CONFLICT DO NOTHING)";
+
+/// The time between two attempts to move an account's coins, for example while the coin is paused.
+constexpr uint64_t RECOVERY_RETRY_MS = 60'000;
+
+Outcome<void> recover_account(sql::Database& database, custody::Signer& signer, const Coin& coin,
+                              const sql::Row& claim) {
+    const User lost{.id = claim.text(0),
+                    .name = claim.text(4),
+                    .address = fixed_from_hex<20>(claim.text(1)).value_or(Address{})};
+    const uint256 balance = uint256::parse(claim.text(5)).value_or(uint256{});
+    TRY_VOID(database.run(INSERT_RECOVERED, {lost.id, lost.name, claim.text(1), claim.text(2),
+                                             static_cast<int64_t>(now_ms())}));
+    TRY_VOID(create_payment(database, signer, coin, lost,
+                            {.users = {claim.text(3)},
+                             .amount = balance,
+                             .note = "Coins recovered after a database restore",
+                             .idempotency_key = fmt::format(
+                                 "recovery {} {}", now_ms() / RECOVERY_RETRY_MS, claim.text(5))},
+                            balance));
+    return {};
 }
 
 }  // namespace
@@ -39,6 +81,22 @@ Outcome<void> claim_lost_account(sql::Database& database, custody::Signer& signe
         ON CONFLICT DO NOTHING)",
                           {to_hex0x(key->address), owner, key->stored_key, user_id}));
     return {};
+}
+
+Outcome<void> recover_lost_accounts(sql::Database& database, custody::Signer& signer,
+                                    const Coin& coin) {
+    TRY(const auto owned, database.run(SELECT_OWNED_AGAIN));
+    for (const sql::Row& row : owned) {
+        TRY_VOID(database.run(CLEAR_OWNERLESS, {row.text(0)}));
+    }
+    TRY(const auto claims, database.run(SELECT_CLAIMED));
+    Outcome<void> out;
+    for (const sql::Row& claim : claims) {
+        if (auto recovered = recover_account(database, signer, coin, claim); !recovered) {
+            out = std::move(recovered);
+        }
+    }
+    return out;
 }
 
 }  // namespace otento::payments

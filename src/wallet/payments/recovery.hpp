@@ -4,7 +4,7 @@
 #pragma once
 
 #include <wallet/custody/signer.hpp>
-#include <wallet/payments/error.hpp>
+#include <wallet/payments/metadata.hpp>
 
 #include <string>
 
@@ -28,5 +28,10 @@ struct AccountOrigin {
 [[nodiscard]] Outcome<void> claim_lost_account(sql::Database& database, custody::Signer& signer,
                                                const std::string& user_id,
                                                const AccountOrigin& origin);
+
+/// Creates a payment for the coins of each lost account that a user has claimed. The lost account
+/// appears as a disabled user of the issuer "recovered". Call it only while the index is current.
+[[nodiscard]] Outcome<void> recover_lost_accounts(sql::Database& database, custody::Signer& signer,
+                                                  const Coin& coin);
 
 }  // namespace otento::payments

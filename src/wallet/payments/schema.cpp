@@ -99,6 +99,8 @@ Outcome<void> prepare_tables(sql::Database& database) {
         } else if (version != SCHEMA_VERSION) {
             return Err(written_by_newer_release());
         }
+        // Every backup must contain the secret, because payments' references depend on it.
+        TRY_VOID(init_metadata(database, SHARED_SECRET_KEY, new_id() + new_id()));
         return apply_migrations(database);
     });
 }

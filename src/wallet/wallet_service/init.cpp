@@ -68,6 +68,7 @@ class CoinDeployer {
         environment_.print(fmt::format("deployed {} ({}): contract {}, chain ID {}, block {}",
                                        coin.name, coin.symbol, to_hex0x(coin.contract),
                                        coin.chain_id, coin.first_block));
+        TRY(coin, with_message(payments::read_coin(database_)));
         return options_.demo ? create_demo_users(coin) : Status{};
     }
 
@@ -161,10 +162,9 @@ class CoinDeployer {
                                                         .amount = amount,
                                                         .idempotency_key = "first allowances"},
                                                        uint256{})));
-        payments::PaymentWorker worker(database_, node_, coin);
+        payments::PaymentWorker worker({database_, node_, signer, coin});
         for (bool has_pending = true; has_pending && environment_.sleep_ms(10);) {
-            TRY(const auto progress, with_message(worker.step()));
-            has_pending = progress.has_pending;
+            TRY(has_pending, with_message(worker.step()));
         }
         environment_.print(
             fmt::format("created {} demo users with 1000 {} each", ids.size(), coin.symbol));

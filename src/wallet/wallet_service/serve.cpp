@@ -7,10 +7,12 @@
 #include <wallet/custody/signer_socket.hpp>
 #include <wallet/money/amount.hpp>
 #include <wallet/payments/schema.hpp>
+#include <wallet/sql/postgres.hpp>
 #include <wallet/wallet_service/signer_process.hpp>
 
 #include <fmt/core.h>
 
+#include <sys/resource.h>
 #include <unistd.h>
 
 namespace otento::wallet_service {
@@ -60,6 +62,22 @@ Result<uint256, std::string> parse_limit(std::string_view flag, const std::strin
     return *limit;
 }
 
+/// Returns where the signer stores its daily totals: in the PostgreSQL database, which all
+/// instances share, or else in a SQLite file beside the wallet's.
+std::string totals_location(const Storage& storage) {
+    const std::string database = storage.database_location();
+    return sql::is_postgres(database) ? database : database + "-signer";
+}
+
+/// Raises the limit on open files as far as allowed, because each open page holds a connection.
+void raise_open_files_limit() {
+    rlimit limit{};
+    if (::getrlimit(RLIMIT_NOFILE, &limit) == 0) {
+        limit.rlim_cur = limit.rlim_max;
+        static_cast<void>(::setrlimit(RLIMIT_NOFILE, &limit));
+    }
+}
+
 Result<custody::PolicyOptions, std::string> add_limits(const DailyLimits& limits,
                                                        custody::PolicyOptions policy) {
     TRY(policy.user_daily_limit,
@@ -79,7 +97,9 @@ Result<custody::PolicyOptions, std::string> load_policy(const ServeOptions& opti
     return add_limits(options.limits, {.contract = coin.contract,
                                        .chain_id = coin.chain_id,
                                        .treasury_key = custody::is_device_key(key) ? key : "",
-                                       .decimals = coin.decimals});
+                                       .decimals = coin.decimals,
+                                       .totals_database = totals_location(options.storage),
+                                       .nodes = options.nodes});
 }
 
 }  // namespace
@@ -110,6 +130,7 @@ Status serve_wallet(const ServeOptions& options, const Environment& environment)
                                  .admin_group = options.admin_group,
                                  .auditor_group = options.auditor_group,
                                  .provider = std::move(provider)};
+    raise_open_files_limit();
     TRY(const auto server, api::Server::open(options.listen, settings));
     environment.print(fmt::format("the wallet is listening on http://{}", options.listen));
     const auto should_stop = [&] {
@@ -129,10 +150,13 @@ Status run_signer(const SignerOptions& options, const Environment& environment) 
             "the signer requires three flags: --contract and --chain-id ('otento-wallet init' "
             "prints both values), and --signer (the path of the socket to listen on)"));
     }
-    TRY(const auto policy, add_limits(options.limits, {.contract = *contract,
-                                                       .chain_id = options.chain_id,
-                                                       .treasury_key = options.treasury_key,
-                                                       .decimals = options.decimals}));
+    TRY(const auto policy,
+        add_limits(options.limits, {.contract = *contract,
+                                    .chain_id = options.chain_id,
+                                    .treasury_key = options.treasury_key,
+                                    .decimals = options.decimals,
+                                    .totals_database = totals_location(options.storage),
+                                    .nodes = options.nodes}));
     const SignerConfig config{.master_key_path = options.storage.master_key_path(),
                               .policy = policy,
                               .socket = options.socket};

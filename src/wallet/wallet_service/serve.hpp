@@ -12,7 +12,7 @@ namespace otento::wallet_service {
 /// value means no limit.
 struct DailyLimits {
     std::string per_user{};  ///< The most that one user may pay and give as bonuses per UTC day.
-    std::string total{};  ///< The most that all payments, bonuses and mints may total per UTC day.
+    std::string total{};     ///< The most that all operations together may move per UTC day.
 };
 
 /// The settings of `otento-wallet serve`.
@@ -41,7 +41,7 @@ struct ServeOptions {
 /// before the process starts a second thread, because it may fork the signer.
 [[nodiscard]] Status serve_wallet(const ServeOptions& options, const Environment& environment);
 
-/// The settings of `otento-wallet signer`, which does not read the database.
+/// The settings of `otento-wallet signer`, which does not read the wallet's tables.
 struct SignerOptions {
     Storage storage{};
     std::string socket{};    ///< The path of the Unix socket on which to listen.
@@ -52,6 +52,8 @@ struct SignerOptions {
     std::string treasury_key{};
     unsigned decimals = 2;
     DailyLimits limits{};
+    /// The JSON-RPC URLs of the nodes from which the signer learns that a transaction has failed.
+    std::vector<std::string> nodes{};
 };
 /// Runs a standalone signer until a stop is requested.
 [[nodiscard]] Status run_signer(const SignerOptions& options, const Environment& environment);

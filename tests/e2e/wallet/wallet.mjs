@@ -1,7 +1,9 @@
 // Starts a cluster and a wallet as `scripts/up --wallet` does, and provides clients for the wallet's API.
 import { spawn } from 'node:child_process';
 import { createHmac } from 'node:crypto';
-import { chmodSync, mkdirSync, mkdtempSync, openSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { chmodSync, cpSync, mkdirSync, mkdtempSync, openSync, readFileSync, readdirSync, rmSync,
+    statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { check, freePorts, run, removeFolder, until } from '../lib.mjs';
@@ -84,19 +86,32 @@ export class Postgres {
         check(made.code === 0, made.stderr);
         const server = new Postgres();
         server.url = `postgres://wallet@127.0.0.1:${port}/postgres`;
-        server.process = spawn(as[0], [...as.slice(1), join(programs, 'postgres'), '-D', join(folder, 'data'), '-p',
-            String(port), '-h', '127.0.0.1', '-k', ''], { stdio: 'ignore' });
-        await until('PostgreSQL is ready',
-            async () => (await run(join(programs, 'pg_isready'), ['-h', '127.0.0.1', '-p', String(port)])).code === 0);
+        server.launch = async () => {
+            server.process = spawn(as[0], [...as.slice(1), join(programs, 'postgres'), '-D', join(folder, 'data'), '-p',
+                String(port), '-h', '127.0.0.1', '-k', ''], { stdio: 'ignore' });
+            await until('PostgreSQL is ready', async () =>
+                (await run(join(programs, 'pg_isready'), ['-h', '127.0.0.1', '-p', String(port)])).code === 0);
+        };
+        await server.launch();
         return server;
+    }
+
+    /** Closes all connections, stops the server and starts it again. */
+    async restart() {
+        this.process.kill('SIGINT');
+        await once(this.process, 'exit');
+        await this.launch();
     }
 }
 
 export class Wallet {
     start;  // The response of /api/start.
 
-    /** Starts a cluster and a wallet. With `postgres`, the wallet uses its own PostgreSQL server instead of a file. */
-    static async start({ otento, postgres = false }) {
+    /**
+     * Starts a cluster and a wallet. With `postgres`, the wallet uses its own PostgreSQL server instead of a file. With
+     * `fileKeys`, it uses neither KMS nor a PKCS#11 token. `blockTime` is the cluster's --raftblocktime.
+     */
+    static async start({ otento, postgres = false, fileKeys = false, blockTime = 0 }) {
         const wallet = new Wallet();
         const programs = dirname(otento);
         wallet.dir = mkdtempSync(join(tmpdir(), 'otento-wallet-'));
@@ -107,13 +122,15 @@ export class Wallet {
             check(code === 0, `otento-fleet ${args.join(' ')}: ${stderr}`);
             return JSON.parse(stdout);
         };
-        const { balancer, nodes } = await wallet.fleet('up', '--any-ports');
+        const { balancer, nodes } = await wallet.fleet('up', '--any-ports',
+            ...blockTime ? ['--raftblocktime', String(blockTime)] : []);
         wallet.nodes = nodes;
         wallet.balancer = balancer;
         const [port, databasePort] = await freePorts(2);
         if (postgres) wallet.database = await Postgres.start(join(wallet.dir, 'postgres'), databasePort);
         wallet.url = `http://127.0.0.1:${port}`;
-        if (postgres) {
+        wallet.keys = [];
+        if (postgres && !fileKeys) {
             // As on AWS, the treasury key never leaves KMS.
             const [kmsPort] = await freePorts(1);
             wallet.cloud = new Emulator({ port: kmsPort, dir: wallet.dir });
@@ -125,7 +142,7 @@ export class Wallet {
                 '--master-key', `kms:${sealing.KeyMetadata.KeyId}`];
             wallet.env = { ...process.env, ...wallet.cloud.env };
         }
-        if (!postgres) await wallet.useToken();
+        if (!postgres && !fileKeys) await wallet.useToken();
         const made = await run(wallet.program, ['init', '--demo', ...wallet.args(), ...wallet.keys],
             { env: wallet.env });
         check(made.code === 0, made.stderr);
@@ -158,6 +175,73 @@ export class Wallet {
         this.process = spawn(this.program, ['serve', ...logIn, '--chat-secret', join(this.dir, 'chat'),
             '--listen', this.url.slice(7), ...this.args()], { stdio: ['ignore', log, log], env: this.env });
         await until('the wallet serves', async () => (await fetch(`${this.url}/api/start`)).ok);
+    }
+
+    /** Kills the wallet and waits until it has exited. */
+    async stop() {
+        if (this.process.kill('SIGKILL')) await once(this.process, 'exit');
+    }
+
+    /** Runs SQL on the wallet's database and returns the rows as arrays of strings. */
+    async sql(statement) {
+        const script = 'import sqlite3, sys\nwith sqlite3.connect(sys.argv[1], timeout=60) as database:\n'
+            + '    for row in database.execute(sys.argv[2]): print(*row, sep="|")';
+        const { code, stdout, stderr } = await run(...this.database ? ['psql', ['-XAtqc', statement, this.database.url]]
+            : ['python3', ['-c', script, join(this.dir, 'wallet', 'wallet.db'), statement]], { timeout: 600_000 });
+        check(code === 0, stderr);
+        return stdout.split('\n').filter(Boolean).map((line) => line.split('|'));
+    }
+
+    /** Backs up the database while the wallet runs, and returns the path for restoreDatabase. */
+    async backUpDatabase() {
+        const path = join(mkdtempSync(join(this.dir, 'backup-')), 'database');
+        const script = 'import sqlite3, sys\nsqlite3.connect(sys.argv[1]).backup(sqlite3.connect(sys.argv[2]))';
+        const { code, stderr } = await run(...this.database
+            ? ['pg_dump', ['--clean', '--if-exists', '--file', path, this.database.url]]
+            : ['python3', ['-c', script, join(this.dir, 'wallet', 'wallet.db'), path]]);
+        check(code === 0, stderr);
+        return path;
+    }
+
+    /** Stops the wallet, replaces its database with a backup, and starts it again. */
+    async restoreDatabase(path) {
+        await this.stop();
+        if (this.database) {
+            const { code, stderr } = await run('psql', ['-Xq1', '-v', 'ON_ERROR_STOP=1', '-f', path, this.database.url]);
+            check(code === 0, stderr);
+        } else {
+            const file = join(this.dir, 'wallet', 'wallet.db');
+            for (const suffix of ['-wal', '-shm']) rmSync(file + suffix, { force: true });
+            cpSync(path, file);
+        }
+        await this.serve();
+    }
+
+    /** Stops the cluster, calls `work`, and starts the cluster again. The wallet keeps running. */
+    async withoutLedger(work) {
+        await this.fleet('down');
+        const result = await work();
+        const { balancer } = await this.fleet('up');
+        check(balancer === this.balancer, 'the load balancer keeps its address');
+        return result;
+    }
+
+    /** Copies the stopped cluster's data, and returns the path for restoreLedger. */
+    backUpLedger() {
+        const path = mkdtempSync(join(this.dir, 'backup-'));
+        return this.withoutLedger(() => {
+            cpSync(join(this.dir, 'ledger'), path, { recursive: true, filter: (file) => !statSync(file).isSocket() });
+            return path;
+        });
+    }
+
+    /** Takes the cluster back to a backup. `afterwards` runs while the cluster is still stopped. */
+    restoreLedger(path, afterwards = () => {}) {
+        return this.withoutLedger(() => {
+            rmSync(join(this.dir, 'ledger'), { recursive: true });
+            cpSync(path, join(this.dir, 'ledger'), { recursive: true });
+            return afterwards();
+        });
     }
 
     /** Starts and returns a second wallet on the same database. */

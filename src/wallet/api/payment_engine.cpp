@@ -1,0 +1,153 @@
+#include <wallet/api/payment_engine.hpp>
+
+#include <wallet/api/jobs.hpp>
+#include <wallet/payments/sender.hpp>
+
+#include <fmt/format.h>
+
+#include <thread>
+
+namespace otento::api {
+namespace {
+
+/// The longest time between two checks for deferred responses that are due.
+constexpr uint32_t RESPONSE_TICK_MS = 50;
+constexpr size_t LOG_LINES_QUEUED_MAX = 100;
+
+class PaymentEngine {
+  public:
+    explicit PaymentEngine(Context& context) : context_(context) {}
+
+    sql::DbResult<void> run(const std::function<bool()>& stop_requested,
+                            const std::function<void(std::string_view)>& log) {
+        TRY(const auto for_indexer, context_.database_pool.acquire());
+        TRY(const auto for_sender, context_.database_pool.acquire());
+        TRY(const auto for_responses, context_.database_pool.acquire());
+        // Everything that the indexer writes can be read from the ledger again.
+        TRY_VOID(for_indexer->set_durable(false));
+        {
+            const std::jthread indexer([&] { run_indexer(*for_indexer); });
+            const std::jthread sender([&] { run_sender(*for_sender); });
+            const std::jthread intake([&] { run_intake(); });
+            const std::jthread jobs([&] {
+                run_jobs(context_, background_jobs(),
+                         [&](std::string_view line) { queue_log(std::string(line)); });
+            });
+            run_responses(*for_responses, stop_requested, log);
+            stopping_ = true;
+            context_.stop_jobs();
+            context_.outbox.to_sender.close();
+            context_.outbox.to_indexer.close();
+        }
+        return for_indexer->set_durable(true);
+    }
+
+  private:
+    void queue_log(std::string line) { static_cast<void>(log_lines_.try_push(std::move(line))); }
+
+    /// Logs a thread's error if it differs from `last`, which is its previous one.
+    void report(std::string_view activity, std::string error, std::string& last) {
+        if (error != last) {
+            queue_log(error.empty() ? fmt::format("the wallet is {} again", activity) : error);
+            last = std::move(error);
+        }
+    }
+
+    void run_indexer(sql::Database& database) {
+        coin::NodeClient node(context_.settings.nodes);
+        payments::Indexer indexer(database, node, context_.coin, context_.outbox);
+        std::string last_error;
+        while (!stopping_) {
+            const auto changes = indexer.step();
+            report("reading the ledger", changes ? "" : changes.error().text, last_error);
+            if (changes) {
+                context_.change_count = changes->next_block;
+                context_.intake.confirm(*changes);
+                context_.live.publish(*changes, payments::now_ms());
+                if (!changes->confirmed.empty()) {
+                    notify_changed();
+                }
+                if (!changes->notice.empty()) {
+                    queue_log(changes->notice);
+                }
+            }
+            if (!indexer_started_.exchange(true)) {
+                indexer_started_.notify_all();
+            }
+            indexer.wait();
+        }
+        indexer_started_ = true;
+        indexer_started_.notify_all();
+    }
+
+    void run_sender(sql::Database& database) {
+        coin::NodeClient node(context_.settings.nodes);
+        payments::Sender sender({database, node, context_.signer(), context_.coin},
+                                context_.outbox);
+        std::string last_error;
+        while (!stopping_) {
+            const auto finished = sender.step();
+            report("sending payments", finished ? "" : finished.error().text, last_error);
+            if (finished && !finished->empty()) {
+                context_.intake.mark_changed(*finished);
+                notify_changed();
+            }
+            sender.wait();
+        }
+    }
+
+    void run_intake() {
+        // Whether a bonus may be accepted depends on whether the index is behind.
+        indexer_started_.wait(false);
+        while (!stopping_) {
+            context_.intake.store_queued();
+        }
+    }
+
+    void notify_changed() {
+        changed_ = true;
+        context_.wake_responder();
+    }
+
+    void run_responses(sql::Database& database, const std::function<bool()>& stop_requested,
+                       const std::function<void(std::string_view)>& log) {
+        uint64_t streams_due_ms = 0;
+        uint64_t rested_ms = 0;
+        while (!stop_requested()) {
+            context_.intake.poll(database);
+            const uint64_t began_ms = payments::now_ms();
+            // Changes come with every block. Slow polls must not take most of a processor.
+            const bool changed = began_ms >= rested_ms && changed_.exchange(false);
+            context_.poll_waiters(database, changed);
+            if (changed) {
+                rested_ms =
+                    began_ms + 5 * (std::max(payments::now_ms(), began_ms + 1) - began_ms - 1);
+            }
+            if (began_ms >= streams_due_ms) {
+                context_.live.respond_due(began_ms);
+                streams_due_ms = began_ms + RESPONSE_TICK_MS;
+            }
+            for (const std::string& line : log_lines_.drain()) {
+                log(line);
+            }
+            context_.wait_for_work(RESPONSE_TICK_MS);
+        }
+    }
+
+    Context& context_;
+    std::atomic<bool> stopping_ = false;
+    std::atomic<bool> indexer_started_ = false;
+    std::atomic<bool> changed_ = false;  ///< True if a payment has finished since the last poll.
+    Inbox<std::string> log_lines_{LOG_LINES_QUEUED_MAX};
+};
+
+}  // namespace
+
+void run_payment_engine(Context& context, const std::function<bool()>& stop_requested,
+                        const std::function<void(std::string_view)>& log) {
+    if (const auto ran = PaymentEngine(context).run(stop_requested, log); !ran) {
+        log(ran.error().text);
+    }
+}
+
+}  // namespace otento::api

@@ -1,0 +1,132 @@
+#include <wallet/payments/contract_calls.hpp>
+
+#include <common/base/hex.hpp>
+#include <common/crypto/keccak.hpp>
+#include <ledger/types/transaction.hpp>
+#include <wallet/coin/coin.hpp>
+
+#include <fmt/format.h>
+
+namespace otento::payments {
+namespace {
+
+constexpr uint64_t BASE_GAS = 300'000;
+constexpr uint64_t GAS_PER_RECIPIENT = 60'000;
+
+/// Returns the idempotency key without the attempt number, which ends a shared key as "#N".
+std::string_view key_without_attempt(const PaymentRequest& request) {
+    const std::string_view key = request.idempotency_key;
+    const size_t mark = key.find_last_not_of("0123456789");
+    const bool numbered = request.shared_by_admins && mark != std::string_view::npos &&
+                          key[mark] == '#' && mark + 1 < key.size();
+    return numbered ? key.substr(0, mark) : key;
+}
+
+/// Returns a payment's reference. The ledger stores it, so its input format must not change. The
+/// secret keeps others from predicting a reference and using it up.
+Hash reference_of(const Coin& coin, const User& caller, const PaymentRequest& request,
+                  const Address& first_user, std::string_view salt) {
+    return crypto::keccak256(bytes_of(
+        fmt::format("reference\n{}\n{}\n{}\n{}\n{}\n{}", coin.reference_secret,
+                    request.shared_by_admins ? "" : to_hex(caller.address), to_string(request.kind),
+                    to_hex(first_user), salt, key_without_attempt(request))));
+}
+
+}  // namespace
+
+Bytes encode_contract_call(const Coin& coin, const User& caller, const PaymentRequest& request,
+                           const std::vector<Address>& users, std::string_view salt) {
+    const Hash ref =
+        reference_of(coin, caller, request, users.empty() ? Address{} : users[0], salt);
+    Bytes out;
+    switch (request.kind) {
+        case Kind::transfer:
+            return coin::transfer(users[0], request.amount, ref);
+        case Kind::mint:
+            return coin::mint(users[0], request.amount, ref);
+        case Kind::burn:
+            return coin::burn(users[0], request.amount, ref);
+        case Kind::bonus:
+            out = coin::give_bonus(users[0], request.amount, coin::short_text(request.category),
+                                   crypto::keccak256(bytes_of(request.note)));
+            break;
+        case Kind::grant:
+            out = coin::grant_allowances(users, std::vector<uint256>(users.size(), request.amount));
+            break;
+        case Kind::period:
+            out = coin::begin_period();
+            break;
+        case Kind::pause:
+        case Kind::resume:
+            out = coin::pause(request.kind == Kind::pause);
+            break;
+    }
+    append(out, ref);
+    return out;
+}
+
+uint64_t gas_limit_for(size_t users) noexcept {
+    return BASE_GAS + GAS_PER_RECIPIENT * users;
+}
+
+std::string reference_in(BytesView data) {
+    return data.size() < Hash::SIZE ? std::string() : to_hex(data.last(Hash::SIZE));
+}
+
+Outcome<std::vector<std::optional<LostTransaction>>> find_lost_transactions(
+    sql::Database& database, std::span<const ContractCall> calls) {
+    sql::Executions keys;
+    for (const ContractCall& call : calls) {
+        keys.push_back({reference_in(call.data), to_hex0x(call.sender)});
+    }
+    TRY(const auto found,
+        database.run_each(
+            "SELECT raw, block, log_index FROM lost_transactions WHERE ref = $1 AND sender = $2",
+            std::move(keys)));
+    std::vector<std::optional<LostTransaction>> out(calls.size());
+    for (size_t i = 0; i < calls.size(); ++i) {
+        for (const sql::Row& row : found[i]) {
+            const Bytes raw = from_hex(row.text(0)).value_or(Bytes{});
+            if (const auto transaction = types::decode_transaction(raw)) {
+                out[i] =
+                    LostTransaction{.raw = raw,
+                                    .call = {.sender = calls[i].sender, .data = transaction->data},
+                                    .nonce = static_cast<int64_t>(transaction->nonce),
+                                    .block = row.number(1),
+                                    .log_index = row.number(2)};
+            }
+        }
+    }
+    return out;
+}
+
+Outcome<void> store_lost_transactions(sql::Database& database,
+                                      std::span<const LostTransaction> lost) {
+    constexpr std::string_view INSERT = R"(
+        INSERT INTO lost_transactions(ref, sender, raw, block, log_index)
+        VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING)";
+    sql::Executions rows;
+    for (const LostTransaction& one : lost) {
+        rows.push_back({reference_in(one.call.data), to_hex0x(one.call.sender), to_hex0x(one.raw),
+                        one.block, one.log_index});
+    }
+    TRY_VOID(database.run_each(INSERT, std::move(rows)));
+    return {};
+}
+
+Outcome<void> adopt_lost_transaction(sql::Database& database, const std::string& id,
+                                     const LostTransaction& lost) {
+    constexpr std::string_view ADOPT = R"(
+        UPDATE payments SET raw = $2, tx = $3, nonce = $4, block = $5, log_index = $6,
+                            state = 'done', failure = '', replay = 0
+        WHERE id = $1 AND state NOT IN ('done', 'failed'))";
+    return sql::transact(database, [&]() -> Outcome<void> {
+        TRY_VOID(database.run(ADOPT, {id, to_hex0x(lost.raw), to_hex0x(crypto::keccak256(lost.raw)),
+                                      lost.nonce, lost.block, lost.log_index}));
+        TRY_VOID(database.run("DELETE FROM lost_transactions WHERE ref = $1 AND sender = $2",
+                              {reference_in(lost.call.data), to_hex0x(lost.call.sender)}));
+        return {};
+    });
+}
+
+}  // namespace otento::payments

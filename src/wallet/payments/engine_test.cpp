@@ -1,0 +1,202 @@
+// Tests the stored side of the payment engine: migrations, batches, the index and recovery.
+// tests/e2e/wallet-recovery.mjs tests the same rules against a cluster.
+#include <wallet/payments/history.hpp>
+#include <wallet/payments/index_store.hpp>
+#include <wallet/payments/recovery.hpp>
+#include <wallet/payments/schema.hpp>
+
+#include <common/base/hex.hpp>
+#include <ledger/types/transaction.hpp>
+#include <wallet/coin/coin.hpp>
+#include <wallet/custody/local_signer.hpp>
+
+#include <gtest/gtest.h>
+
+namespace otento::payments {
+namespace {
+
+class EngineTest : public ::testing::Test {
+  protected:
+    EngineTest() {
+        EXPECT_TRUE(prepare_tables(*database));
+        EXPECT_TRUE(rebuild_balances(*database, coin));
+        EXPECT_TRUE(
+            register_user(*database, signer, {.issuer = TREASURY_ID, .subject = TREASURY_ID}));
+        ann = user("Ann");
+        ben = user("Ben");
+        admin = user("Aoi", Role::admin);
+    }
+    User user(const std::string& name, Role role = Role::user) {
+        return *register_user(*database, signer,
+                              {.issuer = "demo", .subject = name, .name = name, .role = role});
+    }
+    PaymentRequest to_ben(uint64_t amount, const std::string& key,
+                          Kind kind = Kind::transfer) const {
+        return {.kind = kind,
+                .users = {ben.id},
+                .amount = amount,
+                .note = "Thanks",
+                .idempotency_key = key};
+    }
+    static coin::Log transfer_log(uint64_t block, const Address& from, const Address& to,
+                                  uint64_t amount, const Hash& transaction = {}) {
+        return {.block = block,
+                .transaction = transaction,
+                .topics = {coin::event_topics(true)[0], uint256::from(from).to_be(),
+                           uint256::from(to).to_be()},
+                .data = coin::encode_arguments({uint256(amount)})};
+    }
+    /// Stores one block with one log. Block N has the timestamp 1000 * N.
+    bool index(const coin::Log& log) {
+        return *store_events(*database, {.first = log.block,
+                                         .last = {.block = log.block},
+                                         .logs = {log},
+                                         .times_ms = {{log.block, 1000 * log.block}}});
+    }
+    uint256 indexed_balance(const Address& address) {
+        return **read_indexed_balance(*database, coin, address);
+    }
+    std::vector<PendingPayment> pending() { return *pending_payments(*database, 100); }
+    static types::Transaction decoded(const PendingPayment& payment) {
+        return *types::decode_transaction(*from_hex(payment.raw));
+    }
+
+    std::unique_ptr<sql::Database> database = *sql::open_database(":memory:");
+    SystemClock clock;
+    custody::LocalSigner signer{
+        Hash{}, {.chain_id = 1337, .user_daily_limit = 100, .total_daily_limit = 1'000}, clock};
+    Coin coin{.symbol = "SUN", .chain_id = 1337, .first_block = 1};
+    User ann;
+    User ben;
+    User admin;
+};
+
+TEST_F(EngineTest, applies_each_migration_once_and_rejects_unknown_ones) {
+    ASSERT_TRUE(prepare_tables(*database));
+    EXPECT_EQ(database->run("SELECT name FROM migrations")->size(), migrations().size());
+    EXPECT_NE(*read_metadata(*database, SCHEMA_VERSION_KEY), "1") << "older releases accept 1";
+    ASSERT_TRUE(database->run("INSERT INTO migrations VALUES ('999-future', 0)"));
+    EXPECT_TRUE(prepare_tables(*database).error().text.contains("newer release"));
+}
+
+TEST_F(EngineTest, decides_each_order_of_a_batch_by_itself) {
+    const PaymentRequest requests[] = {to_ben(40, "a"),
+                                       to_ben(40, "a"),
+                                       to_ben(41, "a"),
+                                       to_ben(70, "above the limit"),
+                                       to_ben(500, "above the balance"),
+                                       to_ben(60, "b")};
+    std::vector<PaymentOrder> orders;
+    for (const PaymentRequest& request : requests) {
+        orders.push_back({.caller = &ann, .request = &request, .balance = 200});
+    }
+    const auto results = *create_payments(*database, signer, coin, orders);
+    EXPECT_EQ(results[1]->payment.id, results[0]->payment.id);
+    EXPECT_EQ(results[2].error().code, IDEMPOTENCY_KEY_REUSED);
+    EXPECT_EQ(results[3].error().code, SIGNING_POLICY_VIOLATION);
+    EXPECT_EQ(results[4].error().code, INSUFFICIENT_FUNDS);
+    ASSERT_TRUE(results[5]) << results[5].error().text;
+    ASSERT_EQ(pending().size(), 2u);
+    EXPECT_EQ(decoded(pending()[1]).nonce, 1u) << "rejected orders leave no gap";
+}
+
+TEST_F(EngineTest, stores_all_treasury_payments_or_none) {
+    std::vector<PaymentRequest> requests{to_ben(600, "a", Kind::mint),
+                                         to_ben(600, "b", Kind::mint)};
+    EXPECT_EQ(create_treasury_payments(*database, signer, coin, admin, requests).error().code,
+              SIGNING_POLICY_VIOLATION);
+    EXPECT_TRUE(pending().empty());
+    requests[0].amount = 400;
+    const auto first = create_treasury_payments(*database, signer, coin, admin, requests);
+    ASSERT_TRUE(first) << "the rejected batch must not count toward the limit";
+    EXPECT_EQ(create_treasury_payments(*database, signer, coin, admin, requests)->back().id,
+              first->back().id);
+    EXPECT_EQ(pending().size(), 2u);
+}
+
+TEST_F(EngineTest, gives_attempts_at_a_shared_key_one_reference) {
+    const auto reference = [&](const User& caller, const std::string& key, bool shared) {
+        PaymentRequest request = to_ben(1, key, Kind::mint);
+        request.shared_by_admins = shared;
+        return reference_in(encode_contract_call(coin, caller, request, {ben.address}, ""));
+    };
+    EXPECT_EQ(reference(admin, "may", true), reference(ann, "may#2", true));
+    EXPECT_NE(reference(admin, "may", true), reference(admin, "may2", true));
+    EXPECT_NE(reference(admin, "order#1", false), reference(admin, "order#2", false));
+    EXPECT_NE(reference(admin, "may", false), reference(ann, "may", false));
+}
+
+TEST_F(EngineTest, takes_over_a_lost_bonus_instead_of_giving_it_again) {
+    ASSERT_TRUE(create_payment(*database, signer, coin, ann, to_ben(5, "a", Kind::bonus), {}));
+    const PendingPayment sent = pending().front();
+    const LostTransaction lost{.raw = *from_hex(sent.raw),
+                               .call = {.sender = ann.address, .data = decoded(sent).data},
+                               .block = 7};
+    ASSERT_TRUE(database->run("DELETE FROM payments"));
+    ASSERT_TRUE(store_lost_transactions(*database, {&lost, 1}));
+    EXPECT_EQ(
+        create_payment(*database, signer, coin, ann, to_ben(6, "a", Kind::bonus), {}).error().code,
+        IDEMPOTENCY_KEY_REUSED);
+    const auto again =
+        create_payment(*database, signer, coin, ann, to_ben(5, "a", Kind::bonus), {});
+    EXPECT_EQ(again->transaction, sent.transaction);
+    EXPECT_EQ((*find_payment(*database, again->id))->block, 7u);
+    EXPECT_TRUE(pending().empty());
+}
+
+TEST_F(EngineTest, confirms_by_events_and_reopens_after_a_rewind) {
+    const Payment payment = *create_payment(*database, signer, coin, ann, to_ben(30, "a"), 100);
+    ASSERT_TRUE(index(transfer_log(1, {}, ann.address, 100)));
+    EXPECT_FALSE(index(transfer_log(3, {}, ann.address, 1))) << "block 2 is missing";
+    for (int instance = 0; instance < 2; ++instance) {
+        ASSERT_TRUE(index(transfer_log(2, ann.address, ben.address, 30, payment.transaction)));
+    }
+    EXPECT_EQ(indexed_balance(ann.address), uint256(70));
+    EXPECT_TRUE(pending().empty());
+
+    EXPECT_EQ(*rewind_index(*database, 2), 1u);
+    ASSERT_TRUE(rebuild_balances(*database, coin));
+    EXPECT_EQ(indexed_balance(ann.address), uint256(100));
+    EXPECT_EQ((*find_payment(*database, payment.id))->block, 0u);
+    EXPECT_EQ(pending().size(), 1u);
+    EXPECT_EQ(read_index_position(*database, coin)->checkpoints.back().block, 1u);
+}
+
+TEST_F(EngineTest, pages_and_filters_the_history) {
+    ASSERT_TRUE(index(transfer_log(1, {}, ann.address, 100)));
+    ASSERT_TRUE(index(transfer_log(2, ann.address, ben.address, 30)));
+    ASSERT_TRUE(index(transfer_log(3, ann.address, {}, 5)));
+    const auto types = [&](const HistoryFilter& filter, int64_t limit) {
+        const auto entries = *read_history(*database, ann, filter, limit);
+        std::string out;
+        for (const Entry& entry : entries) {
+            out += entry.type + " ";
+        }
+        return out;
+    };
+    EXPECT_EQ(types({}, 2), "burn transfer ");
+    EXPECT_EQ(types({.before = "2.0"}, 2), "mint ");
+    EXPECT_EQ(types({.from_ms = 2'000, .to_ms = 3'000}, 9), "transfer ");
+    EXPECT_EQ(types({.from_ms = 1'001, .to_ms = 9'000}, 9), "burn transfer ");
+    EXPECT_EQ(types({.from_ms = 9'000}, 9), "");
+}
+
+TEST_F(EngineTest, moves_the_coins_of_a_lost_identity_to_its_user) {
+    const AccountOrigin imported{.issuer = IMPORT_ISSUER, .subject = "ann@example.com"};
+    const Address lost = signer.make_key(*new_user_id(*database, imported))->address;
+    ASSERT_TRUE(index(transfer_log(1, {}, lost, 80)));
+    ASSERT_TRUE(recover_lost_accounts(*database, signer, coin));
+    EXPECT_TRUE(pending().empty()) << "nobody has proven the identity";
+    ASSERT_TRUE(claim_lost_account(*database, signer, ann.id, imported));
+    for (int run = 0; run < 2; ++run) {
+        ASSERT_TRUE(recover_lost_accounts(*database, signer, coin));
+    }
+    ASSERT_EQ(pending().size(), 1u);
+    EXPECT_EQ(types::recover_sender(decoded(pending()[0])), lost);
+    const Payment payment = **find_payment(*database, pending()[0].id);
+    EXPECT_EQ(payment.receiver, ann.id);
+    EXPECT_EQ(payment.amount, uint256(80));
+}
+
+}  // namespace
+}  // namespace otento::payments

@@ -1,0 +1,497 @@
+// Validates, signs and stores payments. Each step handles a whole batch of requests, so the number
+// of round trips to the database and the signer does not depend on the size of the batch.
+#include <wallet/payments/payments.hpp>
+
+#include <common/base/hex.hpp>
+#include <common/crypto/keccak.hpp>
+#include <wallet/money/amount.hpp>
+#include <wallet/payments/contract_calls.hpp>
+#include <wallet/payments/payment_rows.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace otento::payments {
+namespace {
+
+constexpr size_t NOTE_CHARACTERS_MAX = 280;
+constexpr size_t IDEMPOTENCY_KEY_BYTES_MAX = 100;
+/// The most payments of one user that may be pending. A node holds as many behind a nonce gap.
+constexpr size_t PENDING_PER_USER_MAX = 1'000;
+/// The most treasury operations in one request to the signer.
+constexpr size_t SIGNED_AT_ONCE_MAX = 1'000;
+
+constexpr std::string_view INSERT_PAYMENT = R"(
+    INSERT INTO payments(id, person, once, wish, kind, receiver, amount, category, note, signer,
+                         nonce, raw, tx, state, failure, block, created_ms)
+    VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, 'sending', '', 0, $14))";
+
+bool requires_admin(Kind kind) {
+    return kind != Kind::transfer && kind != Kind::bonus;
+}
+
+/// Returns the number of Unicode code points in UTF-8 text.
+size_t characters_in(std::string_view text) {
+    return static_cast<size_t>(std::ranges::count_if(
+        text, [](char c) { return (static_cast<uint8_t>(c) & 0xc0) != 0x80; }));
+}
+
+/// Checks the rules for a payment request that need no database access.
+Outcome<void> validate_request(const User& caller, const PaymentRequest& request) {
+    if (requires_admin(request.kind) && caller.role != Role::admin) {
+        return Err(Error(PERMISSION_DENIED, "this operation requires the admin role"));
+    }
+    if (request.idempotency_key.empty() ||
+        request.idempotency_key.size() > IDEMPOTENCY_KEY_BYTES_MAX) {
+        return Err(Error(IDEMPOTENCY_KEY_REQUIRED,
+                         "this request needs an Idempotency-Key header of 1 to 100 bytes"));
+    }
+    if (characters_in(request.note) > NOTE_CHARACTERS_MAX) {
+        return Err(Error(INVALID_REQUEST, fmt::format("the message is longer than {} characters",
+                                                      NOTE_CHARACTERS_MAX)));
+    }
+    if (request.category.size() > 32) {
+        return Err(Error(INVALID_REQUEST, "the category is longer than 32 bytes"));
+    }
+    if (request.users.size() > size_t{RECIPIENTS_MAX}) {
+        return Err(
+            Error(INVALID_REQUEST,
+                  fmt::format("a transaction can have at most {} recipients", RECIPIENTS_MAX)));
+    }
+    const bool moves_coins = request.kind == Kind::transfer || request.kind == Kind::bonus ||
+                             request.kind == Kind::mint || request.kind == Kind::burn;
+    if (moves_coins && request.users.size() != 1) {
+        return Err(Error(INVALID_REQUEST,
+                         "a transfer, bonus, mint or burn must name exactly one user: the "
+                         "recipient, or the user whose coins are burned"));
+    }
+    if (moves_coins && request.amount.is_zero()) {
+        return Err(Error(INVALID_AMOUNT, "the amount must be greater than zero"));
+    }
+    if (request.kind == Kind::bonus && request.note.empty()) {
+        return Err(Error(INVALID_REQUEST, "a bonus needs a message that gives the reason"));
+    }
+    return {};
+}
+
+/// Returns false if PostgreSQL would reject a text of the request, and with it the whole batch.
+bool is_storable(const PaymentRequest& request) {
+    return is_storable_text(request.idempotency_key) && is_storable_text(request.note) &&
+           is_storable_text(request.category) &&
+           std::ranges::all_of(request.users, is_storable_text);
+}
+
+/// An order on its way to becoming a payment.
+struct Draft {
+    const PaymentOrder* order = nullptr;
+    std::string owner{};  ///< The ID of the account whose key signs.
+    std::string hash{};   ///< The request hash.
+    /// Not empty if another administrator used the shared idempotency key for another request.
+    std::string salt{};
+    ContractCall call{};
+    /// True if the draft must be signed without other drafts of its owner, because the signer has
+    /// rejected them together.
+    bool alone = false;
+    std::optional<Outcome<CreatedPayment>> result{};
+
+    [[nodiscard]] const PaymentRequest& request() const { return *order->request; }
+    [[nodiscard]] const User& caller() const { return *order->caller; }
+};
+using Drafts = std::vector<Draft*>;
+
+/// What a user has sent that is not in a block yet.
+struct Outstanding {
+    size_t count = 0;
+    uint256 transferred{};
+};
+
+/// Creates the payments of one batch inside the caller's database transaction.
+class PaymentBatch {
+  public:
+    PaymentBatch(sql::Database& database, custody::Signer& signer, const Coin& coin,
+                 bool all_or_nothing)
+        : database_(database), signer_(signer), coin_(coin), all_or_nothing_(all_or_nothing) {}
+
+    /// Gives every draft a result. A draft that depends on the outcome of another one, such as a
+    /// repetition, waits for a later round.
+    Outcome<void> run(std::vector<Draft>& all) {
+        TRY_VOID(lock_owners(all));
+        for (;;) {
+            Drafts open;
+            for (Draft& draft : all) {
+                open.push_back(&draft);
+            }
+            TRY_VOID(drop_finished(open));
+            if (open.empty()) {
+                return {};
+            }
+            TRY_VOID(find_existing(open));
+            TRY_VOID(drop_finished(open));
+            postpone_dependent(open);
+            TRY_VOID(encode_calls(open));
+            TRY_VOID(drop_finished(open));
+            TRY_VOID(adopt_lost(open));
+            TRY_VOID(drop_finished(open));
+            TRY_VOID(check_funds(open));
+            TRY_VOID(drop_finished(open));
+            TRY_VOID(sign_and_store(open));
+        }
+    }
+
+  private:
+    Outcome<void> drop_finished(Drafts& drafts) const {
+        for (const Draft* draft : drafts) {
+            if (all_or_nothing_ && draft->result && !*draft->result) {
+                return Err(draft->result->error());
+            }
+        }
+        std::erase_if(drafts, [](const Draft* draft) { return draft->result.has_value(); });
+        return {};
+    }
+
+    /// The row locks serialize each account's requests, even across wallet instances.
+    Outcome<void> lock_owners(const std::vector<Draft>& all) {
+        std::set<std::string> unique;
+        for (const Draft& draft : all) {
+            unique.insert(draft.owner);
+        }
+        const std::vector<std::string> ids(unique.begin(), unique.end());
+        TRY(auto locked, lock_accounts(database_, ids));
+        for (size_t i = 0; i < ids.size(); ++i) {
+            accounts_[ids[i]] = std::move(locked[i]);
+        }
+        return {};
+    }
+
+    Outcome<void> find_existing(const Drafts& drafts) {
+        static const std::string OWN = std::string(SELECT_PAYMENT) + "person = $1 AND once = $2";
+        static const std::string SHARED =
+            std::string(SELECT_PAYMENT) + "signer = 'office' AND once = $1";
+        sql::Executions keys;
+        for (const Draft* draft : drafts) {
+            keys.push_back({draft->caller().id, draft->request().idempotency_key});
+        }
+        TRY(const auto own, database_.run_each(OWN, std::move(keys)));
+        Drafts shared;
+        sql::Executions shared_keys;
+        for (size_t i = 0; i < drafts.size(); ++i) {
+            if (!own[i].empty() && own[i][0].text(REQUEST_HASH_COLUMN) != drafts[i]->hash) {
+                drafts[i]->result = Err(idempotency_key_reused());
+            } else if (!own[i].empty()) {
+                drafts[i]->result = CreatedPayment{.payment = payment_of(own[i][0])};
+            } else if (drafts[i]->request().shared_by_admins) {
+                shared.push_back(drafts[i]);
+                shared_keys.push_back({drafts[i]->request().idempotency_key});
+            }
+        }
+        TRY(const auto others, database_.run_each(SHARED, std::move(shared_keys)));
+        for (size_t i = 0; i < shared.size(); ++i) {
+            for (const sql::Row& row : others[i]) {
+                shared[i]->salt = shared[i]->hash;
+                if (row.text(REQUEST_HASH_COLUMN) == shared[i]->hash) {
+                    shared[i]->result = CreatedPayment{.payment = payment_of(row)};
+                }
+            }
+        }
+        return {};
+    }
+
+    static void postpone_dependent(Drafts& drafts) {
+        std::set<std::pair<std::string_view, std::string_view>> keys;
+        std::set<std::string_view> owners;
+        Drafts kept;
+        for (Draft* draft : drafts) {
+            const bool first_of_owner = owners.insert(draft->owner).second;
+            if (keys.emplace(draft->caller().id, draft->request().idempotency_key).second &&
+                (first_of_owner || !draft->alone)) {
+                kept.push_back(draft);
+            }
+        }
+        drafts = std::move(kept);
+    }
+
+    /// Looks up the users that the requests name. A disabled user can only have coins burned.
+    Outcome<void> encode_calls(const Drafts& drafts) {
+        sql::Executions ids;
+        for (const Draft* draft : drafts) {
+            for (const std::string& id : draft->request().users) {
+                ids.push_back({id});
+            }
+        }
+        TRY(const auto users,
+            database_.run_each("SELECT address, active FROM people WHERE id = $1", std::move(ids)));
+        auto next = users.begin();
+        for (Draft* draft : drafts) {
+            const PaymentRequest& request = draft->request();
+            std::vector<Address> addresses;
+            for (const std::string& id : request.users) {
+                const std::vector<sql::Row>& rows = *next++;
+                if (rows.empty() || id == TREASURY_ID ||
+                    (rows[0].number(1) == 0 && request.kind != Kind::burn)) {
+                    draft->result =
+                        Err(Error(USER_NOT_FOUND, "the recipient does not exist or is disabled"));
+                } else if (id == draft->owner) {
+                    draft->result = Err(
+                        Error(SELF_PAYMENT, "you cannot pay yourself; choose another recipient"));
+                } else {
+                    addresses.push_back(fixed_from_hex<20>(rows[0].text(0)).value_or(Address{}));
+                }
+            }
+            if (!draft->result) {
+                draft->call = {.sender = accounts_[draft->owner].address,
+                               .data = encode_contract_call(coin_, draft->caller(), request,
+                                                            addresses, draft->salt)};
+            }
+        }
+        return {};
+    }
+
+    /// Stores as done the requests that were paid before the database was restored.
+    Outcome<void> adopt_lost(const Drafts& drafts) {
+        std::vector<ContractCall> calls;
+        for (const Draft* draft : drafts) {
+            calls.push_back(draft->call);
+        }
+        TRY(const auto lost, find_lost_transactions(database_, calls));
+        std::set<Bytes> adopted;
+        for (size_t i = 0; i < drafts.size(); ++i) {
+            Draft& draft = *drafts[i];
+            if (lost[i] && lost[i]->call.data == draft.call.data &&
+                adopted.insert(lost[i]->raw).second) {
+                Payment payment = new_payment(draft, lost[i]->raw);
+                TRY_VOID(database_.run(INSERT_PAYMENT, row_of(draft, payment, lost[i]->nonce,
+                                                              to_hex0x(lost[i]->raw))));
+                TRY_VOID(adopt_lost_transaction(database_, payment.id, *lost[i]));
+                payment.state = Payment::State::done;
+                payment.block = static_cast<uint64_t>(lost[i]->block);
+                draft.result = CreatedPayment{.payment = std::move(payment)};
+            } else if (lost[i] && !all_or_nothing_) {
+                // In an all-or-nothing batch, the contract rejects just this payment instead.
+                draft.result = Err(idempotency_key_reused());
+            }
+        }
+        return {};
+    }
+
+    Outcome<void> check_funds(const Drafts& drafts) {
+        std::map<std::string, Outstanding> outstanding;
+        sql::Executions owners;
+        for (const Draft* draft : drafts) {
+            if (draft->owner != TREASURY_ID && outstanding.try_emplace(draft->owner).second) {
+                owners.push_back({draft->owner});
+            }
+        }
+        TRY(const auto pending,
+            database_.run_each(
+                "SELECT signer, kind, amount FROM payments WHERE state = 'sending' AND signer = $1",
+                std::move(owners)));
+        for (const std::vector<sql::Row>& rows : pending) {
+            for (const sql::Row& row : rows) {
+                Outstanding& sum = outstanding[row.text(0)];
+                ++sum.count;
+                if (row.text(1) == to_string(Kind::transfer)) {
+                    sum.transferred =
+                        sum.transferred + uint256::parse(row.text(2)).value_or(uint256{});
+                }
+            }
+        }
+        for (Draft* draft : drafts) {
+            if (draft->owner == TREASURY_ID) {
+                continue;
+            }
+            if (auto reserved = reserve(*draft, outstanding[draft->owner]); !reserved) {
+                draft->result = Err(std::move(reserved).error());
+            }
+        }
+        return {};
+    }
+
+    Outcome<void> reserve(const Draft& draft, Outstanding& sum) const {
+        if (draft.order->unavailable) {
+            return Err(*draft.order->unavailable);
+        }
+        if (sum.count >= PENDING_PER_USER_MAX) {
+            return Err(
+                Error(WALLET_OVERLOADED, fmt::format("you have {} pending payments, which is the "
+                                                     "limit; retry when some have finished",
+                                                     sum.count)));
+        }
+        if (draft.request().kind == Kind::transfer) {
+            const uint256& balance = draft.order->balance;
+            const uint256 available = balance - std::min(sum.transferred, balance);
+            if (draft.request().amount > available) {
+                return Err(Error(
+                    INSUFFICIENT_FUNDS,
+                    fmt::format("insufficient funds: available balance is {} {}",
+                                money::format_amount(available, coin_.decimals), coin_.symbol)));
+            }
+            sum.transferred = sum.transferred + draft.request().amount;
+        }
+        ++sum.count;
+        return {};
+    }
+
+    Outcome<void> sign_and_store(const Drafts& drafts) {
+        if (drafts.empty()) {
+            return {};
+        }
+        std::map<std::string, int64_t> counts;
+        std::vector<custody::SignRequest> requests;
+        for (const Draft* draft : drafts) {
+            const SigningAccount& account = accounts_[draft->owner];
+            requests.push_back(
+                {.owner = draft->owner,
+                 .stored_key = account.stored_key,
+                 .nonce = static_cast<uint64_t>(account.nonce + counts[draft->owner]++),
+                 .gas = gas_limit_for(draft->request().users.size()),
+                 .data = draft->call.data});
+        }
+        const auto raws = signer_.sign_all(requests);
+        std::map<std::string, custody::SignError> errors;
+        for (size_t i = 0; i < drafts.size(); ++i) {
+            if (!raws[i]) {
+                errors.try_emplace(drafts[i]->owner, raws[i].error());
+            }
+        }
+        sql::Executions rows;
+        for (size_t i = 0; i < drafts.size(); ++i) {
+            Draft& draft = *drafts[i];
+            if (const auto error = errors.find(draft.owner); error == errors.end()) {
+                CreatedPayment created{.payment = new_payment(draft, *raws[i]),
+                                       .raw = to_hex0x(*raws[i])};
+                rows.push_back(row_of(draft, created.payment,
+                                      static_cast<int64_t>(requests[i].nonce), created.raw));
+                draft.result = std::move(created);
+            } else if (error->second.forbidden && counts[draft.owner] > 1 && !all_or_nothing_) {
+                draft.alone = true;
+            } else {
+                draft.result = Err(
+                    Error(error->second.forbidden ? SIGNING_POLICY_VIOLATION : SIGNER_UNAVAILABLE,
+                          error->second.text));
+            }
+        }
+        sql::Executions nonces;
+        for (const auto& [owner, count] : counts) {
+            if (!errors.contains(owner)) {
+                nonces.push_back({owner, accounts_[owner].nonce += count});
+            }
+        }
+        TRY_VOID(database_.run_each(INSERT_PAYMENT, std::move(rows)));
+        TRY_VOID(
+            database_.run_each("UPDATE people SET nonce = $2 WHERE id = $1", std::move(nonces)));
+        return {};
+    }
+
+    static Payment new_payment(const Draft& draft, const Bytes& raw) {
+        const PaymentRequest& request = draft.request();
+        const uint64_t now = now_ms();
+        // IDs that start with the time are stored next to each other in the primary key's index.
+        return {.id = fmt::format("{:012x}{}", now, new_id().substr(12)),
+                .user = draft.caller().id,
+                .kind = request.kind,
+                .receiver = request.users.size() == 1 ? request.users[0] : "",
+                .amount = request.amount,
+                .category = request.category,
+                .note = request.note,
+                .transaction = crypto::keccak256(raw),
+                .created_ms = now};
+    }
+
+    static std::vector<sql::Value> row_of(const Draft& draft, const Payment& payment, int64_t nonce,
+                                          const std::string& raw) {
+        return {payment.id,
+                payment.user,
+                draft.request().idempotency_key,
+                draft.hash,
+                std::string(to_string(payment.kind)),
+                payment.receiver,
+                payment.amount.to_decimal(),
+                payment.category,
+                payment.note,
+                draft.owner,
+                nonce,
+                raw,
+                to_hex0x(payment.transaction),
+                static_cast<int64_t>(payment.created_ms)};
+    }
+
+    sql::Database& database_;
+    custody::Signer& signer_;
+    const Coin& coin_;
+    const bool all_or_nothing_;  ///< If true, the first rejected request fails the whole batch.
+    std::map<std::string, SigningAccount> accounts_;
+};
+
+Outcome<std::vector<Outcome<CreatedPayment>>> create_batch(sql::Database& database,
+                                                           custody::Signer& signer,
+                                                           const Coin& coin,
+                                                           std::span<const PaymentOrder> orders,
+                                                           bool all_or_nothing) {
+    std::vector<Draft> drafts;
+    for (const PaymentOrder& order : orders) {
+        Draft draft{.order = &order,
+                    .owner = requires_admin(order.request->kind) ? TREASURY_ID : order.caller->id,
+                    .hash = request_hash(*order.request)};
+        if (auto valid = validate_request(*order.caller, *order.request); !valid) {
+            draft.result = Err(std::move(valid).error());
+        } else if (database.dialect() == sql::Dialect::postgres && !is_storable(*order.request)) {
+            draft.result =
+                Err(Error(INVALID_REQUEST,
+                          "the request contains a NUL byte or text that is not UTF-8; remove it"));
+        }
+        drafts.push_back(std::move(draft));
+    }
+    TRY_VOID(sql::transact(database, [&] {
+        return PaymentBatch(database, signer, coin, all_or_nothing).run(drafts);
+    }));
+    std::vector<Outcome<CreatedPayment>> out;
+    for (Draft& draft : drafts) {
+        out.push_back(*std::move(draft.result));
+    }
+    return out;
+}
+
+}  // namespace
+
+Outcome<std::vector<Outcome<CreatedPayment>>> create_payments(
+    sql::Database& database, custody::Signer& signer, const Coin& coin,
+    std::span<const PaymentOrder> orders) {
+    return create_batch(database, signer, coin, orders, false);
+}
+
+Outcome<Payment> create_payment(sql::Database& database, custody::Signer& signer, const Coin& coin,
+                                const User& caller, const PaymentRequest& request,
+                                const uint256& balance) {
+    const PaymentOrder order{.caller = &caller, .request = &request, .balance = balance};
+    TRY(auto results, create_batch(database, signer, coin, {&order, 1}, false));
+    TRY(CreatedPayment created, std::move(results.front()));
+    return std::move(created.payment);
+}
+
+Outcome<std::vector<Payment>> create_treasury_payments(sql::Database& database,
+                                                       custody::Signer& signer, const Coin& coin,
+                                                       const User& admin,
+                                                       std::span<const PaymentRequest> requests) {
+    std::vector<PaymentOrder> orders;
+    for (const PaymentRequest& request : requests) {
+        ASSERT(requires_admin(request.kind));
+        orders.push_back({.caller = &admin, .request = &request});
+    }
+    return sql::transact(database, [&]() -> Outcome<std::vector<Payment>> {
+        std::vector<Payment> out;
+        while (out.size() < orders.size()) {
+            const auto part = std::span(orders).subspan(
+                out.size(), std::min(orders.size() - out.size(), SIGNED_AT_ONCE_MAX));
+            TRY(auto results, create_batch(database, signer, coin, part, true));
+            for (Outcome<CreatedPayment>& result : results) {
+                out.push_back(std::move(result->payment));
+            }
+        }
+        return out;
+    });
+}
+
+}  // namespace otento::payments
