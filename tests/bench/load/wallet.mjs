@@ -1,52 +1,186 @@
 // Measures a company's use of the wallet: importing employees, granting allowances and paying wages, then payments from many
 // users at a steady rate, each timed from request to "done". Three nodes, a load balancer and the wallet run on the same machine.
-// Prints a table.
-import { parseOptions, sleep } from '../../e2e/lib.mjs';
-import { Wallet } from '../../e2e/wallet/wallet.mjs';
+// Prints a table. These options add rows:
+//   --overload N   offers N payments per second and does not repeat those that are rejected
+//   --pages N      repeats the payments at --perSecond while N pages are open
+//   --payroll      pays wages to all --people while the payments continue
+//   --entries N    adds N entries to the history, and then times each page and kind of payment
+//   --all          sets those of the above that are not given
+// --fileKeys keeps the treasury key in the database instead of in SoftHSM or an emulated KMS, which take most of a payroll's time.
+// --blockTime sets the cluster's --raftblocktime. At a steady rate, a payment waits for half of it on average.
+import { readFileSync, readdirSync } from 'node:fs';
+import { Agent, request } from 'node:http';
+import { parseOptions, sleep, until } from '../../e2e/lib.mjs';
+import { Wallet, logInAs } from '../../e2e/wallet/wallet.mjs';
 import { percentile } from './measure.mjs';
 
-const options = parseOptions({ people: 5000, payers: 100, perSecond: 100, seconds: 30, postgres: false });
-const tell = (what, figure) => console.log(`${what.padEnd(52)}${figure}`);
+const options = parseOptions({ people: 5000, payers: 100, perSecond: 100, seconds: 30, postgres: false, overload: 0, pages: 0, payroll: false, entries: 0, all: false, fileKeys: false, blockTime: 0 });
+if (options.all) Object.assign(options, { overload: options.overload || 4000, pages: options.pages || 5000, payroll: true, entries: options.entries || 20 * options.people });
+const tell = (what, figure) => console.log(`${what.padEnd(51)} ${figure}`);
+const table = (first, rows) => [first, ...rows].join('\r\n');
+const latencies = (times) => `p50 ${percentile(times, 50).toFixed(0)} ms, p99 ${percentile(times, 99).toFixed(0)} ms`;
 
 const wallet = await Wallet.start(options);
+const { hostname, port } = new URL(wallet.url);
+const agent = new Agent({ keepAlive: true, maxFreeSockets: 10_000 });
+let keys = 0;
+
+/** Sends a request with node:http, which needs a fraction of the processor time that fetch does. A body makes it a POST. */
+const send = (person, path, body, key = `request ${keys++}`) => new Promise((done, fail) => {
+    const headers = { cookie: person.cookie, 'otento-csrf': person.csrf, 'content-type': 'application/json', 'idempotency-key': key };
+    request({ hostname, port, path, agent, headers, method: body ? 'POST' : 'GET' }, (response) => {
+        let text = '';
+        response.on('data', (chunk) => { text += chunk; }).on('error', fail)
+            .on('end', () => done({ status: response.statusCode, retryAfter: response.headers['retry-after'], text }));
+    }).on('error', fail).end(body && JSON.stringify(body));
+});
+
+/** Returns the processor time in milliseconds of the wallet, the cluster, PostgreSQL and this program. */
+function processorTimes() {
+    const { user, system } = process.cpuUsage();
+    const out = { wallet: 0, nodes: 0, database: 0, generator: (user + system) / 1000 };
+    for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
+        try {
+            const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1].split(' ');
+            const belongsTo = (parent) => parent && [Number(pid), Number(fields[1])].includes(parent.pid);
+            const part = belongsTo(wallet.process) ? 'wallet' : belongsTo(wallet.database?.process) ? 'database'
+                : readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes(wallet.dir) && 'nodes';
+            if (part) out[part] += 10 * (Number(fields[11]) + Number(fields[12]));
+        } catch {
+            // The process has exited.
+        }
+    }
+    return out;
+}
+
+/** Sends payments at `perSecond` until `finished(count)`. With `retry`, a rejected payment is repeated after its Retry-After. */
+async function offerPayments(payers, perSecond, finished, retry = true) {
+    const [times, rejections, under] = [[], [], []];
+    const pay = async (i, due) => {
+        const [key, body] = [`payment ${keys++}`, { to: payers[(i + 1) % payers.length].id, amount: '0.01' }];
+        for (;;) {
+            const { status, retryAfter, text } = await send(payers[i % payers.length], '/api/payments', body, key);
+            if (status === 200 && text.includes('"state":"done"')) return times.push(performance.now() - due);
+            if (status === 202) continue;
+            if (!retryAfter) throw new Error(`a payment failed: ${text}`);
+            rejections.push(performance.now() - due);
+            if (!retry) return 0;
+            await sleep(1000 * retryAfter);
+        }
+    };
+    const began = performance.now();
+    for (let i = 0; !finished(i); i++) {
+        // Send on a fixed schedule, regardless of responses, because real users do not wait for each other.
+        const due = began + i * 1000 / perSecond;
+        if (due > performance.now() || i % 50 === 0) await sleep(Math.max(0, due - performance.now()));
+        under.push(pay(i, Math.min(due, performance.now())));
+    }
+    await Promise.all(under);
+    const rate = times.length * 1000 / (performance.now() - began);
+    return { times, rejections, summary: `${rate.toFixed(1)} per second, ${latencies(times)}` };
+}
+
+/** Runs an administrator's operation, and prints the time until all of its payments are in a block. */
+async function timed(what, admin, path, body) {
+    const began = performance.now();
+    const { status, text } = await send(admin, path, body);
+    if (status >= 300 || JSON.parse(text).state === 'failed') throw new Error(`${what}: ${text}`);
+    // Other payments may be pending at any time, so only the treasury's are counted.
+    while (status === 202 && (await wallet.sql("SELECT 1 FROM payments WHERE state = 'sending' AND signer = 'office' LIMIT 1")).length > 0) await sleep(300);
+    tell(what, `${((performance.now() - began) / 1000).toFixed(2)} s`);
+}
+
+/** Keeps an event stream open and reloads after each event, as a page does, until `state.closed`. */
+async function keepPageOpen(person, state) {
+    let { changes } = JSON.parse((await send(person, '/api/me')).text);
+    state.open++;
+    while (!state.closed) {
+        const { text } = await send(person, `/api/live?feed=1&since=${changes}`);
+        changes = /^id: (\d+)/m.exec(text)?.[1] ?? changes;
+        if (/^id: \d+\ndata:/m.test(text)) await Promise.all([send(person, '/api/me'), send(person, '/api/history')]);
+        if (text.includes('event: feed')) await send(person, '/api/feed');
+        await sleep(Number(/^retry: (\d+)/.exec(text)?.[1] ?? 1000));
+    }
+}
+
+async function measurePages(payers) {
+    const others = await wallet.sql(`SELECT id FROM people WHERE name LIKE 'Employee %' LIMIT ${options.pages}`);
+    const state = { open: 0, closed: false };
+    for (let i = 0; i < options.pages; i++) {
+        const person = i < payers.length || others.length === 0 ? payers[i % payers.length] : await logInAs(wallet.url, { id: others[i % others.length][0] });
+        keepPageOpen(person, state).catch((error) => { if (!state.closed) throw error; });
+    }
+    await until('all pages are open', () => state.open === options.pages);
+    const { summary } = await offerPayments(payers, options.perSecond, (count) => count >= options.perSecond * options.seconds);
+    tell(`the same with ${options.pages} open pages`, summary);
+    state.closed = true;
+    agent.destroy();
+}
+
+/** Adds entries of no value between the users to the first block, and times each request that a page makes. */
+async function measureHistory(admin, [payer, receiver]) {
+    const perUser = Math.ceil(options.entries / options.people);
+    await wallet.stop();
+    await wallet.sql(`INSERT INTO entries(block, position, tx, kind, sender, receiver, amount, category, at_ms)
+        WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${perUser})
+        SELECT 0, row_number() OVER (), id || i, CASE WHEN i % 4 = 0 THEN 'bonus' ELSE 'transfer' END, address, first, '0', '', 1
+        FROM n, (SELECT id, address, coalesce(lag(address) OVER (ORDER BY id), address) AS first FROM people) pairs`);
+    await wallet.serve();
+    const payment = { to: receiver.id, amount: '0.01', message: 'Thanks' };
+    const reads = ['/api/me', '/api/history', '/api/feed', '/api/status', '/api/users?find=Payer'].map((path) => [payer, path]);
+    for (const [person, path, body] of [...reads, [admin, '/api/admin/users'], [admin, '/api/audit'], [payer, '/api/payments', payment], [payer, '/api/bonuses', payment]]) {
+        const times = [];
+        for (let i = 0; i < 31; i++) {
+            await sleep(body ? 60 : 10);
+            const began = performance.now();
+            const { status, text } = await send(person, path, body);
+            if (status !== 200) throw new Error(`${path}: ${text}`);
+            times.push(performance.now() - began);
+        }
+        tell(`${path} with ${options.entries} entries`, `p50 ${percentile(times, 50).toFixed(1)} ms`);
+    }
+}
+
 let failed = true;
 try {
     const admin = await wallet.person('Aoi');
-    const timed = async (what, work) => {
-        const began = performance.now();
-        const answer = await work();
-        if (answer.state && answer.state !== 'done') throw new Error(`${what}: ${answer.state} ${answer.failure}`);
-        tell(what, `${((performance.now() - began) / 1000).toFixed(2)} s`);
-    };
     const mails = Array.from({ length: options.people }, (_, i) => `e${i}@example.com`);
-    const table = (first, columns) => [first, ...columns].join('\r\n');
-    await timed(`${options.people} employees imported`, () => admin.post('/api/admin/import', { table: table('name,email', mails.map((mail, i) => `${i < options.payers ? 'Payer' : 'Employee'} ${i},${mail}`)) }));
-    await timed(`${options.people} allowances granted`, () => admin.post('/api/admin/allowances', { amount: '100' }, 'allowances'));
-    await timed(`${options.payers} wages paid`, () => admin.post('/api/admin/payroll', { table: table('email,amount', mails.slice(0, options.payers).map((mail) => `${mail},1000`)) }, 'wages'));
-
-    wallet.start.people = await admin.get('/api/admin/people?find=Payer');
+    const wages = (count) => ({ table: table('email,amount', mails.slice(0, count).map((mail) => `${mail},1000`)) });
+    await timed(`${options.people} employees imported`, admin, '/api/admin/import', { table: table('name,email', mails.map((mail, i) => `${i < options.payers ? 'Payer' : 'Employee'} ${i},${mail}`)) });
+    await timed(`${options.people} allowances granted`, admin, '/api/admin/allowances', { amount: '100' });
+    await timed(`${options.payers} wages paid`, admin, '/api/admin/payroll', wages(options.payers));
     const payers = [];
-    for (const { name } of wallet.start.people) payers.push(await wallet.person(name));
+    for (const user of await admin.get('/api/admin/people?find=Payer')) payers.push(await logInAs(wallet.url, user));
+    await until('the wages have arrived', async () => (await admin.get('/api/status')).waiting === 0);
 
-    const times = [];
-    const under = [];
-    const began = performance.now();
-    for (let i = 0; i < options.perSecond * options.seconds; i++) {
-        // Send on a fixed schedule, regardless of responses, because real users do not wait for each other.
-        const due = began + i * 1000 / options.perSecond;
-        await sleep(Math.max(0, due - performance.now()));
-        const payer = payers[i % payers.length];
-        under.push(payer.settle(payers[(i + 1) % payers.length], '0.01', `payment ${i}`).then((payment) => {
-            if (payment.state !== 'done') throw new Error(`a payment failed: ${payment.failure}`);
-            times.push(performance.now() - due);
-        }));
+    const before = processorTimes();
+    const { times, summary } = await offerPayments(payers, options.perSecond, (count) => count >= options.perSecond * options.seconds);
+    tell(`${times.length} payments by ${payers.length} users, at ${options.perSecond} per second`, summary);
+    tell('processor time per payment', Object.entries(processorTimes()).map(([part, ms]) => `${part} ${((ms - before[part]) / times.length).toFixed(2)} ms`).join(', '));
+
+    if (options.pages) await measurePages(payers);
+    if (options.overload) {
+        const { rejections, summary: accepted } = await offerPayments(payers, options.overload, (count) => count >= options.overload * options.seconds, false);
+        tell(`${options.overload} payments per second offered`, accepted);
+        tell(`${rejections.length} of them rejected with Retry-After`, rejections.length ? latencies(rejections) : '');
     }
-    await Promise.all(under);
-    const seconds = (performance.now() - began) / 1000;
-    tell(`${times.length} payments by ${payers.length} users, at ${options.perSecond} per second`, `${(times.length / seconds).toFixed(1)} per second, p50 ${percentile(times, 50).toFixed(0)} ms, p99 ${percentile(times, 99).toFixed(0)} ms`);
-    if (!(await admin.get('/api/audit')).agrees) throw new Error('wallet balances do not match the chain');
+    if (options.payroll) {
+        let paid = false;
+        const meanwhile = offerPayments(payers, 100, () => paid);
+        await timed(`${options.people} wages paid`, admin, '/api/admin/payroll', wages(options.people));
+        paid = true;
+        tell('payments meanwhile, at 100 per second', (await meanwhile).summary);
+    }
+    if (options.entries) await measureHistory(admin, payers);
+
+    await until('the wallet is current', async () => !(await admin.get('/api/status')).behind);
+    for (let page = { next: '' }, first = true; first || page.next; first = false) {
+        page = await admin.get(`/api/audit?after=${page.next}`);
+        if (!page.agrees) throw new Error('wallet balances do not match the chain');
+    }
     tell('balances recomputed from events', 'match');
     failed = false;
 } finally {
+    agent.destroy();
     await wallet.end(failed);
 }
