@@ -169,6 +169,18 @@ TEST_F(LocalSignerTest, behaves_the_same_through_a_socket) {
     }
 }
 
+TEST(Pkcs11Key, keeps_the_iv_that_the_token_generates) {
+    for (const char* pin : {"ignores-the-iv", "requires-zeros"}) {
+        const auto key = open_device_key(
+            std::string("pkcs11:object=key?module-path=" OWN_IV_TOKEN_PATH "&pin-value=") + pin);
+        ASSERT_TRUE(key) << key.error();
+        const Bytes secret{1, 2, 3};
+        const auto sealed = (*key)->seal(secret);
+        ASSERT_TRUE(sealed) << sealed.error();
+        EXPECT_EQ((*key)->open(*sealed).value_or(Bytes{}), secret) << pin;
+    }
+}
+
 TEST(MasterKey, is_read_from_a_one_line_file) {
     std::string pattern = std::filesystem::temp_directory_path() / "otento-master-XXXXXX";
     const std::string folder = mkdtemp(pattern.data());
