@@ -117,23 +117,25 @@ HandlerResult get_history_csv(Request& request) {
         return amount.is_zero() ? std::string()
                                 : money::format_amount(amount, request.context.coin.decimals);
     };
-    money::Table table{{"time", "kind", "from", "to", "received", "sent", "category", "message",
-                        "type", "allowance_used", "id", "transaction", "from_address",
-                        "to_address"}};
+    // The message is last, because it is the only long column.
+    money::Table table{{"time", "kind", "from", "to", "received", "sent", "category", "type",
+                        "allowance_used", "id", "transaction", "from_address", "to_address",
+                        "message"}};
     for (const payments::Entry& entry : entries) {
         const Movement movement = movement_of(entry);
-        table.push_back(
-            {utc_time_text(entry.at_ms / 1000), entry.kind, entry.sender, entry.receiver,
-             cell(movement.received), cell(movement.sent), entry.category, entry.note, entry.type,
-             cell(entry.outgoing && entry.kind == "bonus" ? entry.amount : uint256{}),
-             entry.payment_id, entry.transaction, entry.from.address, entry.to.address});
+        table.push_back({utc_time_text(entry.at_ms / 1000), entry.kind, entry.sender,
+                         entry.receiver, cell(movement.received), cell(movement.sent),
+                         entry.category, entry.type,
+                         cell(entry.outgoing && entry.kind == "bonus" ? entry.amount : uint256{}),
+                         entry.payment_id, entry.transaction, entry.from.address, entry.to.address,
+                         entry.note});
     }
     if (std::ssize(entries) == EXPORTED_MAX) {
         filter.before = entries.back().cursor;
         TRY(const Movement earlier, sum_of_entries(request, filter));
-        table.push_back({"", "earlier", "", "", cell(earlier.received), cell(earlier.sent), "",
-                         "The sum of all earlier entries"});
+        table.push_back({"", "earlier", "", "", cell(earlier.received), cell(earlier.sent)});
         table.back().resize(table.front().size());
+        table.back().back() = "The sum of all earlier entries";
     }
     net::HttpResponse out = json(money::write_csv(table));
     out.content_type = "text/csv; charset=utf-8";

@@ -7,12 +7,17 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <thread>
 
 namespace otento::api {
 namespace {
 
 /// The most requests in one database transaction.
 constexpr size_t INTAKE_BATCH_MAX = 250;
+/// A batch of at least BUSY_BATCH requests shows a high load. The next batch then starts no sooner
+/// than BUSY_INTERVAL_MS after it, because larger batches need less processor time per payment.
+constexpr size_t BUSY_BATCH = 4;
+constexpr uint64_t BUSY_INTERVAL_MS = 8;
 constexpr uint64_t INTAKE_IDLE_MS = 100;
 /// How often a waiting request reads its payment from the database. A new payment is reported by
 /// this instance's indexer or sender, so it waits longer for its first read.
@@ -51,14 +56,19 @@ net::HttpResponse payment_response(const Context& context, const payments::Payme
     return response;
 }
 
-payments::Outcome<void> PaymentIntake::submit(IncomingPayment incoming) {
-    if (++in_progress_ > PAYMENT_REQUESTS_MAX) {
-        --in_progress_;
-        ++rejected_;
-        return Err(payments::Error(
-            payments::WALLET_OVERLOADED,
-            "the wallet has too many payments in progress; retry with the same Idempotency-Key"));
+payments::Outcome<void> PaymentIntake::check_capacity() {
+    if (in_progress_ < PAYMENT_REQUESTS_MAX) {
+        return {};
     }
+    ++rejected_;
+    return Err(payments::Error(
+        payments::WALLET_OVERLOADED,
+        "the wallet has too many payments in progress; retry with the same Idempotency-Key"));
+}
+
+payments::Outcome<void> PaymentIntake::submit(IncomingPayment incoming) {
+    TRY_VOID(check_capacity());
+    ++in_progress_;
     if (queued_) {
         queue_.push_always(std::move(incoming));
     } else {
@@ -70,8 +80,13 @@ payments::Outcome<void> PaymentIntake::submit(IncomingPayment incoming) {
 void PaymentIntake::store_queued() {
     const std::vector<IncomingPayment> all =
         queue_.wait_for(std::chrono::milliseconds(INTAKE_IDLE_MS));
+    const uint64_t began_ms = payments::now_ms();
     for (size_t first = 0; first < all.size(); first += INTAKE_BATCH_MAX) {
         store(std::span(all).subspan(first, std::min(all.size() - first, INTAKE_BATCH_MAX)));
+    }
+    if (const uint64_t spent_ms = payments::now_ms() - began_ms;
+        all.size() >= BUSY_BATCH && spent_ms < BUSY_INTERVAL_MS) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(BUSY_INTERVAL_MS - spent_ms));
     }
 }
 

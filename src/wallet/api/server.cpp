@@ -1,6 +1,7 @@
 #include <wallet/api/server.hpp>
 
 #include <wallet/api/dispatch.hpp>
+#include <wallet/api/errors.hpp>
 #include <wallet/api/payment_engine.hpp>
 #include <wallet/payments/schema.hpp>
 
@@ -47,15 +48,13 @@ class HttpWalletServer final : public Server {
         // A quarter of the connections remains for requests, however many pages are open.
         context_.live.set_capacity(connections / 4 * 3);
         context_.intake.use_queue();
-        auto started =
-            net::HttpServer::start({.host = host,
-                                    .port = port,
-                                    .threads = 4,
-                                    .connections_max = connections,
-                                    .virtual_hosts = {context_.settings.demo ? "localhost" : "*"}},
-                                   [this](net::HttpRequest http, net::HttpRespond respond) {
-                                       dispatch(context_, http, respond);
-                                   });
+        auto started = net::HttpServer::start(
+            {.host = host,
+             .port = port,
+             .threads = 4,
+             .connections_max = connections,
+             .virtual_hosts = {context_.settings.demo ? "localhost" : "*"}},
+            [this](net::HttpRequest http, net::HttpRespond respond) { handle(http, respond); });
         if (!started) {
             return Err(fmt::format("cannot listen on {}:{}: {}", host, port,
                                    net::to_string(started.error())));
@@ -70,6 +69,17 @@ class HttpWalletServer final : public Server {
     }
 
   private:
+    void handle(const net::HttpRequest& http, const net::HttpRespond& respond) {
+        if (http.method == "POST" &&
+            (http.target == "/api/payments" || http.target == "/api/bonuses")) {
+            if (const auto capacity = context_.intake.check_capacity(); !capacity) {
+                respond(error_response(capacity.error()));
+                return;
+            }
+        }
+        dispatch(context_, http, respond);
+    }
+
     Context context_;
     std::unique_ptr<net::HttpServer> server_;
 };
