@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include <charconv>
+#include <thread>
 
 namespace otento::api {
 namespace {
@@ -51,10 +52,26 @@ void write_accounts(jsonrpc::Writer& out, const std::vector<payments::Account>& 
     out.end_array();
 }
 
+/// Returns the index's status. It first waits for an index that is about to catch up, as it is just
+/// after a start, so that the audit does not report that moment as a disagreement.
+payments::IndexStatus settled_status(const Context& context) {
+    constexpr uint64_t NEARLY_CURRENT_BLOCKS = 16;
+    constexpr uint64_t WAIT_MS = 5'000;
+    constexpr std::chrono::milliseconds POLL{10};
+    for (const uint64_t deadline_ms = payments::now_ms() + WAIT_MS;;) {
+        payments::IndexStatus index = context.outbox.status();
+        if (!index.behind || !index.problem.empty() ||
+            index.blocks_behind() > NEARLY_CURRENT_BLOCKS || payments::now_ms() >= deadline_ms) {
+            return index;
+        }
+        std::this_thread::sleep_for(POLL);
+    }
+}
+
 HandlerResult get_balance_audit(Request& request) {
     Context& context = request.context;
-    const payments::IndexStatus index = context.outbox.status();
     TRY(payments::AuditPage page, read_audit_page(request));
+    const payments::IndexStatus index = settled_status(context);
     page.at_latest_block = index.behind;
     TRY(const payments::Reconciliation report, context.with_node([&](coin::NodeClient& node) {
         return payments::reconcile(request.database, node, context.coin, page);
