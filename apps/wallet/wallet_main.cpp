@@ -62,7 +62,8 @@ wallet_service::SignerOptions signer_options(const WalletOptions& options) {
             .chain_id = options.chain_id,
             .treasury_key = options.treasury_key,
             .decimals = options.decimals,
-            .limits = limits_of(options)};
+            .limits = limits_of(options),
+            .nodes = options.nodes};
 }
 
 void print_line(std::string_view line) {

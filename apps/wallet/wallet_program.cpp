@@ -131,7 +131,8 @@ std::vector<cli::Flag> wallet_flags(WalletOptions& options, cli::Arguments& argu
          .commands = {"serve", "signer"}},
         {.names = {"total-daily-limit", "all-day"},
          .value = {text, options.total_daily_limit},
-         .help = "Maximum total of all payments, bonuses and mints per UTC day (default: no limit)",
+         .help = "Maximum total of all payments, bonuses, mints, burns and allowances per UTC day "
+                 "(default: no limit)",
          .commands = {"serve", "signer"}},
         {.names = {"signer"},
          .value = {path, options.signer_socket},

@@ -10,31 +10,6 @@ namespace {
 
 constexpr int64_t AUDIT_ROWS_MAX = 500;
 
-HandlerResult get_reconciliation(Request& request) {
-    TRY(const payments::Reconciliation report,
-        request.context.with_node([&](coin::NodeClient& node) {
-            return payments::reconcile(request.database, node, request.context.coin);
-        }));
-    const auto amount = [&](const uint256& value) {
-        return money::format_amount(value, request.context.coin.decimals);
-    };
-    jsonrpc::Writer out;
-    out.begin_object();
-    out.key("agrees").boolean(report.matches());
-    out.key("supply").string(amount(report.supply));
-    out.key("counted").string(amount(report.computed));
-    out.key("accounts").begin_array();
-    for (const payments::Account& account : report.accounts) {
-        out.begin_object();
-        out.key("owner").string(account.owner);
-        out.key("address").data(account.address);
-        out.key("counted").string(amount(account.computed));
-        out.key("ledger").string(amount(account.on_chain));
-        out.end_object();
-    }
-    return json(out.end_array().end_object().take());
-}
-
 HandlerResult get_rejections(Request& request) {
     TRY(const auto rejections, payments::list_rejections(request.database, AUDIT_ROWS_MAX));
     jsonrpc::Writer out;
@@ -67,15 +42,6 @@ HandlerResult get_audit_events(Request& request) {
 }  // namespace
 
 void add_audit_routes(std::vector<Route>& out) {
-    out.push_back({.method = "GET",
-                   .path = "/api/audit",
-                   .access = Access::auditor,
-                   .description = "Reconcile balances computed from events with the chain",
-                   .response_description =
-                       "The coin's total supply, each account's balance as computed from contract "
-                       "events (field 'counted') and as read from the chain (field 'ledger'), and "
-                       "whether all of them match (field 'agrees').",
-                   .handler = get_reconciliation});
     out.push_back(
         {.method = "GET",
          .path = "/api/audit/events",

@@ -58,6 +58,7 @@ std::span<const Route> routes() {
         add_payment_routes(out);
         add_history_routes(out);
         add_audit_routes(out);
+        add_balance_audit_routes(out);
         add_admin_routes(out);
         add_approval_routes(out);
         add_csv_routes(out);

@@ -2,6 +2,7 @@
 #include <wallet/api/routes.hpp>
 
 #include <common/base/hex.hpp>
+#include <wallet/api/balances.hpp>
 #include <wallet/api/login.hpp>
 #include <wallet/coin/coin.hpp>
 #include <wallet/coin/node_client.hpp>
@@ -66,25 +67,17 @@ HandlerResult post_logout(Request& request) {
 HandlerResult get_me(Request& request) {
     // Read the counter before the balance, so that /api/live reports any change in between.
     const uint64_t change_count = request.context.change_count;
-    const Address& address = request.caller().address;
-    const auto words = request.context.with_node([&](coin::NodeClient& node) {
-        return node.call(
-            request.context.coin.contract,
-            {coin::balance_of(address), coin::bonus_allowance(address), coin::paused()});
-    });
-    if (!words) {
-        return Err(Error(payments::CHAIN_UNAVAILABLE, words.error()));
-    }
-    const auto amount = [&](size_t i) {
-        return money::format_amount((*words)[i], request.context.coin.decimals);
-    };
+    TRY(const Balances balances,
+        read_balances(request.context, request.database, request.caller().address));
+    const unsigned decimals = request.context.coin.decimals;
     jsonrpc::Writer out;
     out.begin_object();
     out.key("person");
     write_user(out, request.caller());
-    out.key("balance").string(amount(0));
-    out.key("toGiveAway").string(amount(1));
-    out.key("paused").boolean(!(*words)[2].is_zero());
+    out.key("balance").string(money::format_amount(balances.balance, decimals));
+    out.key("toGiveAway").string(money::format_amount(balances.allowance, decimals));
+    out.key("paused").boolean(balances.paused);
+    out.key("ledger").boolean(balances.from_ledger);
     out.key("changes").number(change_count);
     out.key("csrf").string(request.session->csrf);
     return json(out.end_object().take());

@@ -2,6 +2,7 @@
 
 #include <common/base/hex.hpp>
 #include <wallet/payments/metadata.hpp>
+#include <wallet/payments/recovery.hpp>
 
 #include <algorithm>
 #include <array>
@@ -100,7 +101,8 @@ Outcome<User> find_or_create(sql::Database& database, custody::Signer& signer,
     if (user) {
         return *std::move(user);
     }
-    const std::string id = profile.issuer == TREASURY_ID ? TREASURY_ID : new_id();
+    TRY(const std::string derived, new_user_id(database, {profile.issuer, profile.subject}));
+    const std::string id = profile.issuer == TREASURY_ID ? TREASURY_ID : derived;
     const auto key = signer.make_key(id);
     if (!key) {
         return Err(Error(SIGNER_UNAVAILABLE, key.error()));
