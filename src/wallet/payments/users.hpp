@@ -25,44 +25,98 @@ struct User {
     Role role = Role::user;
     bool active = true;  ///< False if the account is disabled and cannot log in or be paid.
     Address address{};
+    /// True if `email` was imported or verified. No other address may select a recipient of coins.
+    bool email_trusted = false;
+    /// If this account is a merged duplicate, the ID of the account that was kept. Otherwise empty.
+    std::string merged_into{};
+    int64_t chat_link_count = 0;  ///< The number of chat link codes that the user has used.
 };
 
+/// The columns that user_from_row() reads, for a query that names the table `people` as `p`.
+inline constexpr std::string_view USER_COLUMNS =
+    "p.id, p.name, p.email, p.role, p.active, p.address, p.email_trusted, p.merged_into, "
+    "p.chat_link_count";
+inline constexpr size_t USER_COLUMN_COUNT = 9;
+/// Reads a user from a row that starts with USER_COLUMNS.
+[[nodiscard]] User user_from_row(const sql::Row& row);
+/// Returns an SQL query that selects USER_COLUMNS, followed by the text `rest`.
+[[nodiscard]] std::string select_users(std::string_view rest);
+
 using custody::TREASURY_ID;
+
+/// The stored issuer of users who were imported from CSV. Their subject is their email address.
+inline constexpr const char* IMPORT_ISSUER = "employees";
+/// The stored issuer of the fictional users of demo mode.
+inline constexpr const char* DEMO_ISSUER = "demo";
+/// The maximum size of a user's name in bytes.
+inline constexpr size_t USER_NAME_BYTES_MAX = 300;
 
 /// The details of a user that come from a login or from a CSV import.
 struct UserProfile {
     /// The source of the user's identity: the identity provider's issuer URL, or IMPORT_ISSUER for
     /// a user imported from CSV.
     std::string issuer{};
-    std::string subject{};  ///< The user's unique ID at the issuer.
-    std::string name{};
-    std::string email{};
-    Role role = Role::user;
-    /// True if the identity provider has verified the user's email address. Only then may the user
-    /// claim an account that was imported from CSV with that address.
-    bool email_verified = false;
+    std::string subject{};   ///< The user's unique ID at the issuer.
+    std::string name{};      ///< Empty if the source gives no name.
+    std::string email{};     ///< Empty if the source gives no address.
+    Role role = Role::user;  ///< The role of the account, if it is new.
+    /// Whether the identity provider has verified the email address. It has no value if the
+    /// provider does not say. Only a verified address claims an imported account.
+    std::optional<bool> email_verified{};
+    /// The role that the user's groups give. It has no value if the provider sent no groups.
+    std::optional<Role> group_role{};
 };
-/// The stored issuer of users who were imported from CSV. Their subject is their email address.
-inline constexpr const char* IMPORT_ISSUER = "employees";
 
-/// Returns the user with the profile's issuer and subject, creating the account and its key if
-/// necessary. Updates an existing user's name and email address, but not the role. An imported
-/// profile whose address belongs to a user who has logged in returns that user unchanged.
+/// The operator's rules for logins. Addresses and domains are normalized.
+struct LoginPolicy {
+    /// The addresses of users who become administrators when they log in.
+    std::vector<std::string> first_admins{};
+    /// If it is not empty, only users with a trusted address in one of these domains may log in.
+    std::vector<std::string> domains{};
+    /// If true, a login creates an account only for an administrator.
+    bool provisioned_only = false;
+};
+
+/// Returns the user with the profile's identity, creating the account and its key if necessary.
+/// Updates the name and the address if the profile has them.
 [[nodiscard]] Outcome<User> register_user(sql::Database& database, custody::Signer& signer,
                                           const UserProfile& profile);
-/// Returns the account of a user whom the identity provider has authenticated, creating it on first
-/// use. Always applies the provider's role, even if that demotes the last administrator. A profile
-/// without a name or email address can only match an existing account.
+/// Returns the account of a user whom the identity provider has authenticated. The first login
+/// claims an imported account or creates one. A change of the group role since the previous login
+/// is applied even if it demotes the last administrator. Writes nothing if nothing has changed.
 [[nodiscard]] Outcome<User> sync_provider_user(sql::Database& database, custody::Signer& signer,
-                                               const UserProfile& profile);
+                                               const UserProfile& profile,
+                                               const LoginPolicy& policy = {});
+
+/// The ID and key of an account that is not stored yet.
+struct AccountKey {
+    std::string id{};
+    custody::NewKey key{};
+};
+/// Chooses the ID of a new account and has the signer create its key. Writes nothing.
+[[nodiscard]] Outcome<AccountKey> create_account_key(sql::Database& database,
+                                                     custody::Signer& signer,
+                                                     const UserProfile& profile);
+/// Stores and indexes a new account. The caller must have called lock_users().
+[[nodiscard]] Outcome<User> insert_user(sql::Database& database, const UserProfile& profile,
+                                        const AccountKey& account);
+/// Makes all other changes to users wait until the current transaction ends.
+[[nodiscard]] Outcome<void> lock_users(sql::Database& database);
+
 /// Returns the user with this ID, if one exists.
 [[nodiscard]] Outcome<std::optional<User>> find_user(sql::Database& database,
                                                      const std::string& id);
-/// Returns up to `limit` users whose name or email address contains `query`, sorted by name.
-/// Ignores case and never returns the treasury account.
+/// Returns the duplicates that were merged into a user's account.
+[[nodiscard]] Outcome<std::vector<User>> merged_accounts(sql::Database& database,
+                                                         const std::string& user_id);
+/// Returns true if an account was imported and no login leads to it yet.
+[[nodiscard]] Outcome<bool> is_unclaimed_import(sql::Database& database, const std::string& id);
+/// Returns the first `limit` users that list_users() (user_search.hpp) finds for `query`.
 [[nodiscard]] Outcome<std::vector<User>> search_users(sql::Database& database,
                                                       std::string_view query, bool include_disabled,
                                                       int64_t limit);
+/// Returns the number of enabled administrators.
+[[nodiscard]] Outcome<int64_t> count_active_admins(sql::Database& database);
 
 /// A change to a user. Fields without a value are not written, so they cannot undo a concurrent
 /// change.

@@ -1,0 +1,190 @@
+#include <wallet/payments/user_search.hpp>
+
+#include <common/base/hex.hpp>
+#include <wallet/payments/user_text.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace otento::payments {
+namespace {
+
+constexpr size_t TERM_BYTES_MAX = 32;
+/// The number of words of a name, and of an address, at which an indexed search can start.
+constexpr size_t INDEXED_WORDS_MAX = 12;
+constexpr size_t SEARCH_TEXT_BYTES_MAX = 600;
+
+constexpr std::string_view USERS_BY_TERM = R"(, t.term
+    FROM (SELECT term, person FROM user_terms WHERE (term, person) > ($1, $2) AND term < $3
+          ORDER BY term, person LIMIT $4) t
+    JOIN people p ON p.id = t.person
+    ORDER BY t.term, t.person)";
+
+constexpr std::string_view USERS_BY_NAME = R"(, p.sort_key
+    FROM people p WHERE (p.sort_key, p.id) > ($1, $2) AND p.search_text LIKE $3 ESCAPE '\'
+    ORDER BY p.sort_key, p.id LIMIT $4)";
+
+/// A position in one of the two orders in which users are listed.
+struct UserCursor {
+    bool by_term = false;
+    std::string key{};  ///< The term or the sort key.
+    std::string id{};
+};
+
+std::string term_key(std::string_view term) {
+    return to_hex(bytes_of(term.substr(0, TERM_BYTES_MAX)));
+}
+
+/// Returns the texts whose start an indexed search matches, in sorted order. The name is rotated,
+/// so that a search finds it with the family name first or last.
+std::vector<std::string> terms_of(const User& user, bool with_email) {
+    std::vector<std::string> out;
+    const auto add = [&](const std::vector<std::string>& words, bool is_name) {
+        std::string whole;
+        for (const std::string& word : words) {
+            whole += word;
+        }
+        const size_t end = is_name ? whole.size() : whole.find('@');
+        for (size_t i = 0, at = 0; i < std::min(words.size(), INDEXED_WORDS_MAX) && at < end; ++i) {
+            out.push_back(whole.substr(at) + (is_name ? whole.substr(0, at) : ""));
+            at += words[i].size();
+        }
+    };
+    // A user without a name is shown by their address, which must not be found if it is unverified.
+    if (with_email || user.name != user.email) {
+        add(search_words(user.name), true);
+    }
+    if (with_email) {
+        add(search_words(user.email), false);
+    }
+    std::ranges::sort(out);
+    return out;
+}
+
+/// Returns a LIKE pattern that matches text containing `form`, using '\' as the escape.
+std::string contains_pattern(std::string_view form) {
+    std::string out = "%";
+    for (const char c : form) {
+        if (c == '%' || c == '_' || c == '\\') {
+            out.push_back('\\');
+        }
+        out.push_back(c);
+    }
+    return out + "%";
+}
+
+/// Returns true if the row at `cursor` belongs to the result. A user with several matching terms
+/// belongs to it only at the first.
+bool is_listed(const User& user, const UserQuery& query, const std::string& form,
+               const UserCursor& cursor) {
+    if (user.id == TREASURY_ID || !user.merged_into.empty() ||
+        (!user.active && !query.include_disabled)) {
+        return false;
+    }
+    const bool with_email = user.email_trusted || query.include_disabled;
+    if (!cursor.by_term) {
+        return with_email || form.empty() ||
+               (user.name != user.email && search_form(user.name).contains(form));
+    }
+    const std::vector<std::string> terms = terms_of(user, with_email);
+    const auto first = std::ranges::lower_bound(terms, form);
+    return first != terms.end() && first->starts_with(form) && term_key(*first) == cursor.key;
+}
+
+std::string format_user_cursor(const UserCursor& cursor) {
+    return fmt::format("{}.{}.{}", cursor.by_term ? 't' : 'n', cursor.key, cursor.id);
+}
+
+Outcome<UserCursor> parse_user_cursor(const std::string& text) {
+    const size_t dot = text.find('.', 2);
+    if ((!text.starts_with("t.") && !text.starts_with("n.")) || dot == std::string::npos) {
+        return Err(Error(INVALID_REQUEST,
+                         "'after' is not a valid cursor; use 'next' from the previous page"));
+    }
+    return UserCursor{
+        .by_term = text[0] == 't', .key = text.substr(2, dot - 2), .id = text.substr(dot + 1)};
+}
+
+Outcome<UserPage> read_user_page(sql::Database& database, const UserQuery& query,
+                                 const std::string& form, UserCursor cursor) {
+    const std::string statement = select_users(cursor.by_term ? USERS_BY_TERM : USERS_BY_NAME);
+    // The letter g sorts after every hexadecimal digit.
+    const std::string filter = cursor.by_term ? term_key(form) + "g" : contains_pattern(form);
+    const int64_t batch = std::max<int64_t>(query.limit + 2, 32);
+    UserPage out;
+    std::string last_listed;
+    while (true) {
+        TRY(const auto rows, database.run(statement, {cursor.key, cursor.id, filter, batch}));
+        for (const sql::Row& row : rows) {
+            User user = user_from_row(row);
+            cursor.key = row.text(USER_COLUMN_COUNT);
+            cursor.id = user.id;
+            if (!is_listed(user, query, form, cursor)) {
+                continue;
+            }
+            if (std::ssize(out.users) == query.limit) {
+                out.next = std::move(last_listed);
+                return out;
+            }
+            last_listed = format_user_cursor(cursor);
+            out.users.push_back(std::move(user));
+        }
+        if (std::ssize(rows) < batch) {
+            return out;
+        }
+    }
+}
+
+}  // namespace
+
+Outcome<UserPage> list_users(sql::Database& database, const UserQuery& query) {
+    ASSERT(query.limit > 0);
+    const std::string form = search_form(valid_prefix(query.text, USER_NAME_BYTES_MAX));
+    if (!query.after.empty()) {
+        TRY(UserCursor cursor, parse_user_cursor(query.after));
+        return read_user_page(database, query, form, std::move(cursor));
+    }
+    if (!form.empty()) {
+        TRY(UserPage page,
+            read_user_page(database, query, form, {.by_term = true, .key = term_key(form)}));
+        if (!page.users.empty()) {
+            return page;
+        }
+    }
+    return read_user_page(database, query, form, {});
+}
+
+std::string sort_key_of(const User& user) {
+    return term_key(search_form(user.name)) + "0";
+}
+
+std::string search_text_of(const User& user) {
+    return fmt::format("{} {}", valid_prefix(search_form(user.name), SEARCH_TEXT_BYTES_MAX),
+                       valid_prefix(search_form(user.email), SEARCH_TEXT_BYTES_MAX));
+}
+
+Outcome<void> add_search_terms(sql::Database& database, const User& user) {
+    std::vector<sql::Value> values{user.id};
+    std::string rows;
+    for (const std::string& term : terms_of(user, true)) {
+        values.emplace_back(term_key(term));
+        rows += fmt::format("{}($1, ${})", rows.empty() ? "" : ", ", values.size());
+    }
+    if (!rows.empty()) {
+        TRY_VOID(database.run(
+            "INSERT INTO user_terms(person, term) VALUES " + rows + " ON CONFLICT DO NOTHING",
+            std::move(values)));
+    }
+    return {};
+}
+
+Outcome<void> remove_search_terms(sql::Database& database, const User& user) {
+    for (const std::string& term : terms_of(user, true)) {
+        TRY_VOID(database.run("DELETE FROM user_terms WHERE term = $1 AND person = $2",
+                              {term_key(term), user.id}));
+    }
+    return {};
+}
+
+}  // namespace otento::payments
