@@ -32,6 +32,7 @@ constexpr size_t SECRET_BYTES_MIN = 32;
 constexpr int RSA_BITS_MIN = 2048;  // RFC 7518 section 3.3.
 constexpr int RSA_BITS_MAX = 8192;  // Verification time grows with the square of the key size.
 constexpr size_t P256_BYTES = 32;
+constexpr size_t ED25519_BYTES = 32;
 constexpr jsonrpc::ParseLimits JWKS_LIMITS{
     .depth_max = 16, .values_max = 1u << 14, .bytes_max = 1u << 20};
 
@@ -104,13 +105,25 @@ EVP_PKEY* p256_key(Value key) {
     });
 }
 
+/// Reads an Ed25519 key (RFC 8037 section 2).
+EVP_PKEY* ed25519_key(Value key) {
+    const auto x = field_of(key, "x");
+    if (string_member(key, "crv") != "Ed25519" || !x || x->size() != ED25519_BYTES) {
+        return nullptr;
+    }
+    return EVP_PKEY_new_raw_public_key(EVP_PKEY_ED25519, nullptr, x->data(), x->size());
+}
+
 /// Parses one JSON Web Key. Returns null if it is malformed, is not a signing key or uses an
 /// unsupported algorithm.
 KeyPtr read_key(Value key) {
     const std::string_view type = string_member(key, "kty");
     const std::string_view use = string_member(key, "use");
     const std::string_view algorithm = string_member(key, "alg");
-    const std::string_view ours = type == "RSA" ? "RS256" : type == "EC" ? "ES256" : "";
+    const std::string_view ours = type == "RSA"   ? "RS256"
+                                  : type == "EC"  ? "ES256"
+                                  : type == "OKP" ? "EdDSA"
+                                                  : "";
     if (ours.empty() || (!use.empty() && use != "sig") ||
         (!algorithm.empty() && algorithm != ours)) {
         return nullptr;
@@ -118,7 +131,9 @@ KeyPtr read_key(Value key) {
     auto out = std::make_shared<Keys::Key>();
     out->algorithm = ours;
     out->id = string_member(key, "kid");
-    out->verifier.reset(type == "RSA" ? rsa_key(key) : p256_key(key));
+    out->verifier.reset(type == "RSA"  ? rsa_key(key)
+                        : type == "EC" ? p256_key(key)
+                                       : ed25519_key(key));
     return out->verifier ? out : nullptr;
 }
 
@@ -157,9 +172,10 @@ bool signature_matches(const Token& token, const Keys::Key& key) {
     const Bytes signature = key.algorithm == "ES256" ? to_der(token.signature) : token.signature;
     const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> context(EVP_MD_CTX_new(),
                                                                           EVP_MD_CTX_free);
+    // EdDSA hashes the message itself.
+    const EVP_MD* const digest = key.algorithm == "EdDSA" ? nullptr : EVP_sha256();
     return context && !signature.empty() &&
-           EVP_DigestVerifyInit(context.get(), nullptr, EVP_sha256(), nullptr,
-                                key.verifier.get()) == 1 &&
+           EVP_DigestVerifyInit(context.get(), nullptr, digest, nullptr, key.verifier.get()) == 1 &&
            EVP_DigestVerify(context.get(), signature.data(), signature.size(),
                             reinterpret_cast<const unsigned char*>(token.signed_part.data()),
                             token.signed_part.size()) == 1;
@@ -190,7 +206,8 @@ Result<Keys, std::string> Keys::published(std::string_view jwks) {
         }
     }
     if (keys.empty()) {
-        return Err("the key set has no key for RS256 (2048 bits or more) or ES256 signatures");
+        return Err(
+            "the key set has no key for RS256 (2048 bits or more), ES256 or EdDSA signatures");
     }
     return Keys(std::move(keys));
 }

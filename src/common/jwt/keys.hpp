@@ -18,8 +18,8 @@ class Keys {
     /// Returns a key set that verifies HS256 tokens with `secret`, which must have at least 32
     /// bytes (RFC 7518 section 3.2).
     [[nodiscard]] static Keys shared_secret(Bytes secret);
-    /// Reads the RS256 and ES256 keys of a JWKS document (RFC 7517) and skips all others. Fails if
-    /// the document is malformed or has no usable key.
+    /// Reads the RS256, ES256 and EdDSA (Ed25519) keys of a JWKS document (RFC 7517) and skips all
+    /// others. Fails if the document is malformed or has no usable key.
     [[nodiscard]] static Result<Keys, std::string> published(std::string_view jwks);
 
     enum class Verdict {

@@ -31,6 +31,21 @@ TEST(Keys, verify_signatures_with_published_keys) {
     EXPECT_EQ(check(keys, testing::RS256_OF_SMALL_KEY), Verdict::unknown_key);
 }
 
+TEST(Keys, verify_ed25519_signatures) {
+    // Node.js's crypto module created the key and the token.
+    const std::string x = R"(","x":"Psncp0kq4vBq1EgAHsNmOwMD43hu2AQenIAC_A0emWU"}]})";
+    const Keys keys = Keys::published(R"({"keys":[{"kty":"OKP","crv":"Ed25519)" + x).value();
+    Token token = read_token(
+                      "eyJhbGciOiJFZERTQSJ9.eyJpYXQiOjE4MDAwMDAwMDB9.m0xgPr5eEPTgoRwwbRY5C_"
+                      "EysG7zSZi153QW_cdpLVrYyZZCeolUU6znZvOjWHRi_8JsVCCa5M_cnmY8GGLABQ")
+                      .value();
+    EXPECT_EQ(keys.check(token), Verdict::good);
+    token.signature[0] ^= 1;
+    EXPECT_EQ(keys.check(token), Verdict::forged);
+    EXPECT_EQ(check(keys, testing::ES256), Verdict::unknown_key);
+    EXPECT_FALSE(Keys::published(R"({"keys":[{"kty":"OKP","crv":"X25519)" + x));
+}
+
 TEST(Keys, decide_the_algorithm_and_not_the_token) {
     const Keys keys = Keys::published(testing::JWKS).value();
     EXPECT_EQ(check(keys, testing::HS256_OF_PUBLIC_KEY), Verdict::unknown_key);
