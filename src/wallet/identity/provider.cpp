@@ -1,5 +1,6 @@
 #include <wallet/identity/provider.hpp>
 
+#include <common/base/ascii.hpp>
 #include <common/base/base64.hpp>
 #include <common/jsonrpc/response.hpp>
 #include <common/jwt/sign.hpp>
@@ -14,7 +15,6 @@
 namespace otento::identity {
 namespace {
 
-using jsonrpc::elements_of;
 using jsonrpc::text_of;
 using jsonrpc::Value;
 
@@ -37,7 +37,69 @@ std::string nonce_of(const std::string& secret) {
     return derive_value(secret, "nonce");
 }
 
+std::string string_claim(Value claims, std::string_view name) {
+    const auto claim = claims.find(name);
+    return claim && claim->is_string() ? std::string(claim->text()) : std::string();
+}
+
+std::optional<bool> read_email_verified(Value claims) {
+    // Google is not the authority for a private account that was registered with another
+    // provider's address. Accounts of an organization have the claim `hd`.
+    if (text_of(claims, "iss") == "https://accounts.google.com" && text_of(claims, "hd").empty() &&
+        !text_of(claims, "email").ends_with("@gmail.com")) {
+        return false;
+    }
+    // Entra's optional claim `xms_edov` says that the tenant owns the domain of the address.
+    // Cognito sends booleans as strings.
+    for (const std::string_view name : {"email_verified", "xms_edov"}) {
+        if (const std::string_view text = text_of(claims, name); !text.empty()) {
+            return equal_ignoring_case(text, "true") || text == "1";
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<std::vector<std::string>> read_groups(Value claims, std::string_view name) {
+    std::optional<Value> claim = claims.find(name);
+    while (!claim && name.contains('.')) {
+        const auto parent = claims.find(name.substr(0, name.find('.')));
+        if (!parent) {
+            break;
+        }
+        claims = *parent;
+        name.remove_prefix(name.find('.') + 1);
+        claim = claims.find(name);
+    }
+    if (claim && claim->is_string()) {
+        return std::vector{std::string(claim->text())};
+    }
+    if (!claim || !claim->is_array()) {
+        return std::nullopt;
+    }
+    std::vector<std::string> out;
+    for (const Value group : *claim) {
+        out.emplace_back(group.text());
+    }
+    return out;
+}
+
+Identity apply_email_trust(Identity user, const ProviderOptions& options) {
+    if (options.trust_emails && !user.email_verified.has_value()) {
+        user.email_verified = true;
+    }
+    return user;
+}
+
 }  // namespace
+
+bool Identity::is_in_group(std::string_view group) const {
+    const auto plain = [](std::string_view path) {
+        return path.substr(path.starts_with('/') ? 1 : 0);
+    };
+    return !group.empty() && groups && std::ranges::any_of(*groups, [&](const std::string& own) {
+        return plain(own) == plain(group);
+    });
+}
 
 std::string url_encode(std::string_view text) {
     std::string out;
@@ -58,18 +120,12 @@ Result<Identity, std::string> read_identity_claims(const std::string& payload,
             "the identity provider's token does not identify a user: it has no 'sub' claim"));
     }
     const Value root = claims->root();
-    Identity out{.issuer = std::string(text_of(root, "iss")),
-                 .subject = std::string(text_of(root, "sub")),
-                 .name = std::string(text_of(root, "name")),
-                 .email = std::string(text_of(root, "email")),
-                 .email_verified = text_of(root, "email_verified") == "true"};
-    for (const Value group : elements_of(root, groups_claim)) {
-        out.groups.emplace_back(group.text());
-    }
-    if (out.name.empty()) {
-        out.name = out.email.empty() ? out.subject : out.email;
-    }
-    return out;
+    return Identity{.issuer = std::string(text_of(root, "iss")),
+                    .subject = std::string(text_of(root, "sub")),
+                    .name = string_claim(root, "name"),
+                    .email = string_claim(root, "email"),
+                    .email_verified = read_email_verified(root),
+                    .groups = read_groups(root, groups_claim)};
 }
 
 Result<std::shared_ptr<Provider::Metadata>, std::string> Provider::metadata() {
@@ -150,7 +206,7 @@ Result<Identity, std::string> Provider::redeem(const std::string& code, const st
         TRY_VOID(add_user_info(user, provider->userinfo_endpoint,
                                std::string(text_of(document->root(), "access_token"))));
     }
-    return user;
+    return apply_email_trust(std::move(user), options);
 }
 
 Result<Identity, std::string> Provider::identify(const std::string& token) {
@@ -159,7 +215,8 @@ Result<Identity, std::string> Provider::identify(const std::string& token) {
         return Err(std::move(error));
     }
     TRY(const jwt::Token read, jwt::read_token(token));
-    return read_identity_claims(read.payload, options.groups_claim);
+    TRY(Identity user, read_identity_claims(read.payload, options.groups_claim));
+    return apply_email_trust(std::move(user), options);
 }
 
 Result<void, std::string> Provider::add_user_info(Identity& user, const std::string& url,
@@ -172,7 +229,8 @@ Result<void, std::string> Provider::add_user_info(Identity& user, const std::str
                         "the ID token"));
     }
     more.issuer = user.issuer;
-    more.groups = more.groups.empty() ? user.groups : more.groups;
+    more.name = more.name.empty() ? user.name : more.name;
+    more.groups = user.groups ? user.groups : more.groups;
     user = std::move(more);
     return {};
 }

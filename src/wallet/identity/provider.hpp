@@ -8,6 +8,7 @@
 #include <common/jwt/authorizer.hpp>
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,24 +24,31 @@ struct ProviderOptions {
     std::string secret{};
     /// The wallet's public base URL. The provider redirects users to its path /callback.
     std::string public_url{};
-    /// The name of the token claim that lists a user's groups.
+    /// The name of the token claim that lists a user's groups. Dots select a nested claim.
     std::string groups_claim = "groups";
     /// The URL of the OpenID Connect discovery document. If empty, the standard well-known path
     /// under the issuer URL is used.
     std::string discovery{};
+    /// If true, an email address counts as verified unless the provider says that it is not.
+    bool trust_emails = false;
 };
 
 /// A user as the identity provider describes them.
 struct Identity {
     std::string issuer{};
     std::string subject{};  ///< The provider's unique ID for the user.
-    std::string name{};
-    std::string email{};
-    bool email_verified = false;  ///< True if the provider has verified `email`.
-    std::vector<std::string> groups{};
+    std::string name{};     ///< Empty if the provider sent none.
+    std::string email{};    ///< Empty if the provider sent none.
+    /// Whether the provider has verified `email`. It has no value if the provider does not say.
+    std::optional<bool> email_verified{};
+    /// The user's groups. It has no value if the provider sent no list, which does not mean that
+    /// the user is in no group.
+    std::optional<std::vector<std::string>> groups{};
+
+    /// Returns true if the user is in this group. Keycloak's path "/staff" equals the name "staff".
+    [[nodiscard]] bool is_in_group(std::string_view group) const;
 };
-/// Reads a user's identity from the JSON claims of a token. If there is no name claim, the email
-/// address or else the subject is used as the name.
+/// Reads a user's identity from the JSON claims of a token.
 [[nodiscard]] Result<Identity, std::string> read_identity_claims(const std::string& payload,
                                                                  const std::string& groups_claim);
 

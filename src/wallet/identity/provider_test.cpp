@@ -14,12 +14,44 @@ TEST(Identity, is_read_from_token_claims) {
         "cognito:groups");
     ASSERT_TRUE(user) << user.error();
     EXPECT_EQ(user->subject, "aaaa-bbbb");
-    EXPECT_EQ(user->name, "jane@example.com");
-    EXPECT_TRUE(user->email_verified);
+    EXPECT_EQ(user->name, "");
+    EXPECT_EQ(user->email, "jane@example.com");
+    EXPECT_EQ(user->email_verified, true);
     EXPECT_EQ(user->groups, (std::vector<std::string>{"office", "x"}));
     for (const char* invalid : {"", "{}", "[]", R"({"sub":""})", R"({"sub":null})"}) {
         EXPECT_FALSE(read_identity_claims(invalid, "groups")) << invalid;
     }
+}
+
+Identity identity_with(const std::string& claims, const std::string& groups_claim = "groups") {
+    return read_identity_claims(R"({"sub":"s",)" + claims + "}", groups_claim).value();
+}
+
+TEST(Identity, tells_an_unverified_address_from_a_missing_claim) {
+    EXPECT_EQ(identity_with(R"("email":"a@x")").email_verified, std::nullopt);
+    EXPECT_EQ(identity_with(R"("email_verified":null)").email_verified, std::nullopt);
+    EXPECT_EQ(identity_with(R"("email_verified":"true")").email_verified, true);
+    EXPECT_EQ(identity_with(R"("email_verified":"false")").email_verified, false);
+    EXPECT_EQ(identity_with(R"("xms_edov":true)").email_verified, true);
+    EXPECT_EQ(identity_with(R"("xms_edov":false)").email_verified, false);
+    const std::string google = R"("iss":"https://accounts.google.com","email_verified":true,)";
+    EXPECT_EQ(identity_with(google + R"("email":"a@x","hd":"x")").email_verified, true);
+    EXPECT_EQ(identity_with(google + R"("email":"a@gmail.com")").email_verified, true);
+    EXPECT_EQ(identity_with(google + R"("email":"a@x")").email_verified, false);
+}
+
+TEST(Identity, reads_groups_in_the_form_of_each_provider) {
+    EXPECT_TRUE(identity_with(R"("groups":["/office"])").is_in_group("office"));
+    EXPECT_TRUE(identity_with(R"("groups":"office")").is_in_group("/office"));
+    EXPECT_FALSE(identity_with(R"("groups":["/sales/office"])").is_in_group("office"));
+    EXPECT_FALSE(identity_with(R"("groups":[""])").is_in_group(""));
+    EXPECT_TRUE(
+        identity_with(R"("realm_access":{"roles":["a"]})", "realm_access.roles").is_in_group("a"));
+    EXPECT_TRUE(
+        identity_with(R"("https://x.example/g":["a"])", "https://x.example/g").is_in_group("a"));
+    EXPECT_FALSE(identity_with(R"("realm_access":5)", "realm_access.roles").groups);
+    EXPECT_TRUE(identity_with(R"("groups":[])").groups);
+    EXPECT_FALSE(identity_with(R"("_claim_names":{"groups":"src1"})").groups) << "group overage";
 }
 
 TEST(Identity, url_encodes_text) {
