@@ -3,6 +3,7 @@
 #include <common/base/hex.hpp>
 #include <common/jwt/sign.hpp>
 #include <wallet/payments/metadata.hpp>
+#include <wallet/payments/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -14,16 +15,38 @@ namespace {
 constexpr uint64_t CODE_INTERVAL_MS = 600'000;
 // A link code is a prefix of the user ID followed by a prefix of an HMAC.
 constexpr size_t CODE_ID_DIGITS = 8;
-constexpr size_t CODE_HMAC_DIGITS = 8;
+constexpr size_t CODE_HMAC_DIGITS = 16;
+constexpr size_t CHAT_LABEL_BYTES_MAX = 200;
 
 constexpr std::string_view UPSERT_CHAT_LINK = R"(
-    INSERT INTO chats(account, person) VALUES ($1, $2)
-    ON CONFLICT (account) DO UPDATE SET person = excluded.person)";
+    INSERT INTO chats(account, person, label, created_ms) VALUES ($1, $2, $3, $4)
+    ON CONFLICT (account) DO UPDATE
+    SET person = excluded.person, label = excluded.label, created_ms = excluded.created_ms)";
 
+constexpr std::string_view USE_CHAT_CODE = R"(
+    UPDATE people SET chat_link_count = chat_link_count + 1
+    WHERE id = $1 AND chat_link_count = $2 RETURNING id)";
+
+/// Returns a link code. It depends on the number of codes used so far, so using it invalidates it.
 std::string code_for_interval(std::string_view secret, const User& user, uint64_t interval) {
-    const std::string hmac = to_hex(
-        jwt::hmac_sha256(bytes_of(secret), bytes_of(fmt::format("chat {} {}", user.id, interval))));
+    const std::string text = fmt::format("chat {} {} {}", user.id, interval, user.chat_link_count);
+    const std::string hmac = to_hex(jwt::hmac_sha256(bytes_of(secret), bytes_of(text)));
     return user.id.substr(0, CODE_ID_DIGITS) + hmac.substr(0, CODE_HMAC_DIGITS);
+}
+
+Outcome<std::optional<User>> use_chat_code(sql::Database& database, const User& user,
+                                           const ChatLinkRequest& request) {
+    return sql::transact(database, [&]() -> Outcome<std::optional<User>> {
+        TRY(const auto used, database.run(USE_CHAT_CODE, {user.id, user.chat_link_count}));
+        if (used.empty()) {
+            return std::optional<User>{};
+        }
+        TRY_VOID(database.run(UPSERT_CHAT_LINK,
+                              {request.chat_account, user.id,
+                               std::string(valid_prefix(request.label, CHAT_LABEL_BYTES_MAX)),
+                               static_cast<int64_t>(now_ms())}));
+        return std::optional(user);
+    });
 }
 
 }  // namespace
@@ -34,18 +57,42 @@ std::string chat_link_code(std::string_view secret, const User& user) {
 
 Outcome<std::optional<User>> link_chat_account(sql::Database& database, std::string_view secret,
                                                const ChatLinkRequest& request) {
+    if (request.code.size() != CODE_ID_DIGITS + CODE_HMAC_DIGITS || !from_hex(request.code)) {
+        return std::optional<User>{};
+    }
     const uint64_t interval = now_ms() / CODE_INTERVAL_MS;
-    TRY(const auto rows, database.run("SELECT id FROM people WHERE substr(id, 1, 8) = $1",
-                                      {request.code.substr(0, CODE_ID_DIGITS)}));
+    const std::string prefix = request.code.substr(0, CODE_ID_DIGITS);
+    TRY(const auto rows, database.run(select_users("FROM people p WHERE p.id >= $1 AND p.id < $2"),
+                                      {prefix, prefix + "g"}));
     for (const sql::Row& row : rows) {
-        TRY(auto user, find_user(database, row.text(0)));
-        if (user && (request.code == code_for_interval(secret, *user, interval) ||
-                     request.code == code_for_interval(secret, *user, interval - 1))) {
-            TRY_VOID(database.run(UPSERT_CHAT_LINK, {request.chat_account, user->id}));
-            return user;
+        const User user = user_from_row(row);
+        if (user.active && (request.code == code_for_interval(secret, user, interval) ||
+                            request.code == code_for_interval(secret, user, interval - 1))) {
+            return use_chat_code(database, user, request);
         }
     }
     return std::optional<User>{};
+}
+
+Outcome<std::vector<ChatLink>> list_chat_links(sql::Database& database, const User& user) {
+    TRY(const auto rows,
+        database.run(
+            "SELECT account, label, created_ms FROM chats WHERE person = $1 ORDER BY account",
+            {user.id}));
+    std::vector<ChatLink> out;
+    for (const sql::Row& row : rows) {
+        out.push_back({.chat_account = row.text(0),
+                       .label = row.text(1),
+                       .created_ms = static_cast<uint64_t>(row.number(2))});
+    }
+    return out;
+}
+
+Outcome<void> unlink_chat_account(sql::Database& database, const User& user,
+                                  const std::string& chat_account) {
+    TRY_VOID(database.run("DELETE FROM chats WHERE account = $1 AND person = $2",
+                          {chat_account, user.id}));
+    return {};
 }
 
 Outcome<std::optional<User>> find_chat_user(sql::Database& database,

@@ -27,7 +27,7 @@ constexpr ReasonText REASONS[] = {
      "a session that has ended, or of somebody who is switched off",
      "Request with an expired session or a disabled user's session was rejected"},
     {RejectionReason::invalid_api_token, "a program's token that was revoked, or never made",
-     "Request with a revoked or unknown API token was rejected"},
+     "Request with an expired, revoked or unknown API token was rejected"},
     {RejectionReason::invalid_provider_token, "a token of the provider that is not good here",
      "Request with an invalid identity provider token was rejected"},
     {RejectionReason::disabled_user_login, "a log-in by somebody who is switched off",
@@ -46,12 +46,16 @@ constexpr ReasonText REASONS[] = {
      "Login callback was rejected because it matches no login that was started in this browser"},
     {RejectionReason::invalid_login_code, "a return from the provider that it does not vouch for",
      "Login was rejected because the identity provider did not confirm it"},
+    {RejectionReason::login_not_allowed, "login not allowed",
+     "Login was rejected because the user's email address is not admitted or not verified"},
+    {RejectionReason::rate_limited, "rate limited",
+     "Request was rejected because the user exceeded the rate limit"},
 };
 
 constexpr std::string_view COUNT_REJECTION = R"(
-    INSERT INTO incidents(hour, what, person, count, last_ms) VALUES ($1, $2, $3, 1, $4)
+    INSERT INTO incidents(hour, what, person, count, last_ms) VALUES ($1, $2, $3, $5, $4)
     ON CONFLICT (hour, what, person)
-    DO UPDATE SET count = incidents.count + 1, last_ms = excluded.last_ms)";
+    DO UPDATE SET count = incidents.count + excluded.count, last_ms = excluded.last_ms)";
 
 constexpr std::string_view SELECT_REJECTIONS = R"(
     SELECT i.what, p.name, i.count, i.last_ms
@@ -67,12 +71,12 @@ std::string describe_reason(const std::string& stored_key) {
 }  // namespace
 
 Outcome<void> record_rejection(sql::Database& database, RejectionReason reason,
-                               const std::string& user_id) {
+                               const std::string& user_id, int64_t count) {
     const auto text = std::ranges::find(REASONS, reason, &ReasonText::reason);
     ASSERT(text != std::end(REASONS));
     const auto now = static_cast<int64_t>(now_ms());
     TRY_VOID(database.run(COUNT_REJECTION,
-                          {now / HOUR_MS, std::string(text->stored_key), user_id, now}));
+                          {now / HOUR_MS, std::string(text->stored_key), user_id, now, count}));
     return {};
 }
 

@@ -23,6 +23,8 @@ enum class RejectionReason {
     invalid_chat_signature,
     invalid_login_state,
     invalid_login_code,
+    login_not_allowed,
+    rate_limited,
 };
 
 /// The count of API requests that were rejected for one user and one reason within one hour.
@@ -36,9 +38,9 @@ struct Rejection {
     uint64_t last_ms = 0;
 };
 
-/// Counts one rejected request. `user_id` is empty if the caller was not identified.
+/// Counts rejected requests. `user_id` is empty if the caller was not identified.
 [[nodiscard]] Outcome<void> record_rejection(sql::Database& database, RejectionReason reason,
-                                             const std::string& user_id);
+                                             const std::string& user_id, int64_t count = 1);
 /// Returns up to `limit` hourly rejection counts, newest first.
 [[nodiscard]] Outcome<std::vector<Rejection>> list_rejections(sql::Database& database,
                                                               int64_t limit);

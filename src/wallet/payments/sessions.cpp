@@ -4,6 +4,8 @@
 #include <common/crypto/keccak.hpp>
 #include <wallet/payments/metadata.hpp>
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 namespace otento::payments {
@@ -13,6 +15,33 @@ namespace {
 constexpr std::string_view ADMIN_SCOPE_ALIAS = "office";
 constexpr std::string_view SCOPES[] = {"read", "pay", "bonus", ADMIN_SCOPE, ADMIN_SCOPE_ALIAS};
 constexpr uint64_t SESSION_LIFETIME_MS = uint64_t{12} * 3600 * 1000;  // Covers a working day.
+constexpr uint64_t TOKEN_DAY_MS = uint64_t{24} * 3600 * 1000;
+constexpr size_t TOKEN_NAME_BYTES_MAX = 200;
+constexpr int64_t TOKENS_PER_USER_MAX = 100;
+
+constexpr std::string_view USER_OF_SESSION = R"(, s.csrf
+    FROM sessions s JOIN people p ON p.id = s.person
+    WHERE s.hash = $1 AND s.expires_ms > $2 AND p.active = 1)";
+
+constexpr std::string_view USER_OF_TOKEN = R"(, t.scopes
+    FROM tokens t JOIN people p ON p.id = t.person
+    WHERE t.hash = $1 AND (t.expires_ms = 0 OR t.expires_ms > $2) AND p.active = 1)";
+
+constexpr std::string_view INSERT_TOKEN = R"(
+    INSERT INTO tokens(hash, person, name, scopes, created_ms, expires_ms)
+    VALUES ($1, $2, $3, $4, $5, $6))";
+
+Outcome<std::string> join_scopes(const std::vector<std::string>& scopes) {
+    const auto is_scope = [](const std::string& scope) {
+        return std::ranges::find(SCOPES, scope) != std::end(SCOPES);
+    };
+    if (scopes.empty() || scopes.size() > std::size(SCOPES) ||
+        !std::ranges::all_of(scopes, is_scope)) {
+        return Err(Error(INVALID_REQUEST,
+                         "a token needs at least one of the scopes read, pay, bonus and admin"));
+    }
+    return fmt::format("{}", fmt::join(scopes, " "));
+}
 
 std::string hash_of_token(std::string_view token) {
     return to_hex(crypto::keccak256(bytes_of(token)));
@@ -32,57 +61,65 @@ Outcome<std::string> begin_session(sql::Database& database, const User& user) {
 }
 
 Outcome<std::optional<Session>> find_session(sql::Database& database, std::string_view token) {
-    TRY(const auto rows,
-        database.run("SELECT person, csrf FROM sessions WHERE hash = $1 AND expires_ms > $2",
-                     {hash_of_token(token), static_cast<int64_t>(now_ms())}));
-    if (token.empty() || rows.empty()) {
+    if (token.empty()) {
         return std::optional<Session>{};
     }
-    TRY(auto user, find_user(database, rows[0].text(0)));
-    return user && user->active
-               ? std::optional(Session{.user = *std::move(user), .csrf = rows[0].text(1)})
-               : std::nullopt;
-}
-
-Outcome<std::string> create_token(sql::Database& database, const User& user,
-                                  const std::string& name, const std::vector<std::string>& scopes) {
-    const auto is_scope = [](const std::string& scope) {
-        return std::ranges::find(SCOPES, scope) != std::end(SCOPES);
-    };
-    if (name.empty() || scopes.empty() || !std::ranges::all_of(scopes, is_scope)) {
-        return Err(Error(
-            INVALID_REQUEST,
-            "a token needs a name and at least one of the scopes read, pay, bonus and admin"));
-    }
-    std::string scope_list;
-    for (const std::string& scope : scopes) {
-        scope_list += (scope_list.empty() ? "" : " ") + scope;
-    }
-    std::string token = "otento_" + new_id() + new_id();
-    const auto inserted = database.run(
-        "INSERT INTO tokens(hash, person, name, scopes, created_ms) VALUES ($1, $2, $3, $4, $5)",
-        {hash_of_token(token), user.id, name, scope_list, static_cast<int64_t>(now_ms())});
-    if (!inserted && inserted.error().already_exists) {
-        return Err(
-            Error(TOKEN_NAME_TAKEN,
-                  "you already have a token with this name; revoke it or choose another name"));
-    }
-    TRY_VOID(inserted);
-    return token;
-}
-
-Outcome<std::optional<Session>> find_token(sql::Database& database, std::string_view token) {
+    static const std::string QUERY = select_users(USER_OF_SESSION);
     TRY(const auto rows,
-        database.run("SELECT person, scopes FROM tokens WHERE hash = $1", {hash_of_token(token)}));
+        database.run(QUERY, {hash_of_token(token), static_cast<int64_t>(now_ms())}));
     if (rows.empty()) {
         return std::optional<Session>{};
     }
-    TRY(auto user, find_user(database, rows[0].text(0)));
-    if (!user || !user->active) {
+    return std::optional(
+        Session{.user = user_from_row(rows[0]), .csrf = rows[0].text(USER_COLUMN_COUNT)});
+}
+
+Outcome<std::string> create_token(sql::Database& database, const User& user,
+                                  const std::string& name, const std::vector<std::string>& scopes,
+                                  uint64_t days) {
+    TRY(const std::string scope_list, join_scopes(scopes));
+    if (name.empty() || name.size() > TOKEN_NAME_BYTES_MAX) {
+        return Err(Error(INVALID_REQUEST, fmt::format("a token needs a name of 1 to {} bytes",
+                                                      TOKEN_NAME_BYTES_MAX)));
+    }
+    if (days == 0 || days > TOKEN_DAYS_MAX) {
+        return Err(Error(INVALID_REQUEST,
+                         fmt::format("a token must expire after 1 to {} days", TOKEN_DAYS_MAX)));
+    }
+    return sql::transact(database, [&]() -> Outcome<std::string> {
+        TRY_VOID(lock_users(database));
+        TRY(const auto count,
+            database.run("SELECT count(*) FROM tokens WHERE person = $1", {user.id}));
+        if (count[0].number(0) >= TOKENS_PER_USER_MAX) {
+            return Err(Error(TOO_MANY_TOKENS,
+                             fmt::format("a user can have at most {} tokens; revoke one first",
+                                         TOKENS_PER_USER_MAX)));
+        }
+        std::string token = new_id() + new_id();
+        const uint64_t now = now_ms();
+        const auto inserted =
+            database.run(INSERT_TOKEN, {hash_of_token(token), user.id, name, scope_list,
+                                        static_cast<int64_t>(now),
+                                        static_cast<int64_t>(now + days * TOKEN_DAY_MS)});
+        if (!inserted && inserted.error().already_exists) {
+            return Err(
+                Error(TOKEN_NAME_TAKEN,
+                      "you already have a token with this name; revoke it or choose another name"));
+        }
+        TRY_VOID(inserted);
+        return token;
+    });
+}
+
+Outcome<std::optional<Session>> find_token(sql::Database& database, std::string_view token) {
+    static const std::string QUERY = select_users(USER_OF_TOKEN);
+    TRY(const auto rows,
+        database.run(QUERY, {hash_of_token(token), static_cast<int64_t>(now_ms())}));
+    if (rows.empty()) {
         return std::optional<Session>{};
     }
-    Session out{.user = *std::move(user)};
-    const std::string scopes = rows[0].text(1) + " ";
+    Session out{.user = user_from_row(rows[0])};
+    const std::string scopes = rows[0].text(USER_COLUMN_COUNT) + " ";
     for (size_t at = 0, end = 0; (end = scopes.find(' ', at)) != std::string::npos; at = end + 1) {
         const std::string_view scope = std::string_view(scopes).substr(at, end - at);
         out.scopes.emplace_back(scope == ADMIN_SCOPE_ALIAS ? ADMIN_SCOPE : scope);
@@ -91,14 +128,15 @@ Outcome<std::optional<Session>> find_token(sql::Database& database, std::string_
 }
 
 Outcome<std::vector<Token>> list_tokens(sql::Database& database, const User& user) {
-    TRY(const auto rows,
-        database.run("SELECT name, scopes, created_ms FROM tokens WHERE person = $1 ORDER BY name",
-                     {user.id}));
+    TRY(const auto rows, database.run("SELECT name, scopes, created_ms, expires_ms FROM tokens "
+                                      "WHERE person = $1 ORDER BY name",
+                                      {user.id}));
     std::vector<Token> out;
     for (const sql::Row& row : rows) {
         out.push_back({.name = row.text(0),
                        .scopes = row.text(1),
-                       .created_ms = static_cast<uint64_t>(row.number(2))});
+                       .created_ms = static_cast<uint64_t>(row.number(2)),
+                       .expires_ms = static_cast<uint64_t>(row.number(3))});
     }
     return out;
 }

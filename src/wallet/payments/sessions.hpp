@@ -28,19 +28,24 @@ struct Session {
 /// Deletes the browser session with this cookie value.
 [[nodiscard]] Outcome<void> end_session(sql::Database& database, std::string_view token);
 
-/// The description of an API token, without its secret. A token is valid until it is revoked.
+/// The description of an API token, without its secret.
 struct Token {
     std::string name{};
     /// The API token's scopes as given when it was created, separated by spaces.
     std::string scopes{};
     uint64_t created_ms = 0;
+    uint64_t expires_ms = 0;  ///< 0 for a token of an earlier release, which never expires.
 };
-/// Creates an API token and returns its secret, which cannot be retrieved later.
+inline constexpr uint64_t TOKEN_DAYS_DEFAULT = 90;
+inline constexpr uint64_t TOKEN_DAYS_MAX = 366;
+/// Creates an API token that expires after `days`, and returns its secret, which cannot be
+/// retrieved later.
 [[nodiscard]] Outcome<std::string> create_token(sql::Database& database, const User& user,
                                                 const std::string& name,
-                                                const std::vector<std::string>& scopes);
-/// Returns the session for an API token, or nothing if it is unknown, was revoked or belongs to a
-/// disabled user.
+                                                const std::vector<std::string>& scopes,
+                                                uint64_t days = TOKEN_DAYS_DEFAULT);
+/// Returns the session for an API token, or nothing if it is unknown, has expired, was revoked or
+/// belongs to a disabled user.
 [[nodiscard]] Outcome<std::optional<Session>> find_token(sql::Database& database,
                                                          std::string_view token);
 /// Returns the user's API tokens, sorted by name.

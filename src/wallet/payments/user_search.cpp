@@ -78,7 +78,7 @@ std::string contains_pattern(std::string_view form) {
 /// belongs to it only at the first.
 bool is_listed(const User& user, const UserQuery& query, const std::string& form,
                const UserCursor& cursor) {
-    if (user.id == TREASURY_ID || !user.merged_into.empty() ||
+    if (user.id == TREASURY_ID || user.id == query.excluded_id || !user.merged_into.empty() ||
         (!user.active && !query.include_disabled)) {
         return false;
     }

@@ -10,8 +10,9 @@ struct UserQuery {
     std::string text{};  ///< The text to search for. Empty text selects all users.
     /// If true, the search also covers disabled users and unverified email addresses.
     bool include_disabled = false;
-    int64_t limit = 20;   ///< The maximum number of users on the page. It must be positive.
-    std::string after{};  ///< The value of `next` from the previous page, or empty.
+    int64_t limit = 20;         ///< The maximum number of users on the page. It must be positive.
+    std::string after{};        ///< The value of `next` from the previous page, or empty.
+    std::string excluded_id{};  ///< The ID of a user to leave out, or empty.
 };
 
 struct UserPage {

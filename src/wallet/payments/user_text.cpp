@@ -99,7 +99,7 @@ std::string normalize_email(std::string_view text) {
     std::string out;
     for (text = trim_spaces(text); !text.empty();) {
         auto [code, size] = first_character(text);
-        if (code < ' ' || is_white_space(code) || out.size() >= EMAIL_BYTES_MAX) {
+        if (code < ' ' || is_white_space(code) || out.size() + size > EMAIL_BYTES_MAX) {
             return {};
         }
         text.remove_prefix(size);

@@ -142,6 +142,30 @@ Outcome<std::vector<User>> search_users(sql::Database& database, std::string_vie
     return std::move(page.users);
 }
 
+Outcome<bool> allows_demo_login(sql::Database& database, const User& user) {
+    TRY(const auto demo,
+        database.run("SELECT id FROM people WHERE issuer = $1", {std::string(DEMO_ISSUER)}));
+    if (std::ranges::any_of(demo, [&](const sql::Row& row) { return row.text(0) == user.id; })) {
+        return true;
+    }
+    return demo.empty() ? Outcome<bool>(false) : is_unclaimed_import(database, user.id);
+}
+
+Outcome<std::vector<User>> list_demo_users(sql::Database& database) {
+    std::vector<User> out;
+    for (const char* issuer : {DEMO_ISSUER, IMPORT_ISSUER}) {
+        TRY(const auto rows, database.run(select_users("FROM people p WHERE p.issuer = $1 AND "
+                                                       "p.active = 1 ORDER BY p.subject LIMIT 100"),
+                                          {std::string(issuer)}));
+        std::ranges::transform(rows, std::back_inserter(out), user_from_row);
+        if (out.empty()) {
+            break;
+        }
+    }
+    std::ranges::stable_sort(out, {}, &User::name);
+    return out;
+}
+
 Outcome<int64_t> count_active_admins(sql::Database& database) {
     TRY(const auto rows,
         database.run("SELECT count(*) FROM people WHERE role = 'admin' AND active = 1"));

@@ -115,6 +115,11 @@ struct AccountKey {
 [[nodiscard]] Outcome<std::vector<User>> search_users(sql::Database& database,
                                                       std::string_view query, bool include_disabled,
                                                       int64_t limit);
+/// Returns true if the demo login may open an account: it is a demo user's, or was imported into a
+/// wallet that has demo users.
+[[nodiscard]] Outcome<bool> allows_demo_login(sql::Database& database, const User& user);
+/// Returns the users whom the demo login offers: the demo users and up to 100 imported ones.
+[[nodiscard]] Outcome<std::vector<User>> list_demo_users(sql::Database& database);
 /// Returns the number of enabled administrators.
 [[nodiscard]] Outcome<int64_t> count_active_admins(sql::Database& database);
 

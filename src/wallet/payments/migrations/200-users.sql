@@ -44,6 +44,7 @@ CREATE TABLE user_changes(
 -- For each merged duplicate, the time at which to check again whether it holds coins.
 CREATE TABLE merge_sweeps(
     person TEXT PRIMARY KEY,
+    merged_ms BIGINT NOT NULL,
     due_ms BIGINT NOT NULL
 );
 CREATE INDEX merge_sweeps_due ON merge_sweeps(due_ms);

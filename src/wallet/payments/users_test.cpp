@@ -1,0 +1,336 @@
+// Tests identities, roles, search, imports, merges, tokens and chat links on a SQLite database.
+#include <wallet/payments/users.hpp>
+
+#include <common/base/hex.hpp>
+#include <wallet/custody/local_signer.hpp>
+#include <wallet/payments/chat_links.hpp>
+#include <wallet/payments/employees.hpp>
+#include <wallet/payments/merges.hpp>
+#include <wallet/payments/schema.hpp>
+#include <wallet/payments/sessions.hpp>
+#include <wallet/payments/user_changes.hpp>
+#include <wallet/payments/user_emails.hpp>
+#include <wallet/payments/user_search.hpp>
+#include <wallet/payments/user_text.hpp>
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include <set>
+
+namespace otento::payments {
+namespace {
+
+TEST(UserText, normalizes_addresses_without_joining_different_mailboxes) {
+    EXPECT_EQ(normalize_email("\u00a0Ann.Aster＠Ｅxample.com\u3000\r"), "ann.aster@example.com");
+    EXPECT_NE(normalize_email("\u212aim@x"), "kim@x") << "the Kelvin sign is not a K";
+    for (const char* invalid : {"", "a", "@x", "a@", "a b@x", "a@x@y", "a@x;b", "\xff@x"}) {
+        EXPECT_EQ(normalize_email(invalid), "") << invalid;
+    }
+}
+
+TEST(UserText, ignores_width_case_accents_spaces_and_kind_of_kana) {
+    EXPECT_EQ(search_form("Élodie\u00a0ＥＲＡＢＬＥ"), "elodieerable");
+    EXPECT_EQ(search_form("E\u0301lodie Søren Łuk Strauß"), "elodiesorenlukstrauss");
+    EXPECT_EQ(search_form("ｶﾞｸ・ヤマダ"), search_form("がく やまだ"));
+    EXPECT_NE(search_form("がく"), search_form("かく"));
+}
+
+class UsersTest : public ::testing::Test {
+  protected:
+    UsersTest() { EXPECT_TRUE(prepare_tables(*database)); }
+
+    Outcome<User> log_in(UserProfile profile, const LoginPolicy& rules = {}) {
+        profile.issuer = "provider";
+        return sync_provider_user(*database, signer, profile, rules);
+    }
+    /// Logs in with the verified address NAME@x.
+    User verified(const std::string& name, std::optional<Role> group_role = {},
+                  const LoginPolicy& rules = {}) {
+        return log_in({.subject = name,
+                       .name = name,
+                       .email = name + "@x",
+                       .email_verified = true,
+                       .group_role = group_role},
+                      rules)
+            .value();
+    }
+    User imported(const std::string& name, const std::string& email) {
+        return register_user(*database, signer,
+                             {.issuer = IMPORT_ISSUER, .name = name, .email = email})
+            .value();
+    }
+    /// Returns the ID of the user whom an address pays, or the error code.
+    std::string payee(const std::string& email) {
+        const auto found = find_payee(*database, email);
+        return found ? found->user.id : std::string(found.error().code.name);
+    }
+    /// Returns the names of all matching users, read in pages of two.
+    std::multiset<std::string> found(const std::string& text, bool for_admin = false) {
+        std::multiset<std::string> out;
+        UserQuery query{.text = text, .include_disabled = for_admin, .limit = 2};
+        do {
+            const UserPage page = list_users(*database, query).value();
+            for (const User& user : page.users) {
+                out.insert(user.name);
+            }
+            query.after = page.next;
+        } while (!query.after.empty());
+        return out;
+    }
+    int64_t number(std::string_view query) { return database->run(query).value()[0].number(0); }
+
+    using Names = std::multiset<std::string>;
+    const SystemClock clock;
+    std::unique_ptr<sql::Database> database = *sql::open_database(":memory:");
+    custody::LocalSigner signer{Hash{}, custody::PolicyOptions{.chain_id = 1337}, clock};
+};
+
+TEST_F(UsersTest, pays_only_imported_or_verified_addresses) {
+    const User impostor = *log_in({.subject = "i", .email = "new@x", .email_verified = false});
+    EXPECT_EQ(payee("new@x"), "USER_NOT_FOUND");
+    EXPECT_EQ(found("new@x"), Names{});
+    const User newcomer = imported("New", " New@X");
+    EXPECT_NE(newcomer.id, impostor.id);
+    EXPECT_EQ(payee("NEW@x"), newcomer.id);
+    EXPECT_EQ(found("new@x", true).size(), 2u);
+    EXPECT_EQ(list_duplicates(*database, "", 5)->at(0).users.size(), 2u);
+    EXPECT_EQ(log_in({.subject = "e", .email = "new@x"}).error().code, EMAIL_NOT_VERIFIED);
+    EXPECT_NE(log_in({.subject = "w", .email = "ｎew@x", .email_verified = true})->id, newcomer.id);
+    EXPECT_EQ(verified("new").id, newcomer.id);
+}
+
+TEST_F(UsersTest, follows_a_changed_address_until_another_user_has_it) {
+    const User kim = verified("kim");
+    ASSERT_TRUE(log_in({.subject = "kim", .email = "lee@x", .email_verified = true}));
+    EXPECT_TRUE(find_payee(*database, "kim@x")->is_former_address);
+    EXPECT_EQ(imported("Old table", "kim@x").id, kim.id);
+    const User successor = *log_in({.subject = "2", .email = "kim@x", .email_verified = true});
+    EXPECT_EQ(payee("kim@x"), successor.id);
+    ASSERT_TRUE(update_user(*database, successor.id, {.active = false}));
+    EXPECT_EQ(payee("kim@x"), "ACCOUNT_DISABLED");
+    EXPECT_NE(verified("lee").id, kim.id) << "an address does not open another login's account";
+    EXPECT_EQ(payee("lee@x"), "AMBIGUOUS_EMAIL");
+}
+
+TEST_F(UsersTest, keeps_stored_values_and_writes_nothing_when_claims_are_missing) {
+    const User jo = imported("Jo Juniper", "jo@x");
+    ASSERT_TRUE(log_in(
+        {.subject = "jo", .email = "jo@x", .email_verified = true, .group_role = Role::admin}));
+    const int64_t writes = number("SELECT total_changes()");
+    for (const char* email : {"", "jo@x", "typed@x"}) {
+        const User user = *log_in({.subject = "jo", .email = email});
+        EXPECT_EQ(user.name, "Jo Juniper");
+        EXPECT_EQ(user.email, "jo@x");
+        EXPECT_EQ(user.role, Role::admin);
+    }
+    EXPECT_EQ(number("SELECT total_changes()"), writes);
+    EXPECT_EQ(payee("jo@x"), jo.id);
+}
+
+TEST_F(UsersTest, applies_the_latest_change_of_a_role) {
+    verified("boss", Role::admin);
+    const User jo = verified("jo", Role::user);
+    ASSERT_TRUE(update_user(*database, jo.id, {.role = Role::auditor}));
+    EXPECT_EQ(verified("jo", Role::user).role, Role::auditor);
+    EXPECT_EQ(verified("jo", Role::admin).role, Role::admin);
+    EXPECT_EQ(verified("jo", Role::user).role, Role::user);
+    EXPECT_EQ(verified("jo", Role::admin).role, Role::admin);
+    ASSERT_TRUE(update_user(*database, jo.id, {.role = Role::user}));
+    EXPECT_EQ(verified("jo", Role::admin).role, Role::user);
+}
+
+TEST_F(UsersTest, appoints_first_admins_once_or_when_there_is_none) {
+    const LoginPolicy rules{.first_admins = {"jo@x"}};
+    EXPECT_EQ(log_in({.subject = "i", .email = "jo@x"}, rules)->role, Role::user);
+    const User jo = verified("jo", {}, rules);
+    EXPECT_EQ(jo.role, Role::admin);
+    verified("boss", Role::admin);
+    ASSERT_TRUE(update_user(*database, jo.id, {.role = Role::user}));
+    EXPECT_EQ(verified("jo", {}, rules).role, Role::user);
+    verified("boss", Role::user);
+    EXPECT_EQ(verified("jo", {}, rules).role, Role::admin);
+}
+
+TEST_F(UsersTest, limits_login_to_domains_and_to_provisioned_users) {
+    const auto admits = [&](const std::string& email, bool is_verified, const LoginPolicy& rules) {
+        const auto user =
+            log_in({.subject = email, .email = email, .email_verified = is_verified}, rules);
+        EXPECT_TRUE(user || user.error().code == LOGIN_NOT_ALLOWED);
+        return user.has_value();
+    };
+    EXPECT_TRUE(admits("a@other", true, {}));
+    EXPECT_FALSE(admits("a@other", true, {.domains = {"x"}})) << "the account exists already";
+    EXPECT_FALSE(admits("b@x.other", true, {.domains = {"x"}}));
+    EXPECT_FALSE(admits("c@x", false, {.domains = {"x"}}));
+    EXPECT_TRUE(admits("d@X", true, {.domains = {"x"}}));
+    EXPECT_TRUE(log_in({.subject = "d@X"}, {.domains = {"x"}})) << "an access token has no address";
+    EXPECT_FALSE(admits("e@x", true, {.provisioned_only = true}));
+    imported("E", "e@x");
+    EXPECT_FALSE(admits("e@x", false, {.provisioned_only = true}));
+    EXPECT_TRUE(admits("e@x", true, {.provisioned_only = true}));
+    EXPECT_EQ(number("SELECT count(*) FROM people"), 3);
+}
+
+TEST_F(UsersTest, trusts_only_the_proven_addresses_of_an_earlier_release) {
+    uint8_t count = 0;
+    const auto store = [&](const std::string& id, const std::string& issuer,
+                           const std::string& email) {
+        Address address;
+        address.bytes.fill(++count);
+        ASSERT_TRUE(
+            database->run("INSERT INTO people(id, issuer, subject, name, email, role, active, "
+                          "address, sealed_key, nonce, created_ms) "
+                          "VALUES ($1, $2, $1, $1, $3, 'user', 1, $4, '', 0, 0)",
+                          {id, issuer, email, to_hex0x(address)}));
+    };
+    store("listed", IMPORT_ISSUER, "Listed@x ");
+    store("proven", "provider", "Proven@x");
+    store("typed", "provider", "newcomer@x");
+    ASSERT_TRUE(database->run(
+        "INSERT INTO proven_emails VALUES ('Proven@x', 'proven'), ('own@x', 'typed')"));
+    ASSERT_TRUE(prepare_tables(*database));
+    EXPECT_EQ(payee("proven@x"), "proven");
+    EXPECT_EQ(payee("newcomer@x"), "USER_NOT_FOUND");
+    EXPECT_EQ(payee("own@x"), "typed");
+    EXPECT_EQ(found("prov"), Names{"proven"});
+    EXPECT_EQ(log_in({.subject = "l", .email = "listed@x", .email_verified = true})->id, "listed");
+}
+
+TEST_F(UsersTest, searches_names_as_users_type_them) {
+    imported("若葉\u3000光太", "k1@example.com");
+    imported("Élodie Érable", "elodie.erable@example.com");
+    for (const char* typed : {"若葉光太", "若葉 光太", "光太", "葉", "Ｋ１"}) {
+        EXPECT_EQ(found(typed), Names{"若葉\u3000光太"}) << typed;
+    }
+    for (const char* typed : {"élodie", "ERABLE Elo", "erable@", "rab"}) {
+        EXPECT_EQ(found(typed), Names{"Élodie Érable"}) << typed;
+    }
+    EXPECT_EQ(found("example.com").size(), 2u);
+    imported("Kota Aoba", "k1@example.com");
+    EXPECT_EQ(found("若葉"), Names{});
+    EXPECT_EQ(found("aoba"), Names{"Kota Aoba"});
+    EXPECT_EQ(list_users(*database, {.after = "x"}).error().code, INVALID_REQUEST);
+}
+
+TEST_F(UsersTest, imports_in_batches_and_lists_every_user_once) {
+    std::vector<Employee> staff;
+    for (int i = 0; i < 260; ++i) {
+        staff.push_back({fmt::format("Sam Smith {}", i % 7), fmt::format("sam.{}@x", i)});
+    }
+    staff.push_back({"Sam Smith 0", "SAM.259@x"});
+    staff.push_back({"No address", "x"});
+    EXPECT_FALSE(import_employees(*database, signer, staff));
+    EXPECT_EQ(found(""), Names{});
+    staff.pop_back();
+    EXPECT_EQ(
+        std::ranges::count(*import_employees(*database, signer, staff), ImportResult::created),
+        260);
+    staff[1].name = "Sue Smith";
+    const auto again = *import_employees(*database, signer, staff);
+    EXPECT_EQ(again[1], ImportResult::updated);
+    EXPECT_EQ(std::ranges::count(again, ImportResult::unchanged), 260);
+    for (const char* typed : {"", "s", "mith"}) {
+        EXPECT_EQ(found(typed).size(), 260u) << typed;
+    }
+}
+
+TEST_F(UsersTest, merges_a_proven_duplicate_at_once) {
+    const User admin = verified("admin", Role::admin);
+    ASSERT_TRUE(log_in({.subject = "jo", .email = "jo@x"}));
+    const User listed = imported("Jo", "jo@x");
+    const User own = verified("jo");
+    const std::string token = *create_token(*database, own, "t", {"pay"});
+    ASSERT_TRUE(*link_chat_account(*database, "s", {"U1", chat_link_code("s", own)}));
+    EXPECT_EQ(payee("jo@x"), "AMBIGUOUS_EMAIL");
+    for (int i = 0; i < 2; ++i) {
+        EXPECT_EQ(request_merge(*database, admin, {own.id, listed.id})->proposal_id, "");
+    }
+    EXPECT_EQ(number("SELECT count(*) FROM deeds WHERE deed LIKE 'merged%'"), 1);
+    EXPECT_EQ(payee("jo@x"), listed.id);
+    EXPECT_EQ(verified("jo").id, listed.id);
+    EXPECT_EQ((*find_chat_user(*database, "U1"))->id, listed.id);
+    EXPECT_FALSE(*find_token(*database, token));
+    EXPECT_EQ(found("jo", true).size(), 1u);
+    EXPECT_EQ(merged_accounts(*database, listed.id)->at(0).id, own.id);
+    EXPECT_FALSE(update_user(*database, own.id, {.active = true}));
+    EXPECT_EQ(request_merge(*database, admin, {listed.id, own.id}).error().code, MERGE_NOT_ALLOWED);
+    EXPECT_NE(log_in({.subject = "2", .email = "jo@x", .email_verified = true})->id, listed.id);
+}
+
+TEST_F(UsersTest, needs_a_second_administrator_for_any_other_merge) {
+    const User aoi = verified("aoi", Role::admin);
+    const User genki = verified("genki", Role::admin);
+    const User jo = verified("jo");
+    const User old = imported("Jo", "old@x");
+    EXPECT_EQ(request_merge(*database, aoi, {genki.id, aoi.id}).error().code, MERGE_NOT_ALLOWED);
+    const std::string takeover = request_merge(*database, aoi, {jo.id, aoi.id})->proposal_id;
+    EXPECT_EQ(request_merge(*database, aoi, {jo.id, aoi.id})->proposal_id, takeover);
+    EXPECT_EQ(approve_user_proposal(*database, aoi, takeover).error().code, SELF_APPROVAL);
+    EXPECT_EQ(payee("jo@x"), jo.id);
+    ASSERT_TRUE(withdraw_user_proposal(*database, genki, takeover));
+    EXPECT_EQ(approve_user_proposal(*database, genki, takeover).error().code, PROPOSAL_NOT_FOUND);
+
+    const User latest = verified("latest");
+    for (const MergeRequest& merge : {MergeRequest{old.id, jo.id}, {jo.id, latest.id}}) {
+        ASSERT_TRUE(approve_user_proposal(*database, genki,
+                                          request_merge(*database, aoi, merge)->proposal_id));
+    }
+    EXPECT_EQ(payee("old@x"), latest.id);
+    EXPECT_EQ(merged_accounts(*database, latest.id)->size(), 2u);
+    EXPECT_TRUE(list_user_proposals(*database)->empty());
+}
+
+TEST_F(UsersTest, needs_a_second_administrator_to_add_one_while_a_limit_is_set) {
+    const User aoi = verified("aoi", Role::admin);
+    const User genki = verified("genki");
+    const User puppet = verified("puppet");
+    const auto change = [&](const User& user, const UserUpdate& update) {
+        return request_user_update(*database, aoi, user.id, update)->proposal_id;
+    };
+    EXPECT_EQ(change(genki, {.role = Role::admin}), "");
+    ASSERT_TRUE(write_metadata(*database, APPROVAL_LIMIT_KEY, "100"));
+    EXPECT_NE(change(puppet, {.role = Role::admin}), "");
+    EXPECT_EQ(change(puppet, {.role = Role::admin, .active = false}), "");
+    const std::string id = change(puppet, {.active = true});
+    EXPECT_EQ(*count_active_admins(*database), 2);
+    EXPECT_EQ(approve_user_proposal(*database, aoi, id).error().code, SELF_APPROVAL);
+    ASSERT_TRUE(update_user(*database, aoi.id, {.role = Role::user}));
+    EXPECT_EQ(approve_user_proposal(*database, genki, id).error().code, PERMISSION_DENIED);
+    ASSERT_TRUE(update_user(*database, aoi.id, {.role = Role::admin}));
+    ASSERT_TRUE(approve_user_proposal(*database, genki, id));
+    EXPECT_EQ(*count_active_admins(*database), 3);
+}
+
+TEST_F(UsersTest, expires_new_tokens_but_not_those_of_earlier_releases) {
+    const User jo = verified("jo");
+    const std::string token = *create_token(*database, jo, "t", {"read"});
+    const Token listed = list_tokens(*database, jo)->at(0);
+    EXPECT_EQ(listed.expires_ms - listed.created_ms, uint64_t{90} * 86'400'000);
+    EXPECT_TRUE(*find_token(*database, token));
+    ASSERT_TRUE(database->run("UPDATE tokens SET expires_ms = created_ms"));
+    EXPECT_FALSE(*find_token(*database, token));
+    ASSERT_TRUE(database->run("UPDATE tokens SET expires_ms = 0"));
+    EXPECT_TRUE(*find_token(*database, token));
+    EXPECT_FALSE(create_token(*database, jo, std::string(201, 'x'), {"read"}));
+    for (int i = 1; i < 100; ++i) {
+        ASSERT_TRUE(create_token(*database, jo, std::to_string(i), {"read"}));
+    }
+    EXPECT_EQ(create_token(*database, jo, "more", {"read"}).error().code, TOO_MANY_TOKENS);
+}
+
+TEST_F(UsersTest, accepts_a_chat_link_code_once) {
+    const User jo = verified("jo");
+    const std::string code = chat_link_code("s", jo);
+    EXPECT_TRUE(*link_chat_account(*database, "s", {"U1", code, "jo"}));
+    EXPECT_FALSE(*link_chat_account(*database, "s", {"U2", code}));
+    EXPECT_TRUE(*link_chat_account(*database, "s", {"U3", chat_link_code("s", verified("jo"))}));
+    ASSERT_TRUE(unlink_chat_account(*database, verified("kim"), "U1"));
+    ASSERT_TRUE(unlink_chat_account(*database, jo, "U3"));
+    const auto links = *list_chat_links(*database, jo);
+    ASSERT_EQ(links.size(), 1u);
+    EXPECT_EQ(links[0].label, "jo");
+}
+
+}  // namespace
+}  // namespace otento::payments
