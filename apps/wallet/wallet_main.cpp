@@ -37,7 +37,8 @@ wallet_service::InitOptions init_options(const WalletOptions& options, bool allo
             .allow_existing = allow_existing};
 }
 
-wallet_service::ServeOptions serve_options(const WalletOptions& options) {
+wallet_service::ServeOptions serve_options(const WalletOptions& options,
+                                           api::AccessSettings access) {
     return {.storage = storage_of(options),
             .nodes = options.nodes,
             .listen = options.listen,
@@ -48,11 +49,13 @@ wallet_service::ServeOptions serve_options(const WalletOptions& options) {
                          .client = options.client,
                          .public_url = options.url,
                          .groups_claim = options.groups_claim,
-                         .discovery = options.discovery},
+                         .discovery = options.discovery,
+                         .trust_emails = options.trust_provider_emails},
             .client_secret_file = options.client_secret_file,
             .chat_secret_file = options.chat_secret_file,
             .admin_group = options.admin_group,
-            .auditor_group = options.auditor_group};
+            .auditor_group = options.auditor_group,
+            .access = std::move(access)};
 }
 
 wallet_service::SignerOptions signer_options(const WalletOptions& options) {
@@ -84,10 +87,16 @@ wallet_service::Status run_subcommand(std::string_view name, const WalletOptions
     if (name == "signer") {
         return run_signer(signer_options(options), environment);
     }
+    TRY(auto access,
+        api::check_access_settings({.login = {.first_admins = options.first_admins,
+                                              .domains = options.login_domains,
+                                              .provisioned_only = options.provisioned_only},
+                                    .rate_limit = options.rate_limit,
+                                    .chat_url = options.chat_url}));
     if (options.init) {
         TRY_VOID(init_wallet(init_options(options, true), environment));
     }
-    return serve_wallet(serve_options(options), environment);
+    return serve_wallet(serve_options(options, std::move(access)), environment);
 }
 
 int run_wallet(std::span<const std::string> words) {

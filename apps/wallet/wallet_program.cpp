@@ -104,6 +104,36 @@ std::vector<cli::Flag> wallet_flags(WalletOptions& options, cli::Arguments& argu
          .value = {text, options.auditor_group},
          .help = "Identity provider group whose members are auditors",
          .commands = {"serve"}},
+        {.names = {"first-admins"},
+         .value = {cli::ValueKind::words, options.first_admins},
+         .help = "Email addresses of users who become administrators at their next login, for "
+                 "identity providers that send no groups",
+         .commands = {"serve"}},
+        {.names = {"trust-provider-emails"},
+         .value = {toggle, options.trust_provider_emails},
+         .help = "Treat an email address as verified if the identity provider does not say whether "
+                 "it is, as Entra does; set it only if users cannot choose their own address",
+         .commands = {"serve"}},
+        {.names = {"login-domains"},
+         .value = {cli::ValueKind::words, options.login_domains},
+         .help = "Admit only users with a verified email address in one of these domains (default: "
+                 "all users of the identity provider)",
+         .commands = {"serve"}},
+        {.names = {"provisioned-only"},
+         .value = {toggle, options.provisioned_only},
+         .help =
+             "Admit only users who were imported or already have an account, and administrators",
+         .commands = {"serve"}},
+        {.names = {"rate-limit"},
+         .value = {number, options.rate_limit},
+         .help = "Maximum number of API requests per second from one user, averaged over ten "
+                 "seconds; 0 means no limit",
+         .commands = {"serve"}},
+        {.names = {"chat-url"},
+         .value = {text, options.chat_url},
+         .help = "Base URL of the chat service's response URLs, if the service is not Slack "
+                 "(default: Slack's hosts)",
+         .commands = {"serve"}},
         {.names = {"name"},
          .value = {text, options.name},
          .help = "Name of the coin to deploy",

@@ -36,6 +36,12 @@ struct WalletOptions {
     std::string discovery{};
     std::string admin_group{};
     std::string auditor_group{};
+    bool trust_provider_emails = false;
+    std::vector<std::string> first_admins{};
+    std::vector<std::string> login_domains{};
+    bool provisioned_only = false;
+    uint32_t rate_limit = 1'000;
+    std::string chat_url{};
 };
 
 /// Returns the program's name and its table of subcommands.

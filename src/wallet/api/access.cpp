@@ -1,5 +1,6 @@
 #include <wallet/api/access.hpp>
 
+#include <common/base/clock.hpp>
 #include <wallet/api/login.hpp>
 
 #include <fmt/format.h>
@@ -15,27 +16,29 @@ using payments::RejectionReason;
 using payments::Role;
 using payments::Session;
 
-/// The minimum time between two log records of API requests rejected for the same reason, so that
-/// bad requests cannot overload the database.
-constexpr uint64_t REJECTION_GAP_MS = 100;
+/// The minimum time between two writes to the rejection log for the same reason and user, so that
+/// bad requests cannot overload the database. The rejections in between are counted in memory.
+constexpr uint64_t REJECTION_GAP_MS = 1'000;
+constexpr std::string_view BEARER_PREFIX = "Bearer ";
 
 /// Returns the scope that an API token needs for a route. Empty if API tokens may not use it.
 std::string_view required_scope(const Route& route) {
-    return route.path.starts_with("/api/admin/")  ? payments::ADMIN_SCOPE
-           : route.path.starts_with("/api/token") ? ""
-           : route.method == "GET"                ? "read"
-           : route.path == "/api/payments"        ? "pay"
-           : route.path == "/api/bonuses"         ? "bonus"
-                                                  : "";
+    return !route.accepts_api_tokens               ? ""
+           : route.path.starts_with("/api/admin/") ? payments::ADMIN_SCOPE
+           : route.method == "GET"                 ? "read"
+           : route.path == "/api/payments"         ? "pay"
+           : route.path == "/api/bonuses"          ? "bonus"
+                                                   : "";
 }
 
-Role role_for_groups(const Settings& settings, const std::vector<std::string>& groups) {
-    const auto is_member = [&](const std::string& group) {
-        return !group.empty() && std::ranges::find(groups, group) != groups.end();
-    };
-    return is_member(settings.admin_group)     ? Role::admin
-           : is_member(settings.auditor_group) ? Role::auditor
-                                               : Role::user;
+/// Returns the role that a user's groups give, or nothing if groups do not decide.
+std::optional<Role> role_for_groups(const Settings& settings, const identity::Identity& identity) {
+    if (!identity.groups || (settings.admin_group.empty() && settings.auditor_group.empty())) {
+        return std::nullopt;
+    }
+    return identity.is_in_group(settings.admin_group)     ? Role::admin
+           : identity.is_in_group(settings.auditor_group) ? Role::auditor
+                                                          : Role::user;
 }
 
 /// Authenticates a JWT from the identity provider, which mobile apps and AWS AppSync forward.
@@ -62,29 +65,57 @@ Outcome<std::optional<Session>> authenticate_provider_token(Context& context,
 void report_rejection(Context& context, sql::Database& database, RejectionReason reason,
                       const std::string& user_id) {
     const uint64_t now = payments::now_ms();
-    const uint64_t previous = context.last_rejection_ms.with(
-        [&](auto& times) { return std::exchange(times[reason], now); });
-    if (now >= previous + REJECTION_GAP_MS) {
+    const int64_t count = context.access.rejections.with([&](auto& all) -> int64_t {
+        UnloggedRejections& unlogged = all[{reason, user_id}];
+        ++unlogged.count;
+        if (now - unlogged.logged_ms < REJECTION_GAP_MS) {
+            return 0;
+        }
+        return std::exchange(unlogged, {.logged_ms = now}).count;
+    });
+    if (count != 0) {
         // The request is rejected even if the rejection cannot be logged.
-        static_cast<void>(payments::record_rejection(database, reason, user_id).has_value());
+        static_cast<void>(payments::record_rejection(database, reason, user_id, count).has_value());
     }
+}
+
+Outcome<bool> flush_rejections(Context& context, sql::Database& database) {
+    const auto taken =
+        context.access.rejections.with([](auto& all) { return std::exchange(all, {}); });
+    for (const auto& [key, unlogged] : taken) {
+        if (unlogged.count != 0) {
+            TRY_VOID(payments::record_rejection(database, key.first, key.second, unlogged.count));
+        }
+    }
+    return false;
 }
 
 Outcome<payments::User> user_for_identity(Context& context, sql::Database& database,
                                           const identity::Identity& identity) {
-    return payments::sync_provider_user(database, context.signer(),
-                                        {.issuer = identity.issuer,
-                                         .subject = identity.subject,
-                                         .name = identity.name,
-                                         .email = identity.email,
-                                         .role = role_for_groups(context.settings, identity.groups),
-                                         .email_verified = identity.email_verified});
+    auto user =
+        payments::sync_provider_user(database, context.signer(),
+                                     {.issuer = identity.issuer,
+                                      .subject = identity.subject,
+                                      .name = identity.name,
+                                      .email = identity.email,
+                                      .email_verified = identity.email_verified,
+                                      .group_role = role_for_groups(context.settings, identity)},
+                                     context.settings.access.login);
+    if (!user && (user.error().code == payments::LOGIN_NOT_ALLOWED ||
+                  user.error().code == payments::EMAIL_NOT_VERIFIED)) {
+        report_rejection(context, database, RejectionReason::login_not_allowed);
+    }
+    return user;
+}
+
+bool has_provider_token(const Context& context, const net::HttpRequest& http) {
+    return context.settings.provider && http.authorization.starts_with(BEARER_PREFIX) &&
+           http.authorization.contains('.');
 }
 
 Outcome<std::optional<Session>> authenticate(Context& context, sql::Database& database,
                                              const net::HttpRequest& http) {
-    constexpr std::string_view BEARER = "Bearer ";
-    if (!http.authorization.starts_with(BEARER)) {
+    if (!http.authorization.starts_with(BEARER_PREFIX)) {
         const std::string cookie = cookie_value(http.cookie, SESSION_COOKIE);
         TRY(auto session, payments::find_session(database, cookie));
         if (!session && !cookie.empty()) {
@@ -92,8 +123,8 @@ Outcome<std::optional<Session>> authenticate(Context& context, sql::Database& da
         }
         return session;
     }
-    const std::string token = http.authorization.substr(BEARER.size());
-    if (context.settings.provider && token.find('.') != std::string::npos) {
+    const std::string token = http.authorization.substr(BEARER_PREFIX.size());
+    if (has_provider_token(context, http)) {
         return authenticate_provider_token(context, database, token);
     }
     TRY(auto session, payments::find_token(database, token));
@@ -115,6 +146,14 @@ Outcome<void> authorize(const Route& route, const Request& request) {
         report_rejection(request.context, request.database, reason, request.caller().id);
         return Err(Error(code, std::move(message)));
     };
+    const uint32_t rate_limit = request.context.settings.access.rate_limit;
+    if (!request.context.access.rate_limiter.admit(request.caller().id, rate_limit,
+                                                   SystemClock().monotonic_ns())) {
+        return reject(
+            RejectionReason::rate_limited, payments::RATE_LIMITED,
+            fmt::format("you have sent more than {} requests per second; retry in a second",
+                        rate_limit));
+    }
     const Role role = request.caller().role;
     const bool role_allowed = route.access == Access::user || role == Role::admin ||
                               (route.access == Access::auditor && role == Role::auditor);
@@ -125,7 +164,7 @@ Outcome<void> authorize(const Route& route, const Request& request) {
     const std::vector<std::string>& scopes = request.session->scopes;
     if (!scopes.empty()) {
         const std::string_view scope = required_scope(route);
-        if (std::ranges::find(scopes, scope) != scopes.end()) {
+        if (!scope.empty() && std::ranges::find(scopes, scope) != scopes.end()) {
             return {};
         }
         return reject(RejectionReason::scope_not_allowed, payments::INSUFFICIENT_SCOPE,

@@ -9,7 +9,11 @@ namespace otento::api {
 /// if there is no valid cookie or API token, and an error for a bad provider token.
 [[nodiscard]] payments::Outcome<std::optional<payments::Session>> authenticate(
     Context& context, sql::Database& database, const net::HttpRequest& http);
-/// Checks the caller's role, and the scopes of an API token or the CSRF token of a browser.
+/// Returns true if the request carries a token of the identity provider. Verifying it may have to
+/// wait for the provider.
+[[nodiscard]] bool has_provider_token(const Context& context, const net::HttpRequest& http);
+/// Checks the caller's request rate and role, and the scopes of an API token or the CSRF token of a
+/// browser.
 [[nodiscard]] payments::Outcome<void> authorize(const Route& route, const Request& request);
 
 /// Returns the account of a user whom the identity provider has authenticated, with the role that
@@ -17,9 +21,11 @@ namespace otento::api {
 [[nodiscard]] payments::Outcome<payments::User> user_for_identity(
     Context& context, sql::Database& database, const identity::Identity& identity);
 
-/// Logs a rejected request for auditors, unless another one had the same reason in the last 100 ms.
-/// Database errors are ignored. `user_id` is empty if the caller is unknown.
+/// Counts a rejected request for auditors. It writes to the database about once a second for each
+/// reason and user, and ignores database errors. `user_id` is empty if the caller is unknown.
 void report_rejection(Context& context, sql::Database& database, payments::RejectionReason reason,
                       const std::string& user_id = {});
+/// The background job that writes the rejections that report_rejection() has only counted.
+[[nodiscard]] payments::Outcome<bool> flush_rejections(Context& context, sql::Database& database);
 
 }  // namespace otento::api

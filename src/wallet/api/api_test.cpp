@@ -1,6 +1,7 @@
 #include <wallet/api/openapi.hpp>
 
 #include <common/jsonrpc/response.hpp>
+#include <wallet/api/access.hpp>
 #include <wallet/api/dispatch.hpp>
 #include <wallet/api/routes.hpp>
 #include <wallet/custody/local_signer.hpp>
@@ -246,6 +247,95 @@ TEST_F(ApiTest, accepts_office_as_an_alias_of_the_admin_scope) {
     const Client reader = with_token(admin, "read");
     EXPECT_EQ(error_of(send(reader, "/api/admin/users")), "403 INSUFFICIENT_SCOPE");
     EXPECT_EQ(error_of(send(reader, "/api/admin/people")), "403 INSUFFICIENT_SCOPE");
+}
+
+TEST_F(ApiTest, keeps_routes_that_grant_access_from_api_tokens) {
+    const Client program{
+        .token = field(
+            send(admin, "/api/tokens", R"({"name":"all","scopes":["read","pay","bonus","admin"]})"),
+            "token")};
+    EXPECT_EQ(send(program, "/api/chat/links").status, 200u);
+    for (const char* path : {"/api/chat/code", "/api/tokens"}) {
+        EXPECT_EQ(error_of(send(program, path)), "403 INSUFFICIENT_SCOPE") << path;
+    }
+    for (const char* path :
+         {"/api/tokens", "/api/admin/merge", "/api/admin/user-changes/approve"}) {
+        EXPECT_EQ(error_of(send(program, path, "{}")), "403 INSUFFICIENT_SCOPE") << path;
+    }
+}
+
+TEST_F(ApiTest, reads_fields_strictly) {
+    const auto set_active = [&](const std::string& value) {
+        return send(admin, "/api/admin/user",
+                    R"({"person":")" + user.id + R"(","active":)" + value + "}");
+    };
+    EXPECT_EQ(error_of(set_active(R"("True")")), "400 INVALID_REQUEST");
+    EXPECT_EQ(field(set_active("null"), "active"), "true");
+    EXPECT_EQ(field(set_active("false"), "active"), "false");
+    EXPECT_EQ(field(set_active(R"("true")"), "active"), "true");
+    for (const char* body :
+         {R"({"name":null,"scopes":["read"]})", R"({"name":"a","scopes":[null]})",
+          R"({"name":"\u0000","scopes":["read"]})",
+          R"({"name":"a","scopes":["read"],"days":367})"}) {
+        EXPECT_EQ(error_of(send(user, "/api/tokens", body)), "400 INVALID_REQUEST") << body;
+    }
+    EXPECT_EQ(error_of(send(user, "/api/users?find=%FF")), "400 INVALID_REQUEST");
+    EXPECT_EQ(error_of(send(user, "/api/tokens", std::string(70'000, ' '))),
+              "413 REQUEST_TOO_LARGE");
+    EXPECT_EQ(send({}, "/api/chat", "ssl_check=1&token=x").status, 200u);
+}
+
+TEST_F(ApiTest, says_when_more_users_follow) {
+    const auto first = jsonrpc::parse(send(admin, "/api/admin/users?limit=1").body);
+    const std::string next(jsonrpc::text_of(*first->root().begin(), "next"));
+    const auto second = jsonrpc::parse(send(admin, "/api/admin/users?limit=1&after=" + next).body);
+    EXPECT_EQ(jsonrpc::text_of(*second->root().begin(), "name"), "Emi");
+    EXPECT_EQ(jsonrpc::text_of(*second->root().begin(), "next"), "");
+}
+
+TEST_F(ApiTest, counts_every_rejection_of_a_flood) {
+    for (int i = 0; i < 50; ++i) {
+        send({.token = "guessed"}, "/api/users");
+    }
+    ASSERT_TRUE(flush_rejections(*context, *database));
+    EXPECT_EQ(database->run("SELECT sum(count) FROM incidents")->at(0).number(0), 50);
+}
+
+TEST_F(ApiTest, rejects_a_user_who_exceeds_the_rate_limit) {
+    // One request at the end of time uses up the user's rate until then.
+    ASSERT_TRUE(context->access.rate_limiter.admit(user.id, 1, UINT64_MAX / 2));
+    const auto response = send(user, "/api/users");
+    EXPECT_EQ(error_of(response), "429 RATE_LIMITED");
+    EXPECT_EQ(std::ranges::count(response.headers, "Retry-After",
+                                 [](const auto& pair) { return pair.first; }),
+              1);
+    EXPECT_EQ(send(admin, "/api/users").status, 200u);
+}
+
+TEST(RateLimiter, allows_a_burst_and_then_the_rate) {
+    RateLimiter limiter;
+    const auto admitted = [&](uint64_t second) {
+        int count = 0;
+        while (limiter.admit("jo", 100, second * NS_PER_SECOND)) {
+            ++count;
+        }
+        return count;
+    };
+    EXPECT_EQ(admitted(50), 1'000);
+    EXPECT_EQ(admitted(51), 100);
+    EXPECT_TRUE(limiter.admit("jo", 0, 0));
+}
+
+TEST(AccessSettings, are_normalized_or_rejected) {
+    const auto settings =
+        check_access_settings({.login = {.first_admins = {"Jo@X"}, .domains = {"@X.example"}},
+                               .chat_url = "https://chat.example"});
+    EXPECT_EQ(settings->login.first_admins[0], "jo@x");
+    EXPECT_EQ(settings->login.domains[0], "x.example");
+    EXPECT_EQ(settings->chat_url, "https://chat.example/");
+    EXPECT_FALSE(check_access_settings({.login = {.first_admins = {"jo"}}}));
+    EXPECT_FALSE(check_access_settings({.login = {.domains = {"*.example"}}}));
+    EXPECT_FALSE(check_access_settings({.chat_url = "chat.example"}));
 }
 
 }  // namespace

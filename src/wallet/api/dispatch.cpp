@@ -6,6 +6,7 @@
 #include <wallet/api/login.hpp>
 #include <wallet/api/openapi.hpp>
 #include <wallet/coin/artifact.hpp>
+#include <wallet/payments/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -20,6 +21,9 @@ namespace {
 
 using payments::Error;
 using payments::Outcome;
+
+/// The size limit for request bodies, except those of administrators, which can contain files.
+constexpr size_t USER_BODY_BYTES_MAX = size_t{64} << 10;
 
 std::string_view path_in(std::string_view target) {
     return target.substr(0, target.find('?'));
@@ -79,12 +83,21 @@ Outcome<void> read_body(const Route& route, Request& request) {
         if (field == nullptr) {
             return Err(unknown_field(member.key()));
         }
+        // A null list is an error, because an absent list can mean all users.
+        if ((*member).is_null() && !field->is_list) {
+            continue;
+        }
         if (field->is_list != (*member).is_array() || (*member).is_object()) {
             return Err(Error(payments::INVALID_REQUEST,
                              fmt::format("the field '{}' must be {}", field->name,
                                          field->is_list ? "an array" : "a string")));
         }
         for (const jsonrpc::Value element : *member) {
+            if (!element.is_string()) {
+                return Err(
+                    Error(payments::INVALID_REQUEST,
+                          fmt::format("the field '{}' must be an array of strings", field->name)));
+            }
             request.list.emplace_back(element.text());
         }
         request.values[std::string(member.key())] = (*member).text();
@@ -92,9 +105,36 @@ Outcome<void> read_body(const Route& route, Request& request) {
     return {};
 }
 
+/// Checks that the required fields are present, and that all text can be stored.
+Outcome<void> check_fields(const Route& route, const Request& request) {
+    const auto is_text = [](const std::string& text) {
+        return payments::valid_prefix(text, text.size()).size() == text.size();
+    };
+    for (const Field& field : route.fields) {
+        const auto value = request.values.find(field.name);
+        if (value == request.values.end()) {
+            if (field.required) {
+                return Err(Error(payments::INVALID_REQUEST,
+                                 fmt::format("the required field '{}' is missing", field.name)));
+            }
+        } else if (field.is_list ? !std::ranges::all_of(request.list, is_text)
+                                 : !is_text(value->second)) {
+            return Err(Error(payments::INVALID_REQUEST,
+                             fmt::format("the field '{}' must be UTF-8 text without NUL characters",
+                                         field.name)));
+        }
+    }
+    return {};
+}
+
 /// Authenticates and authorizes a request, parses its fields and calls the route's handler.
 HandlerResult run_route(const Route& route, const net::HttpRequest& http, Context& context,
                         const net::HttpRespond& respond) {
+    if (route.access != Access::admin && http.body.size() > USER_BODY_BYTES_MAX) {
+        return Err(
+            Error(payments::REQUEST_TOO_LARGE,
+                  fmt::format("the request body is larger than {} bytes", USER_BODY_BYTES_MAX)));
+    }
     TRY(const auto lease, context.database_pool.acquire());
     TRY(const auto session, authenticate(context, *lease, http));
     Request request{.http = http,
@@ -104,13 +144,18 @@ HandlerResult run_route(const Route& route, const net::HttpRequest& http, Contex
                     .respond = respond};
     TRY_VOID(authorize(route, request));
     TRY_VOID(route.method == "GET" ? read_query(route, request) : read_body(route, request));
-    for (const Field& field : route.fields) {
-        if (field.required && !request.values.contains(field.name)) {
-            return Err(Error(payments::INVALID_REQUEST,
-                             fmt::format("the required field '{}' is missing", field.name)));
-        }
-    }
+    TRY_VOID(check_fields(route, request));
     return route.handler(request);
+}
+
+void serve_route(const Route& route, const net::HttpRequest& http, Context& context,
+                 const net::HttpRespond& respond) {
+    auto result = run_route(route, http, context, respond);
+    if (!result) {
+        respond(error_response(result.error()));
+    } else if (*result) {
+        respond(**std::move(result));
+    }
 }
 
 }  // namespace
@@ -121,8 +166,7 @@ void dispatch(Context& context, const net::HttpRequest& http, const net::HttpRes
         respond(json(path == "/coin.json" ? std::string(coin::abi_json()) : openapi_document()));
         return;
     }
-    if (auto response = handle_login_route(context, http)) {
-        respond(*std::move(response));
+    if (handle_login_route(context, http, respond)) {
         return;
     }
     const auto has_path = [&](const Route& route) { return route.path == path; };
@@ -130,11 +174,15 @@ void dispatch(Context& context, const net::HttpRequest& http, const net::HttpRes
     const auto found = std::ranges::find_if(
         all, [&](const Route& route) { return has_path(route) && route.method == http.method; });
     if (found != all.end()) {
-        auto result = run_route(*found, http, context, respond);
-        if (!result) {
-            respond(error_response(result.error()));
-        } else if (*result) {
-            respond(**std::move(result));
+        if (!has_provider_token(context, http)) {
+            serve_route(*found, http, context, respond);
+        } else if (!context.access.provider_requests.try_post(
+                       [&route = *found, http, &context, respond] {
+                           serve_route(route, http, context, respond);
+                       })) {
+            respond(error_response(
+                {payments::RATE_LIMITED,
+                 "too many requests wait for the identity provider; retry in a moment"}));
         }
         return;
     }

@@ -5,7 +5,7 @@
 
 namespace otento::api {
 
-/// Handles one HTTP request. Calls `respond` once, either before returning or later from the worker
+/// Handles one HTTP request. Calls `respond` once, either before returning or later from another
 /// thread.
 void dispatch(Context& context, const net::HttpRequest& http, const net::HttpRespond& respond);
 

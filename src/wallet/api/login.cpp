@@ -3,6 +3,7 @@
 #include <common/base/hex.hpp>
 #include <common/jwt/sign.hpp>
 #include <wallet/api/access.hpp>
+#include <wallet/api/errors.hpp>
 
 #include <fmt/format.h>
 
@@ -24,7 +25,7 @@ net::HttpResponse plain_text(unsigned status, std::string text) {
     return {.status = status,
             .content_type = "text/plain; charset=utf-8",
             .body = std::move(text) + "\n",
-            .headers = {{"Cache-Control", "no-store"}}};
+            .headers = {{"Cache-Control", "no-store"}, {"X-Content-Type-Options", "nosniff"}}};
 }
 
 std::string cookie_attributes(bool https_only) {
@@ -70,17 +71,21 @@ payments::Outcome<net::HttpResponse> start_session(Context& context, sql::Databa
     return out;
 }
 
-net::HttpResponse finish_login(Context& context, const net::HttpRequest& http) {
-    const auto lease = context.database_pool.acquire();
-    if (!lease) {
-        return plain_text(503, lease.error().text);
+/// Logs a rejected login and returns the response for it.
+net::HttpResponse reject_login(Context& context, payments::RejectionReason reason,
+                               std::string text) {
+    if (const auto lease = context.database_pool.acquire()) {
+        report_rejection(context, **lease, reason);
     }
+    return plain_text(403, std::move(text));
+}
+
+net::HttpResponse finish_login(Context& context, const net::HttpRequest& http) {
     const std::string state = query_value(http.target, "state");
     if (state.empty() || state != cookie_value(http.cookie, LOGIN_COOKIE)) {
-        report_rejection(context, **lease, payments::RejectionReason::invalid_login_state);
-        return plain_text(403,
-                          "This login has expired or was started in another browser. Open the "
-                          "wallet and log in again.");
+        return reject_login(context, payments::RejectionReason::invalid_login_state,
+                            "This login has expired or was started in another browser. Open the "
+                            "wallet and log in again.");
     }
     const std::string code = query_value(http.target, "code");
     if (code.empty()) {
@@ -89,12 +94,17 @@ net::HttpResponse finish_login(Context& context, const net::HttpRequest& http) {
     }
     const auto identity = context.settings.provider->redeem(code, login_secret(context, state));
     if (!identity) {
-        report_rejection(context, **lease, payments::RejectionReason::invalid_login_code);
-        return plain_text(403, "Login failed: " + identity.error());
+        return reject_login(context, payments::RejectionReason::invalid_login_code,
+                            "Login failed: " + identity.error());
+    }
+    // The connection is taken only now, so that a slow provider does not occupy one.
+    const auto lease = context.database_pool.acquire();
+    if (!lease) {
+        return plain_text(503, lease.error().text);
     }
     auto out = start_session(context, **lease, *identity);
     if (!out) {
-        return plain_text(503, out.error().text);
+        return plain_text(error_response(out.error()).status, "Login failed: " + out.error().text);
     }
     out->headers.emplace_back("Set-Cookie", fmt::format("{}=; Max-Age=0{}", LOGIN_COOKIE,
                                                         cookie_attributes(uses_https(context))));
@@ -150,15 +160,22 @@ void set_session_cookie(net::HttpResponse& response, std::string_view token, boo
                                                             cookie_attributes(https_only)));
 }
 
-std::optional<net::HttpResponse> handle_login_route(Context& context,
-                                                    const net::HttpRequest& http) {
+bool handle_login_route(Context& context, const net::HttpRequest& http,
+                        const net::HttpRespond& respond) {
     const std::string_view path = std::string_view(http.target).substr(0, http.target.find('?'));
-    if (!context.settings.provider || http.method != "GET") {
-        return std::nullopt;
+    if (!context.settings.provider || http.method != "GET" ||
+        (path != "/login" && path != "/callback")) {
+        return false;
     }
-    return path == "/login"      ? std::optional(begin_login(context))
-           : path == "/callback" ? std::optional(finish_login(context, http))
-                                 : std::nullopt;
+    const bool queued =
+        context.access.logins.try_post([&context, http, respond, begins = path == "/login"] {
+            respond(begins ? begin_login(context) : finish_login(context, http));
+        });
+    if (!queued) {
+        respond(error_response(
+            {payments::RATE_LIMITED, "too many logins are in progress; retry in a moment"}));
+    }
+    return true;
 }
 
 }  // namespace otento::api

@@ -13,9 +13,10 @@ namespace otento::api {
 inline constexpr std::string_view SESSION_COOKIE = "otento_session";
 
 /// Serves /login, which redirects to the identity provider, and /callback, which completes the
-/// login. Returns nothing for other requests, or if no provider is configured.
-[[nodiscard]] std::optional<net::HttpResponse> handle_login_route(Context& context,
-                                                                  const net::HttpRequest& http);
+/// login. Another thread waits for the provider and calls `respond`. Returns false for other
+/// requests, or if no provider is configured.
+[[nodiscard]] bool handle_login_route(Context& context, const net::HttpRequest& http,
+                                      const net::HttpRespond& respond);
 /// Adds the session cookie to a response. An empty `token` deletes the cookie, and `https_only`
 /// marks it as Secure.
 void set_session_cookie(net::HttpResponse& response, std::string_view token, bool https_only);

@@ -119,6 +119,11 @@ std::string openapi_document() {
     out.key("info").begin_object();
     out.key("title").string("Otento wallet");
     out.key("version").string("1");
+    out.key("description")
+        .string(
+            "A field whose value is null counts as absent. A request body may have 64 KiB, or more "
+            "below /api/admin/. A user who exceeds the rate limit, by default 1000 requests per "
+            "second, gets status 429 with a Retry-After header.");
     out.end_object();
     out.key("components").begin_object().key("schemas").begin_object().key("Error");
     write_error_schema(out);

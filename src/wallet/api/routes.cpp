@@ -1,6 +1,9 @@
 #include <wallet/api/routes.hpp>
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <charconv>
 
 namespace otento::api {
 namespace {
@@ -37,6 +40,31 @@ std::string Request::value(std::string_view name) const {
     return found == values.end() ? std::string() : found->second;
 }
 
+payments::Outcome<std::optional<bool>> Request::boolean(std::string_view name) const {
+    const std::string text = value(name);
+    if (!text.empty() && text != "true" && text != "false") {
+        return Err(payments::Error(payments::INVALID_REQUEST,
+                                   fmt::format("the field '{}' must be true or false", name)));
+    }
+    return text.empty() ? std::nullopt : std::optional(text == "true");
+}
+
+payments::Outcome<std::optional<uint64_t>> Request::count(std::string_view name,
+                                                          uint64_t max) const {
+    const std::string text = value(name);
+    if (text.empty()) {
+        return std::optional<uint64_t>{};
+    }
+    uint64_t out = 0;
+    const char* const end = text.data() + text.size();
+    if (std::from_chars(text.data(), end, out).ptr != end || out == 0 || out > max) {
+        return Err(payments::Error(
+            payments::INVALID_REQUEST,
+            fmt::format("the field '{}' must be a whole number from 1 to {}", name, max)));
+    }
+    return std::optional(out);
+}
+
 std::string Request::header(std::string_view name) const {
     const auto found =
         std::ranges::find(http.own_headers, name, [](const auto& pair) { return pair.first; });
@@ -55,6 +83,7 @@ std::span<const Route> routes() {
     static const std::vector<Route> ALL = [] {
         std::vector<Route> out;
         add_user_routes(out);
+        add_user_admin_routes(out);
         add_payment_routes(out);
         add_history_routes(out);
         add_audit_routes(out);

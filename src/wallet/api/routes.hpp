@@ -47,6 +47,13 @@ struct Request {
     /// Returns the value of a query parameter or body field of the request, or an empty string if
     /// the client did not send it.
     [[nodiscard]] std::string value(std::string_view name) const;
+    /// Returns the value of a boolean field, or nothing if the client did not send it. Fails for
+    /// any value but true and false.
+    [[nodiscard]] payments::Outcome<std::optional<bool>> boolean(std::string_view name) const;
+    /// Returns the value of a field that must be a whole number from 1 to `max`, or nothing if the
+    /// client did not send it.
+    [[nodiscard]] payments::Outcome<std::optional<uint64_t>> count(std::string_view name,
+                                                                   uint64_t max) const;
     /// Returns the value of a request header, or an empty string if it was not sent. `name` must be
     /// in lowercase and without the prefix "otento-".
     [[nodiscard]] std::string header(std::string_view name) const;
@@ -76,12 +83,15 @@ struct Route {
     /// If this route is a deprecated alias, the path of the route that replaces it. Otherwise
     /// empty.
     std::string_view alias_of{};
+    /// False if the route grants access, so that an API token could use it to exceed its scopes.
+    bool accepts_api_tokens = true;
 };
 /// Returns all routes of the API: the standard ones, followed by their deprecated aliases.
 [[nodiscard]] std::span<const Route> routes();
 
 // Each of these functions appends the routes of one *_handlers.cpp file to the route table.
 void add_user_routes(std::vector<Route>& out);
+void add_user_admin_routes(std::vector<Route>& out);
 void add_payment_routes(std::vector<Route>& out);
 void add_history_routes(std::vector<Route>& out);
 void add_audit_routes(std::vector<Route>& out);
@@ -100,10 +110,19 @@ inline constexpr std::string_view PAYMENT_RESPONSE =
     "The payment, whose state is sending, done or failed. The request needs an Idempotency-Key "
     "header; repeating it with the same key returns the same payment.";
 
+/// The descriptions of the cursor field and of the response of a route that lists users.
+inline constexpr std::string_view USER_CURSOR_FIELD = "The value of 'next' from the previous page";
+inline constexpr std::string_view USER_PAGE_RESPONSE =
+    "One page of matching users. If more follow, the last user has the field 'next', and the "
+    "Otento-Next and Link headers lead to the next page.";
+
 /// Returns a 200 response with this JSON body, marked as not cacheable.
 [[nodiscard]] net::HttpResponse json(std::string body);
 /// Writes a user as a JSON object.
 void write_user(jsonrpc::Writer& out, const payments::User& user);
+/// Responds with the page of users that the fields `find`, `limit` and `after` select. Only the
+/// list for administrators has disabled users and unverified addresses.
+[[nodiscard]] HandlerResult respond_with_users(Request& request, bool for_admin);
 /// Responds to an administrator operation. Reports a proposal with status 202, or waits up to five
 /// seconds for the operation's payments to finish.
 [[nodiscard]] HandlerResult respond_to_submission(Request& request,

@@ -6,15 +6,70 @@
 #include <wallet/coin/coin.hpp>
 #include <wallet/coin/node_client.hpp>
 #include <wallet/money/amount.hpp>
+#include <wallet/payments/user_search.hpp>
 
 #include <fmt/format.h>
+
+#include <algorithm>
 
 namespace otento::api {
 namespace {
 
 using payments::Error;
 
-constexpr int64_t SEARCH_RESULTS_MAX = 20;
+constexpr uint64_t SEARCH_PAGE_DEFAULT = 20;
+constexpr uint64_t USER_PAGE_MAX = 1'000;
+/// The headers that a reverse proxy adds to a request.
+constexpr std::string_view PROXY_HEADERS[] = {
+    "forwarded", "via", "x-forwarded-for", "x-forwarded-host", "x-forwarded-proto", "x-real-ip"};
+
+/// Returns true if a browser's Origin header names this machine, or is absent.
+bool is_local_origin(std::string_view origin) {
+    std::string_view host = origin.substr(origin.rfind('/') + 1);
+    host = host.substr(0, host.find(':', host.starts_with('[') ? host.find(']') : 0));
+    return origin.empty() || host == "localhost" || host == "[::1]" ||
+           (host.starts_with("127.") &&
+            host.find_first_not_of("0123456789.") == std::string_view::npos);
+}
+
+/// Fails unless the wallet is in demo mode and the request comes directly from this machine.
+payments::Outcome<void> check_demo_request(const Request& request) {
+    if (!request.context.settings.demo) {
+        return Err(
+            Error(payments::DEMO_LOGIN_DISABLED,
+                  "the demo login is disabled; log in through the identity provider at /login"));
+    }
+    const auto is_sent = [&](std::string_view name) { return !request.header(name).empty(); };
+    if (std::ranges::any_of(PROXY_HEADERS, is_sent) || !is_local_origin(request.http.origin)) {
+        return Err(
+            Error(payments::DEMO_LOGIN_DISABLED,
+                  "the demo login does not work through a proxy, because it needs no password; "
+                  "open the wallet on its own machine, or configure an identity provider"));
+    }
+    return {};
+}
+
+void write_user_fields(jsonrpc::Writer& out, const payments::User& user) {
+    out.key("id").string(user.id);
+    out.key("name").string(user.name);
+    out.key("email").string(user.email);
+    out.key("emailVerified").boolean(user.email_trusted);
+    out.key("role").string(to_string(user.role));
+    out.key("active").boolean(user.active);
+    out.key("address").data(user.address);
+    out.key("mergedInto").string(user.merged_into);
+}
+
+/// Returns a user as colleagues see them. An unverified address could attract their payments.
+payments::User without_unverified_email(payments::User user) {
+    if (!user.email_trusted) {
+        if (user.name == user.email) {
+            user.name = user.name.substr(0, user.name.find('@'));
+        }
+        user.email.clear();
+    }
+    return user;
+}
 
 HandlerResult get_start(Request& request) {
     jsonrpc::Writer out;
@@ -30,8 +85,8 @@ HandlerResult get_start(Request& request) {
                             : request.context.settings.provider ? "openid"
                                                                 : "none");
     out.key("people").begin_array();
-    if (request.context.settings.demo) {
-        TRY(const auto users, payments::search_users(request.database, "", false, 100));
+    if (check_demo_request(request)) {
+        TRY(const auto users, payments::list_demo_users(request.database));
         for (const payments::User& user : users) {
             write_user(out, user);
         }
@@ -40,14 +95,16 @@ HandlerResult get_start(Request& request) {
 }
 
 HandlerResult post_demo_login(Request& request) {
-    if (!request.context.settings.demo) {
-        return Err(
-            Error(payments::DEMO_LOGIN_DISABLED,
-                  "the demo login is disabled; log in through the identity provider at /login"));
-    }
+    TRY_VOID(check_demo_request(request));
     TRY(const auto user, payments::find_user(request.database, request.value("person")));
     if (!user || !user->active || user->id == payments::TREASURY_ID) {
         return Err(Error(payments::USER_NOT_FOUND, "the user does not exist or is disabled"));
+    }
+    TRY(const bool is_demo_user, payments::allows_demo_login(request.database, *user));
+    if (!is_demo_user) {
+        return Err(Error(payments::DEMO_LOGIN_DISABLED,
+                         "the demo login does not open real accounts; create a separate wallet "
+                         "with 'otento-wallet init --demo'"));
     }
     TRY(const std::string token, payments::begin_session(request.database, *user));
     net::HttpResponse out = json("{}");
@@ -91,29 +148,46 @@ HandlerResult get_me(Request& request) {
 }
 
 HandlerResult get_users(Request& request) {
-    TRY(const auto users,
-        payments::search_users(request.database, request.value("find"), false, SEARCH_RESULTS_MAX));
-    jsonrpc::Writer out;
-    out.begin_array();
-    for (const payments::User& user : users) {
-        if (user.id != request.caller().id) {
-            write_user(out, user);
-        }
-    }
-    return json(out.end_array().take());
+    return respond_with_users(request, false);
 }
 
 }  // namespace
 
 void write_user(jsonrpc::Writer& out, const payments::User& user) {
     out.begin_object();
-    out.key("id").string(user.id);
-    out.key("name").string(user.name);
-    out.key("email").string(user.email);
-    out.key("role").string(to_string(user.role));
-    out.key("active").boolean(user.active);
-    out.key("address").data(user.address);
+    write_user_fields(out, user);
     out.end_object();
+}
+
+HandlerResult respond_with_users(Request& request, bool for_admin) {
+    TRY(const auto requested, request.count("limit", USER_PAGE_MAX));
+    const uint64_t limit = requested.value_or(for_admin ? USER_PAGE_MAX : SEARCH_PAGE_DEFAULT);
+    TRY(const auto page,
+        payments::list_users(request.database,
+                             {.text = request.value("find"),
+                              .include_disabled = for_admin,
+                              .limit = static_cast<int64_t>(limit),
+                              .after = request.value("after"),
+                              .excluded_id = for_admin ? "" : request.caller().id}));
+    jsonrpc::Writer out;
+    out.begin_array();
+    for (const payments::User& user : page.users) {
+        out.begin_object();
+        write_user_fields(out, for_admin ? user : without_unverified_email(user));
+        if (&user == &page.users.back() && !page.next.empty()) {
+            out.key("next").string(page.next);
+        }
+        out.end_object();
+    }
+    net::HttpResponse response = json(out.end_array().take());
+    if (!page.next.empty()) {
+        response.headers.emplace_back("Otento-Next", page.next);
+        response.headers.emplace_back(
+            "Link", fmt::format("<?find={}&limit={}&after={}>; rel=\"next\"",
+                                identity::url_encode(request.value("find")), limit,
+                                identity::url_encode(page.next)));
+    }
+    return response;
 }
 
 void add_user_routes(std::vector<Route>& out) {
@@ -151,9 +225,11 @@ void add_user_routes(std::vector<Route>& out) {
         {.method = "GET",
          .path = "/api/users",
          .access = Access::user,
-         .description = "Search for active users",
-         .fields = {{"find", "Text to search for in user names and email addresses", false}},
-         .response_description = "Up to 20 matching users, excluding you.",
+         .description = "Search for active users other than you",
+         .fields = {{"find", "Text to search for in user names and email addresses", false},
+                    {"limit", "The size of the page, up to 1000 (default: 20)", false},
+                    {"after", USER_CURSOR_FIELD, false}},
+         .response_description = USER_PAGE_RESPONSE,
          .handler = get_users});
 }
 

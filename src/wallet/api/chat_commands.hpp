@@ -1,0 +1,25 @@
+// Runs slash commands, and responds within Slack's three seconds whatever the database, the signer
+// and the ledger do. An outcome that is known only later goes to the command's response URL.
+#pragma once
+
+#include <wallet/api/context.hpp>
+
+namespace otento::api {
+
+/// A slash command whose signature has been verified.
+struct ChatRequest {
+    std::string account{};  ///< The sender's ID at the chat service.
+    std::string account_name{};
+    std::string command{};  ///< The name of the slash command, such as "/sun".
+    std::string text{};
+    std::string idempotency_key{};
+    std::string response_url{};
+};
+
+/// Starts to run a command on another thread, which calls `respond` once.
+void start_chat_command(Context& context, ChatRequest request, net::HttpRespond respond);
+
+/// The background job that posts the outcomes of bonuses that have finished after the response.
+[[nodiscard]] payments::Outcome<bool> post_chat_replies(Context& context, sql::Database& database);
+
+}  // namespace otento::api

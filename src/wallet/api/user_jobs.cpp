@@ -1,0 +1,32 @@
+#include <wallet/api/user_jobs.hpp>
+
+#include <wallet/api/access.hpp>
+#include <wallet/api/chat_commands.hpp>
+#include <wallet/coin/coin.hpp>
+#include <wallet/payments/merges.hpp>
+
+namespace otento::api {
+namespace {
+
+payments::Outcome<bool> sweep_merged_coins(Context& context, sql::Database& database) {
+    const auto balance_of = [&](const Address& address) -> payments::Outcome<uint256> {
+        const auto words = context.with_node([&](coin::NodeClient& node) {
+            return node.call(context.coin.contract, {coin::balance_of(address), coin::paused()});
+        });
+        if (!words) {
+            return Err(payments::Error(payments::CHAIN_UNAVAILABLE, words.error()));
+        }
+        return (*words)[1].is_zero() ? (*words)[0] : uint256{};
+    };
+    return payments::sweep_merged_accounts(database, context.signer(), context.coin, balance_of);
+}
+
+}  // namespace
+
+void add_user_jobs(std::vector<Job>& out) {
+    out.push_back({.name = "merged accounts", .run = sweep_merged_coins});
+    out.push_back({.name = "chat replies", .run = post_chat_replies});
+    out.push_back({.name = "rejection log", .run = flush_rejections});
+}
+
+}  // namespace otento::api
