@@ -5,6 +5,7 @@
 #include <wallet/custody/local_signer.hpp>
 #include <wallet/payments/chat_links.hpp>
 #include <wallet/payments/employees.hpp>
+#include <wallet/payments/merged_history.hpp>
 #include <wallet/payments/merges.hpp>
 #include <wallet/payments/schema.hpp>
 #include <wallet/payments/sessions.hpp>
@@ -256,6 +257,38 @@ TEST_F(UsersTest, merges_a_proven_duplicate_at_once) {
     EXPECT_FALSE(update_user(*database, own.id, {.active = true}));
     EXPECT_EQ(request_merge(*database, admin, {listed.id, own.id}).error().code, MERGE_NOT_ALLOWED);
     EXPECT_NE(log_in({.subject = "2", .email = "jo@x", .email_verified = true})->id, listed.id);
+}
+
+TEST_F(UsersTest, pages_through_the_history_of_merged_accounts) {
+    const User kept = verified("kept");
+    const User duplicate = verified("duplicate");
+    const User other = verified("other");
+    ASSERT_TRUE(apply_merge(*database, {duplicate, kept}));
+    int64_t block = 7;
+    const auto add = [&](const char* kind, const User& from, const User& to) {
+        ASSERT_TRUE(database->run(
+            "INSERT INTO entries(block, position, tx, kind, sender, receiver, amount, category, "
+            "at_ms) "
+            "VALUES ($1, 0, '', $2, $3, $4, '1', '', 1)",
+            {++block, std::string(kind), to_hex0x(from.address), to_hex0x(to.address)}));
+    };
+    add("transfer", other, duplicate);
+    add("bonus", kept, duplicate);
+    add("transfer", duplicate, other);
+    add("transfer", duplicate, kept);
+    add("transfer", other, kept);
+    for (const int64_t limit : {1, 2, 9}) {
+        std::string seen;
+        HistoryFilter filter;
+        for (auto page = *read_merged_history(*database, kept, filter, limit); !page.empty();
+             page = *read_merged_history(*database, kept, filter, limit)) {
+            for (const Entry& entry : page) {
+                seen += (entry.outgoing ? " -" : " +") + entry.cursor;
+            }
+            filter.before = page.back().cursor;
+        }
+        EXPECT_EQ(seen, " +12.0 -10.0 +9.0 +8.0") << limit;
+    }
 }
 
 TEST_F(UsersTest, needs_a_second_administrator_for_any_other_merge) {
