@@ -51,8 +51,8 @@ bool RateLimiter::admit(const std::string& user_id, uint32_t per_second, uint64_
 }
 
 void AccessState::stop() {
-    for (TaskPool* pool :
-         {&logins, &provider_requests, &chat_commands, &chat_deadlines, &chat_replies}) {
+    for (TaskPool* pool : {&logins, &provider_requests, &ledger_reads, &chat_commands,
+                           &chat_deadlines, &chat_replies}) {
         pool->stop();
     }
 }

@@ -47,6 +47,7 @@ struct AccessState {
     TaskPool logins{{.threads_max = 32, .waiting_max = 512}};
     /// Serves requests with a provider's token, whose verification may have to fetch keys.
     TaskPool provider_requests{{.threads_max = 8}};
+    TaskPool ledger_reads{{.threads_max = 8, .waiting_max = 16'384}};
     TaskPool chat_commands{{.threads_max = 16, .waiting_max = 256}};
     /// Responds to chat commands that are not finished in time. Its tasks do no other work.
     TaskPool chat_deadlines{{}};

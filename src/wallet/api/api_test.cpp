@@ -119,6 +119,7 @@ class ApiTest : public ::testing::Test {
     net::HttpResponse send(const Client& client, const std::string& path,
                            const std::string& body = "", const std::string& key = "") {
         const auto response = std::make_shared<net::HttpResponse>(net::HttpResponse{.status = 0});
+        const auto responded = std::make_shared<std::atomic<bool>>(false);
         dispatch(*context,
                  {.method = body.empty() ? "GET" : "POST",
                   .target = path,
@@ -128,7 +129,14 @@ class ApiTest : public ::testing::Test {
                   .cookie = client.cookie,
                   .authorization = client.token.empty() ? "" : "Bearer " + client.token,
                   .own_headers = {{"csrf", client.csrf}, {"idempotency-key", key}}},
-                 [response](net::HttpResponse sent) { *response = std::move(sent); });
+                 [response, responded](net::HttpResponse sent) {
+                     *response = std::move(sent);
+                     *responded = true;
+                     responded->notify_all();
+                 });
+        if (body.empty() && !path.starts_with("/api/live")) {
+            responded->wait(false);  // Another thread serves the routes that read the ledger.
+        }
         return *response;
     }
     static std::string field(const net::HttpResponse& response, std::string_view name) {

@@ -124,7 +124,8 @@ Outcome<User> find_chat_recipient(sql::Database& database, const ChatCommand& co
     TRY(auto users, payments::search_users(database, name, false, NAMESAKES_MAX));
     std::erase_if(users,
                   [&](const User& user) { return payments::search_form(user.name) != name; });
-    if (name.empty() || users.size() != 1) {
+    // A user with an unverified address may have chosen their name too.
+    if (name.empty() || users.size() != 1 || (!users[0].email_trusted && !users[0].email.empty())) {
         return Err(Error(payments::USER_NOT_FOUND,
                          "the recipient is not clear; mention them, or type an email address or a "
                          "full name that matches only one colleague"));

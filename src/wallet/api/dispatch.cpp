@@ -25,6 +25,9 @@ using payments::Outcome;
 /// The size limit for request bodies, except those of administrators, which can contain files.
 constexpr size_t USER_BODY_BYTES_MAX = size_t{64} << 10;
 
+/// The routes whose handlers wait for a node.
+constexpr std::string_view LEDGER_READ_PATHS[] = {"/api/me", "/api/status", "/api/audit"};
+
 std::string_view path_in(std::string_view target) {
     return target.substr(0, target.find('?'));
 }
@@ -158,6 +161,24 @@ void serve_route(const Route& route, const net::HttpRequest& http, Context& cont
     }
 }
 
+/// Serves a route. A request that may wait for the ledger or the identity provider moves to another
+/// thread, because the few HTTP threads must stay free for all other requests.
+void start_route(const Route& route, const net::HttpRequest& http, Context& context,
+                 const net::HttpRespond& respond) {
+    TaskPool* const pool = std::ranges::count(LEDGER_READ_PATHS, route.path) != 0
+                               ? &context.access.ledger_reads
+                           : has_provider_token(context, http) ? &context.access.provider_requests
+                                                               : nullptr;
+    if (pool == nullptr) {
+        serve_route(route, http, context, respond);
+    } else if (!pool->try_post([&route, http, &context, respond] {
+                   serve_route(route, http, context, respond);
+               })) {
+        respond(error_response(
+            {payments::RATE_LIMITED, "too many requests are waiting; retry in a moment"}));
+    }
+}
+
 }  // namespace
 
 void dispatch(Context& context, const net::HttpRequest& http, const net::HttpRespond& respond) {
@@ -174,16 +195,7 @@ void dispatch(Context& context, const net::HttpRequest& http, const net::HttpRes
     const auto found = std::ranges::find_if(
         all, [&](const Route& route) { return has_path(route) && route.method == http.method; });
     if (found != all.end()) {
-        if (!has_provider_token(context, http)) {
-            serve_route(*found, http, context, respond);
-        } else if (!context.access.provider_requests.try_post(
-                       [&route = *found, http, &context, respond] {
-                           serve_route(route, http, context, respond);
-                       })) {
-            respond(error_response(
-                {payments::RATE_LIMITED,
-                 "too many requests wait for the identity provider; retry in a moment"}));
-        }
+        start_route(*found, http, context, respond);
         return;
     }
     if (auto file = net::serve_page(page_files(), http); file && http.method == "GET") {
