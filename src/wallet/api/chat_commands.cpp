@@ -1,5 +1,6 @@
 #include <wallet/api/chat_commands.hpp>
 
+#include <common/base/clock.hpp>
 #include <common/net/http_client.hpp>
 #include <wallet/api/routes.hpp>
 #include <wallet/api/slack_text.hpp>
@@ -19,9 +20,9 @@ using payments::Outcome;
 using payments::User;
 
 /// The time after which a command gets a provisional response. Slack gives up after three seconds.
-constexpr std::chrono::milliseconds CHAT_RESPONSE_TIME{2'000};
+constexpr uint64_t CHAT_RESPONSE_NS = 2 * NS_PER_SECOND;
 /// The time before that response in which a pending bonus is recorded for a later reply.
-constexpr std::chrono::milliseconds CHAT_STORE_TIME{200};
+constexpr uint64_t CHAT_STORE_NS = NS_PER_SECOND / 5;
 constexpr std::chrono::milliseconds CHAT_POLL_PAUSE{10};
 constexpr uint32_t CHAT_POST_TIMEOUT_MS = 5'000;
 constexpr int64_t NAMESAKES_MAX = 100;
@@ -72,7 +73,7 @@ bool post_chat_message(const Context& context, const std::string& url, const Cha
 struct ChatExchange {
     ChatRequest request{};
     net::HttpRespond respond{};
-    std::chrono::steady_clock::time_point deadline{};
+    uint64_t deadline_ns = 0;  ///< On the monotonic clock.
     std::atomic<bool> responded = false;
 
     /// Sends the HTTP response. Returns false if one has been sent already.
@@ -83,9 +84,9 @@ struct ChatExchange {
         respond(json(encode_chat_message(message)));
         return true;
     }
-    /// Pauses briefly. Returns false instead if less than `margin` remains until the deadline.
-    [[nodiscard]] bool wait(std::chrono::milliseconds margin = {}) const {
-        if (responded || std::chrono::steady_clock::now() + margin >= deadline) {
+    /// Pauses briefly. Returns false instead if less than `margin_ns` remains until the deadline.
+    [[nodiscard]] bool wait(uint64_t margin_ns = 0) const {
+        if (responded || SystemClock().monotonic_ns() + margin_ns >= deadline_ns) {
             return false;
         }
         std::this_thread::sleep_for(CHAT_POLL_PAUSE);
@@ -170,7 +171,7 @@ void report_chat_bonus(sql::Database& database, ChatExchange& exchange,
         if (outcome && *outcome && exchange.try_respond(**outcome)) {
             return;
         }
-    } while (exchange.wait(CHAT_STORE_TIME));
+    } while (exchange.wait(CHAT_STORE_NS));
     if (!reply.url.empty()) {
         static_cast<void>(payments::store_chat_reply(database, reply).has_value());
     }
@@ -253,7 +254,7 @@ void start_chat_command(Context& context, ChatRequest request, net::HttpRespond 
     const auto exchange = std::make_shared<ChatExchange>();
     exchange->request = std::move(request);
     exchange->respond = std::move(respond);
-    exchange->deadline = std::chrono::steady_clock::now() + CHAT_RESPONSE_TIME;
+    exchange->deadline_ns = SystemClock().monotonic_ns() + CHAT_RESPONSE_NS;
     // All commands have the same time, so one thread can wait for their deadlines in order.
     const bool started =
         context.access.chat_deadlines.try_post([exchange] { respond_at_deadline(*exchange); }) &&
