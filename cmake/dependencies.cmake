@@ -21,6 +21,7 @@ if(NOT OTENTO_DRAFT)  # Of the wallet and the console.
   find_package(PostgreSQL REQUIRED)
   pkg_check_modules(mozjs REQUIRED IMPORTED_TARGET mozjs-102)
   pkg_check_modules(libedit REQUIRED IMPORTED_TARGET libedit)
+  pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
   pkg_check_modules(p11kit REQUIRED IMPORTED_TARGET p11-kit-1)
 endif()
 if(OTENTO_TESTS)

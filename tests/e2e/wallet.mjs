@@ -155,7 +155,7 @@ await suite("the wallet's API", async () => {
         await say2('U1', `link ${(await chidori.get('/api/chat/code')).code}`, '2');
         const thanks = await Promise.all([say2('U1', '@Daichi 5 for the <b>coffee</b>', '3'),
             say2('U1', '@Daichi 5 for the <b>coffee</b>', '3')]);
-        check(thanks.every(({ text }) => text === 'Chidori gives Daichi 5.00 SUN: for the <b>coffee</b>'),
+        check(thanks.every(({ text }) => text === 'Chidori gives Daichi 5.00 SUN: for the &lt;b&gt;coffee&lt;/b&gt;'),
             JSON.stringify(thanks));
         check(/only one colleague/.test((await say2('U1', '@i 5 x', '4')).text), 'an ambiguous name is rejected');
         check(/signature/.test((await say2('U1', '@Daichi 5 x', '5', 'guessed')).error),

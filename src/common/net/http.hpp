@@ -18,7 +18,9 @@ namespace otento::net {
 
 /// Headers that applications act upon, in small letters.
 inline constexpr std::string_view KEPT_HEADERS[] = {
-    "idempotency-key", "last-event-id", "x-slack-request-timestamp", "x-slack-signature"};
+    "idempotency-key",   "last-event-id", "x-slack-request-timestamp", "x-slack-signature",
+    "forwarded",         "via",           "x-forwarded-for",           "x-forwarded-host",
+    "x-forwarded-proto", "x-real-ip"};
 
 struct HttpRequest {
     std::string method;

@@ -5,4 +5,5 @@ otento_module(api
   SOURCES access.cpp admin_handlers.cpp approval_handlers.cpp audit_handlers.cpp chat_handlers.cpp context.cpp
     csv_handlers.cpp dispatch.cpp errors.cpp history_handlers.cpp login.cpp openapi.cpp payment_handlers.cpp routes.cpp
     job_list.cpp jobs.cpp server.cpp status_handlers.cpp token_handlers.cpp user_handlers.cpp ${page_files}
-  TESTS api_test.cpp)
+    access_state.cpp chat_commands.cpp slack_text.cpp task_pool.cpp user_admin_handlers.cpp user_jobs.cpp
+  TESTS api_test.cpp slack_text_test.cpp)

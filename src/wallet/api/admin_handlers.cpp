@@ -6,41 +6,10 @@
 namespace otento::api {
 namespace {
 
-constexpr int64_t ADMIN_USERS_MAX = 1'000;
 constexpr std::string_view SUPPLY_RESPONSE =
     "The payment that mints or burns the coins. If the amount is above the approval limit, the "
     "response is instead a proposal with the state 'proposed', which a second administrator must "
     "approve. Send an Idempotency-Key header so that a retry has no further effect.";
-
-HandlerResult get_all_users(Request& request) {
-    TRY(const auto users,
-        payments::search_users(request.database, request.value("find"), true, ADMIN_USERS_MAX));
-    jsonrpc::Writer out;
-    out.begin_array();
-    for (const payments::User& user : users) {
-        write_user(out, user);
-    }
-    return json(out.end_array().take());
-}
-
-HandlerResult post_user_change(Request& request) {
-    payments::UserUpdate change;
-    if (const std::string role = request.value("role"); !role.empty()) {
-        change.role = payments::role_from(role);
-        if (!change.role) {
-            return Err(payments::Error(payments::INVALID_REQUEST,
-                                       "the role must be user, auditor or admin"));
-        }
-    }
-    if (const std::string active = request.value("active"); !active.empty()) {
-        change.active = active == "true";
-    }
-    TRY(const payments::User user,
-        payments::change_user(request.admin_context(), request.value("person"), change));
-    jsonrpc::Writer out;
-    write_user(out, user);
-    return json(out.take());
-}
 
 template <payments::Kind KIND>
 HandlerResult post_supply_change(Request& request) {
@@ -67,23 +36,6 @@ HandlerResult post_allowances(Request& request) {
 }  // namespace
 
 void add_admin_routes(std::vector<Route>& out) {
-    out.push_back(
-        {.method = "GET",
-         .path = "/api/admin/users",
-         .access = Access::admin,
-         .description = "List all users, including disabled ones",
-         .fields = {{"find", "Text to search for in user names and email addresses", false}},
-         .response_description = "Up to 1,000 users, sorted by name.",
-         .handler = get_all_users});
-    out.push_back({.method = "POST",
-                   .path = "/api/admin/user",
-                   .access = Access::admin,
-                   .description = "Change a user's role, or enable or disable the account",
-                   .fields = {{"person", "The user's ID"},
-                              {"role", "The new role: user, auditor or admin", false},
-                              {"active", "true enables the account, false disables it", false}},
-                   .response_description = "The updated user.",
-                   .handler = post_user_change});
     out.push_back({.method = "POST",
                    .path = "/api/admin/mint",
                    .access = Access::admin,

@@ -3,6 +3,7 @@
 
 #include <common/base/inbox.hpp>
 #include <common/net/http.hpp>
+#include <wallet/api/access_state.hpp>
 #include <wallet/coin/node_client.hpp>
 #include <wallet/custody/signer.hpp>
 #include <wallet/identity/provider.hpp>
@@ -32,6 +33,7 @@ struct Settings {
     std::shared_ptr<identity::Provider> provider{};
     /// The HMAC secret that all wallet instances on the database share. Server::open() sets it.
     std::string shared_secret{};
+    AccessSettings access{};
 };
 
 /// Holds the settings, connection pools and deferred responses of the API server. Thread-safe.
@@ -41,6 +43,7 @@ class Context {
         : settings(std::move(server_settings)),
           coin(std::move(deployed_coin)),
           database_pool(settings.database) {}
+    ~Context() { access.stop(); }
 
     /// A callback that sends a delayed HTTP response if it is ready, and returns true if it has
     /// sent it. It must send the response when `timed_out` is true, because it is not called again.
@@ -94,9 +97,7 @@ class Context {
     [[nodiscard]] custody::Signer& signer() const noexcept { return *settings.signer; }
 
     sql::Pool database_pool;
-    /// For each reason for rejecting an API request, the time when it was last logged. Used to
-    /// rate-limit that log.
-    Guarded<std::map<payments::RejectionReason, uint64_t>> last_rejection_ms;
+    AccessState access;
     /// A counter that increases whenever a payment succeeds or fails, or new contract events are
     /// stored. It tells browsers when to refresh.
     std::atomic<uint64_t> change_count = 1;

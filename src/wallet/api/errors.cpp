@@ -18,6 +18,13 @@ constexpr ErrorStatus ERROR_STATUSES[] = {
     {payments::INVALID_PROVIDER_TOKEN, 403},
     {payments::ACCOUNT_DISABLED, 403},
     {payments::ACCOUNT_NOT_REGISTERED, 403},
+    {payments::EMAIL_NOT_VERIFIED, 403},
+    {payments::LOGIN_NOT_ALLOWED, 403},
+    {payments::AMBIGUOUS_EMAIL, 409},
+    {payments::MERGE_NOT_ALLOWED, 409},
+    {payments::TOO_MANY_TOKENS, 409},
+    {payments::REQUEST_TOO_LARGE, 413},
+    {payments::RATE_LIMITED, 429},
     {payments::PERMISSION_DENIED, 403},
     {payments::INSUFFICIENT_SCOPE, 403},
     {payments::INVALID_CSRF_TOKEN, 403},
@@ -54,6 +61,9 @@ net::HttpResponse error_response(const payments::Error& error) {
     net::HttpResponse response = json(out.end_object().take());
     const auto found = std::ranges::find(ERROR_STATUSES, error.code, &ErrorStatus::code);
     response.status = found == std::end(ERROR_STATUSES) ? 500 : found->status;
+    if (response.status == 429) {
+        response.headers.emplace_back("Retry-After", "1");
+    }
     return response;
 }
 

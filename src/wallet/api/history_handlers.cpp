@@ -4,7 +4,7 @@
 #include <common/base/utc_time.hpp>
 #include <wallet/money/amount.hpp>
 #include <wallet/money/csv.hpp>
-#include <wallet/payments/history.hpp>
+#include <wallet/payments/merged_history.hpp>
 
 #include <fmt/format.h>
 
@@ -67,15 +67,15 @@ HandlerResult get_feed(Request& request) {
 
 HandlerResult get_history(Request& request) {
     TRY(const payments::HistoryFilter filter, read_history_filter(request));
-    TRY(const auto entries,
-        payments::read_history(request.database, request.caller(), filter, HISTORY_PAGE_SIZE));
+    TRY(const auto entries, payments::read_merged_history(request.database, request.caller(),
+                                                          filter, HISTORY_PAGE_SIZE));
     return json(entries_json(entries, request.context.coin.decimals));
 }
 
 HandlerResult get_history_csv(Request& request) {
     TRY(const payments::HistoryFilter filter, read_history_filter(request));
     TRY(const auto entries,
-        payments::read_history(request.database, request.caller(), filter, EXPORTED_MAX));
+        payments::read_merged_history(request.database, request.caller(), filter, EXPORTED_MAX));
     money::Table table{{"time", "kind", "from", "to", "received", "sent", "category", "message"}};
     for (const payments::Entry& entry : entries) {
         const std::string amount =

@@ -31,6 +31,7 @@ class HttpWalletServer final : public Server {
         if (server_) {
             server_->stop(GRACE_MS);
         }
+        context_.access.stop();
     }
 
     Result<void, std::string> listen(const std::string& host, uint16_t port) {

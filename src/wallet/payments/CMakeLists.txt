@@ -26,7 +26,10 @@ std::span<const otento::payments::Migration> otento::payments::migrations() noex
 
 otento_module(payments
   DEPS coin custody jwt money sql
-  LIBS fmt::fmt
+  LIBS fmt::fmt PkgConfig::utf8proc
   SOURCES admin.cpp approvals.cpp audit_log.cpp chat_links.cpp csv_import.cpp history.cpp metadata.cpp payments.cpp
     reconciliation.cpp recovery.cpp rejections.cpp schema.cpp sessions.cpp users.cpp worker.cpp ${schema_source}
-  TESTS payments_test.cpp)
+    chat_replies.cpp employees.cpp logins.cpp merged_history.cpp merges.cpp
+    user_changes.cpp user_emails.cpp user_search.cpp user_text.cpp
+  TESTS payments_test.cpp
+    users_test.cpp)

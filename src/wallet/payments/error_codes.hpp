@@ -42,6 +42,31 @@ inline constexpr ErrorCode ACCOUNT_NOT_REGISTERED{
     "to create one.",
     "Log in once on the wallet's web page, or send an OpenID Connect ID token instead of an access "
     "token."};
+inline constexpr ErrorCode EMAIL_NOT_VERIFIED{
+    "EMAIL_NOT_VERIFIED",
+    "An imported account has the user's email address, but the identity provider does not say "
+    "whether the address is verified.",
+    "If users cannot choose their own address at the provider, set --trust-provider-emails."};
+inline constexpr ErrorCode LOGIN_NOT_ALLOWED{
+    "LOGIN_NOT_ALLOWED", "--login-domains or --provisioned-only excludes the user.",
+    "Log in with the company account, or ask an administrator to import it."};
+inline constexpr ErrorCode AMBIGUOUS_EMAIL{"AMBIGUOUS_EMAIL",
+                                           "Several active users have the email address.",
+                                           "Merge or disable the duplicate accounts."};
+inline constexpr ErrorCode MERGE_NOT_ALLOWED{
+    "MERGE_NOT_ALLOWED",
+    "The duplicate is an administrator or was merged into another account, or the account to keep "
+    "is disabled.",
+    "Demote the duplicate, enable the account to keep, or merge in the other direction."};
+inline constexpr ErrorCode TOO_MANY_TOKENS{"TOO_MANY_TOKENS",
+                                           "The user already has 100 API tokens.",
+                                           "Revoke a token that is no longer used."};
+inline constexpr ErrorCode REQUEST_TOO_LARGE{
+    "REQUEST_TOO_LARGE", "The request body is larger than the route allows.",
+    "Send at most 64 KiB. Only the routes below /api/admin/ accept more."};
+inline constexpr ErrorCode RATE_LIMITED{
+    "RATE_LIMITED", "The user has exceeded --rate-limit, or too many requests are waiting.",
+    "Retry after the number of seconds in the Retry-After header."};
 inline constexpr ErrorCode PERMISSION_DENIED{"PERMISSION_DENIED",
                                              "The user's role does not allow the operation.",
                                              "Ask an administrator for the auditor or admin role."};

@@ -186,7 +186,7 @@ TEST_F(PaymentsTest, matches_imported_users_only_by_verified_email) {
     const std::string impostor = log_in("x", "lee@example.com", false);
     EXPECT_NE(import("lee@example.com"), impostor) << "an unverified address proves nothing";
     log_in("kim", "kim.new@example.com", false);
-    EXPECT_NE(import("kim@example.com"), listed_later) << "the user no longer has this address";
+    EXPECT_EQ(import("kim@example.com"), listed_later) << "an unverified address replaces none";
     EXPECT_NE(import("kim.new@example.com"), listed_later) << "the new address is not verified";
 }
 
@@ -318,7 +318,7 @@ TEST_F(PaymentsTest, links_a_chat_account_only_with_a_valid_code) {
 }
 
 TEST_F(PaymentsTest, takes_the_role_from_the_identity_provider) {
-    const UserProfile access_token{.issuer = "provider", .subject = "jo", .name = "jo"};
+    const UserProfile access_token{.issuer = "provider", .subject = "jo"};
     EXPECT_EQ(sync_provider_user(*database, signer, access_token).error().code,
               ACCOUNT_NOT_REGISTERED);
     const auto jo = sync_provider_user(
@@ -327,7 +327,7 @@ TEST_F(PaymentsTest, takes_the_role_from_the_identity_provider) {
     EXPECT_EQ(update_user(*database, jo->id, {.role = Role::user}).error().code,
               LAST_ADMINISTRATOR);
     ASSERT_TRUE(sync_provider_user(*database, signer, access_token));
-    EXPECT_EQ((*find_user(*database, jo->id))->role, Role::user);
+    EXPECT_EQ((*find_user(*database, jo->id))->role, Role::admin) << "the token has no groups";
     EXPECT_EQ((*find_user(*database, jo->id))->name, "Jo");
 }
 

@@ -1,6 +1,7 @@
 #include <wallet/payments/schema.hpp>
 
 #include <wallet/payments/metadata.hpp>
+#include <wallet/payments/user_emails.hpp>
 
 #include <fmt/format.h>
 
@@ -99,7 +100,8 @@ Outcome<void> prepare_tables(sql::Database& database) {
         } else if (version != SCHEMA_VERSION) {
             return Err(written_by_newer_release());
         }
-        return apply_migrations(database);
+        TRY_VOID(apply_migrations(database));
+        return index_new_users(database);
     });
 }
 

@@ -109,7 +109,8 @@ Status serve_wallet(const ServeOptions& options, const Environment& environment)
                                  .chat_secret = std::move(chat_secret),
                                  .admin_group = options.admin_group,
                                  .auditor_group = options.auditor_group,
-                                 .provider = std::move(provider)};
+                                 .provider = std::move(provider),
+                                 .access = options.access};
     TRY(const auto server, api::Server::open(options.listen, settings));
     environment.print(fmt::format("the wallet is listening on http://{}", options.listen));
     const auto should_stop = [&] {

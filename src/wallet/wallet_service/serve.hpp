@@ -1,6 +1,7 @@
 // The `serve` and `signer` subcommands.
 #pragma once
 
+#include <wallet/api/access_state.hpp>
 #include <wallet/identity/provider.hpp>
 #include <wallet/wallet_service/options.hpp>
 
@@ -36,6 +37,7 @@ struct ServeOptions {
     std::string chat_secret_file{};
     std::string admin_group{};    ///< The identity provider group whose members are administrators.
     std::string auditor_group{};  ///< The identity provider group whose members are auditors.
+    api::AccessSettings access{};
 };
 /// Serves the API and web pages until a stop is requested or the wallet's own signer exits. Call it
 /// before the process starts a second thread, because it may fork the signer.
