@@ -6,4 +6,5 @@ otento_module(api
     csv_handlers.cpp dispatch.cpp errors.cpp history_handlers.cpp login.cpp openapi.cpp payment_handlers.cpp routes.cpp
     job_list.cpp jobs.cpp server.cpp status_handlers.cpp token_handlers.cpp user_handlers.cpp ${page_files}
     balance_audit_handlers.cpp balances.cpp live_streams.cpp payment_engine.cpp payment_intake.cpp
-  TESTS api_test.cpp payment_engine_test.cpp)
+    access_state.cpp chat_commands.cpp slack_text.cpp task_pool.cpp user_admin_handlers.cpp user_jobs.cpp
+  TESTS api_test.cpp payment_engine_test.cpp slack_text_test.cpp)

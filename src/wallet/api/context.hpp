@@ -3,6 +3,7 @@
 
 #include <common/base/inbox.hpp>
 #include <common/net/http.hpp>
+#include <wallet/api/access_state.hpp>
 #include <wallet/api/live_streams.hpp>
 #include <wallet/api/payment_intake.hpp>
 #include <wallet/coin/node_client.hpp>
@@ -35,6 +36,7 @@ struct Settings {
     std::shared_ptr<identity::Provider> provider{};
     /// The HMAC secret that all wallet instances on the database share. Server::open() sets it.
     std::string shared_secret{};
+    AccessSettings access{};
 };
 
 /// The progress of the background job that compares all balances with the ledger.
@@ -51,6 +53,7 @@ class Context {
         : settings(std::move(server_settings)),
           coin(std::move(deployed_coin)),
           database_pool(settings.database) {}
+    ~Context() { access.stop(); }
 
     /// A callback that sends a delayed HTTP response if it is ready, and returns true if it has
     /// sent it. It must send the response when `timed_out` is true, because it is not called again.
@@ -105,6 +108,7 @@ class Context {
     [[nodiscard]] custody::Signer& signer() const noexcept { return *settings.signer; }
 
     sql::Pool database_pool;
+    AccessState access;
     /// For each reason for rejecting an API request, the time when it was last logged. Used to
     /// rate-limit that log.
     Guarded<std::map<payments::RejectionReason, uint64_t>> last_rejection_ms;

@@ -4,7 +4,7 @@
 #include <common/base/utc_time.hpp>
 #include <wallet/money/amount.hpp>
 #include <wallet/money/csv.hpp>
-#include <wallet/payments/history.hpp>
+#include <wallet/payments/merged_history.hpp>
 
 #include <fmt/format.h>
 
@@ -74,8 +74,8 @@ HandlerResult get_feed(Request& request) {
 
 HandlerResult get_history(Request& request) {
     TRY(const payments::HistoryFilter filter, read_history_filter(request));
-    TRY(const auto entries,
-        payments::read_history(request.database, request.caller(), filter, HISTORY_PAGE_SIZE));
+    TRY(const auto entries, payments::read_merged_history(request.database, request.caller(),
+                                                          filter, HISTORY_PAGE_SIZE));
     return json(entries_json(entries, request.context.coin.decimals));
 }
 
@@ -96,8 +96,8 @@ Movement movement_of(const payments::Entry& entry) {
 payments::Outcome<Movement> sum_of_entries(const Request& request, payments::HistoryFilter filter) {
     Movement out;
     for (;;) {
-        TRY(const auto entries,
-            payments::read_history(request.database, request.caller(), filter, EXPORTED_MAX));
+        TRY(const auto entries, payments::read_merged_history(request.database, request.caller(),
+                                                              filter, EXPORTED_MAX));
         if (entries.empty()) {
             return out;
         }
@@ -112,30 +112,29 @@ payments::Outcome<Movement> sum_of_entries(const Request& request, payments::His
 HandlerResult get_history_csv(Request& request) {
     TRY(payments::HistoryFilter filter, read_history_filter(request));
     TRY(const auto entries,
-        payments::read_history(request.database, request.caller(), filter, EXPORTED_MAX));
+        payments::read_merged_history(request.database, request.caller(), filter, EXPORTED_MAX));
     const auto cell = [&](const uint256& amount) {
         return amount.is_zero() ? std::string()
                                 : money::format_amount(amount, request.context.coin.decimals);
     };
-    // The message is last, because it is the only long column.
-    money::Table table{{"time", "kind", "from", "to", "received", "sent", "category", "type",
-                        "allowance_used", "id", "transaction", "from_address", "to_address",
-                        "message"}};
+    // Spreadsheets refer to columns by position, so new columns must go at the end.
+    money::Table table{{"time", "kind", "from", "to", "received", "sent", "category", "message",
+                        "type", "allowance_used", "id", "transaction", "from_address",
+                        "to_address"}};
     for (const payments::Entry& entry : entries) {
         const Movement movement = movement_of(entry);
-        table.push_back({utc_time_text(entry.at_ms / 1000), entry.kind, entry.sender,
-                         entry.receiver, cell(movement.received), cell(movement.sent),
-                         entry.category, entry.type,
-                         cell(entry.outgoing && entry.kind == "bonus" ? entry.amount : uint256{}),
-                         entry.payment_id, entry.transaction, entry.from.address, entry.to.address,
-                         entry.note});
+        table.push_back(
+            {utc_time_text(entry.at_ms / 1000), entry.kind, entry.sender, entry.receiver,
+             cell(movement.received), cell(movement.sent), entry.category, entry.note, entry.type,
+             cell(entry.outgoing && entry.kind == "bonus" ? entry.amount : uint256{}),
+             entry.payment_id, entry.transaction, entry.from.address, entry.to.address});
     }
     if (std::ssize(entries) == EXPORTED_MAX) {
         filter.before = entries.back().cursor;
         TRY(const Movement earlier, sum_of_entries(request, filter));
-        table.push_back({"", "earlier", "", "", cell(earlier.received), cell(earlier.sent)});
+        table.push_back({"", "earlier", "", "", cell(earlier.received), cell(earlier.sent), "",
+                         "The sum of all earlier entries"});
         table.back().resize(table.front().size());
-        table.back().back() = "The sum of all earlier entries";
     }
     net::HttpResponse out = json(money::write_csv(table));
     out.content_type = "text/csv; charset=utf-8";

@@ -2,6 +2,7 @@
 #include <wallet/api/jobs.hpp>
 
 #include <wallet/api/balances.hpp>
+#include <wallet/api/user_jobs.hpp>
 
 namespace otento::api {
 
@@ -9,6 +10,7 @@ std::vector<Job> background_jobs() {
     std::vector<Job> out{
         {.name = "balance check", .interval_ms = 1'000, .run = check_balances},
         {.name = "account recovery", .interval_ms = 1'000, .run = recover_accounts}};
+    add_user_jobs(out);
     return out;
 }
 

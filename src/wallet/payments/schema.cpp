@@ -1,6 +1,7 @@
 #include <wallet/payments/schema.hpp>
 
 #include <wallet/payments/metadata.hpp>
+#include <wallet/payments/user_emails.hpp>
 
 #include <fmt/format.h>
 
@@ -101,7 +102,8 @@ Outcome<void> prepare_tables(sql::Database& database) {
         }
         // Every backup must contain the secret, because payments' references depend on it.
         TRY_VOID(init_metadata(database, SHARED_SECRET_KEY, new_id() + new_id()));
-        return apply_migrations(database);
+        TRY_VOID(apply_migrations(database));
+        return index_new_users(database);
     });
 }
 
