@@ -1,0 +1,254 @@
+#include <wallet/table/records.hpp>
+
+#include <wallet/table/delimited.hpp>
+#include <wallet/table/encoding.hpp>
+#include <wallet/table/headings.hpp>
+#include <wallet/table/workbook.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+namespace otento::table {
+namespace {
+
+/// The maximum number of rows with text that may precede the header row.
+constexpr size_t TITLE_ROWS_MAX = 30;
+constexpr std::string_view SEPARATORS = ",;\t|";
+constexpr std::string_view ZIP_SIGNATURE = "PK\x03\x04";
+/// The signature of a compound file, which holds an .xls workbook or an encrypted .xlsx workbook.
+constexpr std::string_view COMPOUND_FILE_SIGNATURE = "\xd0\xcf\x11\xe0";
+
+const Cell* cell_in(const Row& row, size_t column) {
+    const auto found = std::ranges::lower_bound(row.cells, column, {}, &Cell::column);
+    return found == row.cells.end() || found->column != column ? nullptr : &*found;
+}
+
+bool has_text(const Cell& cell) {
+    return !trim_cell(cell.text).empty();
+}
+
+bool has_email_sign(const Cell& cell) {
+    return cell.text.find('@') != std::string::npos;
+}
+
+/// Returns the best headings of a row for each meaning. Several for one meaning are ambiguous.
+std::map<Column, std::vector<const Cell*>> headings_in(const Row& row) {
+    std::map<Column, std::vector<const Cell*>> usual;
+    std::map<Column, std::vector<const Cell*>> synonyms;
+    for (const Cell& cell : row.cells) {
+        if (const auto heading = recognize_heading(cell.text)) {
+            (heading->is_usual ? usual : synonyms)[heading->column].push_back(&cell);
+        }
+    }
+    usual.merge(synonyms);
+    return usual;
+}
+
+/// Finds the header row among the rows of one sheet or text, and turns the rest into records.
+class RecordCollector {
+  public:
+    explicit RecordCollector(Layout layout) : layout_(layout) {}
+
+    [[nodiscard]] RowSink sink() {
+        return [this](const Row& row) { return has_header() ? add_row(row) : try_header(row); };
+    }
+    [[nodiscard]] bool has_header() const noexcept { return !columns_.empty(); }
+
+    Result<std::vector<Record>, Problem> finish() {
+        if (problem_) {
+            return Err(*problem_);
+        }
+        return std::move(records_);
+    }
+
+  private:
+    bool try_header(const Row& row) {
+        auto headings = headings_in(row);
+        std::vector<Column> needed{Column::email, Column::amount};
+        if (layout_ == Layout::employees) {
+            needed = headings.contains(Column::name)
+                         ? std::vector{Column::email, Column::name}
+                         : std::vector{Column::email, Column::given_name, Column::family_name};
+        }
+        if (!std::ranges::all_of(needed, [&](Column one) { return headings.contains(one); })) {
+            return ++title_rows_ <= TITLE_ROWS_MAX;
+        }
+        for (const Column column : needed) {
+            const auto& cells = headings[column];
+            columns_[column] = cells[0]->column;
+            if (cells.size() > 1) {
+                problem_ = {row.line,
+                            fmt::format("the columns \"{}\" and \"{}\" have the same meaning; "
+                                        "rename or delete one of them",
+                                        trim_cell(cells[0]->text), trim_cell(cells[1]->text))};
+            }
+        }
+        header_ = row;
+        return !problem_;
+    }
+
+    bool add_row(const Row& row) {
+        if (std::ranges::none_of(row.cells, has_text) ||
+            std::ranges::equal(row.cells, header_.cells, {}, &Cell::text, &Cell::text)) {
+            return true;
+        }
+        if (records_.size() == ROWS_MAX) {
+            problem_ = {row.line,
+                        fmt::format("the file has more than {} rows; split it", ROWS_MAX)};
+            return false;
+        }
+        Record record{.line = row.line};
+        record.email = text_of(row, Column::email, record);
+        if (layout_ == Layout::payroll) {
+            record.amount = text_of(row, Column::amount, record);
+        } else {
+            record.name = name_of(row, record);
+        }
+        record.is_total = std::ranges::none_of(row.cells, has_email_sign) &&
+                          std::ranges::any_of(row.cells, is_total_label, &Cell::text);
+        if (has_split_cell(row)) {
+            record.problem =
+                "the line has more cells than the header; put an amount or name that contains the "
+                "separator in quotation marks";
+        } else if (row.hidden) {
+            record.problem = "the row is hidden or filtered out; show it or delete it";
+        }
+        records_.push_back(std::move(record));
+        return true;
+    }
+
+    /// Returns the row's text in a column. If the cell is unusable, sets the record's problem.
+    std::string text_of(const Row& row, Column column, Record& record) const {
+        const Cell* cell = cell_in(row, columns_.at(column));
+        if (cell == nullptr) {
+            return {};
+        }
+        if (cell->type == Cell::Type::unusable || cell->text.size() > CELL_BYTES_MAX) {
+            record.problem = fmt::format(
+                "the cell in the column \"{}\" {}", trim_cell(cell_in(header_, cell->column)->text),
+                cell->type == Cell::Type::unusable
+                    ? cell->text
+                    : fmt::format("is longer than {} bytes", CELL_BYTES_MAX));
+            return {};
+        }
+        std::string out(trim_cell(cell->text));
+        std::ranges::replace_if(out, [](char c) { return static_cast<uint8_t>(c) < ' '; }, ' ');
+        // The point in a stored number is never a thousands separator. A fourth decimal says so.
+        if (cell->type == Cell::Type::number && out.size() > 4 && out[out.size() - 4] == '.') {
+            out.push_back('0');
+        }
+        return out;
+    }
+
+    /// Returns the name, or joins its two parts in the order of their columns.
+    std::string name_of(const Row& row, Record& record) const {
+        if (columns_.contains(Column::name)) {
+            return text_of(row, Column::name, record);
+        }
+        std::string first = text_of(row, Column::given_name, record);
+        std::string second = text_of(row, Column::family_name, record);
+        if (columns_.at(Column::family_name) < columns_.at(Column::given_name)) {
+            std::swap(first, second);
+        }
+        return std::string(trim_cell(first + " " + second));
+    }
+
+    /// Returns true if an unquoted separator seems to have split a CSV cell, as in "jo@x,1,200".
+    [[nodiscard]] bool has_split_cell(const Row& row) const {
+        if (row.field_count == 0) {
+            return false;
+        }
+        if (std::ranges::any_of(row.cells, [&](const Cell& cell) {
+                return cell.column >= header_.field_count && has_text(cell);
+            })) {
+            return true;
+        }
+        const Cell* next =
+            layout_ == Layout::payroll ? cell_in(row, columns_.at(Column::amount) + 1) : nullptr;
+        return next != nullptr &&
+               next->text.find_first_not_of("0123456789.") == std::string::npos &&
+               (row.field_count > header_.field_count || cell_in(header_, next->column) == nullptr);
+    }
+
+    Layout layout_;
+    size_t title_rows_ = 0;
+    Row header_;
+    std::map<Column, size_t> columns_;
+    std::vector<Record> records_;
+    std::optional<Problem> problem_;
+};
+
+Problem missing_header(Layout layout) {
+    return {.text = layout == Layout::payroll
+                        ? "the file needs a header row with the columns email and amount (or "
+                          "メールアドレス and 金額)"
+                        : "the file needs a header row with the columns name and email (or 氏名 "
+                          "and メールアドレス)"};
+}
+
+Result<std::vector<Record>, Problem> read_text_records(const File& file, Layout layout) {
+    TRY(const std::string text, decode_file(file.bytes, file.encoding));
+    // The separator is the one that splits a row into the required headings.
+    for (const char separator : SEPARATORS) {
+        RecordCollector collector(layout);
+        const auto read = read_delimited(text, separator, collector.sink());
+        if (collector.has_header()) {
+            TRY_VOID(read);
+            return collector.finish();
+        }
+    }
+    return Err(missing_header(layout));
+}
+
+Result<std::vector<Record>, Problem> read_workbook_records(const File& file, Layout layout) {
+    TRY(Workbook book, Workbook::open(file.bytes));
+    std::optional<std::vector<Record>> out;
+    std::string chosen;
+    bool sheet_exists = file.sheet.empty();
+    for (const Workbook::Sheet& sheet : book.sheets()) {
+        if (!file.sheet.empty() && sheet.name != file.sheet) {
+            continue;
+        }
+        sheet_exists = true;
+        RecordCollector collector(layout);
+        TRY_VOID(book.read_sheet(sheet, collector.sink()));
+        TRY(std::vector<Record> records, collector.finish());
+        if (out && !out->empty() && !records.empty()) {
+            return Err(Problem{
+                .text = fmt::format("the sheets \"{}\" and \"{}\" both have the required columns; "
+                                    "choose a sheet, or hide the others",
+                                    chosen, sheet.name)});
+        }
+        if (collector.has_header() && (!out || out->empty())) {
+            out = std::move(records);
+            chosen = sheet.name;
+        }
+    }
+    if (!sheet_exists) {
+        return Err(Problem{.text = "the workbook has no visible sheet with the chosen name"});
+    }
+    if (!out) {
+        return Err(missing_header(layout));
+    }
+    return *std::move(out);
+}
+
+}  // namespace
+
+Result<std::vector<Record>, Problem> read_records(const File& file, Layout layout) {
+    if (file.bytes.size() > FILE_BYTES_MAX) {
+        return Err(Problem{.text = fmt::format("the file is larger than {} MiB; remove the columns "
+                                               "that you do not need, or split it",
+                                               FILE_BYTES_MAX >> 20)});
+    }
+    if (file.bytes.starts_with(COMPOUND_FILE_SIGNATURE)) {
+        return Err(Problem{.text = "the file is an .xls workbook or has a password; save it as "
+                                   ".xlsx without a password"});
+    }
+    return file.bytes.starts_with(ZIP_SIGNATURE) ? read_workbook_records(file, layout)
+                                                 : read_text_records(file, layout);
+}
+
+}  // namespace otento::table
